@@ -12,7 +12,6 @@ sim/hardware/cameras.py). A run that was broken off goes on where it was if it h
 """
 
 import argparse
-from datetime import date
 from pathlib import Path
 import sys
 import time
@@ -22,8 +21,7 @@ import numpy as np
 import torch
 
 sys.path.append(str(Path(__file__).resolve().parent.parent))
-from cards import card, write  # noqa: E402,I100
-from exporting import in_bytes, in_halves, to_onnx  # noqa: E402
+from exporting import in_bytes, in_halves, to_onnx  # noqa: E402,I100
 from floor_net import FloorNet, loss_of  # noqa: E402
 from floor_pictures import A_HALL, as_samples, drawn, fitted  # noqa: E402
 from loop import Plan, train  # noqa: E402
@@ -32,6 +30,7 @@ from robot_swarm_orch.perception.onnx_runtime import open_session  # noqa: E402
 from robot_swarm_orch.sim.hardware.detector_evaluation import judge  # noqa: E402
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, HELD_OUT  # noqa: E402
 from robot_swarm_orch.types import Image  # noqa: E402
+from runs import begin, write_card  # noqa: E402
 
 VERSION = '1'
 # Rows and columns of the input, and channels of the first step, of each model.
@@ -90,21 +89,10 @@ def main() -> int:
     """Train, export, judge, and write the card."""
     parse = argparse.ArgumentParser(description=__doc__.split('\n')[1])
     parse.add_argument('model', choices=sorted(SIZES))
-    parse.add_argument('--out', type=Path, required=True, help='folder of model and card')
     parse.add_argument('--halls', type=int, default=48,
                        help=f'to train on, {A_HALL} pictures each (%(default)s)')
     parse.add_argument('--held-out', type=int, default=6, help='halls to judge on (%(default)s)')
-    parse.add_argument('--epochs', type=int, default=15)
-    parse.add_argument('--batch', type=int, default=32)
-    parse.add_argument('--seed', type=int, default=1, help='of weights and order')
-    parse.add_argument('--cache', type=Path, help='folder for pictures and what was learnt so '
-                       'far; empty it when the drawing changes')
-    parse.add_argument('--workers', type=int, default=2, help='processes that draw (%(default)s)')
-    chosen = parse.parse_args()
-    began = time.monotonic()
-    for folder in filter(None, (chosen.out, chosen.cache)):
-        folder.mkdir(parents=True, exist_ok=True)
-    torch.manual_seed(chosen.seed)
+    chosen = begin(parse, epochs=15, batch=32, workers=2)
     rows, columns, width = SIZES[chosen.model]
     inputs, truths = fitted(*drawn(0, chosen.halls, chosen.cache, chosen.workers), rows, columns)
     net = FloorNet(rows, columns, len(CLASSES), width)
@@ -116,17 +104,15 @@ def main() -> int:
     stored = export(net, chosen.model, inputs, chosen.out, middle)
     held = as_samples(*drawn(HELD_OUT + 2, chosen.held_out, chosen.cache, chosen.workers))
     path = chosen.out / f'{chosen.model}.onnx'
-    write(path, card(path, f'{chosen.model} {VERSION}', date.today(), {
-        'command': f'python training/train_detector.py {chosen.model} --out {chosen.out} '
-                   f'--halls {chosen.halls} --held-out {chosen.held_out} --epochs '
-                   f'{chosen.epochs} --batch {chosen.batch} --seed {chosen.seed}',
+    command = (f'python training/train_detector.py {chosen.model} --out {chosen.out} '
+               f'--halls {chosen.halls}')
+    write_card(path, f'{chosen.model} {VERSION}', chosen, command, {
         'data': 'drawn pictures of random halls; the renderer said what is where, no person '
                 'looked at them',
         'pictures': {'halls to train on': chosen.halls, 'of each hall': A_HALL,
                      'first held-out hall': HELD_OUT + 2, 'held-out halls': chosen.held_out},
         'weights': sum(weight.numel() for weight in net.parameters()), 'stored in': stored,
-        'held out': judge(detector(path), held).told(),
-        'minutes': round((time.monotonic() - began) / 60.0, 1)}))
+        'held out': judge(detector(path), held).told()})
     return 0
 
 

@@ -13,7 +13,6 @@ every run on one machine; another version of Mesa or NumPy may round some otherw
 """
 
 import argparse
-from datetime import date
 import os
 from pathlib import Path
 import sys
@@ -24,8 +23,7 @@ import numpy as np
 import torch
 
 sys.path.append(str(Path(__file__).resolve().parent.parent))
-from cards import card, write  # noqa: E402,I100
-from drawing import in_parts  # noqa: E402
+from drawing import in_parts  # noqa: E402,I100
 from exporting import in_halves, to_onnx  # noqa: E402
 from lane_net import LaneNet, loss_of  # noqa: E402
 from loop import Plan, train  # noqa: E402
@@ -37,6 +35,7 @@ from robot_swarm_orch.sim.hardware.lane_samples import SampleMaker  # noqa: E402
 from robot_swarm_orch.sim.hardware.obstacles import Lane  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Image  # noqa: E402
+from runs import begin, write_card  # noqa: E402
 
 NAME, VERSION = 'lane', '2'
 ROWS, COLUMNS = 72, 96
@@ -125,23 +124,11 @@ def judged(path: Path, data: Samples) -> Dict[str, Any]:
 def main() -> int:
     """Train, export, judge, and write the card."""
     parse = argparse.ArgumentParser(description=__doc__.split('\n')[1])
-    parse.add_argument('--out', type=Path, required=True, help='folder of model and card')
     parse.add_argument('--pictures', type=int, default=50_000, help='to train on (%(default)s)')
     parse.add_argument('--held-out', type=int, default=2_000, help='to judge on (%(default)s)')
-    parse.add_argument('--epochs', type=int, default=10)
-    parse.add_argument('--batch', type=int, default=64)
-    parse.add_argument('--seed', type=int, default=1, help='of weights and order')
-    parse.add_argument('--cache', type=Path, help='folder for pictures and what was learnt so '
-                       'far; empty it when the drawing changes')
-    parse.add_argument('--workers', type=int, default=os.cpu_count(),
-                       help='processes that draw (%(default)s)')
-    chosen = parse.parse_args()
-    began = time.monotonic()
-    for folder in filter(None, (chosen.out, chosen.cache)):
-        folder.mkdir(parents=True, exist_ok=True)
-    torch.manual_seed(chosen.seed)
+    chosen = begin(parse, epochs=10, batch=64, workers=os.cpu_count())
     data = drawn(TRAIN_SEED, chosen.pictures, chosen.cache, chosen.workers)
-    print(f'pictures: {time.monotonic() - began:.0f} s', flush=True)
+    print(f'pictures: {time.monotonic() - chosen.began_s:.0f} s', flush=True)
     net = LaneNet(ROWS, COLUMNS)
     train(net, len(data.pictures), batch_loss(data),
           Plan(chosen.epochs, chosen.batch, chosen.seed),
@@ -155,10 +142,8 @@ def main() -> int:
             for title, seed, other in (
                 ('the site of the training pictures', TEST_SEED, False),
                 ('a warehouse of other measures', OTHER_SEED, True))}
-    write(path, card(path, f'{NAME} {VERSION}', date.today(), {
-        'command': f'python training/train_lane.py --out {chosen.out} --pictures '
-                   f'{chosen.pictures} --held-out {chosen.held_out} --epochs {chosen.epochs} '
-                   f'--batch {chosen.batch} --seed {chosen.seed}',
+    command = f'python training/train_lane.py --out {chosen.out} --pictures {chosen.pictures}'
+    write_card(path, f'{NAME} {VERSION}', chosen, command, {
         'data': 'drawn pictures of the demo warehouse; the geometry said whether the lane is '
                 'blocked, no person looked at them',
         'weights': sum(weight.numel() for weight in net.parameters()),
@@ -168,7 +153,7 @@ def main() -> int:
         'training': {'pictures': len(data.blocked), 'blocked': int(data.blocked.sum()),
                      'epochs': chosen.epochs, 'batch': chosen.batch,
                      'weight of blocked': BLOCKED_WEIGHT, 'of a person': PERSON_WEIGHT},
-        'held out': held, 'minutes': round((time.monotonic() - began) / 60.0, 1)}))
+        'held out': held})
     return 0
 
 

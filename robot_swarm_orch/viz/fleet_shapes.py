@@ -3,6 +3,7 @@
 """What belongs to no single robot: zones, blocked nodes, nodes held twice, and the banner."""
 
 from collections import Counter
+from functools import lru_cache
 from math import ceil
 from typing import Dict, List, Tuple
 
@@ -30,20 +31,20 @@ class FleetArtist:
         self._zone_tops = [zone_top(site, x, y) for x, y in site.zones().tolist()]
         x0, _, x1, y1 = site.bounds
         self._middle_m, self._wide_m, self._top_m = 0.5 * (x0 + x1), x1 - x0, y1
-        self._kept = {}
+        # What has not changed is the same object as before, so its marker is not written anew.
+        self._text = lru_cache(maxsize=2 * (site.zone_count + 2))(text)
+        self._blocked = lru_cache(maxsize=1)(self._crosses)
 
     def shapes(self, now_s: float, words, tracks, missing: List[str]) -> List[Shape]:
         """Return zones with how many robots are in each, what is blocked, and the banner."""
         found = [self._zones]
-        zone_of = self._site.zone_of
-        counts = Counter(zone_of(track.report.pose.x_m, track.report.pose.y_m)
+        counts = Counter(self._site.zone_of(track.report.pose.x_m, track.report.pose.y_m)
                          for track in tracks.values())
         for zone, count in counts.items():
             found.append(self._text('zone_text', zone, f'zone {zone}: {count}', 0.9,
                                     (*ZONE[:3], 0.9), self._zone_tops[zone]))
         view = words.view
-        if (view is not None and (view.blocked or view.blocked_edges)
-                and view.site_hash == self._site.hash):
+        if view is not None and view.site_hash == self._site.hash:
             found += self._blocked(view.blocked[:BLOCKED_MAX], view.blocked_edges[:BLOCKED_MAX])
         moving = sum(abs(track.report.speed_mps) > MOVING_MPS for track in tracks.values())
         found.append(self._headline(0, banner(self._site.name, view, len(tracks), moving), INK))
@@ -58,28 +59,14 @@ class FleetArtist:
         return self._text('fleet', row, words, height_m, color,
                           (self._middle_m, self._top_m + (1.0 + 1.6 * row) * HEADLINE_M, TEXT_Z_M))
 
-    def _text(self, namespace, number, words, height_m, color, at) -> Shape:
-        """Return a text, the same object as before while its words are the same."""
-        known = self._kept.get((namespace, number))
-        if known is None or known.text != words:
-            known = self._kept[namespace, number] = text(namespace, number, words, height_m,
-                                                         color, at)
-        return known
-
-    def _blocked(self, nodes, edges) -> List[Shape]:
+    def _crosses(self, nodes, edges) -> List[Shape]:
         """Return a cross on every node that nobody may enter, and on the middle of each street."""
-        known = self._kept.get('blocked')
-        if known is None or known[0] != (nodes, edges):
-            points = []
-            marked = [(node, node) for node in self._paths.real(nodes)]
-            for one, two in marked + list(edges):
-                x, y = 0.5 * (self._site.xy[one] + self._site.xy[two])
-                z = self._paths.point(one, BLOCKED_Z_M)[2]
-                points += ((x - 0.6, y - 0.6, z), (x + 0.6, y + 0.6, z),
-                           (x - 0.6, y + 0.6, z), (x + 0.6, y - 0.6, z))
-            shape = line('blocked', 0, Kind.LINE_LIST, 0.15, BLOCKED, tuple(points))
-            known = self._kept['blocked'] = ((nodes, edges), [shape] if points else [])
-        return known[1]
+        points = []
+        for one, two in [(node, node) for node in self._paths.real(nodes)] + list(edges):
+            x, y = 0.5 * (self._site.xy[one] + self._site.xy[two])
+            points += ((x - 0.6, y - 0.6, BLOCKED_Z_M), (x + 0.6, y + 0.6, BLOCKED_Z_M),
+                       (x - 0.6, y + 0.6, BLOCKED_Z_M), (x + 0.6, y - 0.6, BLOCKED_Z_M))
+        return [line('blocked', 0, Kind.LINE_LIST, 0.15, BLOCKED, tuple(points))] if points else []
 
     def disputes(self, held_twice: Dict[int, Tuple[str, str]]) -> List[Shape]:
         """Return an alarm on every node that two robots hold."""

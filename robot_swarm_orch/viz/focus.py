@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The one robot that is shown in detail: its reserved area, route and camera detections."""
 
-from itertools import combinations
 from math import atan2, cos, dist, isfinite, sin
 from typing import Callable, List, NamedTuple, Optional, Sequence, Tuple
 
@@ -62,7 +61,7 @@ class Focus:
         width_m = 2.0 * (report.footprint_radius_m or self._site.footprint_radius_m)
         points = [paths.point(node, AREA_Z_M) for node in held] + [start for start, _ in entry]
         lanes = [(paths.point(a, AREA_Z_M), paths.point(b, AREA_Z_M))
-                 for a, b in combinations(held, 2) if paths.joined(a, b)] + entry
+                 for a, b in paths.lanes(held)] + entry
         parts = [(Kind.CYLINDER, width_m, point, 0.0) for point in points] + [
             (Kind.CUBE, dist(a, b), (0.5 * (a[0] + b[0]), 0.5 * (a[1] + b[1]), AREA_Z_M),
              atan2(b[1] - a[1], b[0] - a[0])) for a, b in lanes if dist(a, b) > _FLAT_M]

@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """From roadmap nodes to what a line is drawn through: segments, dots and corners."""
 
-from typing import Dict, Iterable, List, Tuple
+from functools import cache
+from itertools import combinations, pairwise
+from typing import Iterable, List, Tuple
 
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes
@@ -20,7 +22,7 @@ class Paths:
         self._site = site
         self._dot_gap_m = dot_gap_m
         self._xy = [tuple(point) for point in site.xy.tolist()]
-        self._dots: Dict[Tuple[int, int], List[Point]] = {}
+        self._dots = cache(self._dots_of)
 
     def real(self, nodes: Iterable[int]) -> Nodes:
         """Return the nodes that are points of the roadmap: conflict nodes lie nowhere."""
@@ -34,20 +36,20 @@ class Paths:
         """Return whether a street leads between two nodes, in either direction."""
         return self._site.is_edge(a, b) or self._site.is_edge(b, a)
 
+    def lanes(self, nodes: Nodes) -> List[Tuple[int, int]]:
+        """Return the pairs of nodes that a street joins."""
+        return [(a, b) for a, b in combinations(nodes, 2) if self.joined(a, b)]
+
     def solid(self, nodes: Nodes, z_m: float) -> Tuple[Point, ...]:
         """
         Return ends of segments: every street between two of the nodes, which all are owned.
 
         A node without such a street becomes a small cross.
         """
-        points, used = [], set()
-        for index, a in enumerate(nodes):
-            for b in nodes[index + 1:]:
-                if self.joined(a, b):
-                    points += (self.point(a, z_m), self.point(b, z_m))
-                    used.update((a, b))
+        ends = [node for lane in self.lanes(nodes) for node in lane]
+        points = [self.point(node, z_m) for node in ends]
         for node in nodes:
-            if node not in used:
+            if node not in ends:
                 x, y = self._xy[node]
                 points += ((x - _CROSS_M, y, z_m), (x + _CROSS_M, y, z_m),
                            (x, y - _CROSS_M, z_m), (x, y + _CROSS_M, z_m))
@@ -55,13 +57,7 @@ class Paths:
 
     def dotted(self, nodes: Nodes, z_m: float) -> Tuple[Point, ...]:
         """Return dots along nodes in driving order, the first node left out."""
-        points = []
-        for edge in zip(nodes, nodes[1:]):
-            known = self._dots.get(edge)
-            if known is None:
-                known = self._dots[edge] = self._dots_of(*edge, z_m)
-            points += known
-        return tuple(points)
+        return tuple(dot for a, b in pairwise(nodes) for dot in self._dots(a, b, z_m))
 
     def _dots_of(self, a, b, z_m):
         """Return the dots behind a up to b; b alone where no street leads."""

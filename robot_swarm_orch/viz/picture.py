@@ -18,35 +18,11 @@ MAP_ALPHA = 0.35  # as in config/fleet.rviz
 BACKGROUND = (0.96, 0.97, 0.98)
 _UNKNOWN_RGB = (0x70, 0x89, 0x86)
 _MARGIN_M = 1.0
-_POINTS_PER_INCH = 72.0
+_PIXELS_PER_INCH, _POINTS_PER_INCH = 100.0, 72.0
 _CAPITAL = 0.72  # height of a capital letter, as a part of the font size
-
-
-class _Canvas:
-    """Axes in metres, on which a length in metres is also a width in points."""
-
-    def __init__(self, bounds: Tuple[float, float, float, float], width_px: int):
-        """Make a figure that shows a rectangle: x min, y min, x max, y max [m]."""
-        x0, y0, x1, y1 = bounds
-        dpi = 100.0
-        wide_in = width_px / dpi
-        self._pyplot = pyplot()
-        self.figure = self._pyplot.figure(
-            figsize=(wide_in, wide_in * (y1 - y0) / (x1 - x0)), dpi=dpi, facecolor=BACKGROUND)
-        self.axes = self.figure.add_axes((0.0, 0.0, 1.0, 1.0))
-        self.axes.set_axis_off()
-        self.axes.set_xlim(x0, x1)
-        self.axes.set_ylim(y0, y1)
-        self._points_per_m = wide_in * _POINTS_PER_INCH / (x1 - x0)
-
-    def points(self, length_m: float) -> float:
-        """Return a length on paper [points]."""
-        return length_m * self._points_per_m
-
-    def save(self, path: Path) -> None:
-        """Write the file and forget the figure."""
-        self.figure.savefig(path, facecolor=BACKGROUND, pil_kwargs={'optimize': True})
-        self._pyplot.close(self.figure)
+# Outlines of size 1. An arrow has RViz's proportions: a head of 0.23 of the length, twice as wide.
+_SQUARE = np.array([(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)])
+_ARROW = np.array([(0, -0.5), (0.77, -0.5), (0.77, -1), (1, 0), (0.77, 1), (0.77, 0.5), (0, 0.5)])
 
 
 def draw(shapes: Iterable[Shape], grid: Optional[Grid], path: Path, width_px: int = 1600,
@@ -58,12 +34,18 @@ def draw(shapes: Iterable[Shape], grid: Optional[Grid], path: Path, width_px: in
     Raises ImportError, saying what to install, where matplotlib is missing.
     """
     shapes = list(shapes)
-    canvas = _Canvas(bounds or extent(shapes, grid), width_px)
+    x0, y0, x1, y1 = bounds or extent(shapes, grid)
+    plot, wide_in = pyplot(), width_px / _PIXELS_PER_INCH
+    figure = plot.figure(figsize=(wide_in, wide_in * (y1 - y0) / (x1 - x0)), dpi=_PIXELS_PER_INCH)
+    axes = figure.add_axes((0.0, 0.0, 1.0, 1.0), xlim=(x0, x1), ylim=(y0, y1))
+    axes.set_axis_off()
     if grid is not None:
-        _draw_grid(canvas.axes, grid)
+        _draw_grid(axes, grid)
     for order, shape in enumerate(shapes, 1):
-        _DRAWERS[shape.kind](canvas, shape, order)
-    canvas.save(Path(path))
+        _draw_shape(axes, shape, wide_in * _POINTS_PER_INCH / (x1 - x0), color=shape.color,
+                    zorder=order)
+    figure.savefig(path, facecolor=BACKGROUND, pil_kwargs={'optimize': True})
+    plot.close(figure)
 
 
 def extent(shapes: Iterable[Shape], grid: Optional[Grid]) -> Tuple[float, float, float, float]:
@@ -91,63 +73,24 @@ def _draw_grid(axes, grid):
                         y0, y0 + rows * grid.resolution_m), zorder=0)
 
 
-def _draw_circle(canvas, shape, order):
+def _draw_shape(axes, shape, points_per_m, **style):
+    """Draw one shape; matplotlib measures lines and fonts in points."""
+    from matplotlib.collections import LineCollection, PolyCollection
     from matplotlib.patches import Ellipse
-    canvas.axes.add_patch(Ellipse(shape.at[:2], shape.size[0], shape.size[1], linewidth=0,
-                                  facecolor=shape.color, zorder=order))
-
-
-def _draw_polygon(canvas, shape, order, corners):
-    from matplotlib.patches import Polygon
-    c, s = cos(shape.yaw_rad), sin(shape.yaw_rad)
-    x, y, _ = shape.at
-    canvas.axes.add_patch(Polygon([(x + c * u - s * v, y + s * u + c * v) for u, v in corners],
-                                  linewidth=0, facecolor=shape.color, zorder=order))
-
-
-def _draw_cube(canvas, shape, order):
-    u, v = 0.5 * shape.size[0], 0.5 * shape.size[1]
-    _draw_polygon(canvas, shape, order, ((-u, -v), (u, -v), (u, v), (-u, v)))
-
-
-def _draw_arrow(canvas, shape, order):
-    """Draw an arrow in RViz's proportions: a head of 0.23 of the length, twice as wide."""
-    length, v = shape.size[0], shape.size[1]
-    neck = 0.77 * length
-    _draw_polygon(canvas, shape, order, (
-        (0.0, -0.5 * v), (neck, -0.5 * v), (neck, -v), (length, 0.0), (neck, v), (neck, 0.5 * v),
-        (0.0, 0.5 * v)))
-
-
-def _draw_segments(canvas, shape, order):
-    from matplotlib.collections import LineCollection
-    ends = np.asarray(shape.points)[:, :2]
-    canvas.axes.add_collection(LineCollection(
-        list(ends.reshape(-1, 2, 2)), colors=[shape.color], zorder=order,
-        linewidths=canvas.points(shape.size[0]), capstyle='butt'))
-
-
-def _draw_strip(canvas, shape, order):
-    line = np.asarray(shape.points)[:, :2]
-    canvas.axes.plot(line[:, 0], line[:, 1], color=shape.color, zorder=order,
-                     linewidth=canvas.points(shape.size[0]), solid_joinstyle='miter')
-
-
-def _draw_dots(canvas, shape, order):
-    from matplotlib.collections import PolyCollection
-    u, v = 0.5 * shape.size[0], 0.5 * shape.size[1]
-    corners = np.array([(-u, -v), (u, -v), (u, v), (-u, v)])
-    canvas.axes.add_collection(PolyCollection(
-        np.asarray(shape.points)[:, None, :2] + corners, facecolors=[shape.color], linewidths=0,
-        zorder=order))
-
-
-def _draw_text(canvas, shape, order):
-    canvas.axes.text(*shape.at[:2], shape.text, color=shape.color, ha='center', va='center',
-                     fontsize=canvas.points(shape.size[2]) / _CAPITAL, zorder=order,
-                     clip_on=True)
-
-
-_DRAWERS = {Kind.ARROW: _draw_arrow, Kind.CUBE: _draw_cube, Kind.CYLINDER: _draw_circle,
-            Kind.LINE_STRIP: _draw_strip, Kind.LINE_LIST: _draw_segments, Kind.DOTS: _draw_dots,
-            Kind.TEXT: _draw_text}
+    points, width = np.reshape(shape.points, (-1, 3))[:, :2], shape.size[0] * points_per_m
+    if shape.kind == Kind.TEXT:
+        axes.text(*shape.at[:2], shape.text, ha='center', va='center', clip_on=True,
+                  fontsize=shape.size[2] * points_per_m / _CAPITAL, **style)
+    elif shape.kind == Kind.CYLINDER:
+        axes.add_patch(Ellipse(shape.at[:2], *shape.size[:2], linewidth=0, **style))
+    elif shape.kind == Kind.LINE_STRIP:
+        axes.plot(*points.T, linewidth=width, solid_joinstyle='miter', **style)
+    elif shape.kind == Kind.LINE_LIST:
+        axes.add_collection(LineCollection(list(points.reshape(-1, 2, 2)), linewidths=width,
+                                           capstyle='butt', **style))
+    else:
+        corners = (_ARROW if shape.kind == Kind.ARROW else _SQUARE) * shape.size[:2]
+        c, s = cos(shape.yaw_rad), sin(shape.yaw_rad)
+        polygons = (points[:, None] + corners if shape.kind == Kind.DOTS
+                    else [shape.at[:2] + corners @ ((c, s), (-s, c))])
+        axes.add_collection(PolyCollection(polygons, linewidths=0, **style))

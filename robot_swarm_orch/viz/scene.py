@@ -14,6 +14,7 @@ in two bases. A node that two robots go on to name is held twice, which must nev
 """
 
 from dataclasses import dataclass, field
+from itertools import count
 from math import isfinite
 from typing import Callable, Dict, List, Optional, Tuple
 
@@ -63,7 +64,7 @@ class Scene:
         self._artist = RobotArtist(site, self._paths, route)
         self._fleet = fleet_shapes.FleetArtist(site, self._paths)
         self._numbers: Dict[str, int] = {}
-        self._next_number = 0
+        self._new_numbers = count()
         self.forget()
 
     def forget(self) -> None:
@@ -170,8 +171,7 @@ class Scene:
     def _number(self):
         """Give numbers to robots that are new, in the order of their ids."""
         for robot in sorted(self._tracks.keys() - self._numbers.keys()):
-            self._numbers[robot] = self._next_number
-            self._next_number += 1
+            self._numbers[robot] = next(self._new_numbers)
 
     def _owners(self, now_s) -> Dict[int, str]:
         """Return who holds each node by the newest word, and remember nodes named by two."""

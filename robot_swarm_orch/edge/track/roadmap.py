@@ -8,6 +8,7 @@ from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Set,
 
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.util.graphs import adjacency
 from scipy.spatial import cKDTree
 
 
@@ -86,7 +87,6 @@ class Roadmap:
         self.site = site
         self.points = tuple(map(tuple, site.xy.tolist()))
         self._edges: Dict[Tuple[int, int], Edge] = {}
-        self._into: Optional[Dict[int, List[int]]] = None
 
     def edge(self, a: int, b: int) -> Edge:
         """Return the directed edge a->b; KeyError if the site has none."""
@@ -97,13 +97,13 @@ class Roadmap:
 
     def into(self, node: int) -> List[int]:
         """Return the nodes from which streets lead to a node."""
-        if self._into is None:
-            site, self._into = self.site, {}
-            for a in range(site.real_count):
-                for b in site.successors[a]:
-                    if site.is_street(a, b):
-                        self._into.setdefault(b, []).append(a)
         return self._into.get(node, [])
+
+    @cached_property
+    def _into(self) -> Dict[int, List[int]]:
+        site = self.site
+        return adjacency((b, a) for a in range(site.real_count) for b in site.successors[a]
+                         if site.is_street(a, b))
 
     def locked_on(self, way: Nodes, x_m: float, y_m: float) -> Set[int]:
         """Return the nodes to hold on a way, but for those that a body on its first edge left."""

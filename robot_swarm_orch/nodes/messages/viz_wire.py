@@ -8,6 +8,7 @@ not changed is sent as it is, another one gets its new fields.
 """
 
 from array import array
+from functools import lru_cache
 from math import atan2, cos, sin
 from typing import Dict, Iterable, List, Tuple
 
@@ -23,7 +24,7 @@ from robot_swarm_orch.viz.shapes import Drawing, Grid, Kind, Name, Point, Shape
 from std_msgs.msg import Header
 from visualization_msgs.msg import Marker, MarkerArray
 
-# Points made of tuples are remembered; beyond so many the memory begins anew.
+# So many messages of points are remembered.
 POINTS_KEPT = 50_000
 
 
@@ -36,7 +37,6 @@ class MarkerWriter:
         self._lifetime = Duration(sec=int(lifetime_s), nanosec=int(lifetime_s % 1.0 * 1e9))
         self._kept: Dict[Name, Tuple[Shape, Marker]] = {}
         self._deletes: List[Marker] = []
-        self._points: Dict[Point, PointMsg] = {}
         self._array = MarkerArray()
 
     def write(self, drawing: Drawing) -> MarkerArray:
@@ -45,19 +45,12 @@ class MarkerWriter:
         if drawing.clear:
             markers.append(Marker(header=self._header, action=Marker.DELETEALL))
         markers += self._deleted(drawing.removed)
-        if len(self._points) > POINTS_KEPT:
-            self._points.clear()
         for shape in drawing.shapes:
-            known = self._kept.get(shape.name)
-            if known is None:
-                known = (shape, self._filled(Marker(
-                    header=self._header, ns=shape.namespace, id=shape.number,
-                    lifetime=self._lifetime), shape))
-                self._kept[shape.name] = known
-            elif known[0] is not shape:
-                known = (shape, self._filled(known[1], shape))
-                self._kept[shape.name] = known
-            markers.append(known[1])
+            before, marker = self._kept.get(shape.name) or (None, Marker(
+                header=self._header, ns=shape.namespace, id=shape.number, lifetime=self._lifetime))
+            if before is not shape:
+                self._kept[shape.name] = shape, self._filled(marker, shape)
+            markers.append(marker)
         self._array.markers = markers
         return self._array
 
@@ -86,15 +79,14 @@ class MarkerWriter:
         color.r, color.g, color.b, color.a = shape.color
         marker.text = shape.text
         if shape.points or marker.points:
-            marker.points = [self._point(point) for point in shape.points]
+            marker.points = [_point(point) for point in shape.points]
         return marker
 
-    def _point(self, point: Point) -> PointMsg:
-        """Return the message of a point; nobody may change it."""
-        known = self._points.get(point)
-        if known is None:
-            known = self._points[point] = PointMsg(x=point[0], y=point[1], z=point[2])
-        return known
+
+@lru_cache(maxsize=POINTS_KEPT)
+def _point(point: Point) -> PointMsg:
+    """Return the message of a point; nobody may change it."""
+    return PointMsg(x=point[0], y=point[1], z=point[2])
 
 
 def read_markers(msg: MarkerArray) -> Tuple[Drawing, float]:
