@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real doors of a site. `ros2 launch robot_swarm_orch device.launch.py doors_file:=doors.yaml`."""
 
-from robot_swarm_orch.bringup import FleetPlan
-from robot_swarm_orch.nodes.launch_actions import common_of, described, files_of
+from robot_swarm_orch.nodes.launch_actions import described, files_of, fleet_plan
 
 ARGUMENTS = {'doors_file': ('', 'device file: how to send requests to each door and read its '
                             'state')}
@@ -12,9 +11,8 @@ ARGUMENTS = {'doors_file': ('', 'device file: how to send requests to each door 
 def plan(given):
     """Return the plan: a node for the doors, no robots, no coordinators."""
     table = files_of(given, 'doors_file')
-    return FleetPlan(**common_of(given), coordinators=(), data_dir='', device=True,
-                     device_files=files_of(given, 'params_file'),
-                     device_parameters={'doors_file': table[0]} if table else {})
+    return fleet_plan(given, 'device', device=True,
+                      device_parameters={'doors_file': table[0]} if table else {})
 
 
 def generate_launch_description():

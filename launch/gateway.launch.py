@@ -2,15 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """A gateway: the fleet of a site over HTTP. `ros2 launch robot_swarm_orch gateway.launch.py`."""
 
-from robot_swarm_orch.bringup import FleetPlan
-from robot_swarm_orch.nodes.launch_actions import common_of, described, GATEWAY, gateway_of
+from robot_swarm_orch.nodes.launch_actions import described, fleet_plan, GATEWAY
 
 ARGUMENTS = dict(GATEWAY)
 
 
 def plan(given):
     """Return the plan: a gateway, no robots, no coordinators."""
-    return FleetPlan(**common_of(given), **gateway_of(given), coordinators=(), data_dir='')
+    return fleet_plan(given)
 
 
 def generate_launch_description():

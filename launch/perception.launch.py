@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Offloaded inference for robot cameras: `ros2 launch robot_swarm_orch perception.launch.py`."""
 
-from robot_swarm_orch.bringup import FleetPlan
-from robot_swarm_orch.nodes.launch_actions import common_of, described, files_of
+from robot_swarm_orch.nodes.launch_actions import described, fleet_plan
 
 ARGUMENTS = {
     'model': ('', "ONNX model for offloaded inference, larger than the robots' own; empty: from "
@@ -16,10 +15,8 @@ ARGUMENTS = {
 
 def plan(given):
     """Return the plan: a perception node, no robots, no coordinators."""
-    return FleetPlan(**common_of(given), coordinators=(), data_dir='', perception=True,
-                     perception_files=files_of(given, 'params_file'),
-                     perception_parameters={name: given[name] for name in ARGUMENTS
-                                            if given[name]})
+    return fleet_plan(given, 'perception', perception=True, perception_parameters={
+        name: given[name] for name in ARGUMENTS if given[name]})
 
 
 def generate_launch_description():

@@ -2,9 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """On a robot: its edge node. `ros2 launch robot_swarm_orch robot.launch.py robot_id:=r001`."""
 
-from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, DATA_DIR, data_dir_of, described, files_of, remappings_of, TF, truth_of)
+    DATA_DIR, described, fleet_plan, remappings_of, TF, truth_of)
 
 TOPICS = ('pose', 'odom', 'scan', 'cmd_vel', '/tf', '/tf_static')
 ARGUMENTS = {
@@ -30,12 +29,11 @@ ARGUMENTS = {
 
 def plan(given):
     """Return the plan: one robot, no coordinators."""
-    return FleetPlan(
-        **common_of(given), robots=(given['robot_id'],), coordinators=(),
-        data_dir=data_dir_of(given), robot_files=files_of(given, 'params_file'),
-        remappings=remappings_of(given, TOPICS), obeys=given['obeys'],
+    return fleet_plan(
+        given, 'robot', robots=(given['robot_id'],), remappings=remappings_of(given, TOPICS),
         edge_parameters={'pose_source': given['pose_source'], 'driver': given['driver'],
-                         'cmd_vel_stamped': truth_of(given, 'cmd_vel_stamped')})
+                         'cmd_vel_stamped': truth_of(given, 'cmd_vel_stamped')},
+        obeys=given['obeys'])
 
 
 def generate_launch_description():

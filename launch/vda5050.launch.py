@@ -2,9 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Third-party AGVs: `ros2 launch robot_swarm_orch vda5050.launch.py vehicles_file:=FILE`."""
 
-from robot_swarm_orch.bringup import FleetPlan
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, count_of, DATA_DIR, data_dir_of, described, files_of)
+    count_of, DATA_DIR, described, files_of, fleet_plan)
 
 ARGUMENTS = {
     'vehicles_file': ('', 'file that lists the VDA 5050 vehicles, see docs/how_to/vda5050.md'),
@@ -16,12 +15,9 @@ ARGUMENTS = {
 
 def plan(given):
     """Return the plan: the vehicles' minds, no coordinators."""
-    return FleetPlan(
-        **common_of(given), coordinators=(), data_dir=data_dir_of(given), vda5050=True,
-        vda5050_files=files_of(given, 'params_file'),
-        vda5050_parameters={
-            'vehicles_file': ''.join(files_of(given, 'vehicles_file')), 'broker': given['broker'],
-            'broker_port': count_of(given, 'broker_port', 0)})
+    return fleet_plan(given, 'vda5050', vda5050=True, vda5050_parameters={
+        'vehicles_file': ''.join(files_of(given, 'vehicles_file')), 'broker': given['broker'],
+        'broker_port': count_of(given, 'broker_port', 0)})
 
 
 def generate_launch_description():

@@ -263,10 +263,8 @@ class CoordinatorNode(Host):
         self._presence.group_id = self._replica.raft.group_id or RaftMessage.NO_GROUP
         word = self._presence.word(now_s)
         if word is not None:
-            self._presence_out.send(RaftMessage(
-                site_id=self.site_id, cluster_id=self._config.cluster_id,
-                sender=self._config.node_id, version=RaftMessage.VERSION, payload=word,
-                group_id=self._presence.group_id))
+            self._presence_out.send(self.wire.envelope(
+                word, self._config.cluster_id, self._config.node_id, self._presence.group_id))
 
     def _takes_part(self, now_s) -> bool:
         """

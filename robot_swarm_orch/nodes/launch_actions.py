@@ -16,7 +16,7 @@ import shutil
 import sys
 import tempfile
 import time
-from typing import Callable, Dict, Iterable, List, Optional, Set, Tuple
+from typing import Any, Callable, Dict, Iterable, List, Optional, Set, Tuple
 
 from ament_index_python.packages import get_package_prefix, PackageNotFoundError
 from launch import Action, LaunchDescription
@@ -82,17 +82,22 @@ GATEWAY: Dict[str, Tuple[str, str]] = {
 }
 GATEWAY_OPTION = {'gateway': ('false', 'also start the HTTP gateway'), **GATEWAY}
 ACTION = ('true', 'also start a server of the ROS action /fleet/<site_id>/execute_order')
+CLUSTER_ID = ('main',
+              'id of the Raft cluster and its log; choose a new one when restoring a backup')
+VOTERS = ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five')
+PARAMS_FILES = {
+    f'{kind}_params_file': ('', f'parameter file of the {nodes}, see config/{kind}.yaml; empty: '
+                            'none')
+    for kind, nodes in (('robot', 'edge nodes'), ('coordinator', 'coordinators'))}
 ORDERS = ('false', 'generate orders for the simulated robots, so that they always have work')
 # Which argument a node's parameter comes from. At its default it gives way to a parameter file.
-ARGUMENT_OF = {'site_file': 'site', 'site_id': 'site_id', 'use_sim_time': 'use_sim_time',
-               'data_dir': 'data_dir', 'pose_source': 'pose_source', 'cluster_id': 'cluster_id',
-               'join': 'join', 'cmd_vel_stamped': 'cmd_vel_stamped', 'driver': 'driver',
-               'voters': 'voters', 'seed': 'seed',
-               'model_robots': 'model_robots', 'model_lidar': 'model_lidar',
-               'shown_robot': 'rviz_robot', 'goal_robot': 'rviz_robot',
-               'address': 'gateway_address', 'port': 'gateway_port',
-               'keys_file': 'gateway_keys_file', 'vehicles_file': 'vehicles_file',
-               'broker': 'broker', 'broker_port': 'broker_port'}
+ARGUMENT_OF = {
+    'site_file': 'site', 'shown_robot': 'rviz_robot', 'goal_robot': 'rviz_robot',
+    **{name: f'gateway_{name}' for name in ('address', 'port', 'keys_file')},
+    **{name: name for name in (
+        'site_id', 'use_sim_time', 'data_dir', 'pose_source', 'cluster_id', 'join', 'driver',
+        'cmd_vel_stamped', 'voters', 'seed', 'model_robots', 'model_lidar', 'vehicles_file',
+        'broker', 'broker_port')}}
 RESPAWN_FIRST_S, RESPAWN_MAX_S = 1.0, 30.0
 # A node that ran this long had started well: its next death is a new story [s].
 RESPAWN_FORGET_S = 60.0
@@ -320,6 +325,24 @@ def common_of(given: Dict[str, str]) -> dict:
             'action': 'action' in given and truth_of(given, 'action')}
 
 
+def fields_of(given: Dict[str, str], *kinds: str) -> dict:
+    """
+    Return the fields of a FleetPlan that follow from arguments of the same name in every file.
+
+    kinds: of the nodes that are launched, as `FleetPlan` names their parameter files.
+    """
+    found = {f'{kind}_files': files_of(given, 'params_file', f'{kind}_params_file')
+             for kind in kinds}
+    return {**common_of(given), **found, **(gateway_of(given) if 'gateway_port' in given else {}),
+            'coordinators': names_of(given, 'voters') if 'voters' in given else ()}
+
+
+def fleet_plan(given: Dict[str, str], *kinds: str, **more: Any) -> FleetPlan:
+    """Return the plan with `fields_of`, the data folder if there is one, and `more`."""
+    return FleetPlan(**fields_of(given, *kinds), **more,
+                     data_dir=data_dir_of(given) if 'data_dir' in given else '')
+
+
 def gateway_of(given: Dict[str, str]) -> dict:
     """Return the fields of a FleetPlan that GATEWAY's arguments, or GATEWAY_OPTION's, give."""
     keys = files_of(given, 'gateway_keys_file')
@@ -396,7 +419,7 @@ def robots_of(given: Dict[str, str]) -> tuple:
 
 def files_of(given: Dict[str, str], *names: str) -> tuple:
     """Return the files that arguments name, without those that are empty."""
-    return tuple(file_of(given, name) for name in names if given[name])
+    return tuple(file_of(given, name) for name in names if given.get(name))
 
 
 def file_of(given: Dict[str, str], name: str) -> str:

@@ -10,8 +10,7 @@ from launch.actions import ExecuteProcess
 from robot_swarm_orch.bringup import FleetPlan, simulated_fleet
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
-    common_of, count_of, files_of, fresh_dir, gateway_of, GATEWAY_OPTION, names_of, ORDERS,
-    truth_of)
+    count_of, fields_of, fresh_dir, GATEWAY_OPTION, ORDERS, PARAMS_FILES, truth_of, VOTERS)
 from robot_swarm_orch.sim.gazebo.engine import gazebo_environment
 from robot_swarm_orch.simtime.state import parse_speed
 
@@ -20,17 +19,14 @@ ARGUMENTS: Dict[str, Tuple[str, str]] = {
     'orders': ORDERS,
     'robots_per_process': ('50', 'maximum number of robots per edge node process; 1: one process '
                            'per robot'),
-    'voters': ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five'),
+    'voters': VOTERS,
     'seed': ('1', 'random seed of the simulation'),
     'speed': ('1', 'target real-time factor, such as 0.5 or 2, or max; a slow machine runs the '
               'fleet more slowly'),
     'real_time': ('false', "run the fleet on the steady clock instead of the simulator's: for "
                   'latency measurements, or with real robots or devices'),
     'truth_path': ('', 'output file for the ground truth, as JSON lines; empty: none'),
-    'robot_params_file': ('', 'parameter file of the edge nodes, see config/robot.yaml; empty: '
-                          'none'),
-    'coordinator_params_file': ('', 'parameter file of the coordinators, see '
-                                'config/coordinator.yaml; empty: none'),
+    **PARAMS_FILES,
     'data_dir': ('', 'directory for logs and journals; empty: a temporary directory, removed at '
                  'exit unless it has crash reports. A simulation starts from scratch and cannot '
                  'reuse an old log'),
@@ -51,16 +47,12 @@ def gazebo_window() -> ExecuteProcess:
 
 def warehouse_of(given: Dict[str, str], **more: Any) -> FleetPlan:
     """Return the plan: simulation, robots and coordinators; `more`: other fields of it."""
-    common = common_of(given)
+    common = fields_of(given, 'robot', 'coordinator', 'sim')
     # Robots are placed on this site: no parameter file may name another.
     common['yielding'] -= {'site_file'}
     return simulated_fleet(
-        common.pop('site_file'), count_of(given, 'robots'), **common, **gateway_of(given),
+        common.pop('site_file'), count_of(given, 'robots'), **common,
         robots_per_process=count_of(given, 'robots_per_process'),
         simulation_time='real_time' in given and not truth_of(given, 'real_time'),
-        speed=parse_speed(given.get('speed', '1')),
-        coordinators=names_of(given, 'voters'), seed=count_of(given, 'seed'),
-        truth_path=given['truth_path'], data_dir=given['data_dir'] or fresh_dir(),
-        robot_files=files_of(given, 'params_file', 'robot_params_file'),
-        coordinator_files=files_of(given, 'params_file', 'coordinator_params_file'),
-        sim_files=files_of(given, 'params_file'), **more)
+        speed=parse_speed(given.get('speed', '1')), seed=count_of(given, 'seed'),
+        truth_path=given['truth_path'], data_dir=given['data_dir'] or fresh_dir(), **more)

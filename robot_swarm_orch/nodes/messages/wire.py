@@ -155,15 +155,17 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
     def write_raft(self, message, cluster_id: str, group_id: int = 0) -> RaftMessage:
         """Return the envelope of a consensus message; group_id: of the sender's log."""
         from robot_swarm_orch.raft import encode  # late: robots load no consensus
-        return RaftMessage(site_id=self.site_id, cluster_id=cluster_id, sender=message.sender,
-                           to=message.to, version=RaftMessage.VERSION, payload=encode(message),
-                           group_id=group_id)
+        return self.envelope(encode(message), cluster_id, message.sender, group_id, message.to)
+
+    def envelope(self, payload: bytes, cluster_id: str, sender: str, group_id: int,
+                 to: str = '') -> RaftMessage:
+        """Return the message in which a coordinator sends some bytes."""
+        return RaftMessage(site_id=self.site_id, cluster_id=cluster_id, sender=sender, to=to,
+                           version=RaftMessage.VERSION, payload=payload, group_id=group_id)
 
     def write_site(self, value: SiteWord, cluster_id: str, sender: str) -> RaftMessage:
         """Return the message of the site that the fleet has."""
-        return RaftMessage(site_id=self.site_id, cluster_id=cluster_id, sender=sender,
-                           version=RaftMessage.VERSION, payload=codec.pack(value),
-                           group_id=self.group_id)
+        return self.envelope(codec.pack(value), cluster_id, sender, self.group_id)
 
     def read_site(self, msg: RaftMessage) -> SiteWord:
         """Return the site that the fleet has; from then on its nodes are known here."""

@@ -17,7 +17,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_time, write_ack
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet
+from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.simtime.follower import Follower
 from robot_swarm_orch.simtime.state import ClockState, TickAck
@@ -71,14 +71,6 @@ def sleep(for_s: float, ears: Optional[WaitSet]) -> bool:
     if ears is not None:
         return ears.wait(for_s)
     time.sleep(for_s)
-    return False
-
-
-def wait_for_message(inbox: Inbox, own: WaitSet, ears: Optional[WaitSet], for_s: float) -> bool:
-    """Wait for a message in `inbox`, which `own` listens to; return whether `ears` got one."""
-    if ears is not None:
-        return ears.wait(for_s, inbox)
-    own.wait(for_s)
     return False
 
 
@@ -158,8 +150,11 @@ class FollowerClock(ObserverClock):
         delay_s = state.delay_s(due_s, time.monotonic())
         if delay_s > 0.0 or due_s <= state.limit_s:
             received = sleep(min(delay_s, WAIT_MAX_S), ears)
+        elif ears is not None:
+            received = ears.wait(WAIT_MAX_S, self._inbox)
         else:
-            received = wait_for_message(self._inbox, self._ears, ears, WAIT_MAX_S)
+            self._ears.wait(WAIT_MAX_S)
+            received = False
         self.poll()
         return received
 

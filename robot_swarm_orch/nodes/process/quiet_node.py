@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Minimal nodes that own polled endpoints, and their remapping rules."""
 
+from itertools import pairwise
 from typing import Iterable, List, Optional, Sequence
 
 from rclpy.node import Node
@@ -33,16 +34,10 @@ def remappings(argv: Iterable[str]) -> List[str]:
     They are what a quiet node of a single robot must obey: `-r odom:=odometry/filtered`.
     """
     rules: List[str] = []
-    inside = expect = False
-    for word in argv:
-        if word == '--ros-args':
-            inside = True
-        elif word == '--' and inside:
-            inside = False
-        elif inside and word in ('-r', '--remap'):
-            expect = True
-            continue
-        elif expect and not word.split(':=')[0].split(':')[-1] in ('__node', '__ns', '__name'):
-            rules += ['-r', word]
-        expect = False
+    inside = False
+    for word, rule in pairwise(argv):
+        inside = word == '--ros-args' or inside and word != '--'
+        if inside and word in ('-r', '--remap') and (
+                rule.split(':=')[0].split(':')[-1] not in ('__node', '__ns', '__name')):
+            rules += ['-r', rule]
     return ['--ros-args', *rules] if rules else []

@@ -188,10 +188,7 @@ class FleetRobot:
         if not messages:
             return ()
         words = []
-        for msg in messages:
-            word = self._wire.hear(read, msg)
-            if word is None:
-                continue
+        for word in self._wire.hear_all(read, messages):
             if word.robot == self.robot:
                 words.append(word)
             else:

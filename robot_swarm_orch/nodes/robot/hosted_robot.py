@@ -79,23 +79,19 @@ class HostedRobot(FleetRobot):
         self._odom_frame = None
         self._docking = None if options.docking != 'nav2' else Nav2Docking(
             agent.robot, node, options.cmd_vel_stamped, agent.config.watchdog_s)
-        self._open_inputs()
-        self._open_outputs(options)
+        self._open(options)
         self._source = self._pose_source(options, prefix, host)
         self._level_out = self._pose_out = None
         if options.pose_source != 'odom' and agent.site is not None:
             self.program.levels = LevelMaps()
 
-    def _open_inputs(self):
-        """Open the polled subscriptions."""
+    def _open(self, options):
+        """Open the polled subscriptions and the publishers."""
         inbox = self._inbox
         self._odom_in, self._scan_in = inbox(topics.ODOM), inbox(topics.SCAN)
         self._battery_in, self._load_in = inbox(topics.BATTERY_STATE), inbox(topics.LOAD_STATE)
         self._manual_in = inbox(topics.MANUAL)
         self._poses_in = self._localiser = None
-
-    def _open_outputs(self, options):
-        """Open the publishers."""
         stamped = options.cmd_vel_stamped
         self._motion = MotionWriter(self._header if stamped else None)
         self._cmd_vel = None
