@@ -25,13 +25,14 @@ By MQTT a device may have `max_age_s` and `availability` (`freshness.py`), and `
 
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Dict, List, Mapping, NamedTuple
+from typing import Collection, Dict, List, Mapping, NamedTuple
 
+from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.freshness import UNLIMITED
 from robot_swarm_orch.devices.request_repeats import NEVER
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.sections import located
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 BITS = ('coil', 'input', 'register')
@@ -66,6 +67,7 @@ class DeviceTable:
         return name in self.doors or name in self.panels or name in self.buttons
 
 
+_PAYLOAD = (str, int, float)
 _SERVERS: Dict[str, Document] = {
     'mqtt': {'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool,
              'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str,
@@ -76,49 +78,33 @@ _SERVERS: Dict[str, Document] = {
 def read_table(path: str) -> DeviceTable:
     """Return a table, checked; ConfigError names what is wrong."""
     drawn = read_yaml(Path(path), 'device table')
-    kinds = [kind for kind in _SERVERS if isinstance(drawn, dict) and kind in drawn]
-    if len(kinds) != 1 or not {kinds[0]} < set(drawn) <= {
-            kinds[0], 'doors', 'panels', 'buttons'}:
-        raise ConfigError(f'the device table {path}: it must contain doors, panels or buttons, '
-                          f'and exactly one connection out of {", ".join(_SERVERS)}; see '
-                          'docs/how_to/devices.md')
-    kind, panels = kinds[0], drawn.get('panels', {})
-    buttons = drawn.get('buttons', {})
-    if not isinstance(buttons, dict):
-        raise ConfigError(f'the device table {path}: buttons must map names to buttons')
-    for name, button in buttons.items():
-        why_not = _check_button(kind, button)
-        if why_not:
-            raise ConfigError(f'the device table {path}: {name}: {why_not}')
+    with located(f'the device table {path}'):
+        return _table(drawn)
+
+
+def _table(drawn: Json) -> DeviceTable:
+    kinds = [kind for kind in _SERVERS if _has(drawn, [kind], ('doors', 'panels', 'buttons'))]
+    check(bool(kinds) and len(drawn) > 1, 'it must contain doors, panels or buttons, and exactly '
+          f'one connection out of {", ".join(_SERVERS)}; see docs/how_to/devices.md')
+    kind, panels, buttons = kinds[0], drawn.get('panels', {}), drawn.get('buttons', {})
     doors = drawn.get('doors', {} if panels or buttons else None)
-    server = drawn[kind]
-    known = _SERVERS[kind]
-    if not isinstance(server, dict) or 'host' not in server or any(
-            not isinstance(value, known.get(name, type(None))) for name, value in server.items()):
-        raise ConfigError(f'the device table {path}: {kind} is {server!r}; it needs a host, and '
-                          f'may have {", ".join(known)}')
-    why_not = _check_timing(server) or (
-        _check_place('heartbeat', server['heartbeat']) if 'heartbeat' in server else '')
-    if why_not:
-        raise ConfigError(f'the device table {path}: {kind}: {why_not}')
-    if not isinstance(panels, dict):
-        raise ConfigError(f'the device table {path}: panels is {panels!r}; it must map names to '
-                          'fire panels')
-    if not isinstance(doors, dict) or not (doors or panels or buttons):
-        raise ConfigError(f'the device table {path}: doors is {doors!r}; it must map names to '
-                          'devices')
-    check = _check_mqtt if kind == 'mqtt' else _check_modbus
-    doors = {name: _by_openings(kind, door) for name, door in doors.items()}
-    for name, door in doors.items():
-        why_not = check(door)
-        if why_not:
-            raise ConfigError(f'the device table {path}: {name}: {why_not}')
-    for name, panel in panels.items():
-        why_not = (_check_mqtt_panel if kind == 'mqtt' else _check_modbus_panel)(panel)
-        if why_not:
-            raise ConfigError(f'the device table {path}: {name}: {why_not}')
-    return DeviceTable(kind, server, *({str(name): drawn for name, drawn in some.items()}
-                                       for some in (doors, panels, buttons)))
+    _check_server(kind, drawn[kind])
+    check(isinstance(buttons, dict), 'buttons must map names to buttons')
+    check(isinstance(panels, dict), f'panels is {panels!r}; it must map names to fire panels')
+    check(isinstance(doors, dict) and bool(doors or panels or buttons),
+          f'doors is {doors!r}; it must map names to devices')
+    parts = {name: _by_openings(kind, door) for name, door in doors.items()}, panels, buttons
+    for devices, check_device in zip(parts, _CHECKS[kind]):
+        for name, device in devices.items():
+            with located(str(name)):
+                check_device(device)
+    return DeviceTable(kind, drawn[kind], *(
+        {str(name): device for name, device in devices.items()} for devices in parts))
+
+
+def is_topic_name(topic: str) -> bool:
+    """Return whether messages can be published on an MQTT topic."""
+    return bool(topic) and set(topic).isdisjoint('+#\0')
 
 
 def openings_in(words: Mapping[str, Json]) -> List[str]:
@@ -140,103 +126,107 @@ def _by_openings(kind: str, door: Json) -> Json:
     return {part: named(part, told) for part, told in door.items()}
 
 
-def _check_mqtt(door: Json) -> str:
-    """Return what is wrong with a door, '' if nothing."""
-    openings: Dict[str, List[str]] = {}
-    for part, most in (('ask', {'topic', 'shut'}), ('say', {'topic', 'shut', 'fault'})):
-        told: Json = door.get(part) if isinstance(door, dict) else None
-        names = openings[part] = openings_in(told) if isinstance(told, dict) else []
-        if not names or not {'topic', 'shut'} <= set(told) <= {*most, *names} or any(
-                not isinstance(word, (str, int, float)) for word in told.values()):
-            return (f'{part} is {told!r}; it must be {{topic: ..., open: ..., shut: ...}}, or for '
-                    'a lift {topic: ..., shut: ...} with a payload for each level')
-    return _check_openings(openings['ask'], openings['say']) or _check_timing(door)
+def _has(entry: Json, needs: Collection[str], may: Collection[str] = ()) -> bool:
+    """Return whether an entry is a mapping with the keys that it needs, and no unknown ones."""
+    return isinstance(entry, dict) and set(needs) <= set(entry) <= {*needs, *may}
 
 
-def _check_timing(entry: Mapping[str, Json]) -> str:
-    """Return what is wrong with `max_age_s`, `repeat_s` or `availability`, '' if nothing."""
+def _check_server(kind: str, server: Json) -> None:
+    known = _SERVERS[kind]
+    check(isinstance(server, dict) and 'host' in server and all(
+        isinstance(value, known.get(name, type(None))) for name, value in server.items()),
+        f'{kind} is {server!r}; it needs a host, and may have {", ".join(known)}')
+    with located(kind):
+        _check_timing(server)
+        if 'heartbeat' in server:
+            _check_place('heartbeat', server['heartbeat'])
+
+
+def _check_timing(entry: Mapping[str, Json]) -> None:
     for key, off in (('max_age_s', UNLIMITED), ('repeat_s', NEVER)):
         value = entry.get(key, off)
-        if value != off and not (type(value) in (int, float) and 0.1 <= value <= 86400):
-            return f'{key} is {value!r}; it must be seconds, from 0.1 to 86400, or {off}'
+        check(value == off or type(value) in (int, float) and 0.1 <= value <= 86400,
+              f'{key} is {value!r}; it must be seconds, from 0.1 to 86400, or {off}')
     will = entry.get('availability', {'topic': ''})
-    if not isinstance(will, dict) or not {'topic'} <= set(will) <= {'topic', 'online'} or any(
-            type(word) not in (str, int) for word in will.values()):
-        return (f'availability is {will!r}; it must be {{topic: ..., online: ...}}, with the '
-                'payload in quotes')
-    return ''
+    check(_has(will, ['topic'], ['online']) and set(map(type, will.values())) <= {str, int},
+          f'availability is {will!r}; it must be {{topic: ..., online: ...}}, with the payload in '
+          'quotes')
 
 
-def _check_openings(asked: List[str], said: List[str]) -> str:
-    """Return what is wrong with what a door may be asked for, and may say, '' if nothing."""
-    if sorted(asked) != sorted(said):
-        return (f'its requests are {", ".join(asked)}, but its states are {", ".join(said)}: they '
-                'must have the same names')
-    if OPEN in asked and len(asked) > 1 or len(asked) == 1 and OPEN not in asked:
-        return (f'its requests are {", ".join(asked)}: a door needs open, and a lift at least two '
-                'levels')
-    return ''
+def _check_openings(asked: List[str], said: List[str]) -> None:
+    """Check what a door may be asked for against what it may report."""
+    requests = f'its requests are {", ".join(asked)}'
+    check(sorted(asked) == sorted(said),
+          f'{requests}, but its states are {", ".join(said)}: they must have the same names')
+    check((OPEN in asked) == (len(asked) == 1),
+          f'{requests}: a door needs open, and a lift at least two levels')
 
 
-def _check_modbus(door: object) -> str:
-    """Return what is wrong with a door, '' if nothing."""
-    if not isinstance(door, dict) or not {'ask', OPEN} <= set(door) <= {
-            'ask', OPEN, 'shut', 'fault'}:
-        return f'it is {door!r}; it needs ask and open, and may have shut and fault'
+def _check_place(part: str, place: Json) -> None:
+    """Check where a PLC keeps a bit."""
+    check(any(_has(place, keys) for keys in (['coil'], ['input'], ['register', 'bit']))
+          and all(type(number) is int and 0 <= number < 65536 for number in place.values()),
+          f'{part} is {place!r}; it must be {{coil: N}}, {{input: N}} or {{register: N, bit: B}}')
+
+
+def _check_mqtt_door(door: Json) -> None:
+    for part, may in (('ask', ()), ('say', ('fault',))):
+        told: Json = door.get(part) if isinstance(door, dict) else None
+        names = openings_in(told) if isinstance(told, dict) else []
+        check(bool(names) and _has(told, ('topic', 'shut', *names), may)
+              and all(isinstance(word, _PAYLOAD) for word in told.values()),
+              f'{part} is {told!r}; it must be {{topic: ..., open: ..., shut: ...}}, or for a '
+              'lift {topic: ..., shut: ...} with a payload for each level')
+    _check_openings(openings_in(door['ask']), openings_in(door['say']))
+    _check_timing(door)
+
+
+def _check_modbus_door(door: Json) -> None:
+    check(_has(door, ('ask', OPEN), ('shut', 'fault')),
+          f'it is {door!r}; it needs ask and open, and may have shut and fault')
     for part, told in door.items():
-        places = told if part in ('ask', OPEN) and isinstance(told, dict) and told else {
-            part: told}
-        for name, place in places.items():
-            why_not = _check_place(part if name in (OPEN, part) else f'{part}: {name}', place)
-            if why_not:
-                return why_not
-            if part == 'ask' and 'coil' not in place:
-                return f'ask is {place!r}; only a coil can be written'
-    return _check_openings(list(door['ask']), list(door[OPEN]))
+        has_levels = part in ('ask', OPEN) and isinstance(told, dict) and told
+        for name, place in told.items() if has_levels else [(part, told)]:
+            _check_place(part if name in (OPEN, part) else f'{part}: {name}', place)
+            check(part != 'ask' or 'coil' in place,
+                  f'ask is {place!r}; only a coil can be written')
+    _check_openings(list(door['ask']), list(door[OPEN]))
 
 
-def _check_place(part: str, place: Json) -> str:
-    """Return what is wrong with where a PLC keeps a bit, '' if nothing."""
-    kinds = [kind for kind in BITS if isinstance(place, dict) and kind in place]
-    rest = {'register', 'bit'} if kinds == ['register'] else set(kinds)
-    if len(kinds) != 1 or set(place) != rest or any(
-            type(number) is not int or not 0 <= number < 65536 for number in place.values()):
-        return (f'{part} is {place!r}; it must be {{coil: N}}, {{input: N}} or '
-                '{register: N, bit: B}')
-    return ''
+def _check_mqtt_panel(panel: Json) -> None:
+    words = ('topic', ALARM, QUIET)
+    check(_has(panel, words, ('fault', 'max_age_s', 'availability'))
+          and all(isinstance(panel.get(key, ''), _PAYLOAD) for key in (*words, 'fault')),
+          f'it is {panel!r}; it must be {{topic: ..., alarm: ..., quiet: ...}}')
+    _check_timing(panel)
 
 
-def _check_button(kind: str, button: Json) -> str:
-    """Return what is wrong with a button, '' if nothing."""
-    needs, may = ({'topic', 'pressed'}, {'released'}) if kind == 'mqtt' else ({'pressed'}, set())
-    if not isinstance(button, dict) or not needs <= set(button) <= {*needs, *may, 'debounce_s'}:
-        return (f'it is {button!r}; it needs {" and ".join(sorted(needs))}, and may have '
-                + ' and '.join(sorted({*may, 'debounce_s'})))
+def _check_modbus_panel(panel: Json) -> None:
+    check(_has(panel, (), (ALARM, QUIET, 'fault')) and (ALARM in panel or QUIET in panel),
+          f'it is {panel!r}; it needs alarm or quiet, and may have fault')
+    for part, place in panel.items():
+        _check_place(part, place)
+
+
+def _check_button(button: Json, needs: Collection[str], may: Collection[str]) -> None:
+    check(_has(button, needs, may),
+          f'it is {button!r}; it needs {" and ".join(needs)}, and may have {" and ".join(may)}')
     debounce_s = button.get('debounce_s', 0)
-    if type(debounce_s) not in (int, float) or not 0 <= debounce_s <= 3600:
-        return f'debounce_s is {debounce_s!r}; it must be seconds, from 0 to 3600'
-    if kind == 'modbus':
-        return _check_place('pressed', button['pressed'])
-    if any(type(button.get(key, '')) not in (str, int) for key in (*needs, *may)):
-        return 'its topic and payloads must be text in quotes'
-    topic = str(button['topic'])
-    return '' if topic and set(topic).isdisjoint('+#\0') else (
-        'its topic must not be empty or contain + or #')
+    check(type(debounce_s) in (int, float) and 0 <= debounce_s <= 3600,
+          f'debounce_s is {debounce_s!r}; it must be seconds, from 0 to 3600')
 
 
-def _check_mqtt_panel(panel: object) -> str:
-    """Return what is wrong with a fire panel, '' if nothing."""
-    words = {'topic', ALARM, QUIET}
-    if isinstance(panel, dict) and words <= set(panel) <= words | {
-            'fault', 'max_age_s', 'availability'} and all(
-            isinstance(panel.get(key, ''), (str, int, float)) for key in (*words, 'fault')):
-        return _check_timing(panel)
-    return f'it is {panel!r}; it must be {{topic: ..., alarm: ..., quiet: ...}}'
+def _check_mqtt_button(button: Json) -> None:
+    _check_button(button, ('pressed', 'topic'), ('debounce_s', 'released'))
+    check(all(type(button.get(key, '')) in (str, int) for key in ('topic', 'pressed', 'released')),
+          'its topic and payloads must be text in quotes')
+    check(is_topic_name(str(button['topic'])), 'its topic must not be empty or contain + or #')
 
 
-def _check_modbus_panel(panel: object) -> str:
-    """Return what is wrong with a fire panel, '' if nothing."""
-    if not isinstance(panel, dict) or not {ALARM, QUIET} & set(panel) or not set(panel) <= {
-            ALARM, QUIET, 'fault'}:
-        return f'it is {panel!r}; it needs alarm or quiet, and may have fault'
-    return next(filter(None, (_check_place(part, place) for part, place in panel.items())), '')
+def _check_modbus_button(button: Json) -> None:
+    _check_button(button, ['pressed'], ['debounce_s'])
+    _check_place('pressed', button['pressed'])
+
+
+_CHECKS = {'mqtt': (_check_mqtt_door, _check_mqtt_panel, _check_mqtt_button),
+           'modbus': (_check_modbus_door, _check_modbus_panel, _check_modbus_button)}

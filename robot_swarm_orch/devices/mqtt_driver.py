@@ -8,7 +8,8 @@ from typing import Callable, Deque, Dict, Iterable, Iterator, Mapping, Tuple
 
 from paho.mqtt.client import Client, MQTTMessage
 from robot_swarm_orch.devices.buttons import ButtonInputs
-from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable, openings_in
+from robot_swarm_orch.devices.device_table import (
+    DeviceSignal, DeviceTable, is_topic_name, openings_in)
 from robot_swarm_orch.devices.fire_panels import said_in_words
 from robot_swarm_orch.devices.freshness import MAX_AGE_S, max_age_s, Message, TrackedState
 from robot_swarm_orch.devices.mqtt import BrokerConfig, MqttMessage
@@ -69,16 +70,16 @@ class MqttDriver:
         self._topics = {name: _topics_of(device, name not in table.panels)
                         for name, device in self._devices.items()}
         self._invalid = {name: topic for name, topics in self._topics.items()
-                         for topic in topics if not _is_topic_name(topic)}
+                         for topic in topics if not is_topic_name(topic)}
         self._invalid.update((name, str(door['ask']['topic'])) for name, door in
-                             table.doors.items() if not _is_topic_name(str(door['ask']['topic'])))
+                             table.doors.items() if not is_topic_name(str(door['ask']['topic'])))
         self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons)
         self._start_over(0)
         self._broker = _DeviceBroker(
             BrokerConfig(**{_FIELDS.get(name, name): value for name, value in
                             table.server.items() if name != 'max_age_s'}),
             sorted({topic for topics in self._topics.values() for topic in topics
-                    if _is_topic_name(topic)}
+                    if is_topic_name(topic)}
                    | {str(button['topic']) for button in table.buttons.values()}), clock)
         self._broker.start()
 
@@ -163,10 +164,6 @@ def _topics_of(device: Mapping[str, Json], is_door: bool) -> Tuple[str, ...]:
     """Return a device's state topic, then its availability topic if it has one."""
     parts = device['say'] if is_door else device, device.get('availability')
     return tuple(str(part['topic']) for part in parts if part)
-
-
-def _is_topic_name(topic: str) -> bool:
-    return bool(topic) and set(topic).isdisjoint('+#\0')
 
 
 def _door_state(payloads: Mapping[str, Json], payload: str) -> DeviceSignal:

@@ -61,7 +61,7 @@ def test_real_robots_are_named_instead_of_counted(written, tmp_path):
     ({'a': {'domain': 1, 'metrics_port': 9100}, 'b': {'domain': 2, 'metrics_port': 9102}},
      'shards a and b both use metrics port 9102'),
     ({'a': {}}, 'shard a: domain is missing'),
-    ({'a': {'domain': 102}}, 'shard a: domain 102 must be between 0 and 101'),
+    ({'a': {'domain': 102}}, 'shard a: domain is 102: it must be a whole number from 0 to 101'),
     ({'a': {'domain': '7'}}, "shard a: domain is '7': it must be a whole number"),
     ({'a': {'domain': 1, 'robot': 3}}, "unknown key 'robot': did you mean 'robots'"),
     ({'a': {'domain': 1, 'robots': 3, 'robot_ids': ['r1']}}, 'not both'),

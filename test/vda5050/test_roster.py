@@ -30,7 +30,7 @@ vehicles:
 
 
 @pytest.mark.parametrize('line, words', [
-    ('{robot: agv1, version: 2.1, serial_number: 1}', 'vehicle agv1: manufacturer missing'),
+    ('{robot: agv1, version: 2.1, serial_number: 1}', 'vehicle agv1: manufacturer is missing'),
     ('{robot: agv1, manufacturer: K, version: 9, serial_number: 1}', "'9' is not 2.0, 2.1 or 3.0"),
     ('{robot: a b, manufacturer: K, version: 2.1, serial_number: 1}', 'not a valid robot id'),
     ('{robot: agv1, manufacturer: K, version: 2.1, serial_number: a/b}', 'part of a topic'),
@@ -38,7 +38,7 @@ vehicles:
      "unknown key 'street_ahead': did you mean 'streets_ahead'"),
     ('{robot: agv1, manufacturer: K, version: 2.1, serial_number: 1, repeat_s: soon}',
      "repeat_s is 'soon': it must be a number"),
-    ('nonsense', 'vehicle 1: it must be a mapping')])
+    ('nonsense', 'vehicle 1: expected a mapping')])
 def test_a_wrong_vehicle_is_named_with_what_is_wrong(tmp_path, line, words):
     with pytest.raises(ConfigError) as error:
         read(tmp_path, f'vehicles:\n  - {line}\n')

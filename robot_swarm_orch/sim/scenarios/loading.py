@@ -15,10 +15,10 @@ from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
-from robot_swarm_orch.sim.scenarios.section import Section, shown
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.sections import Section, shown
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 SEED_MAX = 2 ** 63 - 1

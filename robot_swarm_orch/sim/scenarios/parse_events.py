@@ -11,10 +11,10 @@ from robot_swarm_orch.domain.operator_commands import (
     Blockage, generated_for, make_command, Pause, SlotWord)
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
-from robot_swarm_orch.sim.scenarios.section import Section
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import part_named, part_names, ways_in
 from robot_swarm_orch.site.node_names import read_ways
+from robot_swarm_orch.util.sections import Section
 
 _DESCRIBED = {one.name: one for one in generated_for(Interface.SCENARIO)}
 UNDONE_BY: Dict[str, str] = {

@@ -8,8 +8,8 @@ from typing import FrozenSet, Iterable, List, Set, Tuple
 from robot_swarm_orch.sim.scenarios.model import Condition, Event, Expectation
 from robot_swarm_orch.sim.scenarios.parse_events import Names
 from robot_swarm_orch.sim.scenarios.parse_fleet import place_or_node
-from robot_swarm_orch.sim.scenarios.section import Section
 from robot_swarm_orch.types import OrderState
+from robot_swarm_orch.util.sections import Section
 
 EMPTY = 1e-9
 """A battery with a lower state of charge is empty."""

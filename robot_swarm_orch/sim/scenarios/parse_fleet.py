@@ -11,10 +11,10 @@ from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig,
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
-from robot_swarm_orch.sim.scenarios.section import parameter_names, Section, shown
 from robot_swarm_orch.sim.world import sized, WorldOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.util.sections import parameter_names, Section, shown
 from robot_swarm_orch.util.spelling import is_ros_name
 from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
 

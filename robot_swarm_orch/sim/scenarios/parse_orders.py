@@ -11,9 +11,9 @@ from robot_swarm_orch.domain.action_parameters import (
 from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.sim.scenarios.model import TimedOrder
-from robot_swarm_orch.sim.scenarios.section import Section
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Leg, Order, OrderKind
+from robot_swarm_orch.util.sections import Section
 
 LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 'action',
             'repeatable', 'parameters', 'pick_parameters', 'drop_parameters', 'confirm')

@@ -6,8 +6,8 @@ from typing import Tuple
 
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.walking import Point, SPEED_MPS, Walk
-from robot_swarm_orch.sim.scenarios.section import Section
 from robot_swarm_orch.site.format import FAR_M
+from robot_swarm_orch.util.sections import Section
 
 _KEYS = ('at', 'walks_to', 'trigger_m', 'stay_s', 'speed_mps', 'radius_m', 'hidden_from_lidar')
 _PEOPLE_MAX = 50

@@ -12,19 +12,20 @@ Reads the `maps` of a vehicles file: one entry for the site, or one for each lev
 
 from contextlib import suppress
 from dataclasses import dataclass
-from math import isfinite, radians
+from math import radians
 from typing import Dict, NamedTuple, Optional, Tuple, Union
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.util.documents import Document, Json
-from robot_swarm_orch.util.spelling import composed, did_you_mean
+from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.sections import Section
 from robot_swarm_orch.vda5050.json_fields import FAR_M
 from robot_swarm_orch.vda5050.navigation.map_transform import MapTransform
 
 MAPS_FORM: Dict[object, object] = {
     'level': str, 'map_id': str, 'points': [{'site': str, ...: None}], ...: None}
 """Where an entry has names, which stay text even if they look like numbers."""
+
+_AXES = ('x', 'y', 'degrees')
 
 
 class Measured(NamedTuple):
@@ -53,44 +54,31 @@ class MapSettings:
 def read_maps(entries: Json) -> Tuple[MapSettings, ...]:
     """Return the value of `maps`; ConfigError."""
     check(isinstance(entries, list), 'maps must be a list, with one entry for each map')
-    found = []
-    for number, entry in enumerate(entries, 1):
-        try:
-            found.append(_map(entry))
-        except ConfigError as error:
-            raise ConfigError(f'map {number}: {error}') from error
-    return tuple(found)
+    return tuple(map(_map, Section({'maps': entries}, '', None).items(
+        'maps', ('map_id', 'level', 'transform', 'error_m', 'points'))))
 
 
-def _map(entry: Json) -> MapSettings:
-    keys = _mapping('it', entry, ('map_id', 'level', 'transform', 'error_m', 'points'))
-    check(not {'transform', 'points'} <= set(keys), 'give either transform or points, not both')
-    for name in ('map_id', 'level'):
-        check(isinstance(keys.get(name, ''), str), f'{name} must be a name')
-    error_m = _number('error_m', keys.get('error_m', 0.0))
-    check(error_m >= 0.0, 'error_m must not be negative')
-    return MapSettings(keys.get('map_id', ''), composed(keys.get('level', '')),
-                       _transform(keys['transform']) if 'transform' in keys else None, error_m,
-                       _points(keys['points']) if 'points' in keys else None)
+def _map(entry: Section) -> MapSettings:
+    map_id, level = entry.text('map_id', ''), entry.text('level', '')
+    transform = Section(entry.values.get('transform', {}), f'{entry.where}, transform', _AXES)
+    pairs = entry.items('points', Measured._fields)
+    with entry.locating():
+        check(not {'transform', 'points'} <= set(entry.values),
+              'give either transform or points, not both')
+        error_m = _number('error_m', entry.values.get('error_m', 0.0))
+        check(error_m >= 0.0, 'error_m must not be negative')
+        x_m, y_m, degrees = (_number(f'transform: {name}', transform.values.get(name, 0.0))
+                             for name in _AXES)
+    return MapSettings(
+        map_id, level, MapTransform(x_m, y_m, radians(degrees)) if 'transform' in entry else None,
+        error_m, tuple(map(_measured, pairs)) if 'points' in entry else None)
 
 
-def _transform(value: Json) -> MapTransform:
-    names = ('x', 'y', 'degrees')
-    keys = _mapping('transform', value, names)
-    x_m, y_m, degrees = (_number(f'transform: {name}', keys.get(name, 0.0)) for name in names)
-    return MapTransform(x_m, y_m, radians(degrees))
-
-
-def _points(value: Json) -> Tuple[Measured, ...]:
-    check(isinstance(value, list), 'points must be a list of {site: NODE, vehicle: [x, y]}')
-    found = []
-    for number, pair in enumerate(value, 1):
-        keys = _mapping(f'point {number}', pair, ('site', 'vehicle'))
-        site = keys.get('site')
-        found.append(Measured(
-            site if isinstance(site, str) else _point(f'point {number}: site', site),
-            _point(f'point {number}: vehicle', keys.get('vehicle'))))
-    return tuple(found)
+def _measured(pair: Section) -> Measured:
+    site = pair.values.get('site')
+    with pair.locating():
+        return Measured(site if isinstance(site, str) else _point('site', site),
+                        _point('vehicle', pair.values.get('vehicle')))
 
 
 def _point(what: str, value: Json) -> complex:
@@ -100,18 +88,10 @@ def _point(what: str, value: Json) -> complex:
     return complex(_number(what, value[0]), _number(what, value[1]))
 
 
-def _mapping(what: str, value: Json, known: Tuple[str, ...]) -> Document:
-    check(isinstance(value, dict), f'{what} must be a mapping with the keys {", ".join(known)}')
-    for name in value:
-        check(name in known, f'{what} has the unknown key {name!r}'
-              + (did_you_mean(str(name), known) or f': use {", ".join(known)}'))
-    return dict(value)
-
-
 def _number(what: str, value: Json) -> float:
     if isinstance(value, str):  # where a name may stand, coordinates are read as text too
         with suppress(ValueError):
             value = float(value)
-    check(type(value) in (int, float) and abs(value) <= 1e3 * FAR_M and isfinite(value),
+    check(type(value) in (int, float) and abs(value) <= 1e3 * FAR_M,
           f'{what} is {value!r}: it must be a number')
     return float(value)

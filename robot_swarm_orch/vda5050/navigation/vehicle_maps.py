@@ -8,6 +8,7 @@ from typing import Dict, Optional, Tuple
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.sections import located
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings, Measured
 from robot_swarm_orch.vda5050.navigation.map_transform import (
@@ -36,10 +37,8 @@ class VehicleMaps:
         self._by_level: Dict[str, VehicleMap] = {}
         for settings in options.maps or (MapSettings(),):
             map_id = settings.map_id or settings.level or options.map_id or site.name
-            try:
+            with located(f'map {map_id}'):
                 self._add(_resolved(site, settings, map_id, self.allowed_m + 1e-9))
-            except ConfigError as error:
-                raise ConfigError(f'map {map_id}: {error}') from error
 
     def _add(self, new: VehicleMap) -> None:
         check(not self._by_level or '' not in (new.level, *self._by_level),

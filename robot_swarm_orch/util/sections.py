@@ -1,10 +1,11 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Typed access to one mapping of a scenario file, with errors that say where it is."""
+"""Typed access to one mapping of a YAML file, with errors that say where it is."""
 
 from contextlib import contextmanager
 from dataclasses import fields, replace
-from typing import Collection, Dict, Iterator, List, Optional, Tuple, TYPE_CHECKING, TypeVar
+from typing import (
+    Collection, ContextManager, Dict, Iterator, List, Optional, Tuple, TYPE_CHECKING, TypeVar)
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.documents import Json
@@ -40,6 +41,16 @@ def parameter_names(config: 'DataclassInstance', without: Collection[str] = ()) 
     return [item.name for item in fields(config) if item.name not in without]
 
 
+@contextmanager
+def located(where: str) -> Iterator[None]:
+    """Begin the message of a ConfigError with where it is, such as a file or an entry of it."""
+    try:
+        yield
+    except ConfigError as error:
+        error.args = (f'{where}: {error}' if where else str(error),)
+        raise
+
+
 class Section:
     """A mapping whose keys were checked; its methods raise ConfigError."""
 
@@ -51,7 +62,7 @@ class Section:
         self.values: Dict[str, Json] = value
         for key in value:
             if keys is not None and key not in keys:
-                raise self.error(f'unknown key {shown(key)}{suggestion(key, keys)}')
+                raise self.error(f'unknown key {shown(key)}{suggestion(str(key), keys)}')
 
     def __contains__(self, key: str) -> bool:
         """Return whether a key is given."""
@@ -61,13 +72,9 @@ class Section:
         """Return an error about this mapping."""
         return ConfigError(f'{self.where}: {text}' if self.where else text)
 
-    @contextmanager
-    def locating(self) -> Iterator[None]:
+    def locating(self) -> ContextManager[None]:
         """Add the position of this mapping to errors of other code."""
-        try:
-            yield
-        except ConfigError as error:
-            raise self.error(str(error)) from error
+        return located(self.where)
 
     def _wrong(self, key: str, expected: str) -> ConfigError:
         found = shown(self.values[key]) if key in self else 'missing'
@@ -101,8 +108,8 @@ class Section:
                              f'which is {duration_s:g}')
         return time_s
 
-    def integer(self, key: str, default: int, low: int, high: int) -> int:
-        """Return a whole number within a range."""
+    def integer(self, key: str, default: Optional[int], low: int, high: int) -> int:
+        """Return a whole number within a range; without a default it must be given."""
         value = self.values.get(key, default)
         if type(value) is not int or not low <= value <= high:
             raise self._wrong(key, f'a whole number from {low} to {high}')
@@ -151,17 +158,16 @@ class Section:
         if not isinstance(value, list):
             raise self._wrong(key, 'a list, with a dash before each item')
         if len(value) > ITEMS_MAX:
-            raise self.error(f'{key} has {len(value)} items, more than {ITEMS_MAX}: split the '
-                             'scenario')
+            raise self.error(f'{key} has {len(value)} items, more than {ITEMS_MAX}: split the file')
         return [Section(item, f'{self._inside(key)}, item {number}', keys)
                 for number, item in enumerate(value, 1)]
 
-    def applied_to(self, config: Config) -> Config:
-        """Return a configuration with those of its fields replaced that are given here."""
+    def applied_to(self, config: Config, **parsed: Json) -> Config:
+        """Return a configuration with the fields that are given here; parsed: by the caller."""
         changes = {name: self._like(name, getattr(config, name))
-                   for name in parameter_names(config) if name in self}
+                   for name in parameter_names(config, parsed) if name in self}
         with self.locating():
-            return replace(config, **changes)
+            return replace(config, **changes, **parsed)
 
     def _like(self, key: str, default: object) -> Json:
         """Return a value of the same type as a default; the configuration checks its range."""
@@ -170,7 +176,7 @@ class Section:
         if isinstance(default, tuple):
             return self.texts(key)
         if isinstance(default, str):
-            return self.text(key)
+            return self.text(key, None if default else '')
         value, is_whole = self.values[key], isinstance(default, int)
         if type(value) not in ((int,) if is_whole else (int, float)) or abs(value) > 1e15:
             raise self._wrong(key, 'a whole number' if is_whole else 'a number without a unit')
