@@ -5,8 +5,7 @@
 from typing import Dict, Protocol
 
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable
-from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.missing_packages import importing, pip_install
 
 
 class Driver(Protocol):
@@ -24,13 +23,10 @@ class Driver(Protocol):
 
 def link_of(table: DeviceTable) -> Driver:
     """Return the way to the doors of a table; ConfigError without the library that it needs."""
-    try:
+    library = {'mqtt': 'paho-mqtt', 'modbus': 'pymodbus'}[table.kind]
+    with importing(f'{table.kind} devices need {library}: {pip_install(library)}'):
         if table.kind == 'mqtt':
             from robot_swarm_orch.devices.mqtt_driver import MqttDriver
             return MqttDriver(table)
         from robot_swarm_orch.devices.modbus_driver import ModbusDriver
         return ModbusDriver(table)
-    except ModuleNotFoundError as error:
-        library = {'mqtt': 'paho-mqtt', 'modbus': 'pymodbus'}[table.kind]
-        raise ConfigError(f'{table.kind} devices need {library}: {pip_install(library)} '
-                          f'({error})') from error

@@ -8,7 +8,7 @@ from typing import List, Optional
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS, Known, read_csv
-from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.missing_packages import importing, pip_install
 from robot_swarm_orch.util.spelling import did_you_mean
 
 FILE_MAX_BYTES = 32_000_000
@@ -52,11 +52,9 @@ def _content(path: str) -> bytes:
 
 def _sheets(data: bytes, path: str) -> List[Table]:
     """Return the sheets of an XLSX file; openpyxl is slow to import, and CSV needs none."""
-    try:
+    with importing(f'reading {path} needs openpyxl and defusedxml: '
+                   f'{pip_install("openpyxl defusedxml")}, or save it as .csv'):
         from robot_swarm_orch.sheets.xlsx_files import sheets_in
-    except ImportError as error:
-        raise ConfigError(f'reading {path} needs openpyxl and defusedxml: '
-                          f'{pip_install("openpyxl defusedxml")}, or save it as .csv') from error
     return list(sheets_in(data, path))
 
 

@@ -65,6 +65,7 @@ class _Reader:
     def __init__(self, listing: Listing, is_occupied: bool):
         """Look for places that are occupied, or for empty ones."""
         self._listing, self._is_occupied = listing, is_occupied
+        self._wrong = listing.wrong
         self._lists_loads = 'load' in listing.columns
         self._at: Dict[str, Held] = {}  # by place
         self._of: Dict[str, Held] = {}  # by load
@@ -125,9 +126,6 @@ class _Reader:
 
     def _leave_out(self, row: int, why: str) -> None:
         self._rows.setdefault(why, []).append(row)
-
-    def _wrong(self, row: int, field: str, words: str) -> None:
-        self._listing.wrong(row, field, words)
 
     def remarks(self) -> List[str]:
         """Return what people should know of how the rows were read."""

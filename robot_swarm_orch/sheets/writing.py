@@ -11,7 +11,7 @@ from typing import Callable, Dict, Iterable, List, Sequence, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import escaped, guarded, NAME_FIELDS
-from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.missing_packages import importing, pip_install
 
 Cell = Union[str, int, float, datetime, None]
 """What can be written: text, a number, a local time, nothing."""
@@ -63,14 +63,11 @@ def _in_csv(cell: Cell) -> Cell:
 
 
 def _xlsx(names: Sequence[str], rows: Iterable[Sequence[Cell]]) -> bytes:
-    try:
+    with importing(f'an .xlsx file needs openpyxl: {pip_install("openpyxl")}, or write .csv'):
         from openpyxl import Workbook
         from openpyxl.cell import WriteOnlyCell
         from openpyxl.cell.cell import ILLEGAL_CHARACTERS_RE
         from openpyxl.utils import get_column_letter
-    except ImportError as error:
-        raise ConfigError(f'an .xlsx file needs openpyxl: {pip_install("openpyxl")}, or write .csv'
-                          ) from error
     book = Workbook(write_only=True)
     sheet = book.create_sheet('Table')
     sheet.freeze_panes = 'A2'

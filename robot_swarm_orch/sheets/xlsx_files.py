@@ -26,10 +26,8 @@ from openpyxl.xml.constants import SHARED_STRINGS
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import COLUMNS_MAX, letter, Moment, Row, ROWS_MAX, Table
 from robot_swarm_orch.sheets.number_formats import plain_number, Show, show_of
-from robot_swarm_orch.sheets.xlsx_archive import Archive, TooLarge, UNPACKED_MAX_BYTES
+from robot_swarm_orch.sheets.xlsx_archive import Archive, TooLarge
 from robot_swarm_orch.util.spelling import composed
-
-__all__ = ['COLUMNS_MAX', 'NO_RESULT', 'read_sheets', 'sheets_in', 'UNPACKED_MAX_BYTES']
 
 NO_RESULT = '#NONE!'
 """What a cell says whose formula nobody has calculated, as in files that programs write."""
@@ -40,12 +38,6 @@ CHARACTERS_MAX = 32_000_000
 _STYLES_MAX = 200_000
 _TRUE = ('1', 'true')
 _Rows = List[Tuple[int, List[str]]]
-
-
-def read_sheets(path: str) -> Iterator[Table]:
-    """Return the sheets that people see, in their order; ConfigError for what is no such file."""
-    with open(path, 'rb') as file:
-        return sheets_in(file.read(UNPACKED_MAX_BYTES), path)
 
 
 def sheets_in(data: bytes, file: str) -> Iterator[Table]:

@@ -158,7 +158,8 @@ class Section:
         if not isinstance(value, list):
             raise self._wrong(key, 'a list, with a dash before each item')
         if len(value) > ITEMS_MAX:
-            raise self.error(f'{key} has {len(value)} items, more than {ITEMS_MAX}: split the file')
+            raise self.error(f'{key} has {len(value)} items, more than {ITEMS_MAX}: split the '
+                             'file')
         return [Section(item, f'{self._inside(key)}, item {number}', keys)
                 for number, item in enumerate(value, 1)]
 

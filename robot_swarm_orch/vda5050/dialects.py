@@ -53,6 +53,15 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'geometry': ('agvGeometry', 'agvGeometry', 'mobileRobotGeometry'),
     'envelope': ('polygonPoints', 'polygonPoints', 'vertices'),
     'envelope_name': ('set', 'set', 'envelope2dId'),
+    'kinematics': ('agvKinematic', 'agvKinematic', 'mobileRobotKinematics'),
+    'class': ('agvClass', 'agvClass', 'mobileRobotClass'),
+    'load': ('maxLoadMass', 'maxLoadMass', 'maximumLoadMass'),
+    'slowest': ('speedMin', 'speedMin', 'minimumSpeed'),
+    'acceleration': ('accelerationMax', 'accelerationMax', 'maximumAcceleration'),
+    'lowest': ('heightMin', 'heightMin', 'minimumHeight'),
+    'highest': ('heightMax', 'heightMax', 'maximumHeight'),
+    'state_interval': ('minStateInterval', 'minStateInterval', 'minimumStateInterval'),
+    'differential': ('DIFF', 'DIFF', 'DIFFERENTIAL'),
 }
 _LEVEL = re.compile(r'[^/+#$\s]+')
 

@@ -12,8 +12,6 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.vda5050.dialects import Address
 
-"""A longer message is rejected without being parsed."""
-
 FAR_M = 1e6
 """No coordinate is larger [m]."""
 

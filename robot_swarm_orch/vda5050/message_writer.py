@@ -5,7 +5,7 @@
 from datetime import datetime, timezone
 import json
 from math import atan2, isfinite, remainder, tau
-from typing import Dict, Iterable, Optional, Sequence, Tuple
+from typing import Dict, Iterable, Sequence, Tuple
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
 from robot_swarm_orch.site import Site
@@ -14,6 +14,7 @@ from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.dialects import Address, Dialect
 from robot_swarm_orch.vda5050.factsheet import Factsheet
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
+from robot_swarm_orch.vda5050.options import VehicleOptions
 from robot_swarm_orch.vda5050.parameter_values import for_vehicle
 from robot_swarm_orch.vda5050.released_base import Action, Stop
 
@@ -47,13 +48,9 @@ class Names:
 class MessageWriter:
     """Writes to one vehicle; each topic counts its own messages."""
 
-    def __init__(self, address: Address, names: Names, map_id: str,
-                 always_sends_speed: bool = False, maps: Optional[VehicleMaps] = None,
-                 global_orientation: bool = False):
-        """Begin with message 0 of each topic; without `maps`, `map_id` has the site's frame."""
-        self._maps, self._global_orientation = maps, global_orientation
-        self._always_sends_speed = always_sends_speed
-        self._address, self._names, self._map_id = address, names, map_id
+    def __init__(self, address: Address, names: Names, maps: VehicleMaps, options: VehicleOptions):
+        """Begin with message 0 of each topic."""
+        self._address, self._names, self._maps, self._options = address, names, maps, options
         self._written: Dict[str, int] = {}
 
     def order(self, order_id: str, update_id: int, first: int, stops: Sequence[Stop],
@@ -66,14 +63,12 @@ class MessageWriter:
 
     def on_map(self, node: int, pose: Pose) -> Tuple[str, Pose]:
         """Return the id of the vehicle's map at a node, and a pose of the site on that map."""
-        if self._maps is None:
-            return self._map_id, pose
         found = self._maps.at(self._names.site, node)
         return found.map_id, found.transform.to_vehicle(pose)
 
     def sends_speed(self, sheet: Factsheet) -> bool:
         """Return whether edges carry their speed limit for a vehicle with this factsheet."""
-        return self._always_sends_speed or sheet.takes(
+        return self._options.obeys_max_speed or sheet.takes(
             f'order.edges.{self._address.dialect["maximum_speed"]}')
 
     def fits(self, stops: Sequence[Stop], sheet: Factsheet) -> bool:
@@ -136,7 +131,7 @@ class MessageWriter:
 
     def _orientation(self, before: Stop, stop: Stop, offset_rad: float) -> Tuple[str, float]:
         """Return the type and the angle of an edge's orientation."""
-        if not self._global_orientation:
+        if not self._options.global_orientation:
             return 'TANGENTIAL', offset_rad
         dx_m, dy_m = self._names.site.xy[stop.node] - self._names.site.xy[before.node]
         is_turn = before.node == stop.node

@@ -54,25 +54,11 @@ def _loads(reading: Optional[LoadReading]) -> List[Document]:
     return [{'weight': reading.load_mass_kg} if is_known else {}]
 
 
-_FORMS = {
-    # what it is: how versions 2 and 3 name it
-    'kinematics': ('agvKinematic', 'mobileRobotKinematics'),
-    'class': ('agvClass', 'mobileRobotClass'),
-    'load': ('maxLoadMass', 'maximumLoadMass'),
-    'slowest': ('speedMin', 'minimumSpeed'),
-    'acceleration': ('accelerationMax', 'maximumAcceleration'),
-    'lowest': ('heightMin', 'minimumHeight'),
-    'highest': ('heightMax', 'maximumHeight'),
-    'state_interval': ('minStateInterval', 'minimumStateInterval'),
-}
-
-
 def factsheet(robot: Any) -> Document:
     """Return the body of the factsheet of a robot (`robot.VdaRobot`)."""
-    config, address = robot.config, robot.address
-    words, side_m = address.dialect, round(1.414 * config.footprint_radius_m, 3)
+    config, words = robot.config, robot.address.dialect
+    side_m = round(1.414 * config.footprint_radius_m, 3)
     length_m, width_m = robot.size_m or (side_m, side_m)
-    own = {what: names[address.version == '3.0'] for what, names in _FORMS.items()}
     actions = [{'actionType': kind, 'pauseAllowed': False,
                 'actionScopes': ['NODE', 'INSTANT'] if kind in robot.also_instant else ['NODE'],
                 'cancelAllowed': True} for kind in (*robot.load_actions, *config.tools)]
@@ -91,18 +77,18 @@ def factsheet(robot: Any) -> Document:
                 *({'parameter': f'order.{name}', 'support': 'SUPPORTED'} for name in supported)]
     return {
         'typeSpecification': {
-            'seriesName': robot.type.series_name, own['class']: robot.type.vehicle_class,
-            own['kinematics']: 'DIFFERENTIAL' if address.version == '3.0' else 'DIFF',
-            own['load']: config.payload_max_kg, 'localizationTypes': ['NATURAL'],
+            'seriesName': robot.type.series_name, words['class']: robot.type.vehicle_class,
+            words['kinematics']: words['differential'],
+            words['load']: config.payload_max_kg, 'localizationTypes': ['NATURAL'],
             'navigationTypes': ['VIRTUAL_LINE_GUIDED']},
         'physicalParameters': {
-            words['top_speed']: config.speed_mps, own['slowest']: 0.01,
-            own['acceleration']: config.acceleration_mps2, words['braking']: config.brake_mps2,
-            own['lowest']: robot.type.height_m, own['highest']: robot.type.height_m,
+            words['top_speed']: config.speed_mps, words['slowest']: 0.01,
+            words['acceleration']: config.acceleration_mps2, words['braking']: config.brake_mps2,
+            words['lowest']: robot.type.height_m, words['highest']: robot.type.height_m,
             'length': length_m, 'width': width_m},
         'protocolLimits': {
             words['string_limits']: {words['message_length']: LARGEST_BYTES},
             words['array_limits']: {},
-            'timing': {words['order_interval']: 0.0, own['state_interval']: 0.1}},
+            'timing': {words['order_interval']: 0.0, words['state_interval']: 0.1}},
         'protocolFeatures': {'optionalParameters': optional, words['actions']: actions},
         words['geometry']: {}, 'loadSpecification': {}}

@@ -27,9 +27,8 @@ _NAMED_S = 30.0
 class StateTracker:
     """Listens to one vehicle."""
 
-    def __init__(self, address: Address, options: VehicleOptions, map_id: str,
-                 maps: Optional[Mapping[str, VehicleMap]] = None):
-        """Have heard nothing yet; maps: the vehicle's own by id, else only `map_id`."""
+    def __init__(self, address: Address, options: VehicleOptions, maps: Mapping[str, VehicleMap]):
+        """Have heard nothing yet; maps: those of the vehicle, by id."""
         self.topics = {address.topic(kind): kind for kind in HEARD}
         self.now_s = 0.0
         self.connection = ''
@@ -41,8 +40,7 @@ class StateTracker:
         self.place_s = -inf
         self.motion = STANDSTILL
         self.refused: Dict[str, int] = {}
-        self._address, self._options = address, options
-        self._maps = maps or {map_id: VehicleMap(map_id)}
+        self._address, self._options, self._maps = address, options, maps
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
         self._connected: Tuple[object, ...] = ()  # the last connection message
         self._last_refused, self._last_refused_s = '', -inf

@@ -87,12 +87,11 @@ class Vehicle:
                  options: VehicleOptions = VehicleOptions()):
         """Know nothing of the vehicle yet; `config` is that of its mind (`options.config_of`)."""
         self.robot, self.address, self.options = robot, address, options
-        map_id = options.map_id or site.name
         try:
             maps = VehicleMaps(site, options, config.position_error_m)
         except ConfigError as error:
             raise ConfigError(f'vehicle {robot}, {error}') from error
-        self.ears = StateTracker(address, options, map_id, maps.by_id)
+        self.ears = StateTracker(address, options, maps.by_id)
         self.topics: Tuple[str, ...] = tuple(self.ears.topics)
         self.released = Released()
         self.handling = LoadActions(options)
@@ -103,8 +102,7 @@ class Vehicle:
         self._acts = InstantActions(self._act_id, options.repeat_s)
         self._site, self._config, self._maps = site, config, maps
         self._names = Names(site)
-        self._scribe = MessageWriter(address, self._names, map_id, options.obeys_max_speed, maps,
-                                     options.global_orientation)
+        self._scribe = MessageWriter(address, self._names, maps, options)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
         self._is_astray = False  # it is off the way that it was given

@@ -42,7 +42,7 @@ def test_every_verb_has_help(verb, capsys):
 
 def test_the_demo_runs_for_ten_minutes_unless_told_otherwise():
     options = parser().parse_args(['demo'])
-    assert (options.robots, options.duration, options.seed, options.faults, options.out) == (
+    assert (options.robots, options.duration_s, options.seed, options.faults, options.out) == (
         None, 600.0, 1, 'default', 'swarm-report')
 
 

@@ -4,6 +4,7 @@
 
 from datetime import datetime, time
 from io import BytesIO
+from pathlib import Path
 from zipfile import ZIP_DEFLATED, ZipFile
 
 from hypothesis import example, given, settings, strategies as st
@@ -13,7 +14,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import guarded, letter, unguarded
 from robot_swarm_orch.sheets.orders import COLUMNS, read_orders, rows_of, Settings
 from robot_swarm_orch.sheets.writing import write_table
-from robot_swarm_orch.sheets.xlsx_files import read_sheets
+from robot_swarm_orch.sheets.xlsx_files import sheets_in
 from robot_swarm_orch.util.spelling import composed
 
 openpyxl = pytest.importorskip('openpyxl', reason='openpyxl is not installed')
@@ -60,7 +61,7 @@ def test_a_cell_is_the_text_that_people_see(book, value, code, shown):
     sheet['B2'], sheet['B2'].number_format = value, code
     if isinstance(value, str):
         sheet['B2'].data_type = 's'
-    table, = read_sheets(save())
+    table, = sheets_in(Path(save()).read_bytes(), 'list.xlsx')
     assert table.rows == ((2, ('', shown)),)
 
 
@@ -70,7 +71,7 @@ def test_dates_of_an_old_macintosh_are_the_same(tmp_path):
     made.epoch = openpyxl.utils.datetime.CALENDAR_MAC_1904
     made.active.append([datetime(2026, 12, 24, 14, 30)])
     made.save(tmp_path / 'mac.xlsx')
-    table, = read_sheets(str(tmp_path / 'mac.xlsx'))
+    table, = sheets_in((tmp_path / 'mac.xlsx').read_bytes(), 'mac.xlsx')
     assert table.rows[0].cells == ('2026-12-24 14:30:00',)
 
 

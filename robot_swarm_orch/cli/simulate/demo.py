@@ -3,6 +3,7 @@
 """The command line of `swarm demo` and `swarm chaos`: fleets that run on this machine alone."""
 
 import argparse
+from dataclasses import asdict, fields
 import os
 import sys
 
@@ -42,42 +43,42 @@ machine is too slow for the number of robots. See docs/how_to/simulate.md."""
 
 def add_demo(verbs) -> None:
     """Add `swarm demo`."""
-    chosen = DemoOptions()
     command = add_command(verbs, 'demo', _demo, _DEMO_HELP, raw=True)
+    command.set_defaults(**asdict(DemoOptions()))
     add = command.add_argument
     add('--robots', type=a_count, default=None, metavar='N',
-        help=f'number of robots (default: {chosen.robots}; on your own site, at most one per '
-        'parking place and charger)')
+        help=f'number of robots (default: {DemoOptions.robots}; on your own site, at most one '
+        'per parking place and charger)')
     pace = command.add_mutually_exclusive_group()
-    pace.add_argument('--speed', type=_a_speed, default=chosen.speed, metavar='FACTOR',
+    pace.add_argument('--speed', type=_a_speed, metavar='FACTOR',
                       help='target real-time factor, such as 0.5, 2 or max (default: 1)')
     pace.add_argument('--real-time', action='store_true',
                       help='use the steady clock instead of simulation time; a slow machine then '
                       'has late ticks')
-    add('--robots-per-process', type=a_count, default=chosen.robots_per_process, metavar='N',
+    add('--robots-per-process', type=a_count, metavar='N',
         help='maximum number of robots per process; 1 matches real robots (default: %(default)s)')
-    add('--duration', type=a_positive, default=chosen.duration_s, metavar='SECONDS',
+    add('--duration', type=a_positive, dest='duration_s', metavar='SECONDS',
         help='simulated seconds from the first order to the last; measuring throughput needs 180 '
         's without faults (default: %(default)g)')
-    add('--seed', type=int, default=chosen.seed, metavar='N',
+    add('--seed', type=int, metavar='N',
         help='random seed for orders and the simulation (default: %(default)s)')
-    add('--faults', default=chosen.faults, metavar='LIST',
+    add('--faults', metavar='LIST',
         help='faults to inject: `default` kills the leader and later a majority; `none`; or '
         'KIND[:COORDINATOR]@SECONDS[+SECONDS],... where KIND is one of '
         f'{", ".join(sorted(set(KINDS) - NETWORK_KINDS))} (default: %(default)s)')
-    add('--coordinators', type=int, choices=(1, 3, 5), default=chosen.coordinators,
+    add('--coordinators', type=int, choices=(1, 3, 5),
         help='number of coordinators (default: %(default)s)')
-    _add_place(command, chosen)
+    _add_place(command)
     add('--metrics-port', type=int, default=0, metavar='BASE',
         help='serve Prometheus metrics from each process, on ports starting at BASE, listed in '
         'DIR/run/prometheus_targets.json (default: none)')
     add('--log-format', choices=('text', 'json'), default='text',
         help='format of the logs in DIR/run/logs; json writes one line per order event (default: '
         '%(default)s)')
-    add('--camera-frames', type=a_positive, default=0.0, metavar='PER_SECOND',
+    add('--camera-frames', type=a_positive, dest='camera_frames_per_s', metavar='PER_SECOND',
         help='enable lane cameras, with this many images per second for the whole fleet; needs '
         'MuJoCo and OpenGL (default: no cameras)')
-    add('--physics', choices=('kinematic', 'mujoco', 'gazebo'), default=chosen.physics,
+    add('--physics', choices=('kinematic', 'mujoco', 'gazebo'),
         help='physics engine: kinematic follows commands exactly; mujoco and gazebo simulate '
         'wheel slip, mass and contacts and must be installed (default: %(default)s)')
     add('--signed', action='store_true', help='enable message authentication, with keys generated '
@@ -90,18 +91,18 @@ def add_demo(verbs) -> None:
         'browser')
 
 
-def _add_place(command, chosen) -> None:
+def _add_place(command) -> None:
     """Add where a simulated fleet runs, and where its report goes."""
     add = command.add_argument
-    add('--out', default=chosen.out, metavar='DIR',
+    add('--out', metavar='DIR',
         help='folder for the report, logs and data (default: %(default)s)')
     add('--site-file', default='', metavar='YAML', help='site file (default: the demo warehouse)')
-    add('--retries', type=a_positive, default=0.0, metavar='PER_SECOND',
+    add('--retries', type=a_positive, dest='retries_per_s', metavar='PER_SECOND',
         help='resubmit random orders, including ended ones, at this rate per second (default: '
         'resubmit only until answered)')
-    add('--trip', type=a_positive, default=chosen.trip_m, metavar='METERS',
+    add('--trip', type=a_positive, dest='trip_m', metavar='METERS',
         help='maximum straight-line distance from pick to station, in meters (default: unlimited)')
-    add('--handling', type=a_positive, default=chosen.handling_s, metavar='SECONDS',
+    add('--handling', type=a_positive, dest='handling_s', metavar='SECONDS',
         help="duration of a pick or drop in seconds (default: the simulator's 5 s)")
     add('--backlog', type=a_whole, default=None, metavar='N',
         help='submit new orders whenever fewer than N wait for a robot (default: a quarter of the '
@@ -109,51 +110,43 @@ def _add_place(command, chosen) -> None:
     add('--waves', action='store_true', help='submit orders in groups, some with dependencies and '
         'appointments')
     add_domain(command)
-    add('--start-timeout', type=a_positive, default=chosen.start_timeout_s, metavar='SECONDS',
+    add('--start-timeout', type=a_positive, dest='start_timeout_s', metavar='SECONDS',
         help='startup timeout in seconds; on simulation time, per 100 robots (default: '
         '%(default)g)')
 
 
 def add_chaos(verbs) -> None:
     """Add `swarm chaos`."""
-    chosen = DemoOptions()
     lines = '\n'.join(f'  {name:15}{scenario.summary} ({scenario.duration_s:g} s)'
                       for name, scenario in SCENARIOS.items())
     command = add_command(verbs, 'chaos', _chaos, _CHAOS_HELP.format(scenarios=lines), raw=True)
+    command.set_defaults(**asdict(DemoOptions()))
     add = command.add_argument
     add('--scenario', required=True, choices=tuple(SCENARIOS), metavar='NAME',
         help='scenario to run, from the list above')
     add('--robots', type=a_count, default=20, metavar='N',
         help='number of robots (default: %(default)s)')
-    add('--duration', type=a_positive, default=None, metavar='SECONDS',
+    add('--duration', type=a_positive, dest='duration_s', default=None, metavar='SECONDS',
         help='seconds from the first order to the last; the scenario repeats as often as it fits '
         "(default: the scenario's duration)")
-    add('--seed', type=int, default=chosen.seed, metavar='N',
+    add('--seed', type=int, metavar='N',
         help='random seed for orders, the simulation and the fault schedule (default: '
         '%(default)s)')
-    add('--coordinators', type=int, choices=(3, 5), default=chosen.coordinators,
+    add('--coordinators', type=int, choices=(3, 5),
         help='number of coordinators (default: %(default)s)')
     add('--staging', default='', metavar='SITE', help='inject the faults into the running fleet '
         'of this site, after two confirmations; its coordinators must run on this machine; '
         f'scenarios: {", ".join(STAGED)} (default: start a demo fleet)')
-    _add_place(command, chosen)
+    _add_place(command)
 
 
 def _demo(options) -> int:
     robots = options.robots or _usual_robots(options.site_file)
     if options.real_time:
         _warn_if_too_many(robots)
-    return _run(DemoOptions(
-        robots=robots, simulation_time=not options.real_time, speed=options.speed,
-        robots_per_process=options.robots_per_process,
-        coordinators=options.coordinators, duration_s=options.duration, seed=options.seed,
-        faults=options.faults, out=options.out, site_file=options.site_file,
-        domain=chosen_domain(options.domain), start_timeout_s=options.start_timeout,
-        metrics_port=options.metrics_port, log_format=options.log_format,
-        camera_frames_per_s=options.camera_frames, physics=options.physics,
-        gateway_port=0 if options.no_gateway else _gateway_port(),
-        opens_browser=not options.no_open and has_display(os.environ),
-        viewers=options.viewers, signed=options.signed, **_work(options)))
+    return _run(_chosen(options, robots=robots, simulation_time=not options.real_time,
+                        gateway_port=0 if options.no_gateway else _gateway_port(),
+                        opens_browser=not options.no_open and has_display(os.environ)))
 
 
 def _a_speed(text: str) -> float:
@@ -202,23 +195,19 @@ def _harm_running(options) -> int:
 def _chaos(options) -> int:
     if options.staging:
         return _harm_running(options)
-    duration_s = options.duration or SCENARIOS[options.scenario].duration_s
+    duration_s = options.duration_s or SCENARIOS[options.scenario].duration_s
     coordinators = tuple(f'c{number + 1}' for number in range(options.coordinators))
-    demo_options = DemoOptions(
-        robots=options.robots, coordinators=options.coordinators, duration_s=duration_s,
-        seed=options.seed, scenario=options.scenario, out=options.out,
-        faults=scenario_faults(options.scenario, duration_s, coordinators, options.seed),
-        site_file=options.site_file, domain=chosen_domain(options.domain),
-        start_timeout_s=options.start_timeout, **_work(options))
+    demo_options = _chosen(options, duration_s=duration_s, faults=scenario_faults(
+        options.scenario, duration_s, coordinators, options.seed))
     return (_run_apart(demo_options, coordinators) if needs_network(options.scenario)
             else _run(demo_options))
 
 
-def _work(options) -> dict:
-    """Return what orders there are, as DemoOptions has it."""
-    return {'retries_per_s': options.retries, 'trip_m': options.trip,
-            'handling_s': options.handling, 'backlog': options.backlog or 0,
-            'no_orders': options.backlog == 0, 'waves': options.waves}
+def _chosen(options, **derived) -> DemoOptions:
+    """Return the options of a run: the flags have the names of its fields."""
+    given = {item.name: getattr(options, item.name) for item in fields(DemoOptions)}
+    return DemoOptions(**{**given, **derived, 'domain': chosen_domain(options.domain),
+                          'backlog': options.backlog or 0, 'no_orders': options.backlog == 0})
 
 
 def _run_apart(options: DemoOptions, coordinators) -> int:

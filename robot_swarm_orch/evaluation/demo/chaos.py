@@ -3,11 +3,12 @@
 """
 The scenarios of `swarm chaos`: named schedules of faults for the fleet of `swarm demo`.
 
-What a fault does stands in `timeline.KINDS`, how it is judged in `fault_judges.JUDGES`. A scenario
+The kinds of faults are in `timeline.KINDS`, their checks in `fault_judges.JUDGES`. A scenario
 repeats its pattern as often as the duration has room for.
 """
 
 from dataclasses import dataclass, replace
+from functools import partial
 from random import Random
 from typing import Callable, Dict, Tuple
 
@@ -97,7 +98,7 @@ def _replace(duration_s, coordinators, rng) -> Faults:
 
 def _partition(duration_s, coordinators, rng) -> Faults:
     return _repeated(tuple(Fault(kind, FIRST_S + 14.0 * number, 8.0)
-                           for number, kind in enumerate((CUT, SPLIT, MUTE, DEAF))), duration_s)
+                           for number, kind in enumerate(_ON_LINKS)), duration_s)
 
 
 def _delayed(duration_s, coordinators, rng) -> Faults:
@@ -107,14 +108,6 @@ def _delayed(duration_s, coordinators, rng) -> Faults:
         Fault(LATE, 13.0, 3.0), Fault(LEADER, 14.0, 4.0),
         Fault(LATE, 21.5, 4.5), Fault(MAJORITY, 22.0, 6.0),
         Fault(FREEZE_EDGE, 38.0, 6.0), Fault(LATE, 48.0, 10.0)), duration_s)
-
-
-def _random(duration_s, coordinators, rng) -> Faults:
-    return _drawn(_ON_PROCESSES, duration_s, coordinators, rng)
-
-
-def _storm(duration_s, coordinators, rng) -> Faults:
-    return _drawn(_ON_PROCESSES + _ON_LINKS, duration_s, coordinators, rng)
 
 
 def _drawn(kinds, duration_s, coordinators, rng) -> Faults:
@@ -148,7 +141,9 @@ SCENARIOS: Dict[str, Scenario] = {
     'delayed': Scenario(
         'deliver leases, grants, commands and Raft messages 0.5 to 60 s late', 80.0, _delayed),
     'random': Scenario(
-        'random faults of all these kinds except partitions', 120.0, _random),
+        'random faults of all these kinds except partitions', 120.0,
+        partial(_drawn, _ON_PROCESSES)),
     'storm': Scenario(
-        'random faults of all these kinds, including partitions', 180.0, _storm),
+        'random faults of all these kinds, including partitions', 180.0,
+        partial(_drawn, _ON_PROCESSES + _ON_LINKS)),
 }

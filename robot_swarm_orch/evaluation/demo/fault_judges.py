@@ -43,6 +43,13 @@ class FaultFigures:
         """Return it as plain values, ready for JSON."""
         return {'fault': self.fault, 'victims': list(self.victims), **self.figures}
 
+    def delay(self, name: str, at_s: Optional[float], since_s: float, failure: str) -> None:
+        """Record how long something took, or a failure if it never happened."""
+        if at_s is None:
+            self.failures.append(failure)
+        else:
+            self.figures[name] = _rounded(at_s - since_s)
+
 
 def fault_figures(evidence: Evidence, truth: Truth, site) -> List[FaultFigures]:
     """Return the figures of every fault that was carried out, in their order."""
@@ -153,12 +160,9 @@ def _judge_resumption(figures, record, evidence, truth, site, term, lease_s) -> 
 
 def _judge_return(figures, record, evidence, truth, site) -> None:
     """Demand that a leader that was away says that it leads no more."""
-    if not record.led:
-        return
-    if record.stepped_down_s is None:
-        figures.failures.append(f'{record.victims[0]} did not step down after {record.fault}')
-    else:
-        figures.figures['stepped_down_s'] = _rounded(record.stepped_down_s - record.ended_s)
+    if record.led:
+        figures.delay('stepped_down_s', record.stepped_down_s, record.ended_s,
+                      f'{record.victims[0]} did not step down after {record.fault}')
 
 
 def _judge_restart(figures, record, evidence, truth, site) -> None:
@@ -169,20 +173,14 @@ def _judge_restart(figures, record, evidence, truth, site) -> None:
             figures.failures.append(f'{record.victims[0]} exited with status {record.exit_status} '
                                     f'when asked to stop ({record.fault})')
     name = record.successor or record.victims[0]
-    if record.caught_up_s is None:
-        figures.failures.append(f'{name} never caught up to entry {record.behind} '
-                                f'after {record.fault}')
-    else:
-        figures.figures['caught_up_s'] = _rounded(record.caught_up_s - record.ended_s)
+    figures.delay('caught_up_s', record.caught_up_s, record.ended_s,
+                  f'{name} never caught up to entry {record.behind} after {record.fault}')
 
 
 def _judge_succession(figures, record, evidence, truth, site) -> None:
     """Demand that the group took the new coordinator in and let the dead one go."""
-    if record.group_changed_s is None:
-        figures.failures.append('the cluster membership was not changed before the end '
-                                f'({record.fault})')
-    else:
-        figures.figures['group_changed_s'] = _rounded(record.group_changed_s - record.ended_s)
+    figures.delay('group_changed_s', record.group_changed_s, record.ended_s,
+                  f'the cluster membership was not changed before the end ({record.fault})')
 
 
 def _judge_words(figures, record, evidence, truth, site) -> None:

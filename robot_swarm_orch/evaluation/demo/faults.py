@@ -16,6 +16,7 @@ from typing import Callable, Dict, List
 from robot_swarm_orch.config import check
 from robot_swarm_orch.evaluation.demo.evidence import Evidence, FaultRecord
 from robot_swarm_orch.evaluation.demo.operator import Operator
+from robot_swarm_orch.evaluation.demo.staging import victims
 from robot_swarm_orch.evaluation.demo.timeline import (
     CUT, DEAF, EDGE, Fault, FREEZE, FREEZE_EDGE, KINDS, LATE, LEADER, MAJORITY, MUTE,
     NETWORK_KINDS, REPLACE, RESTART, SPLIT, WIPE)
@@ -162,9 +163,9 @@ class Injector:
     def _begin(self, fault: Fault, now_s: float, by_hand: bool = False) -> None:
         """Do what a fault says."""
         seen = self._evidence.observation
-        victims = self._victims(fault)
-        record = FaultRecord(fault, victims, now_s, term=seen.term,
-                             led=f'coordinator_{seen.leader}' in victims, by_hand=by_hand)
+        hit = self._victims(fault)
+        record = FaultRecord(fault, hit, now_s, term=seen.term,
+                             led=f'coordinator_{seen.leader}' in hit, by_hand=by_hand)
         record.begun_s = _ACTS[fault.kind][0](self, record) or now_s
         self._evidence.faults.append(record)
 
@@ -179,14 +180,10 @@ class Injector:
             return tuple(self._edges[:1])
         if fault.kind == LATE:
             return ()
-        names = [f'coordinator_{node_id}' for node_id in self._coordinators]
-        leader = f'coordinator_{self._evidence.observation.leader}'
-        leader = leader if leader in names else names[0]
-        if fault.kind == MAJORITY:
-            others = [name for name in names if name != leader]
-            return (leader, *others[:len(names) // 2])
-        asked = f'coordinator_{fault.target}'
-        return (asked if asked in names else leader,)
+        known, leader = list(self._coordinators), self._evidence.observation.leader
+        hit = victims(fault if fault.target in known else replace(fault, target=''),
+                      leader if leader in known else known[0], known)
+        return tuple(f'coordinator_{node_id}' for node_id in hit)
 
     def _kill(self, record) -> float:
         killed_s = self._supervisor.kill(*record.victims)

@@ -44,9 +44,6 @@ def run_demo(options: DemoOptions, make_client: Callable, network=None) -> int:
                       flush=True)
             print(f'{options.robots} robots on {demo.site.name} for {options.duration_s:g} s, ROS '
                   f'domain {options.domain}; logs in {demo.folder / "run" / "logs"}', flush=True)
-            if options.robots_measured:
-                print(f'this machine can run {options.robots} robots in real time; use --robots N '
-                      'for another number', flush=True)
             try:
                 evidence = demo.run()
             except Stopped:

@@ -127,11 +127,10 @@ class Network:
 
     def command(self, spec, parameter_file: str) -> List[str]:
         """Return the command that runs a process of the fleet where it belongs."""
-        holder = self._holders.get(spec.parameters.get('node_id'))
-        command = module_command(spec, parameter_file)
-        if spec.executable != 'coordinator_node' or holder is None:
-            return command
-        return ['nsenter', f'--net=/proc/{holder.pid}/ns/net', '--', *command]
+        node_id = spec.parameters.get('node_id')
+        is_apart = spec.executable == 'coordinator_node' and node_id in self._holders
+        return [*(self._inside(node_id) if is_apart else ()),
+                *module_command(spec, parameter_file)]
 
     @staticmethod
     def environment(environment: Mapping[str, str], domain: int) -> Dict[str, str]:
@@ -164,10 +163,11 @@ class Network:
 
     def _ip_of(self, node_id: str, *words: str) -> None:
         """Run `ip` in a coordinator's namespace, '' is the floor."""
-        if not node_id:
-            _ip(*words)
-            return
-        _run(['nsenter', f'--net=/proc/{self._holders[node_id].pid}/ns/net', '--', 'ip', *words])
+        _run([*(self._inside(node_id) if node_id else ()), 'ip', *words])
+
+    def _inside(self, node_id: str) -> List[str]:
+        """Return what precedes a command that is to run in a coordinator's namespace."""
+        return ['nsenter', f'--net=/proc/{self._holders[node_id].pid}/ns/net', '--']
 
 
 def _ip(*words: str) -> None:

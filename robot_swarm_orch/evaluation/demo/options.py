@@ -30,7 +30,6 @@ class DemoOptions:
     trip_m: float = 0.0  # longest way from pick to drop, as the crow flies; 0: any
     handling_s: float = 0.0  # of a pick, and of a drop; 0: as the simulation's default
     physics: str = 'kinematic'  # how bodies move: a name in `sim/hardware/physics.py`
-    robots_measured: bool = False  # whether the robots are what this machine moves in time
     gateway_port: int = 0  # on which a gateway serves the fleet to this machine; 0: none does
     opens_browser: bool = False
     viewers: int = 0  # of the page, who come at half time

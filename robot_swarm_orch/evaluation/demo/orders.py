@@ -10,7 +10,7 @@ One that plans (`waves`) gives them to groups, lets some come after others, and 
 """
 
 from collections import Counter, deque
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from math import inf
 import random
 from typing import Dict, Iterable, List, Optional, Set
@@ -35,16 +35,14 @@ DUE_S, URGENT_DUE_S, URGENT_EVERY = 300.0, 60.0, 10
 WAVE, AFTER_EVERY, MEET_EVERY, MEET_S = 20, 4, 10, 240.0
 
 
+@dataclass(slots=True)
 class _Entry:
     """One order and what is known of it."""
 
-    __slots__ = ('order', 'state', 'seq', 'heard_s')
-
-    def __init__(self, order: Order, now_s: float):
-        self.order = order
-        self.state: Optional[OrderState] = None
-        self.seq = -1
-        self.heard_s = now_s
+    order: Order
+    heard_s: float
+    state: Optional[OrderState] = None
+    seq: int = -1
 
 
 class OrderDesk:
@@ -140,12 +138,11 @@ class OrderDesk:
             entry = self._entries[self._quiet[0]]
             if entry.state in ENDED or entry.state == OrderState.REFUSED:
                 self._quiet.popleft()
-            elif entry.state is not None and now_s - entry.heard_s > ASK_AFTER_S:
-                self._quiet.rotate(-1)
+                continue
+            self._quiet.rotate(-1)
+            if entry.state is not None and now_s - entry.heard_s > ASK_AFTER_S:
                 entry.heard_s = now_s
                 orders.append(entry.order)
-            else:
-                self._quiet.rotate(-1)
         return orders
 
     def hear(self, now_s: float, status: OrderStatus) -> None:

@@ -45,10 +45,8 @@ def _timeline(figure, evidence: Evidence, truth: Truth, site) -> None:
     counts = [(t - start, count) for t, count in truth.moving_counts() if t >= start]
     lower.plot([t for t, _ in counts], [count for _, count in counts], color=ACCENT,
                linewidth=1.2)
-    lower.set_ylabel('robots moving')
-    lower.set_xlabel('time [s]')
-    lower.set_ylim(0, evidence.options.robots * 1.12)
-    lower.set_xlim(0, evidence.end_s - start)
+    lower.set(xlabel='time [s]', xlim=(0, evidence.end_s - start),
+              ylabel='robots moving', ylim=(0, evidence.options.robots * 1.12))
     for axes in (upper, lower):
         _mark(axes, evidence, start, named=axes is lower)
         axes.spines[['top', 'right']].set_visible(False)
@@ -90,11 +88,8 @@ def _map(figure, evidence: Evidence, truth: Truth, site) -> None:
             [Circle(xy, site.footprint_radius_m) for xy in ways[-1]], facecolor=SECOND,
             edgecolor=INK, linewidths=0.4))
     x0, y0, x1, y1 = site.bounds
-    axes.set_xlim(x0 - 1.0, x1 + 1.0)
-    axes.set_ylim(y0 - 1.0, y1 + 1.0)
-    axes.set_aspect('equal')
-    axes.set_xlabel('x [m]')
-    axes.set_ylabel('y [m]')
+    axes.set(xlabel='x [m]', xlim=(x0 - 1.0, x1 + 1.0),
+             ylabel='y [m]', ylim=(y0 - 1.0, y1 + 1.0), aspect='equal')
     axes.set_title(f'paths of {evidence.options.robots} robots over '
                    f'{evidence.end_s - evidence.start_s:.0f} s', color=INK, fontsize=11)
     axes.spines[['top', 'right']].set_visible(False)

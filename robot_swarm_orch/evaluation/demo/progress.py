@@ -34,19 +34,17 @@ class Progress:
         line = self._line(now_s, real_s, simulation)
         if self._live:
             width = shutil.get_terminal_size().columns - 1
-            self._stream.write('\r' + line[:width].ljust(width))
+            print('\r' + line[:width].ljust(width), end='', file=self._stream, flush=True)
             self._open_line = True
         else:
-            self._stream.write(line + '\n')
-        self._stream.flush()
+            print(line, file=self._stream, flush=True)
 
     def tell(self, text: str) -> None:
         """Write an event on a line of its own."""
         start_s = self._evidence.start_s
         self.close()
         when = f'{self._now_s() - start_s:6.1f} s  ' if start_s else ''
-        self._stream.write(f'{when}{text}\n')
-        self._stream.flush()
+        print(f'{when}{text}', file=self._stream, flush=True)
 
     def close(self) -> None:
         """End a line that is still being rewritten."""

@@ -7,7 +7,9 @@ Each figure is described in docs/how_to/simulate.md. A figure that a run was too
 nothing measured, is None (null in JSON) and judged by nobody; it is never made up.
 """
 
-from typing import Dict, List, Optional, Tuple
+from math import inf
+from operator import ge, gt, lt
+from typing import Dict, List, Optional
 
 from robot_swarm_orch.evaluation.demo.capacity import robots_in_time
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
@@ -78,7 +80,7 @@ def is_too_slow(report: dict) -> bool:
     Robots that are late stop sooner and oftener, so throughput and the way through a failover
     suffer along with it. No robot is less safe for it: what is unsafe is never put down to that.
     """
-    broken = {name for name, _, _, is_broken in _bounds(report) if is_broken}
+    broken = set(_broken_bounds(report))
     return (bool(broken & LATENESS) and broken <= LATENESS | OF_LATENESS
             and len(broken) == len(report['failures']))
 
@@ -147,7 +149,7 @@ def _orders(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[float]) -
         'orders_retried': desk.retries,
         'orders_retried_after_end': desk.retries_after_end,
         'orders_per_hour': per_hour,
-        'orders_per_hour_ghost': None if ghost_per_hour is None else round(ghost_per_hour, 1),
+        'orders_per_hour_ghost': _rounded(ghost_per_hour, 1),
         'ghost_ratio': (round(per_hour / ghost_per_hour, 4)
                         if per_hour is not None and ghost_per_hour else None),
     }
@@ -249,17 +251,17 @@ def network(metrics: Metrics, observation, evidence: Evidence, robots: int) -> d
     counters = metrics.counters
     endpoints = [m.counters['endpoints'] for m in observation.metrics.values()
                  if 'endpoints' in m.counters]
-    rate = {f'{what}_per_s_and_robot': (round(counters[what] / lived_s / robots, 2)
-                                        if what in counters and lived_s > 0 else None)
-            for what in ('messages_sent', 'messages_received', 'bytes_sent', 'bytes_received')}
+
+    def rate(name: str, scale: float, digits: int) -> Optional[float]:
+        is_known = name in counters and lived_s > 0
+        return round(scale * counters[name] / lived_s, digits) if is_known else None
     return {
-        **rate,
+        **{f'{what}_per_s_and_robot': rate(what, 1.0 / robots, 2)
+           for what in ('messages_sent', 'messages_received', 'bytes_sent', 'bytes_received')},
         'endpoints_per_participant_max': max(endpoints, default=None),
         'endpoints_per_participant_mean': (round(sum(endpoints) / len(endpoints), 1)
                                            if endpoints else None),
-        'endpoint_changes_per_min': (
-            round(60.0 * counters['endpoint_changes'] / lived_s, 3)
-            if 'endpoint_changes' in counters and lived_s > 0 else None),
+        'endpoint_changes_per_min': rate('endpoint_changes', 60.0, 3),
     }
 
 
@@ -275,8 +277,7 @@ def failures(report: dict, faults: List[FaultFigures], evidence: Evidence) -> Li
     if report['leaders_per_term_max'] > 1:
         found.append(f'leaders_per_term_max is {report["leaders_per_term_max"]}, must be 1')
     found += [failure for fault in faults for failure in fault.failures]
-    found += [f'{name} {_told(report[name])}, must be {word} {bound}'
-              for name, word, bound, broken in _bounds(report) if broken]
+    found += _broken_bounds(report).values()
     if evidence.observation.robots and evidence.options.robots_per_process == 1:
         found += robot_process_failures(report['processes'])
     found += [f'{name} had to be killed: it did not exit when asked' for name in evidence.forced]
@@ -286,39 +287,29 @@ def failures(report: dict, faults: List[FaultFigures], evidence: Evidence) -> Li
     return found
 
 
-def _bounds(report: dict) -> List[Tuple[str, str, float, bool]]:
-    """Return (figure, relation in words, bound, whether broken) of all measured figures."""
-    def above(value, bound):
-        return value is not None and value > bound
-    ratio = report['ghost_ratio']
+def _broken_bounds(report: dict) -> Dict[str, str]:
+    """Return the measured figures that break their bounds, each with a sentence."""
     # Simulation time lets a fleet fill the cores, so waiting for one is not held against it.
     decision, route = (OF_SIMULATION_TIME if report.get('simulation_time')
                        else ('decision_s', 'route_s'))
     # A process that was frozen on purpose has left its ticks out.
     ticked = not any(fault.startswith(f'{FREEZE_EDGE}@') for fault in (
         *report['faults'], *(one['fault'] for one in report['fault_figures'])))
-    return [
-        ('robots_stopped_in_failover', 'at most', 0, above(
-            report['robots_stopped_in_failover'], 0)),
-        ('safe_stop_s_max', 'at most', report['safe_stop_bound_s'], above(
-            report['safe_stop_s_max'], report['safe_stop_bound_s'])),
-        ('resume_s_max', 'at most', RESUME_BOUND_S, above(
-            report['resume_s_max'], RESUME_BOUND_S)),
-        ('ghost_ratio', 'at least', GHOST_RATIO_LEAST,
-         ratio is not None and ratio < GHOST_RATIO_LEAST),
-        ('tick_overrun_ratio', 'under', OVERRUN_RATIO_BOUND,
-         ticked and report['tick_overrun_ratio'] is not None
-         and report['tick_overrun_ratio'] >= OVERRUN_RATIO_BOUND),
-        (decision, 'under', DECISION_BOUND_S, above(report[decision]['p99'], DECISION_BOUND_S)),
-        (route, 'under', ROUTE_BOUND_S, above(report[route]['p99'], ROUTE_BOUND_S)),
-        ('perception_s', 'under', PERCEPTION_BOUND_S,
-         above(report['perception_s']['p99'], PERCEPTION_BOUND_S)),
-    ]
-
-
-def _told(figure) -> str:
-    """Return a figure, or what a bound of a distribution looks at, in words."""
-    return f'has a p99 of {figure["p99"]:g}' if isinstance(figure, dict) else f'is {figure}'
+    broken = {}
+    for name, breaks, word, bound in (
+            ('robots_stopped_in_failover', gt, 'at most', 0),
+            ('safe_stop_s_max', gt, 'at most', report['safe_stop_bound_s']),
+            ('resume_s_max', gt, 'at most', RESUME_BOUND_S),
+            ('ghost_ratio', lt, 'at least', GHOST_RATIO_LEAST),
+            ('tick_overrun_ratio', ge, 'under', OVERRUN_RATIO_BOUND if ticked else inf),
+            (decision, gt, 'under', DECISION_BOUND_S),
+            (route, gt, 'under', ROUTE_BOUND_S),
+            ('perception_s', gt, 'under', PERCEPTION_BOUND_S)):
+        value = report[name]['p99'] if name in TIMINGS else report[name]
+        if value is not None and breaks(value, bound):
+            told = f'has a p99 of {value:g}' if name in TIMINGS else f'is {value}'
+            broken[name] = f'{name} {told}, must be {word} {bound}'
+    return broken
 
 
 def robot_process_failures(processes: List[dict]) -> List[str]:

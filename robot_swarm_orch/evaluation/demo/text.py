@@ -4,7 +4,7 @@
 
 from typing import List, Optional
 
-from robot_swarm_orch.evaluation.demo.descriptions import DESCRIPTIONS
+from robot_swarm_orch.evaluation.demo.descriptions import FAULTS, HEALTH, INVARIANTS, ORDERS
 from robot_swarm_orch.evaluation.demo.report import OF_CAMERAS, OF_SIMULATION_TIME, TIMINGS
 
 _MIB = 1024 * 1024
@@ -22,37 +22,23 @@ def report_text(report: dict) -> str:
         f'{report["robots"]} robots, seed {report["seed"]}, {report["duration_s"]:.0f} s, faults: '
         + (', '.join(report['faults']) or 'none'),
         '',
-        *_table('invariants', report, ('overlaps', 'nodes_held_twice',
-                                       'robots_outside_their_nodes', 'leaders_per_term_max')),
+        *_table('invariants', report, INVARIANTS),
         *(f'  {violation}' for violation in report['violations']),
-        *_table('orders', report, (
-            'orders_accepted', 'orders_done', 'orders_open', 'orders_failed', 'orders_refused',
-            'orders_lost', 'orders_duplicated', 'orders_taken_back', 'orders_not_done_once',
-            'places_chosen', 'places_given_twice', 'confirmations', 'steps_unconfirmed',
-            'action_results',
-            'orders_not_once_in_history', 'orders_begun_too_early', 'appointments',
-            'appointments_missed', 'orders_in_history', 'entries_unkept', 'picks', 'drops',
-            'orders_retried', 'orders_retried_after_end',
-            'orders_per_hour', 'orders_per_hour_ghost', 'ghost_ratio')),
-        *_table('faults', report, (
-            'failover_s', 'robots_stopped_in_failover', 'safe_stop_s_max', 'safe_stop_bound_s',
-            'resume_s_max', 'robots_with_authority_to_resume')),
+        *_table('orders', report, ORDERS),
+        *_table('faults', report, FAULTS),
         *_fault_lines(report['fault_figures']),
-        *_table('health', report, (
-            'nuisance_stops_per_robot_hour', 'tick_overrun_ratio', 'real_time_factor',
-            'cpu_s_per_simulated_s', 'stolen_ratio')),
+        *_table('health', report, HEALTH),
         *_timings(report),
         *_viewers(report['viewers']),
-        *_table('network', report['network'], report['network']),
+        *_table('network', report['network'], dict.fromkeys(report['network'], '')),
         *_processes(report['processes']),
         *_verdict(report)])
 
 
-def _table(title: str, values: dict, names) -> List[str]:
+def _table(title: str, values: dict, descriptions) -> List[str]:
     """Return a titled block of figures; what was not measured says so."""
-    return [title] + [
-        f'  {name:34}{_shown(values.get(name)):12}  {DESCRIPTIONS.get(name, "")}'.rstrip()
-        for name in names] + ['']
+    return [title, *(f'  {name:34}{_shown(values.get(name)):12}  {description}'.rstrip()
+                     for name, description in descriptions.items()), '']
 
 
 def _fault_lines(faults: List[dict]) -> List[str]:

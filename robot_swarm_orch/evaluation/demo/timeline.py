@@ -24,40 +24,31 @@ CUT, SPLIT, MUTE, DEAF = 'cut', 'split', 'mute', 'deaf'
 @dataclass(frozen=True)
 class Kind:
     """
-    One kind of fault: what it does, and for how long if nobody says [s].
+    One kind of fault, and how long it lasts by default [s]; see docs/reference/simulation.md.
 
     act: what the button says that does it. targeted: whether a coordinator may be named; the
     leader else.
     """
 
-    doc: str
     act: str
     down_s: float
     targeted: bool = False
 
 
 KINDS: Dict[str, Kind] = {
-    LEADER: Kind('SIGKILL to the leader, which is then restarted', 'Kill the leader', 10.0),
-    MAJORITY: Kind('SIGKILL to a majority of the coordinators, including the leader',
-                   'Kill a majority', 8.0),
-    EDGE: Kind('SIGKILL to the first robot process', 'Kill robots', 4.0),
-    FREEZE: Kind('SIGSTOP, then SIGCONT; its last messages are then replayed',
-                 'Freeze the leader', 10.0, True),
-    FREEZE_EDGE: Kind('SIGSTOP, then SIGCONT, to the first robot process',
-                      'Freeze robots', 6.0),
-    RESTART: Kind('SIGTERM, then a restart once it has exited', 'Restart the leader', 2.0,
-                  True),
-    WIPE: Kind('SIGKILL, then a restart with an empty disk and the same ID',
-               'Wipe the leader', 4.0, True),
-    REPLACE: Kind('SIGKILL without restart; a new coordinator is added and the old one removed',
-                  'Replace the leader', 4.0, True),
-    LATE: Kind("the coordinators' last messages are replayed after a delay",
-               'Replay old messages', 5.0),
-    CUT: Kind('disconnected from all other processes', "Cut the leader's network", 8.0, True),
-    SPLIT: Kind('disconnected from the other coordinators, but not from the robots',
-                'Cut the leader from the others', 8.0, True),
-    MUTE: Kind('its outgoing messages are dropped', 'Mute the leader', 8.0, True),
-    DEAF: Kind('its incoming messages are dropped', 'Deafen the leader', 8.0, True),
+    LEADER: Kind('Kill the leader', 10.0),
+    MAJORITY: Kind('Kill a majority', 8.0),
+    EDGE: Kind('Kill robots', 4.0),
+    FREEZE: Kind('Freeze the leader', 10.0, True),
+    FREEZE_EDGE: Kind('Freeze robots', 6.0),
+    RESTART: Kind('Restart the leader', 2.0, True),
+    WIPE: Kind('Wipe the leader', 4.0, True),
+    REPLACE: Kind('Replace the leader', 4.0, True),
+    LATE: Kind('Replay old messages', 5.0),
+    CUT: Kind("Cut the leader's network", 8.0, True),  # from all other processes
+    SPLIT: Kind('Cut the leader from the others', 8.0, True),  # but not from the robots
+    MUTE: Kind('Mute the leader', 8.0, True),  # its outgoing messages are dropped
+    DEAF: Kind('Deafen the leader', 8.0, True),  # its incoming messages are dropped
 }
 NETWORK_KINDS = frozenset((CUT, SPLIT, MUTE, DEAF))
 STEADY_LEAST_S = 180.0  # shorter steady states give no throughput figure

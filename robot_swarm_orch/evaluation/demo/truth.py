@@ -29,7 +29,6 @@ class Truth:
         self.dropped_at: Dict[str, List[str]] = {}  # order -> where its load was set down
         self.overlaps: List[Tuple[float, str, str]] = []  # t, two robots
         self.positions: List[Tuple[float, list]] = []  # t, [x, y] of each robot
-        self.watchdogs = 0
 
     def add(self, line: dict) -> None:
         """Take one line in; unknown events are for other readers."""
@@ -50,8 +49,6 @@ class Truth:
         elif event == 'overlap':
             first, second = line['robots']
             self.overlaps.append((t, first, second))
-        elif event == 'watchdog':
-            self.watchdogs += 1
         elif event == 'start':
             self.robots = tuple(line['robots'])
         elif event == 'end':

@@ -48,7 +48,6 @@ class ActionOrders:
         self._due_s: Dict[str, float] = {}
         self.results: Dict[str, OrderStatus] = {}
         self.conflicts: Set[str] = set()
-        self.goals_sent = 0
         self._node.create_timer(_PERIOD_S, self._send_due)
         self._executor = SingleThreadedExecutor(context=host.context)
         self._executor.add_node(self._node)
@@ -84,7 +83,6 @@ class ActionOrders:
         due = [order for name, order in self._open.items() if self._due_s.get(name, -inf) <= now_s]
         for order in due if due and self._client.server_is_ready() else ():
             self._due_s[order.order_id] = now_s + UNANSWERED_S
-            self.goals_sent += 1
             self._client.send_goal_async(
                 write_goal(self._wire, order), lambda msg: self._receive(msg.feedback.status)
             ).add_done_callback(partial(self._accepted, order.order_id))
