@@ -1,9 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field, note } from './dom.js';
-import { Refused } from './link.js';
-import { shortId, submitOrder } from './order_ids.js';
+import { ask, el, field, note, selectField } from './dom.js';
+import { refusal, showRefusal } from './link.js';
+import { shortId, Submission } from './order_ids.js';
 import { byScope, describe, releaseQuestion } from './stops.js';
 
 /**
@@ -37,24 +37,16 @@ export class Acts {
       note(done || told.text || 'Done');
       return told;
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-      return null;
+      return showRefusal(error);
     }
   }
 
   /** Submit an order under a short id, and say what came of it; null if it was refused.
    * @param {Record<string, any>} order @param {string} [done] */
   async order(order, done = '') {
-    try {
-      const told = await submitOrder(this.link, order);
-      note(done ? `${done} (order ${told.order_id})` : `Order ${told.order_id} accepted`);
-      return told;
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-      return null;
-    }
+    const told = await new Submission(this.link).send(order).catch(showRefusal);
+    if (told) note(done ? `${done} (order ${told.order_id})` : `Order ${told.order_id} accepted`);
+    return told;
   }
 
   /** @param {string} robot @param {number} [priority] */
@@ -105,14 +97,9 @@ export class Acts {
   /** Release the stops of one robot, or of the fleet. Only the stops that the dialog showed are
    * named, so one that comes while it is open stays in force. @param {string} [robot] */
   async release(robot) {
-    let listed;
-    try {
-      listed = await this.link.call('GET', '/emergency-stop');
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(`Nothing was released, because the stops could not be read: ${error.message}`, true);
-      return;
-    }
+    const listed = await this.link.get('/emergency-stop').catch(
+      (error) => showRefusal(error, 'Nothing was released, because the stops could not be read: '));
+    if (!listed) return;
     const { ending, remaining } = byScope(listed.stops, robot);
     if (!ending.length && remaining.length) {
       note(`No ${robot ? `stop of ${robot} alone` : 'fleet-wide stop'} is in force. Still active: `
@@ -159,18 +146,11 @@ export class Acts {
    * @param {string} robot */
   async clear(robot) {
     const path = `/robots/${robot}/clear`;
-    let facts;
-    try {
-      await this.link.call('POST', path, {});
-      return;
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      if (error.kind !== 'confirmation-needed') {
-        note(error.message, true);
-        return;
-      }
-      facts = error.problem;
-    }
+    /** What the server wants to have confirmed; null if it refused. @param {object} body */
+    const question = (body) => this.link.call('POST', path, body).then(() => null,
+      (error) => (refusal(error).kind === 'confirmation-needed' ? error.problem : showRefusal(error)));
+    const facts = await question({});
+    if (!facts) return;
     const { heard_ago_s: ago, orders, last_place: last } = facts.facts;
     const where = last && ` Last position: ${last.place ?? this.floor.describe(this.floor.find(last.node))}.`;
     const given = await ask(`Remove ${robot} from the fleet?`, [
@@ -185,29 +165,16 @@ export class Acts {
     'Remove robot', { isDanger: true });
     if (!given) return;
     const occupied = given.occupied.split(/[\s,;]+/).filter(Boolean);
-    let confirmation = facts.confirmation;
-    if (occupied.length) {  // other facts need a confirmation of their own
-      try {
-        await this.link.call('POST', path, { occupied });
-      } catch (error) {
-        if (!(error instanceof Refused)) throw error;
-        if (error.kind !== 'confirmation-needed') {
-          note(error.message, true);
-          return;
-        }
-        confirmation = error.problem.confirmation;
-      }
-    }
-    await this.act(`${robot} removed from the fleet`, path, { occupied, confirmation });
+    const asked = occupied.length ? await question({ occupied }) : facts;  // other facts need another confirmation
+    if (asked) await this.act(`${robot} removed from the fleet`, path, { occupied, confirmation: asked.confirmation });
   }
 
   /** Say whether a pick or drop in doubt took place. @param {string} robot */
   async settle(robot) {
     const given = await ask(`Where is the load of ${robot}?`, [
       el('p', {}, 'The result of its last pick or drop is unknown. Check on site.'),
-      el('label', {}, 'The pick or drop', el('select', { name: 'happened' },
-        el('option', { value: 'true' }, 'happened: the load is where the order wanted it'),
-        el('option', { value: 'false' }, 'did not happen: the load is where it was before')))], 'Confirm');
+      selectField('The pick or drop', [['true', 'happened: the load is where the order wanted it'],
+        ['false', 'did not happen: the load is where it was before']], { name: 'happened' })], 'Confirm');
     if (given) {
       await this.act('Result recorded', `/robots/${robot}/settle`, { happened: given.happened === 'true' });
     }

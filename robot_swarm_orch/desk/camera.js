@@ -23,8 +23,6 @@ export class Camera extends EventTarget {
     this.width = this.height = 1;
     /** Pixels at each side that panels cover. */
     this.margin = { top: 0, right: 0, bottom: 0, left: 0 };
-    /** Counts changes, so that who draws knows when to draw anew. */
-    this.changes = 0;
     this.isTouched = false;
     /** @type {Map<number, {x: number, y: number}>} */
     this.pointers = new Map();
@@ -43,7 +41,6 @@ export class Camera extends EventTarget {
   resize(width, height) {
     [this.width, this.height] = [width, height];
     if (!this.isTouched) this.fit(false);
-    this.changes += 1;
   }
 
   /** Show the whole site. @param {boolean} [glides] */
@@ -68,7 +65,6 @@ export class Camera extends EventTarget {
       [this.x, this.y, this.scale] = to;
       this.glide = null;
     }
-    this.changes += 1;
   }
 
   /** Go on with a glide. @param {number} now [ms] */
@@ -80,7 +76,6 @@ export class Camera extends EventTarget {
     this.scale = from[2] * (to[2] / from[2]) ** eased;
     this.x = from[0] + (to[0] - from[0]) * eased;
     this.y = from[1] + (to[1] - from[1]) * eased;
-    this.changes += 1;
     if (part >= 1) this.glide = null;
   }
 
@@ -117,7 +112,6 @@ export class Camera extends EventTarget {
   touched() {
     this.isTouched = true;
     this.glide = null;
-    this.changes += 1;
   }
 
   /** @param {number} dx @param {number} dy pixels */
@@ -137,10 +131,7 @@ export class Camera extends EventTarget {
   /** @param {PointerEvent} event */
   drag(event) {
     const before = this.pointers.get(event.pointerId);
-    if (!before) {
-      this.dispatchEvent(new CustomEvent('hover', { detail: [event.offsetX, event.offsetY] }));
-      return;
-    }
+    if (!before) return;
     const now = { x: event.offsetX, y: event.offsetY };
     this.moved += Math.abs(now.x - before.x) + Math.abs(now.y - before.y);
     const other = [...this.pointers].find(([id]) => id !== event.pointerId)?.[1];

@@ -93,7 +93,7 @@ export class Desk {
     const map = byId('map', HTMLCanvasElement);
     this.map = map;
     this.camera = new Camera(map, floor.plan.bounds);
-    this.painter = new Painter(map, this);
+    this.painter = new Painter(this);
     this.camera.addEventListener('pick', (event) => this.pick(/** @type {CustomEvent} */ (event).detail));
     this.past.addEventListener('change', () => {
       [this.why, this.page, this.whyAt] = [null, null, 0];  // they are of another time

@@ -118,6 +118,34 @@ export function field(label, set) {
   return el('label', {}, label, el('input', set));
 }
 
+/** A drop-down list. @param {string[][]} options the value and the text of each
+ * @param {Record<string, any>} [set] as for `el`; `value` selects an option */
+export function select(options, { value: chosen, ...set } = {}) {
+  return el('select', set, ...options.map(
+    ([value, text]) => el('option', { value, selected: value === chosen }, text)));
+}
+
+/** A drop-down list of a dialog. @param {string} label @param {string[][]} options @param {Record<string, any>} set */
+export function selectField(label, options, set) {
+  return el('label', {}, label, select(options, set));
+}
+
+/** Fields side by side. @param {...Node} fields */
+export function pair(...fields) {
+  return el('div', { className: 'pair' }, ...fields);
+}
+
+/** Let the user choose files. @param {Record<string, any>} set @param {(files: File[]) => unknown} take */
+export function chooseFiles(set, take) {
+  const input = el('input', { type: 'file', ...set, onchange: () => take([...input.files ?? []]) });
+  input.click();
+}
+
+/** @param {number} milliseconds */
+export function sleep(milliseconds) {
+  return new Promise((resolve) => { setTimeout(resolve, milliseconds); });
+}
+
 /** The name that somebody means who typed it without case, leading zeros or underscores; a number
  * alone means the first thing that ends with it. @param {string} sought @param {string[]} names */
 export function meant(sought, names) {

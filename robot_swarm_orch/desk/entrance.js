@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, el, field, note, useStyle } from './dom.js';
-import { Refused, ROOT } from './link.js';
+import { button, el, field, note, sleep, useStyle } from './dom.js';
+import { refusal, Refused, ROOT } from './link.js';
 
 /**
  * How a page reaches its gateway: it retries while that is away, and asks the user to sign in.
@@ -26,7 +26,7 @@ let signingIn = null;
 /** @type {WeakSet<Link>} */
 const watched = new WeakSet();
 
-const pause = () => new Promise((resolve) => { setTimeout(resolve, 1000); });
+
 
 /** Ask until the gateway answers, signing in if it wants that, now or later.
  * @param {Link} link @param {string} path @returns {Promise<any>} */
@@ -41,7 +41,7 @@ export async function insist(link, path) {
       if (error.problem.status === 401) await signIn(link);
       else {
         note(error.message, true);
-        await pause();
+        await sleep(1000);
       }
     }
   }
@@ -101,9 +101,8 @@ function showDialog(link, status, why) {
           dialog.remove();
           resolve();
         } catch (error) {
-          if (!(error instanceof Refused)) throw error;
+          message.textContent = sentence(refusal(error).message);
           link.trust('');
-          message.textContent = sentence(error.message);
           /** @type {HTMLInputElement} */ (made.querySelector('[type=password]')).select();
         } finally {
           submit.disabled = false;

@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { matches } from './glob.js';
+
 /**
  * The site: what stands still. Nodes are numbers, lengths metres, x to the right and y upwards.
  *
@@ -17,20 +19,6 @@
  */
 
 const TURN_COST_M = 4;  // a turn on the spot takes as long as so many metres
-
-/** Whether a name matches a shell pattern with `*`, `?` and `[...]`. @param {string} name @param {string} glob */
-function matches(name, glob) {
-  const source = glob.replace(/\[(!?)([\w-]+)\]|\W/g, (part, not, set) => {
-    if (set) return `[${not ? '^' : ''}${set}]`;
-    if (part === '*') return '.*';
-    return part === '?' ? '.' : `\\${part}`;
-  });
-  try {
-    return new RegExp(`^${source}$`).test(name);
-  } catch {
-    return false;  // a range that runs backwards matches nothing
-  }
-}
 
 export class Floor {
   /** @param {Plan} plan */
@@ -64,7 +52,7 @@ export class Floor {
   /** The footprint of a robot's type; none on a site without polygons. @param {string} robot */
   footprintOf(robot) {
     if (!this.footprints.has(robot)) {
-      this.footprints.set(robot, this.plan.footprints?.find(({ names }) => names.some((glob) => matches(robot, glob))));
+      this.footprints.set(robot, this.plan.footprints?.find(({ names }) => names.some((glob) => matches(glob, robot))));
     }
     return this.footprints.get(robot);
   }
@@ -79,13 +67,6 @@ export class Floor {
    * @param {number} a @param {number} b */
   isStreet(a, b) {
     return this.joined.has(`${a}-${b}`);
-  }
-
-  /** Add the line between two nodes to a path. @param {CanvasRenderingContext2D} pen
-   * @param {number} a @param {number} b */
-  trace(pen, a, b) {
-    pen.moveTo(...this.nodes[a]);
-    pen.lineTo(...this.nodes[b]);
   }
 
   /** What people call a node: its place, else its own name.

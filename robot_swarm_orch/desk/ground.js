@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { beside, shape } from './shape.js';
+
 /**
  * What stands still: floor, streets, racks and places, drawn once for each view.
  *
@@ -12,6 +14,10 @@
 // Pixels to a metre from which places show their names, and streets their direction.
 const NAMES_FROM = { station: 7.5, charger: 22, parking: 22, storage: 52 };
 const MARKS_FROM = 7;
+/** Half the side of each kind of place [m]. @type {[import('./floor.js').Place['kind'], number][]} */
+const SIZES = [['storage', 0.22], ['parking', 0.62], ['charger', 0.62], ['station', 0.75]];
+/** The sign on a charger: colour alone does not tell. */
+const BOLT = [[0.12, 0.4], [-0.15, -0.05], [0.15, 0.05], [-0.12, -0.4]];
 
 export class Ground {
   /** @param {Camera} camera @param {Floor} floor */
@@ -34,92 +40,40 @@ export class Ground {
     pen.fillStyle = colors.ground;
     pen.fillRect(0, 0, this.canvas.width, this.canvas.height);
     camera.aim(pen, ratio);
-    const [x0, y0, x1, y1] = plan.bounds;
-    pen.fillStyle = colors.floor;
-    pen.beginPath();
-    pen.roundRect(x0, y0, x1 - x0, y1 - y0, 1);
-    pen.fill();
+    shape(pen).boxes([plan.bounds], 1).fill(colors.floor);
     this.beneath?.(pen);
-    for (const zone of plan.free_zones) this.area(pen, zone.polygon, colors.station);
+    for (const zone of plan.free_zones) shape(pen).polygon(zone.polygon).fill(colors.station, 0.12);
     pen.lineCap = 'round';
-    pen.strokeStyle = colors.street;
-    pen.lineWidth = Math.max(0.12, 1 / camera.scale);
-    pen.beginPath();
-    for (const [a, b] of plan.streets) floor.trace(pen, a, b);
-    pen.stroke();
+    shape(pen).lanes(floor, plan.streets).stroke(colors.street, Math.max(0.12, 1 / camera.scale));
     if (camera.scale > MARKS_FROM) this.drawMarks(pen);
-    pen.fillStyle = colors.rack;
-    pen.strokeStyle = colors.rackEdge;
-    pen.lineWidth = 1 / camera.scale;
-    pen.beginPath();
-    for (const [left, bottom, right, top] of plan.racks) {
-      pen.roundRect(left, bottom, right - left, top - bottom, 0.15);
-    }
-    pen.fill();
-    pen.stroke();
+    shape(pen).boxes(plan.racks, 0.15).fill(colors.rack).stroke(colors.rackEdge, 1 / camera.scale);
     this.drawPlaces(pen);
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
     this.drawPlaceNames(pen);
   }
 
-  /** @param {CanvasRenderingContext2D} pen @param {[number, number][]} points @param {string} color */
-  area(pen, points, color) {
-    pen.beginPath();
-    points.forEach(([x, y]) => pen.lineTo(x, y));
-    pen.closePath();
-    pen.globalAlpha = 0.12;
-    pen.fillStyle = color;
-    pen.fill();
-    pen.globalAlpha = 1;
-  }
-
   /** Mark the direction of one-way streets. @param {CanvasRenderingContext2D} pen */
   drawMarks(pen) {
-    pen.strokeStyle = this.colors.mark;
-    pen.lineWidth = Math.max(0.07, 1 / this.camera.scale);
-    pen.beginPath();
-    for (const [a, b, both] of this.floor.plan.streets) {
-      if (both) continue;
-      const [[ax, ay], [bx, by]] = [this.floor.nodes[a], this.floor.nodes[b]];
+    const { nodes, plan } = this.floor;
+    const arrows = plan.streets.filter(([, , both]) => !both).map(([a, b]) => {
+      const [[ax, ay], [bx, by]] = [nodes[a], nodes[b]];
       const length = Math.hypot(bx - ax, by - ay);
-      const [ux, uy] = [(bx - ax) / length, (by - ay) / length];
-      const [tipX, tipY] = [(ax + bx) / 2 + 0.15 * ux, (ay + by) / 2 + 0.15 * uy];
-      pen.moveTo(tipX - 0.3 * ux - 0.2 * uy, tipY - 0.3 * uy + 0.2 * ux);
-      pen.lineTo(tipX, tipY);
-      pen.lineTo(tipX - 0.3 * ux + 0.2 * uy, tipY - 0.3 * uy - 0.2 * ux);
-    }
-    pen.stroke();
+      const [middle, along] = [[(ax + bx) / 2, (ay + by) / 2], [(bx - ax) / length, (by - ay) / length]];
+      return [beside(middle, along, -0.15, 0.2), beside(middle, along, 0.15), beside(middle, along, -0.15, -0.2)];
+    });
+    shape(pen).lines(arrows).stroke(this.colors.mark, Math.max(0.07, 1 / this.camera.scale));
   }
 
   /** @param {CanvasRenderingContext2D} pen */
   drawPlaces(pen) {
     const { floor, colors } = this;
-    /** @type {[import('./floor.js').Place['kind'], number][]} */
-    const sizes = [['storage', 0.22], ['parking', 0.62], ['charger', 0.62], ['station', 0.75]];
-    for (const [kind, half] of sizes) {
-      pen.fillStyle = colors[kind];
-      pen.beginPath();
-      for (const place of floor.plan.places) {
-        if (place.kind !== kind) continue;
-        const [x, y] = floor.nodes[place.node] ?? [NaN, NaN];
-        pen.roundRect(x - half, y - half, 2 * half, 2 * half, 0.3 * half);
-      }
-      pen.globalAlpha = kind === 'station' ? 0.9 : 0.65;
-      pen.fill();
-      pen.globalAlpha = 1;
+    const pointsOf = (/** @type {string} */ kind) => floor.plan.places.filter((place) => place.kind === kind).map(
+      ({ node }) => floor.nodes[node] ?? [NaN, NaN]);
+    for (const [kind, half] of SIZES) {
+      shape(pen).squares(pointsOf(kind), half, 0.3 * half).fill(colors[kind], kind === 'station' ? 0.9 : 0.65);
     }
-    pen.strokeStyle = colors.floor;
-    pen.lineWidth = 0.12;
-    pen.beginPath();  // a bolt on each charger: colour alone does not tell
-    for (const place of floor.plan.places) {
-      if (place.kind !== 'charger') continue;
-      const [x, y] = floor.nodes[place.node];
-      pen.moveTo(x + 0.12, y + 0.4);
-      pen.lineTo(x - 0.15, y - 0.05);
-      pen.lineTo(x + 0.15, y + 0.05);
-      pen.lineTo(x - 0.12, y - 0.4);
-    }
-    pen.stroke();
+    shape(pen).lines(pointsOf('charger').map(([x, y]) => BOLT.map(([dx, dy]) => [x + dx, y + dy])))
+      .stroke(colors.floor, 0.12);
   }
 
   /** @param {CanvasRenderingContext2D} pen */

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { HUES } from './palette.js';
+import { shape } from './shape.js';
 
 /**
  * What robots hold, solid, and what they want next, dotted. It changes with the frames that the fleet
@@ -32,41 +33,19 @@ export class Holds {
     const byHue = HUES.map(() => []);
     for (const robot of robots) if (robot !== chosen) byHue[robot.number % HUES.length].push(robot);
     for (const isSolid of [false, true]) {
-      pen.lineWidth = isSolid ? 0.36 : 0.2;
-      pen.setLineDash(isSolid ? [] : [0.25, 0.25]);
-      pen.globalAlpha = chosen ? 0.3 : 0.85;
-      byHue.forEach((group, hue) => this.stroke(group, hue, isSolid));
-      pen.globalAlpha = 1;
-      if (chosen) this.stroke([chosen], chosen.number % HUES.length, isSolid);
+      byHue.forEach((group, hue) => this.stroke(group, hue, isSolid, chosen ? 0.3 : 0.85));
+      if (chosen) this.stroke([chosen], chosen.number % HUES.length, isSolid, 1);
     }
   }
 
-  /** @param {Robot[]} robots @param {number} hue @param {boolean} isSolid */
-  stroke(robots, hue, isSolid) {
-    const { pen } = this;
-    pen.strokeStyle = HUES[hue];
-    pen.beginPath();
-    for (const { facts } of robots) {
-      if (isSolid) this.traceHeld(facts.held);
-      else this.traceWay([...facts.held.slice(-1), ...facts.wanted]);
-    }
-    pen.stroke();
-  }
-
-  /** @param {number[]} held nodes, in any order */
-  traceHeld(held) {
-    for (let one = 0; one < held.length; one += 1) {
-      for (let two = one + 1; two < held.length; two += 1) this.trace(held[one], held[two]);
-    }
-  }
-
-  /** @param {number[]} way nodes, one after the other */
-  traceWay(way) {
-    for (let next = 1; next < way.length; next += 1) this.trace(way[next - 1], way[next]);
-  }
-
-  /** @param {number} one @param {number} two */
-  trace(one, two) {
-    if (this.floor.isStreet(one, two)) this.floor.trace(this.pen, one, two);
+  /** @param {Robot[]} robots @param {number} hue @param {boolean} isSolid @param {number} alpha */
+  stroke(robots, hue, isSolid, alpha) {
+    const { floor } = this;
+    // Reserved nodes come in any order, and wanted ones in the order of driving.
+    const pairs = robots.flatMap(({ facts: { held, wanted } }) => (isSolid
+      ? held.flatMap((node, index) => held.slice(index + 1).map((other) => [node, other]))
+      : wanted.map((node, index) => [wanted[index - 1] ?? held.at(-1), node])));
+    shape(this.pen).lanes(floor, pairs.filter(([a, b]) => floor.isStreet(a, b)))
+      .stroke(HUES[hue], isSolid ? 0.36 : 0.2, { alpha, dash: isSolid ? [] : [0.25, 0.25] });
   }
 }

@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { note } from './dom.js';
+
 /**
  * The page's line to its gateway: questions and acts by HTTP, what happens by a WebSocket.
  *
@@ -34,6 +36,18 @@ export class Refused extends Error {
   get kind() {
     return this.problem.type.split('#')[1] ?? '';
   }
+}
+
+/** The refusal that a request ended with; any other error is a bug, and is thrown again. @param {unknown} error */
+export function refusal(error) {
+  if (error instanceof Refused) return error;
+  throw error;
+}
+
+/** For `catch`: show a refusal. @param {unknown} error @param {string} [context] what is said before it */
+export function showRefusal(error, context = '') {
+  note(context + refusal(error).message, true);
+  return null;
 }
 
 function unreachable() {
@@ -124,14 +138,14 @@ export class Link extends EventTarget {
     this.csrf = response.headers.get(CSRF) ?? this.csrf;
     if (response.ok) return response;
     // What is not JSON comes from a proxy in front of the gateway.
-    const refusal = await response.json().then((problem) => new Refused(problem),
+    const refused = await response.json().then((problem) => new Refused(problem),
       () => (response.status === 413 ? tooLarge() : unreachable()));
     // A sign-in in another tab has replaced the session. Nothing was done, so it is safe to repeat.
-    if (refusal.kind === 'csrf' && this.csrf !== (sent[CSRF] ?? '')) {
+    if (refused.kind === 'csrf' && this.csrf !== (sent[CSRF] ?? '')) {
       return this.send(method, path, body, headers, signal);
     }
-    if (refusal.kind === 'unauthenticated' && token === this.token) this.dispatchEvent(new Event('unauthenticated'));
-    throw refusal;
+    if (refused.kind === 'unauthenticated' && token === this.token) this.dispatchEvent(new Event('unauthenticated'));
+    throw refused;
   }
 
   /** @param {string} path */

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { sleep } from './dom.js';
 import { Refused } from './link.js';
 
 /**
@@ -35,7 +36,7 @@ export async function retrying(request) {
     } catch (error) {
       const isBusy = error instanceof Refused && error.kind === 'too-many-requests';
       if (attempt === ATTEMPTS || !(isBusy || isUncertain(error))) throw error;
-      await new Promise((resolve) => { setTimeout(resolve, 300 * attempt); });
+      await sleep(300 * attempt);
     }
   }
 }
@@ -72,9 +73,4 @@ export class Submission {
       }
     }
   }
-}
-
-/** Submit an order under a short id; raises Refused. @param {Link} link @param {Record<string, any>} order */
-export function submitOrder(link, order) {
-  return new Submission(link).send(order);
 }

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { sleep } from './dom.js';
 import { retrying } from './order_ids.js';
 
 /**
@@ -70,7 +71,7 @@ export class Orders {
     for (;;) {
       const path = `/orders?limit=500&${LIVE}${after && `&after=${encodeURIComponent(after)}`}`;
       const told = await retrying(() => link.get(path)).catch(() => null);
-      if (!told) await new Promise((resolve) => { setTimeout(resolve, RETRY_MS); });
+      if (!told) await sleep(RETRY_MS);
       if (this.seen !== seen) return;
       for (const order of told?.orders ?? []) this.hear(order);
       if (told && !told.next) break;

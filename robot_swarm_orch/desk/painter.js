@@ -1,11 +1,12 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { Ground } from './ground.js';
 import { Holds } from './holds.js';
+import { MapView } from './map_view.js';
 import { drawOverlay } from './overlay.js';
 import { colorOf, severityOf } from './pages/robot_state.js';
 import { HUES, paint } from './palette.js';
+import { beside, shape } from './shape.js';
 import { Stamps } from './stamps.js';
 
 /**
@@ -14,13 +15,11 @@ import { Stamps } from './stamps.js';
  *
  * @typedef {import('./fleet.js').Fleet} Fleet
  * @typedef {import('./fleet.js').Robot} Robot
- * @typedef {import('./palette.js').Palette} Palette
  * @typedef {{chosen: Robot | null, place: number, way: number[], chain: [number, number][][],
  *   overlay?: import('./overlay.js').Overlay, draft: number[],
  *   heat: Float32Array | null}} Scene  what is to be seen besides robots and floor
  */
 
-const TAU = 2 * Math.PI;
 const NAMES_FROM = 9;       // pixels to a metre from which robots show their names
 const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
 const NAMES_APART = 14;     // pixels to a metre from which the names of many robots do not overlap
@@ -28,72 +27,40 @@ const FEW = 40;
 const ALWAYS_NAMED = 12;    // so few robots show their names at any zoom
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
-export class Painter {
-  /** @param {HTMLCanvasElement} canvas @param {import('./desk.js').Desk} desk */
-  constructor(canvas, desk) {
-    const { camera, floor } = desk;
+export class Painter extends MapView {
+  /** @param {import('./desk.js').Desk} desk */
+  constructor(desk) {
+    super(desk.camera, desk.floor);
     this.desk = desk;
-    this.canvas = canvas;
-    this.camera = camera;
-    this.floor = floor;
-    this.pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d', { alpha: false }));
-    this.ground = new Ground(camera, floor);
-    this.holds = new Holds(camera, floor);
+    this.floor = desk.floor;
+    this.holds = new Holds(desk.camera, desk.floor);
+    this.layers.push(this.holds.canvas);
     this.stamps = new Stamps();
     /** @type {Map<Robot, {color: string, severity: number}>} */
     this.looks = new Map();
-    /** The view for which the ground is drawn, and the frame for which the holds are. */
-    this.groundOf = '';
+    /** The frame for which the holds are drawn. */
     this.holdsOf = '';
-    /** @type {Palette} */
-    this.colors = /** @type {Palette} */ ({});
-    this.ratio = 1;
-  }
-
-  /** @param {Palette} colors */
-  use(colors) {
-    this.colors = colors;
-    this.looks.clear();
-    this.groundOf = '';
-  }
-
-  resize() {
-    const { clientWidth: width, clientHeight: height } = this.canvas;
-    this.ratio = Math.min(2, devicePixelRatio || 1);
-    for (const one of [this.canvas, this.ground.canvas, this.holds.canvas]) {
-      one.width = Math.round(width * this.ratio);
-      one.height = Math.round(height * this.ratio);
-    }
-    this.groundOf = this.holdsOf = '';
-    this.camera.resize(width, height);
   }
 
   /** @param {Fleet} fleet @param {Scene} scene */
   draw(fleet, scene) {
-    const { pen, camera } = this;
-    const key = `${camera.x} ${camera.y} ${camera.scale} ${camera.width}`;
-    const groundKey = `${key} ${scene.overlay?.key}`;
-    if (groundKey !== this.groundOf) {
+    const { pen } = this;
+    const isOutdated = this.isOutdated(scene.overlay?.key);
+    if (isOutdated) {
       this.ground.draw(this.colors, this.ratio);
       if (scene.overlay) drawOverlay(this.ground, scene.overlay, this.ratio);
-      this.groundOf = groundKey;
     }
-    pen.setTransform(1, 0, 0, 1, 0, 0);
-    pen.drawImage(this.ground.canvas, 0, 0);
-    camera.aim(pen, this.ratio);
+    this.copy(this.ground.canvas);
     if (scene.heat) this.drawHeat(scene.heat);
     this.drawDraft(scene);
     const seen = this.seen(fleet);
-    const frame = `${key} ${fleet.time} ${fleet.frame} ${scene.chosen?.name}`;
-    if (frame !== this.holdsOf) {
+    const frame = `${fleet.time} ${fleet.frame} ${scene.chosen?.name}`;
+    if (isOutdated || frame !== this.holdsOf) {
       this.holds.draw(seen, scene.chosen, this.ratio);
       this.holdsOf = frame;
       this.looks.clear();
     }
-    pen.setTransform(1, 0, 0, 1, 0, 0);
-    pen.drawImage(this.holds.canvas, 0, 0);
-    camera.aim(pen, this.ratio);
-    pen.lineCap = 'round';
+    this.copy(this.holds.canvas);
     if (scene.way.length > 1) this.drawWay(scene);
     this.drawChain(scene.chain);
     this.drawBodies(seen, scene);
@@ -130,62 +97,30 @@ export class Painter {
   /** The block that is being drawn. @param {Scene} scene */
   drawDraft({ draft }) {
     const { pen, floor, colors } = this;
-    if (!draft.length) return;
-    pen.lineCap = 'round';
-    pen.strokeStyle = colors.blocked;
-    pen.lineWidth = 1;
-    pen.globalAlpha = 0.45;
-    pen.beginPath();
-    draft.forEach((node, index) => {
-      const [x, y] = floor.nodes[node];
-      if (index && floor.isStreet(draft[index - 1], node)) pen.lineTo(x, y);
-      else pen.moveTo(x, y);
-      pen.lineTo(x + 0.01, y);
-    });
-    pen.stroke();
-    pen.globalAlpha = 1;
+    const lanes = draft.slice(1).map((node, index) => [draft[index], node]).filter(([a, b]) => floor.isStreet(a, b));
+    shape(pen).dots(floor, draft).lanes(floor, lanes).stroke(colors.blocked, 1, { alpha: 0.45 });
   }
 
   /** The chosen robot's way to its goal. @param {Scene} scene */
   drawWay({ way, chosen }) {
     const { pen, floor, colors } = this;
-    pen.strokeStyle = chosen ? HUES[chosen.number % HUES.length] : colors.ink;
-    pen.lineWidth = 0.14;
-    pen.globalAlpha = 0.9;
-    pen.beginPath();
-    way.forEach((node) => pen.lineTo(...floor.nodes[node]));
-    pen.stroke();
-    pen.globalAlpha = 1;
-    const [x, y] = floor.nodes[way[way.length - 1]];
-    pen.fillStyle = pen.strokeStyle;
-    pen.beginPath();
-    pen.arc(x, y, 0.4, 0, TAU);
-    pen.fill();
-    pen.beginPath();
-    pen.arc(x, y, 0.8, 0, TAU);
-    pen.stroke();
+    const color = chosen ? HUES[chosen.number % HUES.length] : colors.ink;
+    const points = way.map((node) => floor.nodes[node]);
+    shape(pen).lines([points]).stroke(color, 0.14, { alpha: 0.9 });
+    shape(pen).circles(points.slice(-1), 0.4).fill(color);
+    shape(pen).circles(points.slice(-1), 0.8).stroke(color, 0.14);
   }
 
   /** Who waits for whom. @param {[number, number][][]} chain pairs of points */
   drawChain(chain) {
     const { pen, colors } = this;
-    pen.strokeStyle = colors.warning;
-    pen.fillStyle = colors.warning;
-    pen.lineWidth = 0.25;
-    for (const [[ax, ay], [bx, by]] of chain) {
-      const length = Math.hypot(bx - ax, by - ay);
+    for (const [from, to] of chain) {
+      const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
       if (length < 0.5) continue;
-      const [ux, uy] = [(bx - ax) / length, (by - ay) / length];
-      const [tipX, tipY] = [bx - 0.9 * ux, by - 0.9 * uy];
-      pen.beginPath();
-      pen.moveTo(ax + 0.9 * ux, ay + 0.9 * uy);
-      pen.lineTo(tipX - 0.6 * ux, tipY - 0.6 * uy);
-      pen.stroke();
-      pen.beginPath();
-      pen.moveTo(tipX, tipY);
-      pen.lineTo(tipX - 0.9 * ux - 0.5 * uy, tipY - 0.9 * uy + 0.5 * ux);
-      pen.lineTo(tipX - 0.9 * ux + 0.5 * uy, tipY - 0.9 * uy - 0.5 * ux);
-      pen.fill();
+      const along = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
+      shape(pen).lines([[beside(from, along, 0.9), beside(to, along, -1.5)]]).stroke(colors.warning, 0.25);
+      shape(pen).polygon([beside(to, along, -0.9), beside(to, along, -1.8, 0.5), beside(to, along, -1.8, -0.5)])
+        .fill(colors.warning);
     }
   }
 
@@ -208,13 +143,8 @@ export class Painter {
     }
     camera.aim(pen, ratio);
     this.drawAlarms(robots, radius);
-    pen.strokeStyle = colors.chosen;
-    pen.lineWidth = Math.max(0.16, 2.5 / camera.scale);
     const at = chosen?.isPlaced ? [chosen.nowX, chosen.nowY] : floor.nodes[place];
-    if (!at) return;
-    pen.beginPath();
-    pen.arc(at[0], at[1], 1.6 * radius, 0, TAU);
-    pen.stroke();
+    if (at) shape(pen).circles([at], 1.6 * radius).stroke(colors.chosen, Math.max(0.16, 2.5 / camera.scale));
   }
 
   /** Draw a body in its true shape and size.
@@ -228,23 +158,10 @@ export class Painter {
     camera.aim(pen, this.ratio);
     pen.translate(robot.nowX, robot.nowY);
     pen.rotate(robot.nowYaw);
-    pen.beginPath();
-    if (corners) corners.forEach(([x, y]) => pen.lineTo(x, y));
-    else pen.arc(0, 0, radius, 0, TAU);
-    pen.closePath();
-    pen.fillStyle = this.lookOf(robot).color;
-    pen.fill();
-    pen.lineWidth = 1 / camera.scale;
-    pen.strokeStyle = colors.halo;
-    pen.stroke();
-    pen.beginPath();
-    pen.moveTo(front, 0);
-    pen.lineTo(front - 0.5 * half, 0.5 * half);
-    pen.lineTo(front - 0.5 * half, -0.5 * half);
-    pen.fillStyle = colors.ink;
-    pen.fill();
-    pen.fillStyle = colors.load;
-    if (robot.facts.carrying) pen.fillRect(-0.5 * half, -0.5 * half, half, half);
+    (corners ? shape(pen).polygon(corners) : shape(pen).circles([[0, 0]], radius))
+      .fill(this.lookOf(robot).color).stroke(colors.halo, 1 / camera.scale);
+    shape(pen).polygon([[front, 0], [front - half / 2, half / 2], [front - half / 2, -half / 2]]).fill(colors.ink);
+    if (robot.facts.carrying) shape(pen).squares([[0, 0]], half / 2).fill(colors.load);
     pen.restore();
   }
 
@@ -254,14 +171,10 @@ export class Painter {
     for (const robot of robots) {
       const { severity } = this.lookOf(robot);
       if (!severity) continue;
-      pen.strokeStyle = severity > 1 ? colors.severe : colors.warning;
-      pen.lineWidth = Math.max(0.2, 2.5 / camera.scale);
-      pen.setLineDash(severity > 1 ? [] : [0.5, 0.3]);
-      pen.beginPath();
-      pen.arc(robot.nowX, robot.nowY, 1.45 * radius, 0, TAU);
-      pen.stroke();
+      shape(pen).circles([[robot.nowX, robot.nowY]], 1.45 * radius).stroke(
+        severity > 1 ? colors.severe : colors.warning, Math.max(0.2, 2.5 / camera.scale),
+        { dash: severity > 1 ? [] : [0.5, 0.3] });
     }
-    pen.setLineDash([]);
   }
 
   /** Its color and severity, found once for each frame of the fleet. @param {Robot} robot */

@@ -1,9 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { byId, note } from './dom.js';
+import { byId } from './dom.js';
 import { Fleet } from './fleet.js';
-import { Refused } from './link.js';
+import { showRefusal } from './link.js';
 import { clockTime } from './wording.js';
 
 /**
@@ -80,20 +80,16 @@ export class Past extends EventTarget {
       this.enter(Math.min(time, this.present - 2));
       return;
     }
-    try {
-      const { frame } = await this.link.get(`/moment?time=${time}`);
-      this.enter(time);
-      clearTimeout(this.timer);
-      this.isTold = true;
-      this.fleet = new Fleet();
-      this.fleet.take(frame, 0);
-      this.slider.value = this.slider.min;
-      this.show();
-      this.dispatchEvent(new Event('change'));
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-    }
+    const told = await this.link.get(`/moment?time=${time}`).catch(showRefusal);
+    if (!told) return;
+    this.enter(time);
+    clearTimeout(this.timer);
+    this.isTold = true;
+    this.fleet = new Fleet();
+    this.fleet.take(told.frame, 0);
+    this.slider.value = this.slider.min;
+    this.show();
+    this.dispatchEvent(new Event('change'));
   }
 
   /** Look at a moment of the last minutes [s]. @param {number} time */

@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { byId, meant, note } from './dom.js';
-import { Refused } from './link.js';
+import { byId, meant } from './dom.js';
+import { Refused, showRefusal } from './link.js';
 
 /** The search in the header. Its answer is a card, which stays and follows changes. */
 
@@ -41,16 +41,11 @@ export class Search {
       this.input.value = '';
       return;
     }
-    try {
-      const choice = await this.lookUp(sought, names);
-      if (asked !== this.asked) return;
-      if (!choice.missing) this.input.value = '';
-      if (choice.load) desk.past.leave();
-      desk.choose(choice);
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(`The search failed: ${error.message}`, true);
-    }
+    const choice = await this.lookUp(sought, names).catch((error) => showRefusal(error, 'The search failed: '));
+    if (!choice || asked !== this.asked) return;
+    if (!choice.missing) this.input.value = '';
+    if (choice.load) desk.past.leave();
+    desk.choose(choice);
   }
 
   /** Ask for a load, a group, and an order that has ended.

@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { byId, note } from './dom.js';
-import { Refused } from './link.js';
+import { byId } from './dom.js';
+import { showRefusal } from './link.js';
 
 /**
  * The clock of a simulated fleet: its controls below the map, and the pace at which the page ages
@@ -72,12 +72,6 @@ export class Simulation {
 
   /** @param {object} command */
   async send(command) {
-    try {
-      await this.link.call('POST', '/simulation', command);
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-      this.showSpeed();
-    }
+    if (!await this.link.send('POST', '/simulation', command).catch(showRefusal)) this.showSpeed();
   }
 }

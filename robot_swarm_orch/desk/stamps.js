@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { shape } from './shape.js';
+
 /**
  * Robots as small pictures, one for each look and direction: a thousand bodies drawn line by line, or
  * turned one by one, would take a tenth of a second where no graphics processor helps.
@@ -52,20 +54,9 @@ export class Stamps {
     pen.translate(canvas.width / 2, canvas.height / 2);
     pen.rotate(-yaw);
     pen.scale(radius, radius);
-    pen.arc(0, 0, 1, 0, TAU);
-    pen.fillStyle = color;
-    pen.fill();
-    pen.lineWidth = Math.max(0.2, 1 / radius);
-    pen.strokeStyle = colors.halo;
-    pen.stroke();
-    pen.beginPath();
-    pen.moveTo(1.35, 0);
-    pen.lineTo(0.92, 0.42);
-    pen.lineTo(0.92, -0.42);
-    pen.fillStyle = colors.ink;
-    pen.fill();
-    pen.fillStyle = colors.load;
-    if (carries) pen.fillRect(-0.55, -0.55, 1.1, 1.1);
+    shape(pen).circles([[0, 0]], 1).fill(color).stroke(colors.halo, Math.max(0.2, 1 / radius));
+    shape(pen).polygon([[1.35, 0], [0.92, 0.42], [0.92, -0.42]]).fill(colors.ink);
+    if (carries) shape(pen).squares([[0, 0]], 0.55).fill(colors.load);
     return canvas;
   }
 }

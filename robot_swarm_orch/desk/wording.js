@@ -12,3 +12,9 @@ export function clockTime(time) {
   return at.toDateString() === new Date().toDateString() ? at.toLocaleTimeString()
     : at.toLocaleString(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 }
+
+/** A time as a `datetime-local` input holds it. @param {Date | number | string} time */
+export function localText(time) {
+  const date = new Date(time);
+  return new Date(date.getTime() - 60_000 * date.getTimezoneOffset()).toISOString().slice(0, 16);
+}

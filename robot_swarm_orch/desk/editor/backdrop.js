@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, byId, el, field, note } from '../dom.js';
+import { ask, byId, chooseFiles, el, field, note, pair, selectField } from '../dom.js';
 import { rounded } from './drawing.js';
 import { readDxf } from './dxf.js';
 
@@ -88,12 +88,11 @@ export class Backdrop extends EventTarget {
     const { x, y, turn } = this.plan;
     const far = { type: 'number', step: 'any', required: true };
     const given = await ask('Floor plan', [
-      el('div', { className: 'pair' }, field('Left edge at x [m]', { name: 'x', value: rounded(x), ...far }),
+      pair(field('Left edge at x [m]', { name: 'x', value: rounded(x), ...far }),
         field('Bottom edge at y [m]', { name: 'y', value: rounded(y), ...far })),
       field('Rotation [degrees]', { name: 'turn', value: rounded(turn * 180 / Math.PI), ...far }),
-      el('label', {}, 'Action', el('select', { name: 'then' }, ...Object.entries({
-        '': 'keep', scale: 'set the scale from two points', other: 'replace', away: 'remove',
-      }).map(([value, words]) => el('option', { value }, words))))], 'Apply');
+      selectField('Action', [['', 'keep'], ['scale', 'set the scale from two points'], ['other', 'replace'],
+        ['away', 'remove']], { name: 'then' })], 'Apply');
     if (!given) return;
     this.put({ ...this.plan, x: Number(given.x), y: Number(given.y), turn: Number(given.turn) * Math.PI / 180 });
     if (given.then === 'scale') this.measure();
@@ -102,9 +101,7 @@ export class Backdrop extends EventTarget {
   }
 
   choose() {
-    const input = el('input', { type: 'file', multiple: true, accept: 'image/*,.pgm,.yaml,.yml,.dxf' });
-    input.onchange = () => this.read([...input.files ?? []]);
-    input.click();
+    chooseFiles({ multiple: true, accept: 'image/*,.pgm,.yaml,.yml,.dxf' }, (files) => this.read(files));
   }
 
   /** @param {File[]} files a picture, a DXF, or a map.yaml with its picture */

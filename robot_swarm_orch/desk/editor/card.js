@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, el } from '../dom.js';
+import { button, el, pair, selectField } from '../dom.js';
 import { direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
 import { docksOf, setDock, setDockKey } from './docks.js';
@@ -48,9 +48,8 @@ function number(label, value, act, set = {}) {
 
 /** @param {string} label @param {string} now @param {string[][]} options @param {(value: string) => void} act */
 function choose(label, now, options, act) {
-  return el('label', {}, label, el('select', {
-    name: label, onchange: (/** @type {any} */ event) => act(event.target.value) },
-  ...options.map(([value, text]) => el('option', { value, selected: value === now }, text))));
+  return selectField(label, options, {
+    name: label, value: now, onchange: (/** @type {any} */ event) => act(event.target.value) });
 }
 
 /** @param {string} label @param {boolean} checked @param {(checked: boolean) => void} act */
@@ -92,7 +91,7 @@ function headingFields(editor, place) {
       paper, place, scope, yaw === '' ? undefined : { yaw_deg: Number(yaw), tolerance_deg: within }));
     const yaw = field(`Heading [°]${suffix}`, known?.yaw_deg ?? '', (text) => set(text, tolerance),
       { type: 'number', step: 'any', min: -360, max: 360 });
-    return known ? [el('div', { className: 'pair' }, yaw, number(
+    return known ? [pair(yaw, number(
       `Tolerance [°]${suffix}`, tolerance, (within) => set(known.yaw_deg, within), { min: 1, max: 180 }))] : [yaw];
   });
 }
@@ -115,7 +114,7 @@ function dockFields(editor, place) {
       set('only', now.length ? now : undefined);
     }));
   return [toggle, el('div', { className: 'dock', role: 'group', 'aria-label': 'Dock' },
-    el('div', { className: 'pair' }, ...numbers),
+    pair(...numbers),
     field('Dock ID', dock.name ?? '', (text) => set('name', text || undefined), { placeholder: place }), ...types)];
 }
 
@@ -140,13 +139,11 @@ function nodeCard(editor, name) {
   };
   return [
     el('h2', {}, place ? place[0] : `Node ${name}`),
-    el('label', {}, 'Place kind', el('select', {
-      name: 'kind', onchange: (/** @type {Event} */ event) => editor.change((paper) => setPlace(
-        paper, name, /** @type {any} */ (event.target).value)) },
-    ...KINDS.map(([value, words]) => el('option', { value, selected: value === (place?.[1].kind ?? '') }, words)))),
+    selectField('Place kind', KINDS, { name: 'kind', value: place?.[1].kind ?? '',
+      onchange: (/** @type {any} */ event) => editor.change((paper) => setPlace(paper, name, event.target.value)) }),
     place ? field('Place name', place[0], call('places', place[0])) : undefined,
     field('Node name', name, call('nodes', name)),
-    el('div', { className: 'pair' }, number('x [m]', x, (value) => put(value, y)),
+    pair(number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value))),
     ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name),
     ...(place?.[1].node ? dockFields(editor, place[0]) : []),
@@ -183,7 +180,7 @@ function rackCard(editor, key) {
     return '';
   });
   const sides = ['left', 'bottom', 'right', 'top'].map((words, at) => number(`${words} [m]`, rack[at], side(at)));
-  return [el('h2', {}, 'Rack or obstacle'), el('div', { className: 'pair' }, ...sides)];
+  return [el('h2', {}, 'Rack or obstacle'), pair(...sides)];
 }
 
 /** @param {Editor} editor */

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { byId, el, refill } from '../dom.js';
-import { Refused } from '../link.js';
+import { refusal } from '../link.js';
 import { nothing } from './choosing.js';
 
 /**
@@ -61,8 +61,7 @@ export class Checker {
       const robots = this.fleet.validity.valid ? Number(this.fleet.value) : 0;
       this.take(await this.link.call('POST', '/drafts/check', { site: drawing.site(), robots }));
     } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      this.take({ flaws: [{ text: error.message, nodes: [] }], facts: [], hints: [] });
+      this.take({ flaws: [{ text: refusal(error).message, nodes: [] }], facts: [], hints: [] });
     } finally {
       this.isAsking = false;
       if (this.isDue) this.wait();

@@ -3,6 +3,7 @@
 
 import { byId, note } from '../dom.js';
 import { paletteOf } from '../palette.js';
+import { applyTheme } from '../theme.js';
 import {
   alive, clear, isWithin, lyingAt, lyingIn, move, nothing, sizeOf, straightOn, toggled,
 } from './choosing.js';
@@ -57,7 +58,7 @@ export class Editor extends EventTarget {
     this.version = 0;
     const map = byId('map', HTMLCanvasElement);
     this.hand = new Hand(map, this.hall);
-    this.view = new View(map, this.hand);
+    this.view = new View(this.hand);
     this.hand.keys = (event) => this.nudge(event);
     const heard = {
       press: this.onPress, draw: this.onDraw, release: this.onRelease, twice: this.onTwice, aim: this.onAim,
@@ -294,10 +295,7 @@ export class Editor extends EventTarget {
   }
 
   theme() {
-    const chosen = localStorage.getItem('swarm-theme');
-    const isDark = chosen ? chosen === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches;
-    document.documentElement.dataset.theme = isDark ? 'dark' : 'light';
-    this.view.use(paletteOf(isDark));
+    this.view.use(paletteOf(applyTheme()));
   }
 
   run() {

@@ -1,9 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, byId, el, field, note } from '../dom.js';
+import { ask, byId, chooseFiles, download, el, field, note, pair } from '../dom.js';
 import { insist } from '../entrance.js';
-import { Refused } from '../link.js';
+import { showRefusal } from '../link.js';
 
 /**
  * The site file: begun, opened and saved. With `swarm map edit` it is written where it lies, else downloaded.
@@ -40,20 +40,15 @@ export class SiteFile extends EventTarget {
 
   /** Open a text; false if it is no site file. @param {string} name @param {string} text */
   async read(name, text) {
-    try {
-      const { site } = await this.link.call('POST', '/drafts/read', { text });
-      this.name = name;
-      this.text = text;
-      this.editor.drawing.open(site);
-      this.editor.fit();
-      this.show();
-      this.dispatchEvent(new Event('open'));
-      return true;
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-      return false;
-    }
+    const told = await this.link.call('POST', '/drafts/read', { text }).catch(showRefusal);
+    if (!told) return false;
+    this.name = name;
+    this.text = text;
+    this.editor.drawing.open(told.site);
+    this.editor.fit();
+    this.show();
+    this.dispatchEvent(new Event('open'));
+    return true;
   }
 
   /** Put an empty page there. */
@@ -90,7 +85,7 @@ export class SiteFile extends EventTarget {
       field('Name', { name: 'name', value: facts.get('name') ?? 'site', required: true,
         pattern: '[A-Za-z](_?[A-Za-z0-9]){0,63}',
         title: 'letters a-z, digits and single underscores, starting with a letter' }),
-      el('div', { className: 'pair' }, field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
+      pair(field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
         field('Height [m]', { name: 'height', value: hall[3] - hall[1], ...size })),
       field('Radius of the largest robot with its load [m]', {
         name: 'radius', value: facts.get('footprint_radius_m') ?? 0.75, type: 'number', min: 0.05, max: 10, step: 'any',
@@ -115,12 +110,7 @@ export class SiteFile extends EventTarget {
   /** Let the viewer choose a file. */
   async open() {
     if (!this.editor.drawing.isSaved && !await ask('Open another file', [el('p', {}, LOST)], 'Select file …')) return;
-    const input = el('input', { type: 'file', accept: '.yaml,.yml' });
-    input.onchange = async () => {
-      const [file] = input.files ?? [];
-      if (file) await this.read(file.name, await file.text());
-    };
-    input.click();
+    chooseFiles({ accept: '.yaml,.yml' }, async ([file]) => file && this.read(file.name, await file.text()));
   }
 
   /** What a route takes that puts the drawing into the text of its file. */
@@ -142,23 +132,13 @@ export class SiteFile extends EventTarget {
   }
 
   async save() {
-    try {
-      const { text, name } = await this.link.call('POST', this.canSave ? '/drafts/save' : '/drafts/write', this.given);
-      this.kept(text);
-      if (!this.canSave) this.download(text);
-      note(this.canSave ? `Saved to ${name}` : `Saved as ${this.name}`);
-      this.dispatchEvent(new Event('save'));
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
-    }
-  }
-
-  /** @param {string} text */
-  download(text) {
-    const href = URL.createObjectURL(new Blob([text], { type: 'application/yaml' }));
-    el('a', { href, download: this.name }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    const path = this.canSave ? '/drafts/save' : '/drafts/write';
+    const told = await this.link.call('POST', path, this.given).catch(showRefusal);
+    if (!told) return;
+    this.kept(told.text);
+    if (!this.canSave) download(this.name, new Blob([told.text], { type: 'application/yaml' }));
+    note(this.canSave ? `Saved to ${told.name}` : `Saved as ${this.name}`);
+    this.dispatchEvent(new Event('save'));
   }
 
   show() {

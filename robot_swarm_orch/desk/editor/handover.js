@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, byId, el, field, note, refill } from '../dom.js';
-import { Refused } from '../link.js';
 
 /**
  * Brings the drawing to the fleet that drives: what it would change, and then the change itself, while robots roll.
@@ -39,28 +38,23 @@ export class Handover {
 
   /** Say what would change, and let the fleet go over to it if the viewer wants that. */
   async plan() {
-    try {
-      const site = await this.file.written();
-      const { version, changes } = await this.link.call('POST', '/site/plan', { site });
-      if (!changes.length) {
-        note('Nothing to apply: no change affects the robots');
-        return;
-      }
-      const given = await ask(`Site version ${version}`, [
-        el('ul', {}, ...changes.map((/** @type {string} */ line) => el('li', {}, line))),
-        el('p', {}, this.isAdmin ? 'Robots switch while driving. They first leave any nodes that will be removed.'
-          : 'Applying a site requires the admin role.'),
-        this.isAdmin ? field('Note for the history', { name: 'note', maxLength: 128 }) : ''],
-      this.isAdmin ? 'Apply' : 'OK');
-      if (!given || !this.isAdmin) return;
-      await this.link.call('POST', '/site/apply', { site, note: given.note });
-      this.file.kept(site);
-      this.awaited = version;
-      await this.follow();
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(error.message, true);
+    const site = await this.file.written();
+    const { version, changes } = await this.link.call('POST', '/site/plan', { site });
+    if (!changes.length) {
+      note('Nothing to apply: no change affects the robots');
+      return;
     }
+    const given = await ask(`Site version ${version}`, [
+      el('ul', {}, ...changes.map((/** @type {string} */ line) => el('li', {}, line))),
+      el('p', {}, this.isAdmin ? 'Robots switch while driving. They first leave any nodes that will be removed.'
+        : 'Applying a site requires the admin role.'),
+      this.isAdmin ? field('Note for the history', { name: 'note', maxLength: 128 }) : ''],
+    this.isAdmin ? 'Apply' : 'OK');
+    if (!given || !this.isAdmin) return;
+    await this.link.call('POST', '/site/apply', { site, note: given.note });
+    this.file.kept(site);
+    this.awaited = version;
+    await this.follow();
   }
 
   /** Tell how the change gets on, until it is done. */

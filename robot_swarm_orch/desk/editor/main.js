@@ -1,8 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, byId, el, field } from '../dom.js';
-import { Link } from '../link.js';
+import { ask, byId, field, pair } from '../dom.js';
+import { Link, showRefusal } from '../link.js';
+import { chooseOtherTheme, SYSTEM_DARK } from '../theme.js';
 import { Backdrop } from './backdrop.js';
 import { Checker } from './checker.js';
 import { Editor } from './editor.js';
@@ -43,7 +44,7 @@ async function repeat() {
   if (!editor.sheet) return;
   const far = { type: 'number', step: 'any', required: true };
   const given = await ask('Repeat the selection', [
-    el('div', { className: 'pair' }, field('Offset x [m]', { name: 'dx', value: editor.how.aisle, ...far }),
+    pair(field('Offset x [m]', { name: 'dx', value: editor.how.aisle, ...far }),
       field('Offset y [m]', { name: 'dy', value: 0, ...far })),
     field('Copies', { name: 'times', type: 'number', min: 1, max: 200, value: 1, required: true })], 'Repeat');
   if (given) editor.repeat(Number(given.dx), Number(given.dy), Number(given.times));
@@ -52,12 +53,12 @@ async function repeat() {
 /** @type {Record<string, () => unknown>} */
 const acts = {
   new: () => file.renew(), open: () => file.open(), save: () => file.save(),
-  plan: () => backdrop.change(), apply: () => handover.plan(),
+  plan: () => backdrop.change(), apply: () => handover.plan().catch(showRefusal),
   hall: () => file.resize(), size: () => sizing.begin(), compare: () => results.open(),
   undo: () => editor.step('undo'), redo: () => editor.step('redo'), try: () => trial.begin(),
   in: () => editor.hand.zoom(1.4), out: () => editor.hand.zoom(1 / 1.4), fit: () => editor.fit(editor.hall),
   theme: () => {
-    localStorage.setItem('swarm-theme', document.documentElement.dataset.theme === 'dark' ? 'light' : 'dark');
+    chooseOtherTheme();
     editor.theme();
   },
 };
@@ -97,7 +98,7 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   act();
 });
-matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => editor.theme());
+SYSTEM_DARK.addEventListener('change', () => editor.theme());
 editor.theme();
 editor.take('');
 editor.run();

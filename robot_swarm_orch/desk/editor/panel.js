@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, byId, el, note } from '../dom.js';
+import { button, byId, el, note, selectField } from '../dom.js';
 import { cardOf } from './card.js';
 import { sizeOf } from './choosing.js';
 import { TOOLS } from './tools.js';
@@ -116,10 +116,8 @@ export class Panel {
     const { how } = this.editor;
     const [words, set] = OPTIONS[option];
     if (set.choices) {
-      return el('label', {}, words, el('select', {
-        name: option, onchange: (/** @type {any} */ event) => Object.assign(how, { [option]: event.target.value }) },
-      .../** @type {[string, string][]} */ (set.choices).map(
-        ([value, text]) => el('option', { value, selected: value === how[option] }, text))));
+      return selectField(words, set.choices, { name: option, value: how[option],
+        onchange: (/** @type {any} */ event) => Object.assign(how, { [option]: event.target.value }) });
     }
     const isBox = set.type === 'checkbox';
     const input = el('input', {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { note } from '../dom.js';
-import { Refused } from '../link.js';
+import { showRefusal } from '../link.js';
 import { pathOf } from './backdrop.js';
 import { fromBase64, toBase64 } from './base64.js';
 
@@ -65,11 +65,7 @@ export class PlanStore {
     const parts = plan ? [JSON.stringify({
       ...plan, format: FORMAT, picture: undefined, lines: undefined, image: plan.image && await toBase64(plan.image) })]
       : [];
-    try {
-      await this.link.send('POST', path, new Blob(parts, { type: 'application/octet-stream' }));
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
-      note(`The floor plan will not be there next time. ${error.message}`, true);
-    }
+    await this.link.send('POST', path, new Blob(parts, { type: 'application/octet-stream' })).catch(
+      (error) => showRefusal(error, 'The floor plan will not be there next time. '));
   }
 }

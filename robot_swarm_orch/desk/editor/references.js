@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { matches } from '../glob.js';
 import { escapeNames, setEscapeNames } from './escape.js';
 
 /**
@@ -13,18 +14,6 @@ import { escapeNames, setEscapeNames } from './escape.js';
 
 /** What is removed as a whole once its places are gone: key in the file, and what it is called. */
 const REMOVABLE = { place_groups: 'place group', buttons: 'button', devices: 'device' };
-
-/** Whether a name matches a pattern, as Python's fnmatch has it. @param {string} pattern @param {string} name */
-function matches(pattern, name) {
-  if (pattern === name) return true;
-  const source = pattern.replace(/\[(!?)([^\]]+)\]|[^\w\s]/g, (sign, not, set) => (
-    set ? `[${not && '^'}${set.replace(/[\\^]/g, '\\$&')}]` : { '*': '.*', '?': '.' }[sign] ?? `\\${sign}`));
-  try {
-    return new RegExp(`^${source}$`, 's').test(name);
-  } catch {
-    return false;  // a range that runs backwards
-  }
-}
 
 /** The patterns that select the same places after a change. @param {string[]} patterns @param {Names} names
  * @param {string[]} places those that patterns may select now */

@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, byId, el, note } from '../dom.js';
-import { Refused } from '../link.js';
+import { button, byId, el } from '../dom.js';
+import { showRefusal } from '../link.js';
 import { charts, SERIES_MAX, swatch } from './charts.js';
 import { whole } from './simulations.js';
 
@@ -38,14 +38,11 @@ export class Results {
   }
 
   /** @param {() => Promise<void>} work */
-  async request(work) {
-    try {
-      await work();
-    } catch (error) {
-      if (!(error instanceof Refused)) throw error;
+  request(work) {
+    return work().catch((error) => {
       this.dialog.close();
-      note(error.message, true);
-    }
+      showRefusal(error);
+    });
   }
 
   open() {

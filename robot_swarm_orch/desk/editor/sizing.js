@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, byId, el, field, lasting, note } from '../dom.js';
+import { ask, button, byId, el, field, lasting, note, pair, selectField } from '../dom.js';
 import { toBase64 } from './base64.js';
 import { charts } from './charts.js';
 import { scopesOf } from './rules.js';
@@ -56,7 +56,6 @@ export class Sizing {
       return field(label, { name, type: 'number', min, max, step: name === 'robots_max' ? 1 : 'any', required: true,
         value: name === 'rate' ? this.settings.rate || '' : this.settings[name] ?? usual });
     };
-    const pair = (/** @type {Node[]} */ ...fields) => el('div', { className: 'pair' }, ...fields);
     const rate = number('rate');
     const remove = button('Remove the file', () => {
       this.orders.value = '';
@@ -77,8 +76,8 @@ export class Sizing {
       pair(rate, number('wait_s')),
       el('label', {}, 'Real orders (optional): CSV or XLSX with From, To and Not before', this.orders), remove,
       pair(number('pick_s'), number('drop_s')),
-      types.length ? el('label', {}, 'Robot type', el('select', { name: 'robot_type' }, ...types.map(
-        (type) => el('option', { value: type, selected: type === this.settings.robot_type }, type)))) : '',
+      types.length ? selectField('Robot type', types.map((type) => [type, type]),
+        { name: 'robot_type', value: this.settings.robot_type }) : '',
       pair(number('speed_mps'), number('acceleration_mps2')), pair(number('battery_h'), number('charge_h')),
       pair(number('robots_max'), field('Name for this result', { name: 'label', maxLength: 80 })),
       el('label', {}, el('input', { type: 'checkbox', name: 'quick', checked: this.settings.quick }),

@@ -1,13 +1,15 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { shape } from '../shape.js';
+
 /**
  * Draws the marks of marks.js as symbols, and a legend of those in use.
  *
  * @typedef {import('./marks.js').Mark} Mark
  * @typedef {import('./marks.js').Kind} Kind
  * @typedef {import('../palette.js').Palette} Palette
- * @typedef {import('./hand.js').Hand} Hand
+ * @typedef {import('../camera.js').Camera} Hand
  */
 
 const UNIT_M = 0.5;
@@ -83,10 +85,7 @@ function drawLegend(pen, marks, hand, colors) {
   const kinds = /** @type {Kind[]} */ (Object.keys(SYMBOLS)).filter((kind) => used.has(kind));
   const rows = kinds.length + Number(marks.some(({ only }) => only.length));
   const top = hand.height - hand.margin.bottom - rows * ROW_PX - 8;
-  pen.fillStyle = colors.halo;
-  pen.beginPath();
-  pen.roundRect(10, top - 4, 158, rows * ROW_PX + 8, 8);
-  pen.fill();
+  shape(pen).boxes([[10, top - 4, 168, top + rows * ROW_PX + 4]], 8).fill(colors.halo);
   pen.font = '13px system-ui, sans-serif';
   pen.textAlign = 'left';
   pen.textBaseline = 'middle';

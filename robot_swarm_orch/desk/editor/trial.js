@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, byId, el, field, lasting, refill } from '../dom.js';
+import { ask, button, byId, el, field, lasting, pair, refill } from '../dom.js';
 import { where, whole } from './simulations.js';
 
 /**
@@ -31,7 +31,7 @@ export class Trial {
     const given = await ask('Simulate this site', [
       el('p', {}, 'Simulated robots carry loads from storage places to stations as fast as they can. '
         + 'It takes a minute or two.'),
-      el('div', { className: 'pair' },
+      pair(
         field('Robots', { name: 'robots', type: 'number', min: 1, max: 200, value: this.robots, required: true }),
         field('Simulated minutes', {
           name: 'minutes', type: 'number', min: 3, max: 60, value: this.minutes, required: true })),

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, el, lasting, refill } from '../dom.js';
+import { button, el, lasting, refill, select } from '../dom.js';
 import { clockTime } from '../wording.js';
 import { Table } from './table.js';
 
@@ -13,9 +13,8 @@ export function mount(root, desk) {
   /** @type {Alert[]} */
   let rows = [];
   let readFor = -1;
-  const show = el('select', { 'aria-label': 'Show', onchange: () => draw() },
-    el('option', { value: 'all' }, 'Active and ended'), el('option', { value: 'active' }, 'Active'),
-    el('option', { value: 'new' }, 'Not acknowledged'));
+  const show = select([['all', 'Active and ended'], ['active', 'Active'], ['new', 'Not acknowledged']],
+    { 'aria-label': 'Show', onchange: () => draw() });
   const tiles = el('ul', { className: 'tiles' });
   const trouble = el('p', { className: 'sheet', hidden: true },
     'The server cannot save the history: recent entries will be lost if it restarts. Call IT.');

@@ -1,8 +1,10 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, el, field, refill } from '../dom.js';
-import { dateTime, exportButtons, failure, inputValue, labelled, midnight, Poll, select } from './records.js';
+import { ask, button, el, field, refill, select } from '../dom.js';
+import { Poll } from '../poll.js';
+import { localText } from '../wording.js';
+import { dateTime, exportButtons, failure, labelled, midnight } from './records.js';
 
 /**
  * The audit trail (`#/audit`, or `#/audit/ROBOT`): who did what, when and why. The gateway filters it,
@@ -34,9 +36,10 @@ export function mount(root, desk) {
     clearTimeout(typing);
     typing = setTimeout(change, TYPING_MS);
   } });
-  const [category, robot, range] = [CATEGORIES, {}, RANGES].map((options) => select(options, change));
+  const [category, robot, range] = [CATEGORIES, {}, RANGES].map((options) => select(
+    Object.entries(options), { onchange: change }));
   const [from, to] = [0, 1].map((days) => el('input', {
-    type: 'datetime-local', value: inputValue(midnight(new Date(desk.fleetTime), days)), onchange: change }));
+    type: 'datetime-local', value: localText(midnight(new Date(desk.fleetTime), days)), onchange: change }));
   const custom = el('span', { className: 'pair', hidden: true }, labelled('From', from), labelled('To', to));
   const warning = el('p', { className: 'warning', role: 'status' });
   const [body, foot] = ['rows', 'paging'].map((className) => el('div', { className }));

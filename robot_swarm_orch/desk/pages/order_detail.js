@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { whyView } from '../card_parts.js';
+import { facts, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
@@ -148,8 +148,7 @@ export class OrderDetail {
       ['Parameters', parametersText(order.parameters)], ['Pickup parameters', parametersText(order.pick_parameters)],
       ['Drop parameters', parametersText(order.drop_parameters)], ['Group', order.group],
       ['Submitted by', order.client]];
-    return el('dl', {}, ...rows.filter(([, value]) => value).flatMap(
-      ([name, value]) => [el('dt', {}, name), el('dd', {}, value)]));
+    return facts(rows.filter(([, value]) => value));
   }
 
   /** @param {Happening[]} history @param {import('../orders.js').Order} status */

@@ -1,7 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { el } from '../dom.js';
+import { el, select } from '../dom.js';
+import { localText } from '../wording.js';
 import { NORMAL, PRIORITIES } from './order_labels.js';
 
 /** Form fields that validate themselves and show their error below the input. */
@@ -66,11 +67,6 @@ export function textInput(set = {}) {
   return el('input', { type: 'text', autocomplete: 'off', spellcheck: false, ...set });
 }
 
-/** @param {[string | number, string][]} options value and label of each */
-export function select(options) {
-  return el('select', {}, ...options.map(([value, label]) => el('option', { value }, label)));
-}
-
 /** The names in a text; semicolons separate them, since a name may contain a comma. @param {string} text */
 export function listOf(text) {
   return text.split(';').map((name) => name.trim()).filter(Boolean);
@@ -85,12 +81,6 @@ export function numberIn(min, max, isOptional = false) {
     }
     return Number(text);
   };
-}
-
-/** A time as a `datetime-local` input writes it. @param {number | string} time */
-export function localText(time) {
-  const date = new Date(time);
-  return new Date(date.getTime() - 60_000 * date.getTimezoneOffset()).toISOString().slice(0, 16);
 }
 
 /** A field for a time that lies ahead; its value is in ms. @param {string} label @param {() => number} now [ms] */

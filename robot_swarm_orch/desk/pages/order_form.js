@@ -1,11 +1,11 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, byId, el, field, meant, note, useStyle } from '../dom.js';
+import { ask, button, byId, el, field, meant, note, pair, select, useStyle } from '../dom.js';
 import { Refused } from '../link.js';
 import { isUncertain, retrying, shortId, Submission } from '../order_ids.js';
 import {
-  Field, filled, Invalid, listOf, numberIn, PriorityFields, select, showFirstError, textInput,
+  Field, filled, Invalid, listOf, numberIn, PriorityFields, showFirstError, textInput,
 } from './order_fields.js';
 import { NORMAL, sentence, when } from './order_labels.js';
 import { Places, Step } from './order_step.js';
@@ -99,7 +99,7 @@ class OrderForm {
       el('div', { className: 'head' }, this.title, button('×', () => this.close(), { 'aria-label': 'Close the form' })),
       el('div', { className: 'body' }, template.element, this.step.element,
         el('p', { className: 'map-tip' }, el('a', { href: '#/' }, 'Pick places on the map')), this.sequence,
-        el('div', { className: 'pair' }, this.priority.element, this.fields.robot.element), timing.element, this.more),
+        pair(this.priority.element, this.fields.robot.element), timing.element, this.more),
       el('div', { className: 'foot' }, this.error, this.submit,
         !this.isTemplate && button('Save as template', () => this.saveTemplate(), { 'data-needs': 'operator' })),
       ...this.places.lists);

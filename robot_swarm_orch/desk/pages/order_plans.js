@@ -1,7 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, el } from '../dom.js';
+import { command } from '../card_parts.js';
+import { ask, el } from '../dom.js';
 import { reusable } from './order_detail.js';
 import { openOrderForm } from './order_form.js';
 import { duration, orderLink, priorityLabel, ruleLabel, sentence, taskOf, when } from './order_labels.js';
@@ -14,8 +15,6 @@ import { Table } from './table.js';
  * @typedef {import('./order_form.js').Template} Template
  * @typedef {{schedule: string, order: import('./order_labels.js').Body}} Schedule
  */
-
-const OPERATOR = { 'data-needs': 'operator' };
 
 /** @param {number | null | undefined} seconds */
 const within = (seconds) => (seconds ? `within ${duration(seconds)}` : '');
@@ -40,7 +39,7 @@ export class Schedules {
     this.table = new Table({
       caption: 'schedules', key: ({ order }) => order.order_id, sortBy: 'Next order',
       empty: 'No schedules. A schedule creates an order on set days and times.',
-      tools: [button('New schedule', () => openOrderForm(desk, { repeat: '' }), OPERATOR)],
+      tools: [command('New schedule', () => openOrderForm(desk, { repeat: '' }))],
       columns: [
         { title: 'Schedule', value: (one) => one.schedule,
           cell: (one) => Object.assign(orderLink(one.order.order_id), { textContent: one.schedule }) },
@@ -51,8 +50,8 @@ export class Schedules {
         { title: 'Deadline', value: dueInS, cell: (one) => within(dueInS(one)), isMinor: true },
         { title: 'Actions', value: () => '', cell: (one) => actions(
           // The form has no repeating appointments, and would turn one into a start time.
-          ...one.order.appointment ? [] : [button('Edit', () => this.edit(one), OPERATOR)],
-          button('End …', () => this.end(one), OPERATOR)) }] });
+          ...one.order.appointment ? [] : [command('Edit', () => this.edit(one))],
+          command('End …', () => this.end(one))) }] });
     this.element = el('div', {}, this.table.element, this.status);
   }
 
@@ -104,7 +103,7 @@ export class Templates {
     this.table = new Table({
       caption: 'templates', key: (one) => one.name,
       empty: 'No templates. A template fills the order form with an order that you need often.',
-      tools: [button('New template', () => openOrderForm(desk, {}, { template: '' }), OPERATOR)],
+      tools: [command('New template', () => openOrderForm(desk, {}, { template: '' }))],
       columns: [
         { title: 'Template', value: (one) => one.name },
         { title: 'Task', value: (one) => taskOf(one.order) },
@@ -112,9 +111,9 @@ export class Templates {
         { title: 'Deadline', value: (one) => one.due_in_s, cell: (one) => within(one.due_in_s), isMinor: true },
         { title: 'Saved by', value: (one) => one.saved_by, isMinor: true },
         { title: 'Actions', value: () => '', cell: (one) => actions(
-          button('Use', open(one), OPERATOR), button('Schedule', open(one, { repeat: '' }), OPERATOR),
-          button('Edit', open(one, {}, { template: one.name }), OPERATOR),
-          button('Delete …', () => this.remove(one), OPERATOR)) }] });
+          command('Use', open(one)), command('Schedule', open(one, { repeat: '' })),
+          command('Edit', open(one, {}, { template: one.name })),
+          command('Delete …', () => this.remove(one))) }] });
     this.element = el('div', {}, this.table.element, this.status);
   }
 

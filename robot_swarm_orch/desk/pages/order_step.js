@@ -1,9 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { el, meant } from '../dom.js';
+import { el, meant, select } from '../dom.js';
 import {
-  Field, filled, Invalid, listOf, numberIn, parametersText, parseParameters, select, textInput,
+  Field, filled, Invalid, listOf, numberIn, parametersText, parseParameters, textInput,
 } from './order_fields.js';
 import { KINDS } from './order_labels.js';
 

@@ -1,8 +1,9 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { el } from '../dom.js';
-import { Field, filled, Invalid, localText, select, textInput, timeField } from './order_fields.js';
+import { el, select } from '../dom.js';
+import { localText } from '../wording.js';
+import { Field, filled, Invalid, textInput, timeField } from './order_fields.js';
 import { DAYS, duration, parseRule, sentence, TIME_ZONE, when } from './order_labels.js';
 
 /**

@@ -1,10 +1,10 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, download, el, note, refill } from '../dom.js';
+import { button, download, el, note, refill, select } from '../dom.js';
 import { Refused } from '../link.js';
 import { retrying, shortId } from '../order_ids.js';
-import { Field, select, textInput } from './order_fields.js';
+import { Field, textInput } from './order_fields.js';
 import { counted, orderLink, priorityLabel, ruleLabel, sentence, taskOf, TIME_ZONE, when } from './order_labels.js';
 import { Table } from './table.js';
 

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field } from '../dom.js';
+import { ask, el, field, selectField } from '../dom.js';
 import { orderOf } from './robot_state.js';
 
 /**
@@ -32,9 +32,8 @@ export async function takeOutOfService(desk, robot) {
     field('Reason', { name: 'reason', required: true, maxLength: 128, pattern: '.*\\S.*', list: 'service-reasons',
       autocomplete: 'off' }),
     el('datalist', { id: 'service-reasons' }, ...REASONS.map((value) => el('option', { value }))),
-    el('label', {}, 'When', el('select', { name: 'when' },
-      el('option', { value: 'later' }, hasOrder ? 'After its current order' : 'Now: it may drive to park'),
-      el('option', { value: 'now' }, 'Now: pause it where it is, even in a lane')))],
+    selectField('When', [['later', hasOrder ? 'After its current order' : 'Now: it may drive to park'],
+      ['now', 'Now: pause it where it is, even in a lane']], { name: 'when' })],
   'Take out of service');
   if (!given) return;
   const body = { reason: given.reason.trim() };

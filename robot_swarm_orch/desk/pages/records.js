@@ -26,19 +26,9 @@ export function midnight(time, days = 0) {
   return new Date(time.getFullYear(), time.getMonth(), time.getDate() + days);
 }
 
-/** A time as a `datetime-local` input holds it. @param {Date} time */
-export function inputValue(time) {
-  return new Date(time.getTime() - 60e3 * time.getTimezoneOffset()).toISOString().slice(0, 16);
-}
-
 /** A control with its label above it. @param {string} label @param {HTMLElement} control */
 export function labelled(label, control) {
   return el('label', { className: 'labelled' }, el('span', {}, label), control);
-}
-
-/** @param {Record<string, string>} options texts by value @param {() => unknown} onchange */
-export function select(options, onchange) {
-  return el('select', { onchange }, ...Object.entries(options).map(([value, text]) => el('option', { value }, text)));
 }
 
 /** Why a request failed, for an operator. @param {unknown} error */
@@ -71,29 +61,4 @@ export function exportButtons(link, path) {
     return made;
   };
   return [exporter('xlsx', 'Export Excel', 'main'), exporter('csv', 'Export CSV', '')];
-}
-
-/** Calls a job now and then, one call at a time; `restart` makes the running call outdated. */
-export class Poll {
-  /** @param {number} periodMs @param {(isCurrent: () => boolean) => Promise<unknown>} job */
-  constructor(periodMs, job) {
-    this.periodMs = periodMs;
-    this.job = job;
-    this.dueMs = 0;
-    this.calls = 0;
-  }
-
-  update() {
-    if (performance.now() >= this.dueMs) this.restart();
-  }
-
-  async restart() {
-    const call = ++this.calls;
-    this.dueMs = Infinity;
-    try {
-      await this.job(() => call === this.calls);
-    } finally {
-      if (call === this.calls) this.dueMs = performance.now() + this.periodMs;
-    }
-  }
 }

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, refill } from '../dom.js';
-import { inputValue, labelled, midnight, ZONE } from './records.js';
+import { localText } from '../wording.js';
+import { labelled, midnight, ZONE } from './records.js';
 
 /**
  * The choice of a report's time range: a day or one of its shifts, the last days, or any two times.
@@ -75,14 +76,14 @@ export class RangePicker {
       [shift] = await this.shiftsBetween(now, new Date(now.getTime() + 1));
       if (!shift) return 'No shift is scheduled for this time of day.';
     } else if (isDay) {
-      if (preset !== 'day') this.day.value = inputValue(since).slice(0, 10);
+      if (preset !== 'day') this.day.value = localText(since).slice(0, 10);
       const shifts = (await this.shiftsBetween(since, until)).filter((one) => new Date(one.since) >= since);
       shift = shifts.find(({ name }) => name === this.shift);
       if (isCurrent()) this.listShifts(shifts, now);
     }
     const range = shift ? { since: new Date(shift.since), until: new Date(shift.until), shift: shift.name }
       : { since, until };
-    if (isCurrent()) [this.from.value, this.to.value] = [range.since, range.until].map(inputValue);
+    if (isCurrent()) [this.from.value, this.to.value] = [range.since, range.until].map(localText);
     return range;
   }
 

@@ -1,9 +1,10 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { el, lasting, note } from '../dom.js';
+import { el, lasting, note, select } from '../dom.js';
+import { Poll } from '../poll.js';
 import { KINDS } from './order_labels.js';
-import { dateTime, exportButtons, failure, labelled, midnight, Poll, select, ZONE } from './records.js';
+import { dateTime, exportButtons, failure, labelled, midnight, ZONE } from './records.js';
 import { plot } from './report_plot.js';
 import { clock, RangePicker } from './report_range.js';
 import { Table } from './table.js';
@@ -129,11 +130,11 @@ export function mount(root, desk) {
   let chosen = Promise.resolve('');
   const poll = new Poll(PERIOD_MS, read);
   const picker = new RangePicker(desk, () => poll.restart());
-  const group = select(GROUPS, () => {
+  const group = select(Object.entries(GROUPS), { onchange() {
     regroup();
     group.focus();
     poll.restart();
-  });
+  } });
   const tool = labelled('Rows by', group);
   const [figures, rows] = [el('div', { className: 'figures' }), el('div')];
   let table = tableBy(group.value, tool);

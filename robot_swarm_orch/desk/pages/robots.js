@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, refill } from '../dom.js';
+import { Poll } from '../poll.js';
 import { GROUPS } from '../robot_states.js';
 import { orderLink } from './order_labels.js';
 import { isOutOfService } from './out_of_service.js';
-import { Poll } from './records.js';
+
 import { batteryOf, placeOf, RobotPage, serviceButton, statePill } from './robots_detail.js';
 import { orderOf, stateOf } from './robot_state.js';
 import { Table } from './table.js';

@@ -1,12 +1,13 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { whyView } from '../card_parts.js';
+import { command, facts as factList, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
+import { Poll } from '../poll.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
-import { dateTime, Poll } from './records.js';
+import { dateTime } from './records.js';
 import { pauseOf, stateOf } from './robot_state.js';
 
 /**
@@ -111,17 +112,16 @@ export class RobotPage {
   actions({ name, facts }) {
     const { desk } = this;
     const { acts } = desk;
-    const needs = { 'data-needs': 'operator' };
     const isPaused = desk.view?.paused.includes(name);
     const isManual = facts.mode === 'manual';
     return [
       button('Show on map', () => desk.chooseByName(name)),
-      button(isPaused ? 'Resume' : 'Pause', () => acts.act(
-        `${name} is ${isPaused ? 'resumed' : 'paused'}`, `/robots/${name}/${isPaused ? 'resume' : 'pause'}`), needs),
-      button('Charge', () => acts.charge(name), needs),
-      button(isManual ? 'Automatic mode …' : 'Manual mode …', () => acts.drive(name, !isManual), needs),
+      command(isPaused ? 'Resume' : 'Pause', () => acts.act(
+        `${name} is ${isPaused ? 'resumed' : 'paused'}`, `/robots/${name}/${isPaused ? 'resume' : 'pause'}`)),
+      command('Charge', () => acts.charge(name)),
+      command(isManual ? 'Automatic mode …' : 'Manual mode …', () => acts.drive(name, !isManual)),
       serviceButton(desk, name, 'main'),
-      button('Stop robot', () => acts.stop(name), { className: 'danger', ...needs })];
+      command('Stop robot', () => acts.stop(name), { className: 'danger' })];
   }
 
   /** @param {Robot} robot @param {AuditRecord | undefined} takenOut */
@@ -145,8 +145,7 @@ export class RobotPage {
     const isExplained = why && causes.length === why.causes.length && why.person_needed;
     return el('section', { className: 'sheet' }, el('h3', {}, 'Status'),
       isExplained && el('div', {}, ...whyView(desk, why)),
-      el('dl', {}, ...rows.filter(([, value]) => value).flatMap(
-        ([title, value]) => [el('dt', {}, title), el('dd', {}, value)])));
+      factList(rows));
   }
 
   /** @param {Robot} robot */
@@ -156,12 +155,11 @@ export class RobotPage {
     const open = [...desk.orders.live.values()].filter(
       (order) => (order.robot ? order.robot === name : own.has(order.order_id)));
     const isCurrent = (/** @type {Order} */ order) => Number(order.robot === name);
-    const needs = { 'data-needs': 'operator' };
     const items = open.sort((a, b) => isCurrent(b) - isCurrent(a) || b.priority - a.priority).map(
       (order) => el('li', {},
         el('span', {}, taskOf(order), el('small', {}, orderLink(order.order_id), ' · ', stateLabel(order))),
-        Boolean(order.wait) && button('Confirm', () => desk.acts.confirm(order), { className: 'main', ...needs }),
-        button('Cancel …', () => desk.acts.cancel(order.order_id), needs)));
+        Boolean(order.wait) && command('Confirm', () => desk.acts.confirm(order), { className: 'main' }),
+        command('Cancel …', () => desk.acts.cancel(order.order_id))));
     if (open.some(isCurrent) && isOutOfService(desk, name)) {
       items.splice(1, 0, el('li', {}, 'Then: go out of service'));
     }

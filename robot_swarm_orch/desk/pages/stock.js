@@ -1,7 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { button, el, refill } from '../dom.js';
+import { command } from '../card_parts.js';
+import { button, el, refill, select } from '../dom.js';
 import { clockTime } from '../wording.js';
 import { Table } from './table.js';
 
@@ -24,13 +25,11 @@ export function mount(root, desk) {
   /** @type {Map<string, Load>} */
   let loads = new Map();
   let [readAt, drawnFor] = [-Infinity, -1];
-  const show = el('select', { 'aria-label': 'Show', onchange: () => draw() },
-    el('option', { value: 'all' }, 'Places and loads'), el('option', { value: 'loads' }, 'Loads only'),
-    el('option', { value: 'empty' }, 'Empty places'));
+  const show = select([['all', 'Places and loads'], ['loads', 'Loads only'], ['empty', 'Empty places']],
+    { 'aria-label': 'Show', onchange: () => draw() });
   const tiles = el('ul', { className: 'tiles' });
   const onMap = (/** @type {string} */ name, /** @type {() => void} */ act) => name
     && button(name, act, { className: 'link', title: 'Show on the map' });
-  const needs = { 'data-needs': 'operator' };
   const isOdd = (/** @type {Row} */ { load }) => ['in_doubt', 'stranded'].includes(load?.state ?? '') && 'warn';
   /** @type {Table<Row>} */
   const table = new Table({
@@ -48,8 +47,8 @@ export function mount(root, desk) {
       { title: 'Order', value: (row) => row.load?.order_id, cell: ({ load }) => (load?.order_id
         ? el('a', { href: `#/orders/${encodeURIComponent(load.order_id)}` }, load.order_id) : '') },
       { title: 'Action', value: () => '', cell: ({ place, state, isSlot }) => isSlot && state !== 'Unknown' && (
-        state === 'Empty' ? button('Mark occupied …', () => acts.occupy(place), needs)
-          : button('Mark empty …', () => acts.vacate(place, stock.occupied?.get(place) ?? ''), needs)) },
+        state === 'Empty' ? command('Mark occupied …', () => acts.occupy(place))
+          : command('Mark empty …', () => acts.vacate(place, stock.occupied?.get(place) ?? ''))) },
     ],
   });
   root.append(el('div', { className: 'page-head' }, el('h2', {}, 'Stock')), tiles, table.element);
