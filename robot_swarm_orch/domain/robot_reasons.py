@@ -51,6 +51,11 @@ class Diagnosis(ReasonTable):
     INPUT_REJECTED = Code(ERROR, 'its {sensor} is {detail}', detail=(SafetyDetail.REJECTED,))
     OBSTACLE = Code(WARNING, '{what} blocks the lane ' + _WHERE,
                     earlier=['{what} bars the way ' + _WHERE])
+    STALL = Code(WARNING, 'no progress for {for_s:.0f} s: {robots} at {places}, because {why}')
+    LATE_TICKS = Code(WARNING, '{percent:.1f} % of ticks were late')
+    HIGH_CPU = Code(WARNING, 'CPU usage is {cores:.2f} of a core')
+    ALLOCATOR_FAILED = Code(ERROR, 'allocator plugin {plugin:s} failed: {why}')
+    CHOOSER_FAILED = Code(ERROR, '{choice:s}_chooser plugin {plugin:s} failed: {why}')
 
 
 class JoinRefusal(ReasonTable):

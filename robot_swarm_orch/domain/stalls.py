@@ -7,13 +7,10 @@ import json
 from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain.reasons import Reason
-from robot_swarm_orch.domain.robot_reasons import StallCause
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, StallCause
 
 WAIT_KIND = 'stall'
 """The kind of a row of the leader's waits that carries a stall."""
-
-NO_PROGRESS = 'no progress for '
-"""How the text of a stall begins; `swarm doctor` finds it in diagnostics by this."""
 
 _NAMED_MAX = 6
 
@@ -50,8 +47,8 @@ class Stall:
     @property
     def text(self) -> str:
         """Return how long, who, where and why."""
-        return (f'{NO_PROGRESS}{self.for_s:.0f} s: {listed(self.robots)} at '
-                f'{listed(self.places)}, because {self.explanation}')
+        return Diagnosis.STALL(for_s=self.for_s, robots=listed(self.robots),
+                               places=listed(self.places), why=self.explanation)
 
     @property
     def labels(self) -> Tuple[str, str, str]:

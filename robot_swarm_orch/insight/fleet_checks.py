@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Fleet checks of `swarm doctor`: quorum, names, clocks, queue, robots, authentication."""
 
-import re
 from statistics import median
 from typing import Callable, Dict, List, Mapping, Tuple
 
-from robot_swarm_orch.domain.stalls import NO_PROGRESS
+from robot_swarm_orch.domain.robot_reasons import Diagnosis
 from robot_swarm_orch.insight.blockages import blocked_ways, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause
 from robot_swarm_orch.insight.cause_table import CLEAR_AWAY
@@ -14,7 +13,7 @@ from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
 from robot_swarm_orch.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
-from robot_swarm_orch.insight.picture import is_obstacle, Picture
+from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.robot_causes import no_lease
 from robot_swarm_orch.insight.stalls import stalls_in
 from robot_swarm_orch.site.named_areas import closed_parts
@@ -24,12 +23,13 @@ from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
 CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
 QUEUE_BOUND, QUEUE_SHARE = 1000, 0.8
 _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
-_OVERLOADED = ('ticks were late', 'CPU usage is')  # as telemetry/health.py writes it
 _RELIEVE = ('the process is short of CPU time: if this persists, stop other programs on its '
             'machine, give it a dedicated core, or host fewer robots per process')
-_has_plugin_failure = re.compile(r'\b(allocator|\w+_chooser) plugin \S+ failed: ').search
 _FIX_PLUGIN = ('correct the plugin or remove its parameter, then restart the coordinators one by '
                'one (docs/how_to/write_an_allocator.md)')
+# A plugin comes first, because a slow one makes ticks late.
+_REMEDIES = {Diagnosis.ALLOCATOR_FAILED: _FIX_PLUGIN, Diagnosis.CHOOSER_FAILED: _FIX_PLUGIN,
+             Diagnosis.LATE_TICKS: _RELIEVE, Diagnosis.HIGH_CPU: _RELIEVE}
 
 
 # -- who is heard --------------------------------------------------------------------------------
@@ -247,14 +247,11 @@ def processes(facts: Facts) -> List[Finding]:
     """Pass on what processes complain about themselves; what lies about is no fault of theirs."""
     found = []
     for name, process in sorted(facts.picture.processes.items()):
-        state, *words = process.words
-        others = [word for word in words
-                  if not is_obstacle(word) and not word.startswith(NO_PROGRESS)]
+        state, *words = map(Diagnosis.read, process.words)
+        others = [word for word in words if word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL)]
         if process.level > 0 and (others or not words):
-            text = '; '.join([state, *others])
-            # A plugin comes first, because a slow one makes ticks late.
-            remedy = (_FIX_PLUGIN if _has_plugin_failure(text) else
-                      _RELIEVE if any(sign in text for sign in _OVERLOADED) else 'see its log')
+            text, codes = '; '.join([state, *others]), {word.code for word in (state, *others)}
+            remedy = next((_REMEDIES[code] for code in _REMEDIES if code in codes), 'see its log')
             found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: {text}',
                                  remedy))
     return found

@@ -119,8 +119,9 @@ class Picture:
     @property
     def obstacle_reports(self) -> Tuple[Reason, ...]:
         """Return the leader's reports of what lies in robots' way."""
-        return tuple(Diagnosis.read(word) for process in self.processes.values()
-                     for word in process.words if is_obstacle(word))
+        return tuple(word for process in self.processes.values()
+                     for word in map(Diagnosis.read, process.words)
+                     if word.code is Diagnosis.OBSTACLE)
 
     @property
     def obstacles(self) -> Tuple[str, ...]:
@@ -163,11 +164,6 @@ class Picture:
             return ''
         place = self.site.place_at(node)
         return '' if place is None else place.name
-
-
-def is_obstacle(text: str) -> bool:
-    """Return whether a part of a diagnostic message reports an obstacle."""
-    return Diagnosis.read(text).code is Diagnosis.OBSTACLE
 
 
 def lacks_to_json(found: Mapping[str, str]) -> str:
