@@ -17,7 +17,7 @@ from typing import Any, Callable, Iterable, Iterator, List, Optional, Sequence, 
 from robot_swarm_orch.benchmarks.catalog import BENCHMARKS
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.benchmarks.text import report_lines
-from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import file_errors
 
 HOST = '127.0.0.1'
 MIB = 1 << 20
@@ -29,11 +29,9 @@ def run_bench(options: object, as_json: bool = False, out: str = '') -> int:
     declared = BENCHMARKS[type(options)]
     module = import_module(declared.module)
     folders = [Path(out or declared.out).resolve()] if declared.out else []
-    try:
+    with file_errors(f'--out {out} cannot be written'):
         for folder in folders:
             folder.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        raise ConfigError(f'--out {out} cannot be written: {error.strerror}') from error
     report = module.build_report(options, *folders)
     content = json.dumps(report, indent=2)
     text = '\n'.join(report_lines(report, getattr(module, 'appendix', lambda _: ())(report)))

@@ -12,6 +12,7 @@ from typing import Callable, Dict, Sequence
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import explained
 
 _PACKAGE = Path(__file__).resolve().parents[1]
 # A checkout from before this package lacks it, and then finds ours.
@@ -26,11 +27,9 @@ print(json.dumps(getattr(importlib.import_module(module), name)(*json.loads(argu
 def ask_python(python: str, arguments: Sequence[str], question: Json, patience_s: float,
                advice: str) -> str:
     """Return what the Python of `--peer` prints, given JSON on its input; raises ConfigError."""
-    try:
+    with explained(f'--peer {python}', OSError, subprocess.TimeoutExpired):
         done = subprocess.run([python, '-I', *arguments], input=json.dumps(question),
                               capture_output=True, text=True, timeout=patience_s, check=False)
-    except (OSError, subprocess.TimeoutExpired) as error:
-        raise ConfigError(f'--peer {python}: {error}') from error
     if done.returncode:
         last = (done.stderr.strip().splitlines() or ['no message'])[-1]
         raise ConfigError(f'--peer {python} failed: {last}; it must be a Python with {advice}')

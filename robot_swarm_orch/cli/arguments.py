@@ -8,7 +8,7 @@ import os
 from typing import Any, Callable, Optional
 
 from robot_swarm_orch.domain.action_parameters import read_pair
-from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.ros_environment import DEMO_DOMAIN
 
 
@@ -20,10 +20,8 @@ def chosen_domain(asked: Optional[int]) -> int:
     """
     if asked is not None:
         return asked
-    try:
+    with explained('SWARM_DOMAIN_ID', argparse.ArgumentTypeError):
         return a_domain(os.environ.get('SWARM_DOMAIN_ID', str(DEMO_DOMAIN)))
-    except argparse.ArgumentTypeError as error:
-        raise ConfigError(f'SWARM_DOMAIN_ID: {error}') from error
 
 
 def stay_on_this_machine(asked: Optional[int], apart: bool = False) -> int:

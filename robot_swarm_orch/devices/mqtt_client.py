@@ -21,7 +21,7 @@ from paho.mqtt.enums import CallbackAPIVersion, MQTTErrorCode
 from paho.mqtt.properties import Properties
 from paho.mqtt.reasoncodes import ReasonCode
 from robot_swarm_orch.devices.mqtt import BrokerConfig, LARGEST_BYTES, MqttMessage
-from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.text_files import read_text
 
 # First and longest pause before the next attempt to connect [s].
@@ -105,12 +105,11 @@ class MqttClient:
 
     def _secure(self, config: BrokerConfig) -> None:
         """Use TLS, as the settings say."""
-        try:
+        with explained('a certificate or key for the broker cannot be used',
+                       OSError, SSLError, ValueError,
+                       advice='see tls_ca_file, tls_cert_file and tls_key_file'):
             self._client.tls_set(config.tls_ca_file or None, config.tls_cert_file or None,
                                  config.tls_key_file or None)
-        except (OSError, SSLError, ValueError) as error:
-            raise ConfigError(f'a certificate or key for the broker cannot be used: {error}; '
-                              'see tls_ca_file, tls_cert_file and tls_key_file') from error
 
     def start(self) -> None:
         """Connect, and stay connected."""

@@ -7,6 +7,7 @@ import json
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import as_name
 from robot_swarm_orch.util.text_files import as_number, read_text
 from robot_swarm_orch.util.yaml_files import DEPTH_MAX, VALUES_MAX
@@ -18,10 +19,8 @@ def read_json(path) -> dict:
     need(text.strip() != '', f'{path}: this file is empty')
     need(sum(map(text.count, ',[{')) <= VALUES_MAX,
          f'{path}: this file has more than {VALUES_MAX:,} values: export a smaller part')
-    try:
+    with explained(f'{path}: invalid JSON', ValueError, RecursionError, kind=SiteError):
         told = json.loads(text, object_pairs_hook=_object)
-    except (ValueError, RecursionError) as error:
-        raise SiteError(f'{path}: invalid JSON: {error}') from error
     need(isinstance(told, dict), f'{path}: it must contain a JSON object, {{...}}')
     _check_depth(path, told)
     return told

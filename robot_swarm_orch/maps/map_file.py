@@ -17,6 +17,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need, Walls
 from robot_swarm_orch.maps.graph.values import finite
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 from robot_swarm_orch.util.yaml_files import read_yaml
 
@@ -168,10 +169,8 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     """Return what the pixels of an image file mean, (rows, columns); transparent ones: unknown."""
     import cv2
     _check_size(path)
-    try:
+    with explained(f'{path}: OpenCV cannot read this image', cv2.error, kind=SiteError):
         image: Optional[np.ndarray] = cv2.imread(str(path), cv2.IMREAD_UNCHANGED)
-    except cv2.error as error:
-        raise SiteError(f'{path}: OpenCV cannot read this image: {error}') from error
     if image is None or image.dtype not in (np.uint8, np.uint16):
         raise SiteError(f'{path}: this is not an image that OpenCV can read (PGM, PNG, BMP, ...)')
     if image.dtype == np.uint16:

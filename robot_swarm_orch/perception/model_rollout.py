@@ -19,6 +19,7 @@ from typing import Any, List, Mapping, Optional, Tuple
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.error_codes import cut
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import is_ros_name
 
 MODEL_BYTES_MAX = 200_000_000
@@ -84,13 +85,11 @@ def to_text(plan: Plan) -> str:
 
 def read_plan(text: str) -> Plan:
     """Return the plan in a text; ConfigError if there is none."""
-    try:
+    with explained('invalid model rollout plan', AttributeError, KeyError, TypeError, ValueError):
         fields = json.loads(text)
         for name in ('model', 'before'):
             fields[name] = None if fields[name] is None else Model(**fields[name])
         return Plan(**fields)
-    except (AttributeError, KeyError, TypeError, ValueError) as error:
-        raise ConfigError(f'invalid model rollout plan: {error}') from error
 
 
 class Stage(Enum):

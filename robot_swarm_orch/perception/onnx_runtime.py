@@ -14,6 +14,7 @@ from typing import Any
 from robot_swarm_orch.config import check_choice
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.model_rollout import MODEL_BYTES_MAX
+from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.missing_packages import pip_install
 
 _OWN = Path(__file__).resolve().parents[1] / 'models'
@@ -56,13 +57,11 @@ def open_session(path, providers=(), must_be_whole: bool = False):
     for name in providers:
         check_choice('camera_providers', name, onnxruntime.get_all_providers())
     path = model_file(path)
-    try:
+    with file_errors(f'cannot read the model {path}'):
         if path.stat().st_size > MODEL_BYTES_MAX:
             raise ConfigError(f"{path} has {path.stat().st_size} bytes: too large for a robot's "
                               'model')
         model = path.read_bytes()
-    except OSError as error:
-        raise ConfigError(f'cannot read the model {path}: {error.strerror}') from error
     if must_be_whole:
         check_whole(model, path)
     options = onnxruntime.SessionOptions()

@@ -17,6 +17,7 @@ from typing import List, Tuple, TYPE_CHECKING, Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.atomic_files import staged
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
 
 if TYPE_CHECKING:
@@ -71,10 +72,8 @@ def _signed(content: bytes) -> bytes:
 
 def read_keys(path: Union[str, Path]) -> Tuple[bytes, ...]:
     """Return the public keys of a file, one a line as in `~/.ssh/id_ed25519.pub`; ConfigError."""
-    try:
+    with explained(f'cannot read the public keys {path}', OSError, ValueError):
         lines = Path(path).read_text(encoding='utf-8').splitlines()
-    except (OSError, ValueError) as error:
-        raise ConfigError(f'cannot read the public keys {path}: {error}') from error
     return keys_of(lines, path)
 
 
@@ -170,10 +169,8 @@ def sign(path: Union[str, Path], key_path: Union[str, Path]) -> Path:
 
 def verify(path: Union[str, Path], keys: Tuple[bytes, ...]) -> None:
     """Raise Unsigned unless one of the keys has signed a file as it is."""
-    try:
+    with explained(f'{path} cannot be checked', OSError, ValueError, kind=Unsigned):
         content, text = Path(path).read_bytes(), Path(f'{path}.sig').read_text(encoding='ascii')
-    except (OSError, ValueError) as error:
-        raise Unsigned(f'{path} cannot be checked: {error}') from error
     try:
         check(content, text, keys)
     except Changed as error:

@@ -19,6 +19,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.file_signatures import BEGIN, check, signature_of
 from robot_swarm_orch.security.keys import key_id, PUBLIC_SIZE, Secret
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import is_id
 
 if TYPE_CHECKING:
@@ -121,15 +122,14 @@ def read_roster(text: str, keys: Tuple[bytes, ...], path: Union[str, Path]) -> R
         raise ConfigError(f'the roster {path} is rejected: it is unsigned, or not signed by the '
                           f'issuer of the key beside it ({error}). Copy the roster and the key '
                           'from the same folder') from error
-    try:
+    with explained(f'the roster {path} cannot be read',
+                   ValueError, KeyError, TypeError, AttributeError):
         told = json.loads(content)
         if told['format'] != _FORMAT:
             raise ValueError(f"it has the format {told['format']}: install the same release "
                              'everywhere')
         return Roster(told['site'], told['fleet'], int(told['number']),
                       tuple(map(_member, told['members'])), tuple(map(_common, told['common'])))
-    except (ValueError, KeyError, TypeError, AttributeError) as error:
-        raise ConfigError(f'the roster {path} cannot be read: {error}') from error
 
 
 def _member(told: Document) -> Member:

@@ -20,6 +20,7 @@ from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import ORDERS
 from robot_swarm_orch.sheets.time_zones import is_unique, zone_in
 from robot_swarm_orch.sheets.writing import Cell
+from robot_swarm_orch.util.error_messages import explained
 
 COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass', 'robot', 'tools',
            'alternates', 'places', 'group', 'after', 'not before', 'appointment',
@@ -114,10 +115,8 @@ class _Reader:
             self._styles.update(dict.fromkeys(_MOMENTS, values.Style(day_first)))
         for field in _MOMENTS.keys() & self._columns.keys():
             name = self._columns[field].name
-            try:
+            with explained(f'{file}: the column {name!r}', ValueError):
                 self._styles[field] = self._styles[field]._replace(zone=zone_in(name))
-            except ValueError as error:
-                raise ConfigError(f'{file}: the column {name!r}: {error}') from error
         readers: Dict[str, Callable[[str], Any]] = {
             'kind': values.kind, 'priority': values.priority, 'repeatable': values.yes,
             **dict.fromkeys(_PARAMETERS, read_pairs),

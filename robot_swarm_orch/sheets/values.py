@@ -16,6 +16,7 @@ from typing import Iterable, NamedTuple, Optional
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.sheets.cells import CELL_MAX, Moment, Number, plain
 from robot_swarm_orch.sheets.time_zones import is_unique
+from robot_swarm_orch.util.error_messages import explained
 
 KINDS = {
     OrderKind.MOVE: 'move transport transfer umlagerung umlagern bewegen transporter deplacer '
@@ -189,11 +190,9 @@ def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) 
         if not 1 <= hour <= 12:
             raise ValueError(f'{cell!r} has an invalid hour for a.m. or p.m.')
         hour = hour % 12 + 12 * (clock[5].lower() == 'p')
-    try:
+    with explained(f'{cell!r} is not a date and time', ValueError, kind=ValueError):
         return _zoned(datetime.combine(date, time(
             hour, minute, second, int((clock[4] or '0').ljust(6, '0')))), clock[6] or '')
-    except ValueError as error:
-        raise ValueError(f'{cell!r} is not a date and time: {error}') from error
 
 
 def _in_digits(cell: str) -> str:
@@ -233,10 +232,8 @@ def _date(cell: str, found: 're.Match[str]', style: Style) -> datetime:
             raise ValueError(f'{cell!r} is ambiguous: the day could be {first} or {second}. Write '
                              f'it as {third.rjust(4, "2")}-MM-DD, or use --dates dmy or mdy')
         day, month, year = (first, second, third) if day_first else (second, first, third)
-    try:
+    with explained(f'{cell!r} is not a date', ValueError, kind=ValueError):
         return datetime(int(year) + 2000 * (len(year) == 2), int(month), int(day))
-    except ValueError as error:
-        raise ValueError(f'{cell!r} is not a date: {error}') from error
 
 
 @lru_cache(maxsize=1000)

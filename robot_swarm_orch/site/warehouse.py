@@ -26,6 +26,7 @@ from itertools import count
 from robot_swarm_orch.config import check_ranges, param
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.site.format import check_node_count
+from robot_swarm_orch.util.error_messages import explained
 
 
 @dataclass(frozen=True)
@@ -97,10 +98,8 @@ def warehouse_drawing(measures) -> dict:
     unknown = sorted(map(str, set(measures) - known))
     if unknown:
         raise SiteError(f'unknown keys in warehouse: {unknown}; valid keys: {sorted(known)}')
-    try:
+    with explained('warehouse', TypeError, ConfigError, kind=SiteError):
         config = WarehouseConfig(**measures)
-    except (TypeError, ConfigError) as error:
-        raise SiteError(f'warehouse: {error}') from error
     check_node_count(config.columns * config.blocks * config.block_cells
                      + 2 * (config.blocks + 1) * (config.columns - 1) * (config.column_cells - 1))
     return _draw(config)

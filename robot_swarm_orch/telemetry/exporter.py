@@ -22,6 +22,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.telemetry.families import (
     BY_NAME, COUNTER, family_of, GAUGE, HISTOGRAM)
 from robot_swarm_orch.telemetry.probes import Standing
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.metrics import GROWTH, Metrics
 
 SERIES_MAX = 4096
@@ -169,12 +170,10 @@ class Exporter:
         handler = MetricsHandler.factory(registry)
         handler.timeout = SCRAPE_TIMEOUT_S
         _with_probes(handler, standing or Standing())
-        try:
+        with explained(f'metrics_port {port} of {address} cannot be opened',
+                       OSError, OverflowError,
+                       advice='choose another metrics_port or metrics_address'):
             self._server = _Server((address, port), handler)
-        except (OSError, OverflowError) as error:
-            raise ConfigError(
-                f'metrics_port {port} of {address} cannot be opened: {error}; choose another '
-                'metrics_port or metrics_address') from error
         self.port = self._server.server_address[1]
         self._thread = Thread(target=self._server.serve_forever, name='metrics', daemon=True)
         self._thread.start()

@@ -9,6 +9,7 @@ from typing import Union
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import file_errors
 
 TEXT_BYTES_MAX = 64_000_000
 """Size limit of a text file; a site of 100,000 nodes has about 10 MB."""
@@ -25,11 +26,8 @@ def read_text(path: Union[str, Path], what: str) -> str:
     like each other, so they are not guessed: ConfigError says which word needs to be saved anew.
     """
     path = Path(path)
-    try:
-        with path.open('rb') as file:
-            data = file.read(TEXT_BYTES_MAX + 1)
-    except OSError as error:
-        raise ConfigError(f'cannot read the {what} {path}: {error.strerror}') from error
+    with file_errors(f'cannot read the {what} {path}'), path.open('rb') as file:
+        data = file.read(TEXT_BYTES_MAX + 1)
     if len(data) > TEXT_BYTES_MAX:
         raise ConfigError(f'the {what} {path} is larger than {TEXT_BYTES_MAX // 10 ** 6} MB: '
                           'check that it is the right file')

@@ -31,6 +31,7 @@ from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site, PlaceKind
 from robot_swarm_orch.types import Reason
+from robot_swarm_orch.util.error_messages import file_errors
 
 _SLICE_S = 1.0
 # Goals take no commands to get to: as soon as it is reached, the next one is given.
@@ -82,10 +83,8 @@ def measure(options: TrafficBenchOptions):
 
 def map_mapping(path) -> dict:
     """Return a map of any known format as a site's mapping; SiteError."""
-    try:
+    with file_errors(f'cannot read the map {path}', kind=SiteError):
         return read_mapping(path, ImportOptions())[0]
-    except OSError as error:
-        raise SiteError(f'cannot read the map {path}: {error.strerror}') from error
 
 
 def robot_for(site) -> RobotConfig:

@@ -14,6 +14,7 @@ from typing import List
 
 from robot_swarm_orch.benchmarks.driving.tracks import busiest_aisle
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.plotting import pyplot
 
 _INK, _FAINT = '#22303c', '#c9d3dc'
@@ -31,11 +32,9 @@ def report_name(setting: dict) -> str:
 
 def check_folder(folder) -> None:
     """Make a folder for reports, and see that it and matplotlib can be used; ConfigError."""
-    try:
+    with explained(f'--plot {folder}', ImportError, OSError):
         pyplot()
         Path(folder).mkdir(parents=True, exist_ok=True)
-    except (ImportError, OSError) as error:
-        raise ConfigError(f'--plot {folder}: {error}') from error
     read_reports(folder)
 
 

@@ -13,6 +13,7 @@ from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import is_ros_name
 
 _HELP = """\
@@ -80,10 +81,8 @@ def _world(options: argparse.Namespace) -> int:
 
 def _read(path: str, take: Callable[[str], str]) -> str:
     """Return what a function takes from a file; ConfigError that names it."""
-    try:
+    with explained(path, OSError, ValueError, ConfigError):
         return take(Path(path).read_text(encoding='utf-8'))
-    except (OSError, ValueError, ConfigError) as error:
-        raise ConfigError(f'{path}: {error}') from error
 
 
 def _bridge(options: argparse.Namespace) -> int:

@@ -14,10 +14,10 @@ from robot_swarm_orch.cli.arguments import a_count
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.cli.tables import add_reading, printable
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
+from robot_swarm_orch.util.error_messages import explained, file_errors
 
 _HELP = """\
 Find the smallest fleet that sustains a target rate with an acceptable waiting
@@ -109,17 +109,13 @@ def _size(options: argparse.Namespace) -> int:
 
 def _plot(result: Document, drawing: Document, path: Path) -> None:
     from robot_swarm_orch.sizing.plot import draw_result
-    try:
+    with explained(f'cannot draw {path}', ImportError, OSError, ValueError):
         draw_result(result, drawing, path)
-    except (ImportError, OSError, ValueError) as error:
-        raise ConfigError(f'cannot draw {path}: {error}') from error
 
 
 def _list(files: EditorFiles, as_json: bool) -> int:
-    try:
+    with file_errors(f'cannot read {files.folder}'):
         results = [result for result in files.results() if result['kind'] == 'sizing']
-    except OSError as error:
-        raise ConfigError(f'cannot read {files.folder}: {error.strerror}') from error
     if as_json:
         print(json.dumps(results, indent=2))
     elif results:

@@ -20,6 +20,7 @@ from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, next_plan, Plan, read_plan, Rollout, to_text, way_back)
 from robot_swarm_orch.perception.onnx_runtime import check_whole
 from robot_swarm_orch.security.file_signatures import private_key, signature_of
+from robot_swarm_orch.util.error_messages import explained
 from std_msgs.msg import String
 
 # After the first one all others are heard within this time [s]; a plan is said again this often.
@@ -96,15 +97,13 @@ def rollback(client: FleetClient, options: argparse.Namespace) -> int:
 def _model(path: str, place: str) -> Model:
     """Return the model in a file, which robots find at a place; ConfigError if it is not there."""
     place = place or str(Path(path).resolve())
-    try:
+    with explained(f'cannot read {path} and {place}', OSError, ValueError):
         content = Path(path).read_bytes()
         if '://' in place:
             with urlopen(place, timeout=10.0) as answer:
                 there = answer.read(len(content) + 1)
         else:
             there = content
-    except (OSError, ValueError) as error:
-        raise ConfigError(f'cannot read {path} and {place}: {error}') from error
     if there != content:
         raise ConfigError(f'{place} differs from {path}')
     check_whole(content, path)

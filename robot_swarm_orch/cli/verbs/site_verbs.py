@@ -18,6 +18,7 @@ from robot_swarm_orch.nodes.client.probing import robot_reports
 from robot_swarm_orch.site.changes import Changes, changes_between, in_words
 from robot_swarm_orch.site.loading import packed, unpacked
 from robot_swarm_orch.site.versions import next_drawing, SiteWord
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.text_files import read_text
 
 _REPORTS_S = 1.5  # in which every robot that is heard reports
@@ -27,11 +28,9 @@ _SHOWN_AT_MOST = 3
 
 def _changes(word: SiteWord, path: str) -> Changes:
     """Return what a file changes; raises SiteError that names it."""
-    try:
+    with explained(f'site file {path}', SiteError):
         text = packed(read_text(path, 'site file'))
         return changes_between(word.now, next_drawing(word.now, text))
-    except SiteError as error:
-        raise ConfigError(f'site file {path}: {error}') from error
 
 
 def plan_site(client: FleetClient, options: argparse.Namespace) -> int:

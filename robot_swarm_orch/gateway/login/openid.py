@@ -21,6 +21,7 @@ from robot_swarm_orch.gateway.middleware.shield import CALLBACK_PATH
 from robot_swarm_orch.gateway.middleware.tokens import BadToken, UnknownKey, verified_claims
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
 
 try:
@@ -43,12 +44,10 @@ def _derived(secret: str, purpose: str) -> str:
 
 
 def _read_secret(path: str) -> str:
-    try:
+    with explained(f'cannot read oidc_client_secret_file {path}', OSError, UnicodeDecodeError):
         check(is_private(Path(path)), f'other users can read oidc_client_secret_file: chmod 600 '
               f'{path}')
         return Path(path).read_text(encoding='utf-8').strip()
-    except (OSError, UnicodeDecodeError) as error:
-        raise ConfigError(f'cannot read oidc_client_secret_file {path}: {error}') from error
 
 
 class OpenIdClient:
@@ -85,7 +84,7 @@ class OpenIdClient:
                            f'{query.get("error_description")!r:.300}')
         tokens = await self._redeem(query['code'], _derived(secret, 'verifier'))
         token, client_id = str(tokens.get('id_token')), self._config.oidc_client_id
-        try:
+        with explained('the ID token is not accepted', BadToken, JoseError, kind=Rejected):
             try:
                 claims = self._verified(token)
             except UnknownKey:  # the provider has rotated its keys
@@ -95,8 +94,6 @@ class OpenIdClient:
                 'nonce': _derived(secret, 'nonce'), 'client_id': client_id,
                 'access_token': tokens.get('access_token')}).validate(
                     now=int(now_s), leeway=int(self._config.clock_leeway_s))
-        except (BadToken, JoseError) as error:
-            raise Rejected(f'the ID token is not accepted: {error}') from error
         return claims
 
     def _verified(self, token: str) -> Dict[str, Any]:

@@ -20,6 +20,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.middleware.claims import is_name
 from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.util.atomic_files import staged
+from robot_swarm_orch.util.error_messages import file_errors
 
 FILE_NAME, VERSION = 'users.json', 1
 PASSWORD_MIN, PASSWORD_MAX = 10, 256
@@ -89,7 +90,7 @@ def read_users(path: Path) -> Dict[str, User]:
 @contextmanager
 def editing(path: Path) -> Iterator[Dict[str, User]]:
     """Yield the users to change, and store them. Other editors wait. Raises ConfigError."""
-    try:
+    with file_errors(f'cannot write the users to {path}'):
         _make_folder(path.parent)
         folder = os.open(path.parent, os.O_RDONLY)
         try:
@@ -102,8 +103,6 @@ def editing(path: Path) -> Iterator[Dict[str, User]]:
                 _inherit_owner(path.with_name(f'{path.name}.new'))
         finally:
             os.close(folder)
-    except OSError as error:
-        raise ConfigError(f'cannot write the users to {path}: {error.strerror}') from error
 
 
 def _make_folder(folder: Path) -> None:

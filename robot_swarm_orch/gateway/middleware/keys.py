@@ -20,6 +20,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.supervision import LOG
 from robot_swarm_orch.security.secret_files import is_private
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
 
 # alg -> (kty, crv): what a key for it must be
@@ -122,10 +123,8 @@ def _read_key(entry, where):
         raise ConfigError(f'{where}: a secret shorter than {SECRET_BYTES_MIN} bytes can be '
                           'guessed: create one with `swarm token key KID --alg HS256`')
     jwt = pyjwt()
-    try:
+    with explained(f'{where} is malformed', jwt.PyJWTError, ValueError, TypeError):
         key = TrustedKey(algorithm, jwt.PyJWK(entry, algorithm).key)
-    except (jwt.PyJWTError, ValueError, TypeError) as error:
-        raise ConfigError(f'{where} is malformed: {error}') from error
     if algorithm == 'RS256' and key.key.key_size < RSA_BITS_MIN:
         raise UnsupportedKey(f'{where} has fewer than {RSA_BITS_MIN} bits')
     return key

@@ -11,6 +11,7 @@ from robot_swarm_orch.client.bulk_commands import Asked, VERBS
 from robot_swarm_orch.domain.orders import CHOICES_MAX, PLACES_MAX
 from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.stops.stop_set import ID_PATTERN, STOPS_MAX
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.precedence import PRECEDENCE
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -54,11 +55,9 @@ def _moment(value):
         raise ValueError('must be an RFC 3339 timestamp, such as 2026-01-31T18:00:00Z')
     fraction, zone = found[1] or '', found[2].upper()
     whole = value[:19].upper() + ('+00:00' if zone == 'Z' else zone)
-    try:
+    with explained('is not a valid timestamp', ValueError, OverflowError, kind=ValueError):
         moment = datetime.fromisoformat(whole)
         seconds = (moment - datetime(1970, 1, 1, tzinfo=timezone.utc)).total_seconds()
-    except (ValueError, OverflowError) as error:
-        raise ValueError(f'is not a valid timestamp: {error}') from error
     if not 0 <= seconds < 2 ** 31:
         raise ValueError('must be between 1970 and 2038, the range of ROS time')
     # ROS carries nanoseconds and the digest of an order is made of what it carries.

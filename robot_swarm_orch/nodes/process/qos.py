@@ -11,6 +11,7 @@ from rclpy.qos import DurabilityPolicy, HistoryPolicy, QoSProfile, ReliabilityPo
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.topics import Topic
+from robot_swarm_orch.util.error_messages import explained
 
 POLICIES = ('history', 'depth', 'reliability', 'durability')
 _ENUMS: Any = {'history': HistoryPolicy, 'reliability': ReliabilityPolicy,
@@ -61,7 +62,5 @@ def _set_policy(host: Node, result: QoSProfile, policy: str, parameter: str) -> 
         except ParameterException as error:
             raise ConfigError(str(error)) from error
     value = host.get_parameter(parameter).value
-    try:
+    with explained(f'parameter {parameter} is {value!r}', KeyError, ValueError):
         setattr(result, policy, _ENUMS[policy][value.upper()] if policy in _ENUMS else value)
-    except (KeyError, ValueError) as error:
-        raise ConfigError(f'parameter {parameter} is {value!r}: {error}') from error

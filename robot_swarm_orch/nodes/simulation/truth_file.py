@@ -25,6 +25,7 @@ from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.world import World
+from robot_swarm_orch.util.error_messages import file_errors
 
 POSITIONS_PERIOD_S = 1.0
 PENDING_BYTES_MAX = 16 << 20
@@ -51,10 +52,8 @@ class TruthFile:
             if run:
                 with suppress(OSError):
                     os.replace(path, f'{path}.before-reset-{run}')
-            try:
+            with file_errors(f'cannot write truth_path {path}', kind=StorageError):
                 self._file = open(path, 'wb', buffering=0)
-            except OSError as error:
-                raise StorageError(f'cannot write truth_path {path}: {error.strerror}') from error
         self._write([{'t': now_s(), 'event': 'start', 'robots': list(world.robots),
                       'site_hash': world.site.hash}])
 

@@ -14,6 +14,7 @@ from robot_swarm_orch.perception.offload.settings import PerceptionParams
 from robot_swarm_orch.perception.offload.workers import Done
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onnx_runtime import model_file, open_session
+from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.ray_pool import connect
 
 _GPU = 'CUDAExecutionProvider'
@@ -51,10 +52,8 @@ class RayWorkers:
                  ring: Callable[[], None]):
         """Make the workers; ConfigError if the cluster lacks room for them, or the model fails."""
         file = model_file(params.model)
-        try:
+        with file_errors(f'cannot read the model {file}'):
             content = file.read_bytes()
-        except OSError as error:
-            raise ConfigError(f'cannot read the model {file}: {error.strerror}') from error
         self._ray, self._ring = connect(params.ray), ring
         model, make = self._ray.put(content), self._ray.remote(Worker)
         on_gpu = replace(options, camera_providers=(_GPU, *options.camera_providers))

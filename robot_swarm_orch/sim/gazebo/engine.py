@@ -26,6 +26,7 @@ from robot_swarm_orch.errors import ConfigError, InvariantError
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.sdf import linear
 from robot_swarm_orch.sim.gazebo.server import EVENTS_FD, FLOORS, HEAD, PARTS
+from robot_swarm_orch.util.error_messages import explained
 
 _SERVER = str(Path(__file__).with_name('server.py'))
 _END_S = 5.0
@@ -188,15 +189,12 @@ def _start(arguments: List[str], events: Optional[int] = None) -> Tuple[subproce
     """Start a server that writes events to a file descriptor; return it and its Gazebo's name."""
     passed = {} if events is None else {EVENTS_FD: events}
     python = os.environ.get('SWARM_GAZEBO_PYTHON') or sys.executable
-    try:
+    with explained(f'cannot start {python} (SWARM_GAZEBO_PYTHON)', OSError, kind=NoGazebo):
         server = subprocess.Popen(
             [python, _SERVER, *arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
             pass_fds=tuple(passed.values()),
             env={**os.environ, **gazebo_environment(),
                  **{name: str(number) for name, number in passed.items()}})
-    except OSError as error:
-        raise NoGazebo(f'cannot start {python} (SWARM_GAZEBO_PYTHON): {error}'
-                       ) from error
     assert server.stdout is not None
     line = server.stdout.readline()
     said = json.loads(line) if line.endswith(b'\n') else {'error': 'the server did not start'}

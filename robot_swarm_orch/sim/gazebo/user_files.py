@@ -21,6 +21,7 @@ from xml.etree.ElementTree import Element, ParseError, SubElement, tostring
 from robot_swarm_orch.config import check
 from robot_swarm_orch.description.files import find_mesh, parse_xml, xml_in
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import explained
 
 _INCLUDE_DEPTH_MAX = 16
 _TEXTURES = ('albedo_map', 'normal_map', 'roughness_map', 'metalness_map', 'emissive_map',
@@ -117,10 +118,8 @@ def _search_path(folder: Path) -> List[Path]:
 
 def _xml(path: Path) -> Element:
     """Return the root element of a file, with xacro expanded."""
-    try:
+    with explained(f'cannot read {path} as SDF, URDF or xacro', ParseError):
         return parse_xml(xml_in(path, 'Gazebo file'))
-    except ParseError as error:
-        raise ConfigError(f'cannot read {path} as SDF, URDF or xacro: {error}') from error
 
 
 def _from_urdf(robot: Element, path: Path) -> Element:

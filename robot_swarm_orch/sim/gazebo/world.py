@@ -20,7 +20,6 @@ import xml.etree.ElementTree as ElementTree
 from robot_swarm_orch.config import check
 from robot_swarm_orch.description import description_of
 from robot_swarm_orch.description.files import parse_xml
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
 from robot_swarm_orch.sim.gazebo.visuals import palette, props
@@ -34,6 +33,7 @@ from robot_swarm_orch.sim.gazebo.visuals.racks import rack, RACK_HEIGHT_M
 from robot_swarm_orch.sim.gazebo.visuals.robots import RobotVisuals
 from robot_swarm_orch.sim.gazebo.visuals.window import LIGHT, opening_camera, window
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.error_messages import explained
 
 _RACK_VARIANTS = 5  # of each size, with different stock
 _BASE_Z_M = 0.15  # of the main link of a robot on wheels
@@ -91,10 +91,8 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, ste
 
 def models_of(text: str) -> str:
     """Return the models and systems of an SDF file, as text; ConfigError if it has none."""
-    try:
+    with explained('it is not an SDF file', ElementTree.ParseError):
         root = parse_xml(text)
-    except ElementTree.ParseError as error:
-        raise ConfigError(f'it is not an SDF file: {error}') from error
     parts = [*root.iterfind('./world/plugin'), *root.iterfind('./world/model'),
              *root.iterfind('./model')]
     check(bool(parts), 'it contains no models')

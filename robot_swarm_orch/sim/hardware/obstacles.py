@@ -25,6 +25,7 @@ from typing import Iterable, Optional, Tuple
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.hardware.walking import Walk
 from robot_swarm_orch.types import Pose
+from robot_swarm_orch.util.error_messages import explained
 
 LASER_HEIGHT_M = 0.2
 # Height of each kind above the floor [m].
@@ -81,12 +82,10 @@ def parse_obstacle(text: str) -> Obstacle:
     walks_at = words.index('walks') if 'walks' in words else len(words)
     thing, walk = _parse_standing(text, words[:walks_at]), None
     if walks_at < len(words):
-        try:
+        with explained(f'obstacle {text!r}: expected `walks x y trigger stay`',
+                       ValueError, ConfigError):
             x_m, y_m, trigger_m, stay_s = map(float, words[walks_at + 1:])
             walk = Walk((thing.x_m, thing.y_m), (x_m, y_m), trigger_m, stay_s)
-        except (ValueError, ConfigError) as error:
-            raise ConfigError(f'obstacle {text!r}: expected `walks x y trigger stay`: '
-                              f'{error}') from error
     return replace(thing, walk=walk, is_hidden_from_lidar=is_hidden)
 
 
@@ -97,10 +96,8 @@ def _parse_standing(text: str, words: list) -> Obstacle:
     kind = words[3] if len(words) > 3 else 'pallet'
     if kind not in HEIGHTS_M:
         raise ConfigError(f'obstacle {text!r}: {kind!r} is not one of {", ".join(HEIGHTS_M)}')
-    try:
+    with explained(f'obstacle {text!r}', ValueError):
         x_m, y_m, radius_m, *times = map(float, words[:3] + words[4:])
-    except ValueError as error:
-        raise ConfigError(f'obstacle {text!r}: {error}') from error
     from_s, until_s = (times + [0.0, inf][len(times):])
     if not (abs(x_m) < _FAR_M and abs(y_m) < _FAR_M and 0.0 < radius_m <= _RADIUS_MAX_M):
         raise ConfigError(f'obstacle {text!r}: it needs a valid position, and a radius above 0 '
