@@ -10,6 +10,7 @@ from typing import Iterable, List, Sequence
 from robot_swarm_orch.cli.commands import AddArgument
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.listing import Problem
+from robot_swarm_orch.util.wording import aligned
 
 PROBLEMS_SHOWN = 20
 
@@ -38,12 +39,6 @@ def lines_of(names: Sequence[str], numbers: Sequence[int], rows: Sequence[Sequen
         (str(number), *(_cell(row[place]) for place in used))
         for number, row in zip(numbers, rows))]
     return aligned(texts)
-
-
-def aligned(rows: Sequence[Sequence[str]]) -> List[str]:
-    """Return rows as lines, with each column as wide as its longest cell."""
-    widths = [max(map(len, column)) for column in zip(*rows)]
-    return ['  '.join(map(str.ljust, row, widths)).rstrip() for row in rows]
 
 
 def _cell(value: object) -> str:

@@ -8,8 +8,8 @@ from robot_swarm_orch.site import Area, Site
 from robot_swarm_orch.site.named_areas import BETWEEN, closed_parts, part_named, ways_in
 from robot_swarm_orch.site.node_names import lane_name, node_name
 from robot_swarm_orch.types import FleetView, Mode, Report
+from robot_swarm_orch.util.wording import counted, joined
 
-_NAMED_AT_MOST = 6
 _ON_ROBOTS = {
     'pause': ('is pausing', 'are pausing'), 'resume': ('resumes', 'resume'),
     'drain': ('gets no new orders', 'get no new orders'),
@@ -18,16 +18,9 @@ _ON_ROBOTS = {
     'automatic': ('is under automatic control again', 'are under automatic control again')}
 
 
-def names(some: Sequence[str]) -> str:
-    """Return some names in a row: `r1, r2 and r3`."""
-    if len(some) > _NAMED_AT_MOST:
-        return f'{", ".join(some[:_NAMED_AT_MOST])} and {len(some) - _NAMED_AT_MOST} more'
-    return ' and '.join(filter(None, (', '.join(some[:-1]), *some[-1:])))
-
-
 def on_robots(verb: str, robots: Sequence[str], is_all: bool, paused: Sequence[str] = ()) -> str:
     """Return what became of robots; paused: what people had paused before."""
-    whom = names(robots) if not is_all or len(robots) == 1 else f'all {len(robots)} robots'
+    whom = joined(robots) if not is_all or len(robots) == 1 else f'all {len(robots)} robots'
     still = [] if verb != 'resume' else [
         name for name in paused if (name != '*' if is_all else name == '*')]
     return '; '.join([f'{whom} {_ON_ROBOTS[verb][len(robots) != 1]}', *_still(still)])
@@ -58,9 +51,9 @@ def on_part(verb: str, part: Area, site: Optional[Site], view: FleetView,
     is_between = BETWEEN in part.name and all(area.name != part.name for area in site.areas)
     name = f'{part.name}, both ends included,' if is_between else part.name
     robots, count = robots_in(part, view, reports), len(places_in(part, site))
-    size = _count(count, 'place') if count else _count(len(part.nodes), 'node')
+    size = counted(count, 'place') if count else counted(len(part.nodes), 'node')
     if verb == 'pause':
-        rest = f'{names(robots)} {_ON_ROBOTS[verb][len(robots) > 1]} in it, and ' * bool(robots)
+        rest = f'{joined(robots)} {_ON_ROBOTS[verb][len(robots) > 1]} in it, and ' * bool(robots)
         return f'{name} is paused: {rest}no robot enters'
     if verb == 'resume':
         return '; '.join([f'{name} is resumed', *_still_paused(part, site, view, robots)])
@@ -69,13 +62,9 @@ def on_part(verb: str, part: Area, site: Optional[Site], view: FleetView,
     return '; '.join([f'{name} is open: {size}', *_still_shut(part, site, view)])
 
 
-def _count(number: int, what: str) -> str:
-    return f'{number} {what}{"s" * (number != 1)}'
-
-
 def _said(some: Sequence[str], one: str, more: str) -> List[str]:
     """Return in a list what is so with some names, nothing if there are none."""
-    return [f'{names(some)} {more if len(some) > 1 else one}'] if some else []
+    return [f'{joined(some)} {more if len(some) > 1 else one}'] if some else []
 
 
 def _still_paused(part: Area, site: Site, view: FleetView, robots: Sequence[str]) -> List[str]:

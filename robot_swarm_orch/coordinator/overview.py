@@ -3,7 +3,7 @@
 """Builds the fleet summary that the leader publishes (`types.FleetView`)."""
 
 from math import dist
-from typing import Callable, List, Optional, Protocol, Sequence, Set, Tuple
+from typing import Callable, List, Optional, Protocol, Set, Tuple
 
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
 from robot_swarm_orch.coordinator.reports import ReportBook
@@ -16,6 +16,7 @@ from robot_swarm_orch.raft.outputs import Status
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FleetView, LastPlace
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.wording import counted, first_few
 
 _NAMED_MAX = 6
 
@@ -77,14 +78,9 @@ def alarm_in_words(state: FleetState, site: Site, ros_s: float) -> str:
     inside = in_escape_routes(state, site)
     outside = [name for name in without_refuge(state, site) if name not in inside]
     return f'ALARM: {state.alarms.in_words(ros_s)}; ' + (
-        f'{len(inside)} robot{"s" * (len(inside) > 1)} still in escape routes: {_named(inside)}'
+        f'{counted(len(inside), "robot")} still in escape routes: {first_few(inside, _NAMED_MAX)}'
         if inside else 'escape routes are clear' if site.escape else NO_ESCAPE_ROUTES) + (
-        f'; not in a refuge: {_named(outside)}' if outside else '')
-
-
-def _named(robots: Sequence[str]) -> str:
-    more = len(robots) - _NAMED_MAX
-    return ', '.join(robots[:_NAMED_MAX]) + (f' and {more} more' if more > 0 else '')
+        f'; not in a refuge: {first_few(outside, _NAMED_MAX)}' if outside else '')
 
 
 def without_refuge(state: FleetState, site: Site) -> List[str]:

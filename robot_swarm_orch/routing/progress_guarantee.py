@@ -25,6 +25,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.types import Nodes
 from robot_swarm_orch.util.graphs import adjacency, bridges
+from robot_swarm_orch.util.wording import counted
 
 _ADVICE_MAX = 5
 
@@ -158,7 +159,7 @@ def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
     reason = ('the site is one lane on which robots cannot pass each other' if needs == nodes else
               f'robots need {needs} free nodes to pass each other, but {robots} robots leave '
               f'{max(0, nodes - robots)}')
-    fewer = [f'use at most {_robots(nodes - needs)}']
+    fewer = [f'use at most {counted(max(1, nodes - needs), "robot")}']
     return Verdict(False, reason, _alternatives(advice, more, fewer),
                    tuple(names[bay] for _, bay in bays))
 
@@ -166,10 +167,6 @@ def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
 def _bay_for(lane: _SingleLane) -> Optional[int]:
     """Return the node at which a bay halves a lane, None if the lane is too short for that."""
     return lane.nodes[len(lane.nodes) // 2] if len(lane.nodes) > 2 else None
-
-
-def _robots(count: int) -> str:
-    return f'{count} robots' if count > 1 else '1 robot'
 
 
 def _restricted(site: Site, moves: List[Move], robots: int, sidings: FrozenSet[int],

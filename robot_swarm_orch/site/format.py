@@ -15,6 +15,7 @@ from robot_swarm_orch.site.model import Place, PlaceKind
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean, name_before
 from robot_swarm_orch.util.text_files import as_number
+from robot_swarm_orch.util.wording import first_few
 
 NAME_MAX = 128
 """Characters that a name may have: orders carry it, and sentences name several."""
@@ -251,6 +252,4 @@ def number_of(drawing, key, default, least=0) -> float:
 
 def some(items) -> str:
     """Return the first few items as text, and how many more there are."""
-    items = [str(item) for item in items]
-    more = len(items) - _NAMED_AT_MOST
-    return ', '.join(items[:_NAMED_AT_MOST]) + (f' and {more} more' if more > 0 else '')
+    return first_few(items, _NAMED_AT_MOST)

@@ -10,6 +10,7 @@ from robot_swarm_orch.sizing.measurement import Measurement, PACED
 from robot_swarm_orch.sizing.search import best_fleet, recommended
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.wording import counted
 
 _CONGESTED = 0.05  # share of the robots' time from which waiting for each other matters
 _TIGHT = 0.9  # utilization above which a fleet has hardly any reserve
@@ -67,12 +68,8 @@ def summary(study: Study, done: Sequence[Measurement]) -> Document:
         'bottleneck': bottleneck if run.bottleneck_node else None, 'rows': rows}
 
 
-def _many(count: int, word: str) -> str:
-    return f'{count} {word}' + 's' * (count != 1)
-
-
 def _recommendation(study: Study, row: Document) -> str:
-    return (f'{_many(row["robots"], "robot")} and {_many(row["chargers"], "charger")} can do '
+    return (f'{counted(row["robots"], "robot")} and {counted(row["chargers"], "charger")} can do '
             f'{row["per_hour"]:.0f} orders per hour. At the target of {study.demand.rate:.0f}, an '
             f'order waits {row["wait_s"]:.0f} s for a robot on average.')
 
@@ -83,15 +80,15 @@ def _refusal(study: Study, curve: CapacityCurve, rows: Sequence[Document]) -> st
     waiting = [row for row in rows if row['wait_s'] is not None]
     if waiting:
         row = min(waiting, key=lambda row: row['wait_s'])
-        return (f'No fleet of up to {_many(waiting[-1]["robots"], "robot")} does {rate:.0f} '
+        return (f'No fleet of up to {counted(waiting[-1]["robots"], "robot")} does {rate:.0f} '
                 f'orders per hour with a mean wait of {study.settings.wait_s:g} s. The shortest '
                 f'is {row["wait_s"]:.0f} s, with {row["robots"]}: accept a longer wait, spread '
                 'the orders out, or allow more robots.')
-    most = f'The most is {curve.sustained(best):.0f}, with {_many(best, "robot")}'
+    most = f'The most is {curve.sustained(best):.0f}, with {counted(best, "robot")}'
     if curve.has_leveled_off:
         return (f'No fleet reaches {rate:.0f} orders per hour. {most}; more robots only wait for '
                 'each other. Change the layout at the bottleneck, or shorten the handling times.')
-    return (f'No fleet of up to {_many(curve.largest, "robot")} reaches {rate:.0f} orders per '
+    return (f'No fleet of up to {counted(curve.largest, "robot")} reaches {rate:.0f} orders per '
             f'hour. {most}: ' + ('allow a larger fleet.' if curve.largest
                                  == study.settings.robots_max else 'add parking for more robots.'))
 
@@ -111,11 +108,12 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int) -> List[str]:
         notes.append(f'A robot is away for {curve.charge_stop_s(fleet) / 60:.0f} min to charge. '
                      'In so small a fleet, orders then wait longer than shown.')
     if chargers > study.chargers:
-        notes.append(f'The site has {_many(study.chargers, "charger")}: add '
+        notes.append(f'The site has {counted(study.chargers, "charger")}: add '
                      f'{chargers - study.chargers}.')
     lacking = fleet - study.parking - max(chargers, study.chargers)
     if lacking > 0:
-        notes.append(f'Add {_many(lacking, "parking place")}, so that idle robots block no lane.')
+        notes.append(f'Add {counted(lacking, "parking place")}, so that idle robots block no '
+                     'lane.')
     return notes
 
 
@@ -124,5 +122,5 @@ def _congestion(run: Measurement) -> List[str]:
         return []
     where = run.bottleneck if run.bottleneck.startswith('near ') else f'in {run.bottleneck}'
     return [('Bottleneck: ' if run.blocked_share >= _CONGESTED else 'Little congestion: ')
-            + f'{_many(run.run.robots, "busy robot")} wait for each other '
+            + f'{counted(run.run.robots, "busy robot")} wait for each other '
             f'{100 * run.blocked_share:.0f} % of the time, mostly {where}.']

@@ -21,6 +21,7 @@ from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.stops.relay import Stops
 from robot_swarm_orch.stops.stop_set import Latch, stopped_by, StopSet, upgraded
 from robot_swarm_orch.types import EmergencyStop
+from robot_swarm_orch.util.wording import first_few
 
 # After a write that failed, the next one is tried after this long [s].
 _TRY_AGAIN_S = 1.0
@@ -105,6 +106,4 @@ class StopLatch:
 
 def _sources(stops: Stops) -> str:
     """Return who issued some stops and why, for people; empty without any."""
-    names = list(dict.fromkeys(map(stopped_by, stops)))
-    more = len(names) - _NAMED_MAX
-    return ', '.join(names[:_NAMED_MAX]) + (f' and {more} more' if more > 0 else '')
+    return first_few(dict.fromkeys(map(stopped_by, stops)), _NAMED_MAX)

@@ -6,7 +6,6 @@ from dataclasses import asdict
 from functools import partial
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.cli.times import when
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
@@ -19,6 +18,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import CommandKind
+from robot_swarm_orch.util.wording import aligned
 
 
 def show_replay(chronicle: Chronicle, options) -> int:

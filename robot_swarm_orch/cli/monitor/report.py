@@ -25,6 +25,7 @@ from robot_swarm_orch.domain.report_fields import (
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import guarded
 from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
+from robot_swarm_orch.util.wording import aligned
 
 _DAY_S = 86_400
 _WHOLE_DAY = re.compile(r'today|yesterday|\d{4}-\d\d-\d\d', re.IGNORECASE).fullmatch
@@ -178,9 +179,7 @@ def _table(lines: List[Line], has_period: bool, group: str) -> List[str]:
         name for name in columns(group) if any(line[name] for line in lines)]
     rows = [[name.replace('_', ' ') for name in shown],
             *([_cell(name, line[name]) for name in shown] for line in lines)]
-    widths = [max(map(len, column)) for column in zip(*rows)]
-    return ['  '.join(cell.ljust(width) if name in ('since', group) else cell.rjust(width)
-                      for cell, width, name in zip(row, widths, shown)).rstrip() for row in rows]
+    return aligned(rows, right=range(has_period + bool(group), len(shown)))
 
 
 def _cell(name: str, value: Union[str, float, None]) -> str:

@@ -18,6 +18,7 @@ from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.error_messages import explained, file_errors
+from robot_swarm_orch.util.wording import aligned
 
 _HELP = """\
 Find the smallest fleet that sustains a target rate with an acceptable waiting
@@ -131,5 +132,4 @@ def _table(columns: Document, rows: Sequence[Document]) -> str:
     def cell(value: object) -> str:
         return f'{value:.0f}' if isinstance(value, float) else printable(str(value or '-'))
     lines = [list(columns.values()), *([cell(row[key]) for key in columns] for row in rows)]
-    widths = [max(map(len, column)) for column in zip(*lines)]
-    return '\n'.join('  '.join(map(str.rjust, line, widths)) for line in lines)
+    return '\n'.join(aligned(lines, right=range(len(columns))))

@@ -10,7 +10,6 @@ import sys
 from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.domain.error_codes import words_of
@@ -22,6 +21,7 @@ from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.model import LoadKind
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
+from robot_swarm_orch.util.wording import aligned
 
 _PAGE, _AT_ONCE = 500, 50
 

@@ -8,7 +8,6 @@ from typing import List, Optional, Sequence, Tuple
 import uuid
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.cli.tables import aligned
 from robot_swarm_orch.client.desk import answers
 from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
 from robot_swarm_orch.config import check
@@ -22,6 +21,7 @@ from robot_swarm_orch.sheets.orders import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
 from robot_swarm_orch.types import Confirm, Order, OrderStatus
 from robot_swarm_orch.util.spelling import composed, did_you_mean
+from robot_swarm_orch.util.wording import aligned
 
 ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 OPEN = tuple(state for state in OrderState if state not in (OrderState.UNKNOWN, *ENDED))

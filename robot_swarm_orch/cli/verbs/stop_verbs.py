@@ -23,6 +23,7 @@ from robot_swarm_orch.stops.overview import (
 from robot_swarm_orch.stops.stop_set import published_s, unique_seq
 from robot_swarm_orch.types import EmergencyStop, FleetView, OrderStatus, Report
 from robot_swarm_orch.util.spelling import did_you_mean, meant
+from robot_swarm_orch.util.wording import first_few
 
 # Mistyped names are looked up among the robots that have reported, after each such round [s].
 ROUND_S = 1.0
@@ -214,8 +215,8 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
     print(f'{done if is_complete else "sent to"}: {whom}; '
           f'{sum(map(bool, confirmed.values()))} of {len(confirmed)} robots confirm'
           + ('' if is_complete else f' that they are {done}')
-          + (f', but not {_listed(refusing)}' if refusing else '')
-          + (f'; no response from {_listed(silent)}'
+          + (f', but not {first_few(refusing, _NAMES_MAX)}' if refusing else '')
+          + (f'; no response from {first_few(silent, _NAMES_MAX)}'
              if silent else '')
           + ('' if is_counted else '; no coordinator responded, so there may be more robots'))
     if not any(confirmed.values()) and (problem := key_problem(client)):
@@ -229,8 +230,3 @@ def _suggestion(client: FleetClient, names: List[str]) -> str:
         return ''
     known = client.port.enrolled() or tuple(client.run(client.port.reports()))
     return next((did_you_mean(name, known) for name in names if name not in known), '')
-
-
-def _listed(robots: List[str]) -> str:
-    more = len(robots) - _NAMES_MAX
-    return ', '.join(robots[:_NAMES_MAX]) + (f' and {more} more' if more > 0 else '')

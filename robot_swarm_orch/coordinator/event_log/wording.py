@@ -18,6 +18,7 @@ from robot_swarm_orch.raft.members import unpack_members
 from robot_swarm_orch.site.node_names import lane_name, node_label, node_labels, with_node_names
 from robot_swarm_orch.types import CommandKind, Outcome
 from robot_swarm_orch.util.codec import unpack
+from robot_swarm_orch.util.wording import counted
 
 TEXT_MAX = 256
 _JSON_MAX = 1 << 20  # clients reject a longer line
@@ -201,10 +202,6 @@ def _acked(event) -> str:
     return f'{event.robot} {outcome}{_because(event.reason)}'
 
 
-def _counted(count, noun) -> str:
-    return f'{count} {noun}{"s" * (count != 1)}'
-
-
 _OUTCOMES = {
     Outcome.DONE: 'completed its last command', Outcome.FAILED: 'failed its last command',
     Outcome.REJECTED: 'rejected its last command',
@@ -242,7 +239,7 @@ _WORDS = {
     events.OrderCancelled: lambda e: f'cancellation of order {e.order_id} is requested',
     events.OrderAmended: _amended,
     events.SlotsLaid: lambda e: (
-        f'occupancy is tracked for {_counted(len(e.places), "place")} (capacity: one load)'),
+        f'occupancy is tracked for {counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
     events.OrderRedirected: lambda e: (
         f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}'),
@@ -263,7 +260,7 @@ _WORDS = {
         f'{e.robot} is diverted to {e.place}{_because(e.reason)}' if e.place
         else f'{e.robot} continues its order'),
     events.EnergyMeasured: lambda e: (
-        f'new consumption estimates for {_counted(len(e.robots), "robot")}; chargers without '
+        f'new consumption estimates for {counted(len(e.robots), "robot")}; chargers without '
         f'current: {_named(e.failed_chargers) or "none"}'),
     events.PauseSet: _pause_set,
     events.DrainSet: lambda e: (
@@ -284,9 +281,9 @@ _WORDS = {
     events.PanelsHeard: lambda e: f'fire panels are back online: {_named(e.panels)}',
     events.Noted: lambda e: f'attempted: {e.what}; {e.result}',
     events.RobotsDrove: lambda e: (
-        f'{_counted(len(e.robots), "robot")} drove '
+        f'{counted(len(e.robots), "robot")} drove '
         f'{0.001 * sum(one[1] for one in e.robots):.1f} km in total since the last record, with '
-        + _counted(sum(sum(one[2:]) for one in e.robots), 'stop')),
+        + counted(sum(sum(one[2:]) for one in e.robots), 'stop')),
     events.SiteProposed: lambda e: (
         f'site change proposed{_because(e.note)}: it removes {len(e.gone)} nodes and '
         f'{len(e.closing)} lanes' + (f', and the places {_named(e.places)}' if e.places else '')),

@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.legs import Leg
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.site.versions import Drawing
+from robot_swarm_orch.util.wording import first_few
 
 KEPT = 20
 """Former versions of which it is still known who brought them, and when."""
@@ -200,6 +201,4 @@ def _robots_in_the_way(state: Fleet, coming: events.SiteProposed) -> Iterator[st
 
 
 def _named(things: List[str]) -> str:
-    most = 5
-    more = len(things) - most
-    return ', '.join(sorted(things)[:most]) + (f' and {more} more' if more > 0 else '')
+    return first_few(sorted(things), 5)

@@ -14,6 +14,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import OrderKind, Outcome
+from robot_swarm_orch.util.wording import first_few
 
 _NAMES_MAX = 4
 # What clients write when nobody gave a reason.
@@ -101,9 +102,7 @@ class Wording:
         names = [node_name(site, node) for node in nodes]
         names += [f'the lane {node_name(site, a)} to {node_name(site, b)}' for a, b in lanes
                   if a < b or (b, a) not in lanes]
-        more = len(names) - _NAMES_MAX
-        return (names[0] if len(names) == 1 and nodes else '',
-                ', '.join(names[:_NAMES_MAX]) + (f' and {more} more' if more > 0 else ''))
+        return names[0] if len(names) == 1 and nodes else '', first_few(names, _NAMES_MAX)
 
 
 _Details = Mapping[str, Any]

@@ -26,6 +26,7 @@ from robot_swarm_orch.gateway.schemas.told import (
 from robot_swarm_orch.stops.overview import affecting, HeldStop, older_release_notice, summary
 from robot_swarm_orch.stops.stop_set import is_fleet_id, unique_seq
 from robot_swarm_orch.types import EmergencyStop
+from robot_swarm_orch.util.wording import first_few
 
 _CONTROL = re.compile('[\x00-\x1f\x7f\ud800-\udfff]')
 _REASON_MAX, _NAMES_MAX = 128, 10
@@ -124,7 +125,7 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
     result = f'{len(obey)} of {len(obeys)} robots confirmed'
     gate.keep_note(caller, f'{what}: {asked.reason}' if asked.reason else what,
                    f'{result}, {moment(gate.wall_clock())}'
-                   + (f'; not confirmed: {_listed(missing)}' if missing else ''))
+                   + (f'; not confirmed: {first_few(missing, _NAMES_MAX)}' if missing else ''))
     about = f'{what}: {result}' + (f'. {asked.trouble}' if asked.trouble else '')
     older = [] if is_active or asked.robot else [
         robot for robot in gate.port.older_robots() if robot in missing]
@@ -144,18 +145,12 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
         silent = [robot for robot in missing if obeys[robot] is None]
         heard = [robot for robot in missing if robot not in silent]
         raise Problem('not-obeyed', f'{about}. ' + '; '.join(
-            f'{_listed(some)} {verb}' for some, verb in (
+            f'{first_few(some, _NAMES_MAX)} {verb}' for some, verb in (
                 (silent, 'did not respond'), (heard, 'responded but did not confirm')) if some)
             + ': check on site, then retry', 1.0, obey=obey, missing=missing)
     held = affecting(gate.port.last_stops(), [asked.robot])
     if held and not is_active:
         if {one.stop_id for one in before} <= {one.stop_id for one in held}:
             about += '. Nothing was released'
-        about += f'. Still active: {_listed(summary(held))}'
+        about += f'. Still active: {first_few(summary(held), _NAMES_MAX)}'
     return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about)
-
-
-def _listed(robots):
-    """Return some robots' names, so many as a person reads."""
-    more = len(robots) - _NAMES_MAX
-    return ', '.join(robots[:_NAMES_MAX]) + (f' and {more} more' if more > 0 else '')

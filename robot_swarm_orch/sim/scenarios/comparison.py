@@ -8,6 +8,7 @@ from typing import List, Mapping
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.model import Scenario
 from robot_swarm_orch.sim.scenarios.result import Result
+from robot_swarm_orch.util.wording import aligned
 
 _HEADINGS = ['allocator', 'verdict', 'orders done', 'mean order [s]', 'longest [s]',
              'last done at [s]', 'driven [m]', 'plugin failures']
@@ -23,9 +24,7 @@ def with_allocator(scenario: Scenario, allocator: str) -> Scenario:
 def comparison(results: Mapping[str, Result]) -> str:
     """Return a table with a row for the result of each allocator."""
     rows = [_HEADINGS, *([name, *_figures(result)] for name, result in results.items())]
-    widths = [max(map(len, column)) for column in zip(*rows)]
-    return '\n'.join('  '.join([row[0].ljust(widths[0]), *map(str.rjust, row[1:], widths[1:])])
-                     for row in rows)
+    return '\n'.join(aligned(rows, right=range(1, len(_HEADINGS))))
 
 
 def _figures(result: Result) -> List[str]:
