@@ -7,9 +7,10 @@ The age of an answer is counted from when the leader sent the request that it an
 but the leader's counts. Numbers begin with the term: an answer to another leader is known by it.
 """
 
-from collections import OrderedDict
 from math import inf
 from typing import Optional
+
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 FAULT_COUNTS_S = 10.0
 """A fault counts for this long after the device last told of it: a loose contact tells of one many
@@ -24,7 +25,7 @@ class DevicePolling:
     def __init__(self, term: int, period_s: float):
         """Have asked nothing yet."""
         self._seq, self._period_s, self._asked_s = term << 32, period_s, -inf
-        self._sent: 'OrderedDict[int, float]' = OrderedDict()
+        self._sent: BoundedDict[int, float] = BoundedDict(_REMEMBERED)
 
     def hurry(self) -> None:
         """Let the next request be due at once."""
@@ -37,8 +38,6 @@ class DevicePolling:
         self._asked_s = now_s
         self._seq += 1
         self._sent[self._seq] = now_s
-        if len(self._sent) > _REMEMBERED:
-            self._sent.popitem(last=False)
         return self._seq
 
     def sent_s(self, seq: int, newest: int = 0) -> Optional[float]:

@@ -25,7 +25,6 @@ Commands and the payload device: what the robot does for the coordinators, each 
 -   CANCEL ends a GO or PARK. For an action at work it asks the device to stop; it must come again.
 """
 
-from collections import OrderedDict
 from contextlib import suppress
 from enum import Enum
 from math import isnan
@@ -38,6 +37,7 @@ from robot_swarm_orch.errors import InvariantError, StorageError
 from robot_swarm_orch.types import (
     Ack, Command, CommandKind, LoadAction, LoadReading, LoadRequest, LoadStatus, NO_PAYLOAD,
     Outcome)
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 
 class Phase(Enum):
@@ -112,7 +112,7 @@ class TaskRunner:
         self._state = journal.load()
         self.group_id = self._state.group_id
         self._command: Optional[Command] = None  # the open one, if it came since the boot
-        self._answered = OrderedDict()           # seq -> (outcome, reason)
+        self._answered = BoundedDict(_REMEMBERED)  # seq -> (outcome, reason)
         self._named = False                      # the device has named the action at work
         self._cancelling = False
         self._asking = None                      # (whether to cancel, since when)
@@ -377,8 +377,6 @@ class TaskRunner:
         seq = self._state.accepted.seq
         self._write(Finished(seq, outcome, reason))
         self._answered[seq] = (outcome, reason)
-        if len(self._answered) > _REMEMBERED:
-            self._answered.popitem(last=False)
         return outcome, reason
 
     def _write(self, record):

@@ -15,6 +15,7 @@ import secrets
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.types import OrderState
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 _ID = re.compile(r'([0-9a-f]{8})-([0-9]{1,18})').fullmatch
 _ORDERS_KNOWN = 100_000
@@ -81,7 +82,7 @@ class Hub:
         self.index = 0               # newest log index heard of
         self.knows_log = False       # whether all that was missed lies up to that index
         self._status_word = status_word
-        self._seen = OrderedDict()   # order id -> newest seq told
+        self._seen = BoundedDict(_ORDERS_KNOWN)  # order id -> newest seq told
 
     def hear_status(self, status) -> None:
         """Take in an order's state; what was told before, or is no fact of the log, is no news."""
@@ -91,8 +92,6 @@ class Hub:
         self._seen[status.order_id] = max(known, status.seq)
         if status.seq <= known:
             return
-        if len(self._seen) > _ORDERS_KNOWN:
-            self._seen.popitem(last=False)
         self.index = max(self.index, status.seq)
         self._tell('order', self._status_word(status))
 

@@ -10,9 +10,10 @@ in that, so an order that is sent again after a restart of the robot does not pi
 
 from hashlib import blake2b
 import re
-from typing import Dict, Optional, Tuple
+from typing import Optional, Tuple
 
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadStatus
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 _REMEMBERED = 10_000
 _CARRIES_AFTER = {LoadAction.PICK: True, LoadAction.DROP: False}
@@ -28,7 +29,7 @@ class DeviceIds:
 
     def __init__(self) -> None:
         """Start with none used."""
-        self._used: Dict[str, None] = {}
+        self._used: BoundedDict[str, None] = BoundedDict(_REMEMBERED)
 
     def new(self, action_id: str, where: Tuple[object, ...], action: LoadAction,
             reading: Optional[LoadReading]) -> str:
@@ -46,6 +47,4 @@ class DeviceIds:
                 break
             attempt += 1
         self._used[made] = None
-        if len(self._used) > _REMEMBERED:
-            del self._used[next(iter(self._used))]
         return made

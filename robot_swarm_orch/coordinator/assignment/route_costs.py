@@ -7,13 +7,13 @@ The planner's tables add penalties that steer traffic, and belong to one goal. T
 plain time, may lead to the nearest of several goals, and can also be searched from a start.
 """
 
-from collections import OrderedDict
 from functools import cached_property
 from math import inf, pi
 from typing import FrozenSet, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.routing.planning import Planner, stop_cost_s, turn_time_s
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
 
@@ -39,8 +39,9 @@ class RouteCosts:
         self._planner, self._closed = planner, (closed_nodes, closed_lanes)
         self._departure = planner.graph.count
         self._arrival = self._departure + planner.site.node_count
-        self._tables: 'OrderedDict[Tuple[bool, Tuple[int, ...]], np.ndarray]' = OrderedDict()
-        self._variants: 'OrderedDict[Tuple[FrozenSet[int], Lanes], RouteCosts]' = OrderedDict()
+        self._tables: BoundedDict[Tuple[bool, Tuple[int, ...]], np.ndarray] = BoundedDict(_TABLES)
+        self._variants: BoundedDict[Tuple[FrozenSet[int], Lanes], RouteCosts] = BoundedDict(
+            _VARIANTS)
         self._searches_left = 0
         self.renew_budget()
 
@@ -50,8 +51,6 @@ class RouteCosts:
             return self
         if (nodes, lanes) not in self._variants:
             self._variants[nodes, lanes] = RouteCosts(self._planner, nodes, lanes)
-            if len(self._variants) > _VARIANTS:
-                self._variants.popitem(last=False)
         return self._variants[nodes, lanes]
 
     def to(self, *goals: int) -> np.ndarray:
@@ -115,8 +114,6 @@ class RouteCosts:
         found = dijkstra(graph, indices=[source + node for node in nodes], min_only=True)
         table = self._tables[key] = found[target:target + self._planner.site.node_count].copy()
         table[list(nodes)] = 0.0
-        if len(self._tables) > _TABLES:
-            self._tables.popitem(last=False)
         return table
 
     @cached_property

@@ -7,7 +7,6 @@ Live events and webhooks are both made from these values. They depend on the log
 has the same content on every replica, however late it is read.
 """
 
-from collections import OrderedDict
 from dataclasses import replace
 from typing import Dict, Iterable, List, NamedTuple, Tuple
 
@@ -17,6 +16,7 @@ from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.domain.orders import OrderStatus
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 from robot_swarm_orch.util.codec import pack, unpack
 from robot_swarm_orch.util.documents import Document
 
@@ -57,7 +57,7 @@ class OrderDetails:
         """Use a clock to estimate the acceptance times that are not known."""
         self.accepted_ms: Dict[str, int] = {}
         self._clock = clock
-        self._recent: 'OrderedDict[Tuple[str, int], OrderStatus]' = OrderedDict()
+        self._recent: BoundedDict[Tuple[str, int], OrderStatus] = BoundedDict(RECENT_MAX)
 
     def note(self, state: FleetState, effects: Effects, ros_time_ms: int) -> Tuple[Detail, ...]:
         """Return the details of the orders that the entry just applied to a FleetState changed."""
@@ -75,8 +75,6 @@ class OrderDetails:
             status = replace(state.status_of(order, 0), facts=facts_at(order, accepted_s, now_s))
             self._recent[order_id, status.seq] = status
             details.append(Detail(status, order.placed_ms))
-        while len(self._recent) > RECENT_MAX:
-            self._recent.popitem(last=False)
         return tuple(details)
 
     def forget_ended(self, state: FleetState) -> None:

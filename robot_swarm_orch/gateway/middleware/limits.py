@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """How often and how much at once: token buckets and counts; times are [s, steady clock]."""
 
-from collections import OrderedDict
 from math import inf
+
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 
 class Buckets:
@@ -16,8 +17,8 @@ class Buckets:
 
     def __init__(self, rate_per_s: float, burst: int, clients_max: int = 10_000):
         """Let each client do `burst` things at once and `rate_per_s` over time."""
-        self._rate, self._burst, self._clients_max = rate_per_s, float(burst), clients_max
-        self._levels = OrderedDict()  # client -> (tokens, as of [s])
+        self._rate, self._burst = rate_per_s, float(burst)
+        self._levels = BoundedDict(clients_max)  # client -> (tokens, as of [s])
 
     def wait_s(self, now_s: float, client: str, cost: float = 1.0) -> float:
         """Take a token: return 0 if there was one, else when there will be one [s]."""
@@ -25,8 +26,6 @@ class Buckets:
         level = min(self._burst, level + self._rate * max(0.0, now_s - as_of_s))
         is_free = level >= cost
         self._levels[client] = (level - cost if is_free else level), now_s
-        if len(self._levels) > self._clients_max:
-            self._levels.popitem(last=False)
         return 0.0 if is_free else (cost - level) / self._rate
 
     def refund(self, client: str) -> None:

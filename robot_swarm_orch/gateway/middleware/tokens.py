@@ -8,7 +8,6 @@ out, for whom, to whom, in which role and for how long, which may not be long: t
 revoked tokens, a key is taken out of the set instead.
 """
 
-from collections import OrderedDict
 from dataclasses import dataclass
 import hashlib
 import secrets
@@ -18,6 +17,7 @@ from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.gateway.middleware.claims import ClaimRules, is_name, NAME_RULE
 from robot_swarm_orch.gateway.middleware.keys import pyjwt
 from robot_swarm_orch.gateway.settings import ROLES
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 _REQUIRED = ['iss', 'aud', 'sub', 'iat', 'exp']
 TOKEN_MAX = 16_384
@@ -88,8 +88,7 @@ class Verifier:
         self._rules, self._is_provider = rules, is_provider
         self._keys, self._issuer, self._audience = keys, issuer, audience
         self._life_max_s, self._leeway_s = life_max_s, leeway_s
-        self._remembered_max = remembered_max
-        self._good = OrderedDict()  # hash of a token -> (Caller, not before [epoch s])
+        self._good = BoundedDict(remembered_max)  # token hash -> (Caller, not before [epoch s])
 
     def caller(self, token: str, now_s: float, for_stop: bool = False) -> Caller:
         """
@@ -102,8 +101,6 @@ class Verifier:
         if known is None:
             known = self._check(token)
             self._good[digest] = known
-            if len(self._good) > self._remembered_max:
-                self._good.popitem(last=False)
         caller, not_before_s = known
         if now_s > caller.until_s + self._leeway_s:
             raise BadToken('the token has expired')

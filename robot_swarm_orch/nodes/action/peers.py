@@ -11,10 +11,11 @@ is harmless: orders are idempotent, and clients ignore a second reply.
 """
 
 import asyncio
-from collections import OrderedDict
 import json
 import secrets
 from typing import Awaitable, Callable, Dict, List, Optional, Tuple
+
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 TURN_S = 0.5
 """The delay for each server that is ahead."""
@@ -28,7 +29,8 @@ class Peers:
         """Announce through `publish`. position: returns (servers ahead, all other servers)."""
         self._publish, self._position = publish, position
         self._sender = secrets.token_hex(8)
-        self._done: 'OrderedDict[str, Tuple[int, str]]' = OrderedDict()  # -> version, outcome
+        # The version and the outcome of each step.
+        self._done: BoundedDict[str, Tuple[int, str]] = BoundedDict(_STEPS_KEPT)
         self._waiting: Dict[str, List[Tuple[int, 'asyncio.Future[str]']]] = {}
 
     def receive(self, text: str) -> None:
@@ -40,8 +42,6 @@ class Peers:
         if sender == self._sender or tuple(map(type, (key, version, outcome))) != (str, int, str):
             return
         self._done[key] = max(self._done.pop(key, (version, outcome)), (version, outcome))
-        if len(self._done) > _STEPS_KEPT:
-            self._done.popitem(last=False)
         for wanted, future in self._waiting.get(key, ()):
             if version >= wanted and not future.done():
                 future.set_result(outcome)
