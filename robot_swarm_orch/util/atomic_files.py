@@ -3,6 +3,7 @@
 """Atomic file replacement: on a full disk the old content stays, and no partial file is left."""
 
 from contextlib import contextmanager, suppress
+import fcntl
 import os
 from pathlib import Path
 from typing import Iterator
@@ -37,6 +38,17 @@ def write_whole(path: Path, data: bytes, mode: int = 0o666) -> None:
     """Replace the content of a file completely or not at all; raises OSError."""
     with staged(path, data, mode):
         pass
+
+
+@contextmanager
+def locked(path: Path, flags: int = os.O_RDONLY) -> Iterator[int]:
+    """Wait for the exclusive lock of a file or folder, and yield its descriptor."""
+    descriptor = os.open(path, flags, 0o666)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield descriptor
+    finally:
+        os.close(descriptor)
 
 
 def _remove(path: Path) -> None:

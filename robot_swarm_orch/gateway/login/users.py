@@ -4,7 +4,6 @@
 
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass
-import fcntl
 import hashlib
 import hmac
 import json
@@ -19,7 +18,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.middleware.claims import is_name
 from robot_swarm_orch.gateway.settings import ROLES
-from robot_swarm_orch.util.atomic_files import staged
+from robot_swarm_orch.util.atomic_files import locked, staged
 from robot_swarm_orch.util.error_messages import file_errors
 
 FILE_NAME, VERSION = 'users.json', 1
@@ -92,17 +91,13 @@ def editing(path: Path) -> Iterator[Dict[str, User]]:
     """Yield the users to change, and store them. Other editors wait. Raises ConfigError."""
     with file_errors(f'cannot write the users to {path}'):
         _make_folder(path.parent)
-        folder = os.open(path.parent, os.O_RDONLY)
-        try:
-            fcntl.flock(folder, fcntl.LOCK_EX)
+        with locked(path.parent):
             users = read_users(path)
             yield users
             content = {'version': VERSION,
                        'users': {name: asdict(users[name]) for name in sorted(users)}}
             with staged(path, json.dumps(content, indent=2).encode() + b'\n', 0o600):
                 _inherit_owner(path.with_name(f'{path.name}.new'))
-        finally:
-            os.close(folder)
 
 
 def _make_folder(folder: Path) -> None:

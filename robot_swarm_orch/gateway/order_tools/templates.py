@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Stores order templates in one file; gateways that share its directory share them."""
 
-import fcntl
 import json
 import os
 from pathlib import Path
 from typing import Dict, Optional
 
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.atomic_files import locked, write_whole
 from robot_swarm_orch.util.documents import Document
 
 VERSION = 1
@@ -43,12 +42,8 @@ class TemplateFile:
                           'fewer places or steps')
         try:
             self._path.parent.mkdir(parents=True, exist_ok=True)
-            lock = os.open(self._path.with_suffix('.lock'), os.O_RDWR | os.O_CREAT, 0o666)
-            try:
-                fcntl.flock(lock, fcntl.LOCK_EX)
+            with locked(self._path.with_suffix('.lock'), os.O_RDWR | os.O_CREAT):
                 return self._replace(name, template)
-            finally:
-                os.close(lock)
         except OSError as error:
             raise Problem('fault', f'the templates cannot be written to {self._path} '
                           f"({error.strerror}): check the gateway's data_dir") from error

@@ -3,13 +3,13 @@
 """A receiver's position in the fleet's log, kept on disk."""
 
 import errno
-import fcntl
 import json
 import os
 from pathlib import Path
 from typing import NamedTuple, Optional
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.atomic_files import locked
 
 _FULL = errno.ENOSPC, errno.EDQUOT
 _SIZE = 256  # always the same, and within one sector: an overwrite needs no space and is atomic
@@ -66,15 +66,11 @@ class PositionFile:
         data = json.dumps({'group': f'{place.group:x}', 'after': place.after,
                            'last_id': place.last_id}).ljust(_SIZE).encode()
         self._path.parent.mkdir(parents=True, exist_ok=True)
-        folder = os.open(self._path.parent, os.O_RDONLY)
-        try:
-            fcntl.flock(folder, fcntl.LOCK_EX)
+        with locked(self._path.parent) as folder:
             if number >= self._written:
                 self._replace(data)
                 self._written = number
                 os.fsync(folder)
-        finally:
-            os.close(folder)
 
     def _replace(self, data: bytes) -> None:
         """Replace the file; on a full disk overwrite it in place."""
