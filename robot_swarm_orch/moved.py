@@ -209,102 +209,65 @@ _MODULES = {
         'hands=payload_client letters=message_writer obeying=vehicle_agent reading=json_fields '
         'released=released_base robot_words=state_messages',
 }
-# By the module's new path.
+# The classes that were renamed, by the package of their new module.
 _CLASSES = {
-    'client.current_leader': 'Reign=CurrentLeader',
-    'coordinator.assignment.scheduled_orders': 'Later=ScheduledOrders',
-    'coordinator.context': 'Parts=Context',
-    'coordinator.device_polling': 'Asking=DevicePolling',
-    'coordinator.event_log.hourly_aggregation': 'HourFold=HourlySums',
-    'coordinator.event_log.order_search': 'NamedOrders=OrderFinder',
-    'coordinator.event_log.report_store': 'Hours=ReportStore HoursWriter=ReportWriter',
-    'coordinator.fire_panels': 'Panels=FirePanels',
-    'coordinator.order_group_commands': 'GroupActs=GroupCommands',
-    'coordinator.right_of_way.congestion': 'StreetLoads=Congestion',
-    'coordinator.right_of_way.grant_rule': 'Hindrances=GrantRule',
-    'coordinator.right_of_way.manual_mode': 'ByHand=ManualMode',
-    'coordinator.right_of_way.next_holders': 'Heirs=NextHolders',
-    'coordinator.right_of_way.next_units': 'Survey=NextUnits',
-    'coordinator.right_of_way.planned_routes': 'WayBook=PlannedRoutes',
-    'routing.reachability': 'Reach=Reachability',
-    'coordinator.right_of_way.reservation_request': 'Wish=ReservationRequest',
-    'coordinator.right_of_way.restrictions': 'Limits=Restrictions',
-    'coordinator.right_of_way.wait_graph': 'Rings=WaitGraph',
-    'coordinator.robot_commands': 'Commanding=RobotCommands',
-    'coordinator.site_changes': 'Changing=SiteChanges',
-    'coordinator.state.id_retention': 'OrderMemory=IdRetention',
-    'coordinator.state.order_dependencies': 'Ties=Dependencies',
-    'devices.device_table': 'Table=DeviceTable Said=DeviceSignal',
-    'devices.driver': 'Link=Driver',
-    'devices.modbus_driver': 'ModbusLink=ModbusDriver',
-    'devices.mqtt_client': 'Broker=MqttClient Heard=Received',
-    'devices.mqtt_driver': 'MqttLink=MqttDriver',
-    'domain.fault_requests': 'Wishes=FaultRequests',
-    'domain.node_kinds': 'Kind=NodeKind',
-    'edge.cluster_binding': 'Allegiance=ClusterBinding',
-    'edge.control.controller_path': 'PathGuide=ControllerPath Words=PathUpdate',
-    'edge.control.driver_limits': 'Guide=DriverLimits',
-    'edge.control.driving_direction': 'Gear=DrivingDirection',
-    'edge.monitors.frozen_odometry': 'StillOdometry=FrozenOdometry',
-    'edge.monitors.laser_faults': 'FrostWatch=FrozenScanMonitor',
-    'edge.people_slowdown': 'PeopleWatch=PeopleSlowdown',
-    'edge.reservation.clearance_guarantees': 'Vows=ClearanceGuarantees',
-    'edge.reservation.moving_block': 'Following=MovingBlock',
-    'edge.reservation.reserved_nodes': 'Holding=ReservedNodes',
-    'edge.site_versions': 'Chart=SiteVersion Charts=VersionCache Atlas=SiteVersions',
-    'edge.reservation.roadmap_position': 'Whereabouts=RoadmapPosition',
-    'benchmarks.services.webhook_receivers': 'Letterbox=WebhookReceivers',
-    'gateway.editor_server': 'DrawingBoard=EditorServer',
-    'gateway.frame_producer': 'Film=FrameProducer',
-    'gateway.site_workers': 'Studio=SiteWorkers',
-    'gateway.static_content': 'Sheet=StaticContent',
-    'gateway.wait_heatmap': 'Heat=Heatmap',
-    'gateway.webhooks.delivery': 'Courier=Delivery Couriers=Deliveries Standing=DeliveryStatus',
-    'gateway.webhooks.event_messages': 'Letter=EventMessage',
-    'gateway.webhooks.http_client': 'Sender=HttpClient',
-    'gateway.webhooks.position_file': 'Place=Position PlaceFile=PositionFile',
-    'maps.dropped_attributes': 'Unheld=DroppedAttributes',
-    'nodes.coordinator.load_service': 'LoadDesk=LoadService',
-    'nodes.coordinator.obstacle_cache': 'FloorWatch=ObstacleCache',
-    'nodes.coordinator.order_topics': 'OrderDoor=OrderTopics',
-    'nodes.coordinator.report_service': 'ReportDesk=ReportService',
-    'nodes.coordinator.robot_topics': 'RobotTalk=RobotTopics',
-    'nodes.coordinator.stored_site': 'KeptSite=StoredSite',
-    'nodes.process.crash_reports': 'Aftermath=CrashReports',
-    'nodes.process.ready_subscriptions': 'Glance=ReadySubscriptions',
-    'nodes.process.signed_endpoints':
-        'SealedOutlet=SignedOutlet SealedInbox=SignedInbox SealedCaller=SignedCaller '
-        'SealedDesk=SignedServer',
-    'nodes.robot.competing_publishers': 'Rivals=CompetingPublishers',
-    'nodes.robot.connection_checks': 'Wiring=ConnectionChecks',
-    'nodes.robot.fleet_subscriptions': 'FleetEars=FleetSubscriptions',
-    'nodes.robot.model_manager': 'ModelKeeper=ModelManager',
-    'perception.offload.inference': 'Eye=Inference Look=InferenceJob',
-    'perception.offload.ray_workers': 'RayCrew=RayWorkers',
-    'perception.offload.scheduler': 'Placing=Scheduler',
-    'perception.offload.workers': 'Crew=Workers OwnWork=LocalWorker',
-    'perception.onboard.cpu_budget': 'Effort=CpuBudget',
-    'perception.onboard.frozen_images': 'Frost=FrozenImages',
-    'perception.onboard.model_fallback': 'Ladder=ModelFallback',
-    'perception.onboard.model_swap': 'Successor=ModelSwap Terms=SwapCriteria',
-    'perception.onboard.offload_client': 'SecondLook=OffloadClient Question=OffloadRequest',
-    'perception.onboard.output_decoding': 'Head=OutputDecoder',
-    'routing.encounter_costs': 'Meetings=EncounterCosts',
-    'routing.obstacle_reports': 'Board=ObstacleBoard Notebook=OwnObstacles',
-    'security.key_authority': 'Authority=KeyAuthority',
-    'security.keyring': 'Ring=Keyring',
-    'security.message_authentication': 'Sealer=Signer Opener=Verifier',
-    'sim.checkers.door_checks': 'DoorJudge=DoorChecker LiftJudge=LiftChecker',
-    'sim.checkers.sequence_checks': 'TurnJudge=SequenceChecker',
-    'sim.third_party_vehicles': 'Bought=ThirdParty',
-    'util.background_jobs': 'Workshop=BackgroundJobs',
-    'vda5050.active_order': 'Errand=ActiveOrder',
-    'vda5050.instant_actions': 'Acts=InstantActions',
-    'vda5050.load_actions': 'Handling=LoadActions',
-    'vda5050.message_writer': 'Letter=MqttMessage Scribe=MessageWriter',
-    'vda5050.payload_client': 'Hands=PayloadClient',
-    'vda5050.state_tracker': 'Ears=StateTracker',
-    'vda5050.vehicle_agent': 'ObeyingAgent=VehicleAgent',
+    'benchmarks.services': 'Letterbox=WebhookReceivers',
+    'client': 'Reign=CurrentLeader',
+    'coordinator':
+        'Asking=DevicePolling Changing=SiteChanges Commanding=RobotCommands '
+        'GroupActs=GroupCommands Panels=FirePanels Parts=Context',
+    'coordinator.assignment': 'Later=ScheduledOrders',
+    'coordinator.event_log':
+        'HourFold=HourlySums Hours=ReportStore HoursWriter=ReportWriter NamedOrders=OrderFinder',
+    'coordinator.right_of_way':
+        'ByHand=ManualMode Heirs=NextHolders Hindrances=GrantRule Limits=Restrictions '
+        'Rings=WaitGraph StreetLoads=Congestion Survey=NextUnits WayBook=PlannedRoutes '
+        'Wish=ReservationRequest',
+    'coordinator.state': 'OrderMemory=IdRetention Ties=Dependencies',
+    'devices':
+        'Broker=MqttClient Heard=Received Link=Driver ModbusLink=ModbusDriver MqttLink=MqttDriver '
+        'Said=DeviceSignal Table=DeviceTable',
+    'domain': 'Kind=NodeKind Wishes=FaultRequests',
+    'edge':
+        'Allegiance=ClusterBinding Atlas=SiteVersions Chart=SiteVersion Charts=VersionCache '
+        'PeopleWatch=PeopleSlowdown',
+    'edge.control':
+        'Gear=DrivingDirection Guide=DriverLimits PathGuide=ControllerPath Words=PathUpdate',
+    'edge.monitors': 'FrostWatch=FrozenScanMonitor StillOdometry=FrozenOdometry',
+    'edge.reservation':
+        'Following=MovingBlock Holding=ReservedNodes Vows=ClearanceGuarantees '
+        'Whereabouts=RoadmapPosition',
+    'gateway':
+        'DrawingBoard=EditorServer Film=FrameProducer Heat=Heatmap Sheet=StaticContent '
+        'Studio=SiteWorkers',
+    'gateway.webhooks':
+        'Courier=Delivery Couriers=Deliveries Letter=EventMessage Place=Position '
+        'PlaceFile=PositionFile Sender=HttpClient Standing=DeliveryStatus',
+    'maps': 'Unheld=DroppedAttributes',
+    'nodes.coordinator':
+        'FloorWatch=ObstacleCache KeptSite=StoredSite LoadDesk=LoadService OrderDoor=OrderTopics '
+        'ReportDesk=ReportService RobotTalk=RobotTopics',
+    'nodes.process':
+        'Aftermath=CrashReports Glance=ReadySubscriptions SealedCaller=SignedCaller '
+        'SealedDesk=SignedServer SealedInbox=SignedInbox SealedOutlet=SignedOutlet',
+    'nodes.robot':
+        'FleetEars=FleetSubscriptions ModelKeeper=ModelManager Rivals=CompetingPublishers '
+        'Wiring=ConnectionChecks',
+    'perception.offload':
+        'Crew=Workers Eye=Inference Look=InferenceJob OwnWork=LocalWorker Placing=Scheduler '
+        'RayCrew=RayWorkers',
+    'perception.onboard':
+        'Effort=CpuBudget Frost=FrozenImages Head=OutputDecoder Ladder=ModelFallback '
+        'Question=OffloadRequest SecondLook=OffloadClient Successor=ModelSwap Terms=SwapCriteria',
+    'routing':
+        'Board=ObstacleBoard Meetings=EncounterCosts Notebook=OwnObstacles Reach=Reachability',
+    'security': 'Authority=KeyAuthority Opener=Verifier Ring=Keyring Sealer=Signer',
+    'sim': 'Bought=ThirdParty',
+    'sim.checkers': 'DoorJudge=DoorChecker LiftJudge=LiftChecker TurnJudge=SequenceChecker',
+    'util': 'Workshop=BackgroundJobs',
+    'vda5050':
+        'Acts=InstantActions Ears=StateTracker Errand=ActiveOrder Handling=LoadActions '
+        'Hands=PayloadClient ObeyingAgent=VehicleAgent Scribe=MessageWriter',
 }
 # Names that have left a module, by its new path: (where they are now, the names).
 _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
@@ -356,9 +319,10 @@ MOVED: Mapping[str, str] = MappingProxyType({
 
 def keep_old_class_names(namespace: Dict[str, object]) -> None:
     """Give the renamed classes among a module's globals their old names too."""
-    for module, names in _CLASSES.items():
+    for package, names in _CLASSES.items():
         for old, new in _pairs(names):
-            if getattr(namespace.get(new), '__module__', None) == _path(module):
+            home = getattr(namespace.get(new), '__module__', '')
+            if home.rpartition('.')[0] == _path(package):
                 namespace.setdefault(old, namespace[new])
 
 
