@@ -86,9 +86,10 @@ CLUSTER_ID = ('main',
               'id of the Raft cluster and its log; choose a new one when restoring a backup')
 VOTERS = ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five')
 PARAMS_FILES = {
-    f'{kind}_params_file': ('', f'parameter file of the {nodes}, see config/{kind}.yaml; empty: '
-                            'none')
-    for kind, nodes in (('robot', 'edge nodes'), ('coordinator', 'coordinators'))}
+    'robot_params_file': (
+        '', 'parameter file of the edge nodes, see config/robot.yaml; empty: none'),
+    'coordinator_params_file': (
+        '', 'parameter file of the coordinators, see config/coordinator.yaml; empty: none')}
 ORDERS = ('false', 'generate orders for the simulated robots, so that they always have work')
 # Which argument a node's parameter comes from. At its default it gives way to a parameter file.
 ARGUMENT_OF = {

@@ -15,7 +15,7 @@ from robot_swarm_orch.config import RobotConfig  # noqa: E402,I100
 from robot_swarm_orch.nodes.messages.model_wire import (  # noqa: E402
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
-from robot_swarm_orch.nodes.robot.lane_camera import eye_of, load_lane_model  # noqa: E402
+from robot_swarm_orch.nodes.robot.lane_camera import eye_of  # noqa: E402
 from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
 from robot_swarm_orch.perception.model_rollout import (  # noqa: E402
     Model, next_plan, Rollout, to_text, way_back)
@@ -26,6 +26,7 @@ from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent))
 from model_files import digest_of, key_pair, lane_model  # noqa: E402,I100
+from robot_swarm_orch.perception.model_loading import load_model  # noqa: E402
 
 DRIVES = Odometry(Pose(0.0, 0.0, 0.0), Motion(1.0, 0.0), 0.0)
 
@@ -60,7 +61,7 @@ class Hall:
     def __init__(self, folder, robots=('r1', 'r2', 'r3')):
         self.folder, self.air, self.number = folder, Air(), 0
         self.key, self.signers = key_pair(folder)
-        self.own = load_lane_model(lane_model(folder / 'own.onnx', 0.2))
+        self.own = load_model(lane_model(folder / 'own.onnx', 0.2), DetectorOptions())
         self.robots, self.rng = {}, np.random.default_rng(1)
         for robot in robots:
             self.start(robot)

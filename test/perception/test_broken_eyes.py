@@ -25,7 +25,7 @@ from robot_swarm_orch.nodes.messages.camera_wire import write_image  # noqa: E40
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg  # noqa: E402
 from robot_swarm_orch.nodes.robot import lane_camera  # noqa: E402
 from robot_swarm_orch.nodes.robot.inference_thread import thread_of  # noqa: E402
-from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera, load_model  # noqa: E402
+from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera  # noqa: E402
 from robot_swarm_orch.perception.onboard.options import (  # noqa: E402
     DetectorOptions, EffortOptions)
 from robot_swarm_orch.types import Image, Reason  # noqa: E402
@@ -34,6 +34,7 @@ from std_msgs.msg import Header  # noqa: E402
 
 sys.path.insert(0, str(Path(__file__).parent.parent / 'nodes'))
 from input_rig import InputRig  # noqa: E402,I100
+from robot_swarm_orch.perception.model_loading import load_model  # noqa: E402
 from test_blind_images import vignette  # noqa: E402
 from test_detector import anchors, model_file, NAMES  # noqa: E402
 

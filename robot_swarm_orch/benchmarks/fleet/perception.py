@@ -22,8 +22,8 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.nodes.launch_checks import settings_in
 from robot_swarm_orch.nodes.messages.camera_wire import (
     read_image_bytes, write_detections, write_image)
-from robot_swarm_orch.nodes.robot.lane_camera import load_model
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.frozen_images import why_blind
 from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard

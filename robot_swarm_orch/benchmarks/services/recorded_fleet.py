@@ -96,6 +96,9 @@ class RecordedRadio:
         self._at += 1
         self._view = now.view
 
+    def send_control(self, control: object) -> None:
+        """Do nothing: a recording has no simulator."""
+
     def explain(self, number: int, robot: str, order_id: str) -> None:
         """Say why a robot stands, from what it and others report."""
         known = {report.robot: report for report in self.reports}

@@ -8,18 +8,20 @@ The rules are those of `wire.py`. Sensor times are ROS time [s].
 
 from math import atan2, cos, nan, sin, sqrt
 import struct
+from types import SimpleNamespace
+from typing import Any, Callable, Tuple
 
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import Odometry as OdometryMsg
 from robot_swarm_orch.domain.robot_reasons import safety_code
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes.messages.action_parameter_wire import read_parameters, write_parameters
+from robot_swarm_orch.nodes.messages.layout import between, checked, ID, layout, Rule, TEXT
 from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    an_id, FAST_MPS, FAST_RADPS, MASS_KG, member, or_nan, refuse, seconds_of, short_text, within)
+    FAST_MPS, FAST_RADPS, id_or_empty, MASS_KG, or_nan, refuse, seconds_of, within)
 from robot_swarm_orch.site.format import FAR_M
-from robot_swarm_orch.types import (
-    LoadAction, LoadReading, LoadRequest, LoadStatus, Motion, Odometry, Pose, Reason, Safety)
+from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Safety
 from sensor_msgs.msg import BatteryState
 
 # A localiser's covariance becomes a bound by this many standard deviations.
@@ -172,57 +174,35 @@ def read_motion(msg) -> Motion:
                   within(msg, 'angular', twist.angular.z, -FAST_RADPS, FAST_RADPS))
 
 
-def _own(msg, robot):
-    if msg.robot_id != robot:
-        refuse(msg, 'robot_id', f'{msg.robot_id[:80]!r} is not {robot!r}')
+def _of_robot(value_type: Any, message_type: Any, **rules: Rule) -> Tuple[Callable, Callable]:
+    """Return `write(value, robot, header)`, and `read(msg, robot)`, which rejects other robots."""
+    write, read = layout(value_type, message_type, **rules)
+
+    def write_own(value: Any, robot: str, header: Any) -> Any:
+        msg = write(SimpleNamespace(_header=header), value)
+        msg.robot_id = robot
+        return msg
+
+    def read_own(msg: Any, robot: str) -> Any:
+        if msg.robot_id != robot:
+            refuse(msg, 'robot_id', f'{msg.robot_id[:80]!r} is not {robot!r}')
+        return read(None, msg)
+    return write_own, read_own
 
 
-def write_load_request(value: LoadRequest, robot: str, header) -> LoadCommand:
-    """Return the message of a request to the payload device."""
-    return LoadCommand(header=header, robot_id=robot, action_id=value.action_id,
-                       action=int(value.action), order_id=value.order_id, place=value.place,
-                       action_name=value.action_name,
-                       parameters=write_parameters(value.parameters))
+write_load_request, read_load_request = _of_robot(
+    LoadRequest, LoadCommand, action_id=ID, order_id=TEXT,
+    parameters=checked(read_parameters, write=write_parameters))
 
+write_load_reading, read_load_reading = _of_robot(
+    LoadReading, LoadState, action_id=checked(id_or_empty), reason=TEXT,
+    load_mass_kg=between(-MASS_KG, MASS_KG, may_be_nan=True))
 
-def read_load_request(msg: LoadCommand, robot: str) -> LoadRequest:
-    """Return a request to the payload device of `robot`."""
-    _own(msg, robot)
-    return LoadRequest(an_id(msg, 'action_id', msg.action_id),
-                       member(msg, 'action', LoadAction, msg.action),
-                       short_text(msg, 'order_id', msg.order_id),
-                       short_text(msg, 'place', msg.place),
-                       short_text(msg, 'action_name', msg.action_name),
-                       read_parameters(msg, 'parameters', msg.parameters))
-
-
-def write_load_reading(value: LoadReading, robot: str, header) -> LoadState:
-    """Return the message of a payload device's state."""
-    return LoadState(header=header, robot_id=robot, action_id=value.action_id,
-                     status=int(value.status), carrying=value.carrying,
-                     load_mass=value.load_mass_kg, load_id=value.load_id, reason=value.reason)
-
-
-def read_load_reading(msg: LoadState, robot: str) -> LoadReading:
-    """Return the state of the payload device of `robot`."""
-    _own(msg, robot)
-    return LoadReading(
-        msg.action_id and an_id(msg, 'action_id', msg.action_id),
-        member(msg, 'status', LoadStatus, msg.status), msg.carrying,
-        or_nan(msg, 'load_mass', msg.load_mass, -MASS_KG, MASS_KG),
-        short_text(msg, 'load_id', msg.load_id), short_text(msg, 'reason', msg.reason))
+_write_safety, read_safety = _of_robot(Safety, SafetyState, speed_limit_mps=between(0.0, FAST_MPS))
 
 
 def write_safety(value: Safety, robot: str, header) -> SafetyState:
     """Return the message of what limits a robot's speed."""
-    return SafetyState(header=header, robot_id=robot, reason=int(value.reason),
-                       speed_limit=value.speed_limit_mps, stopped=value.stopped,
-                       detail=value.detail, code=safety_code(value.reason, value.detail))
-
-
-def read_safety(msg: SafetyState, robot: str) -> Safety:
-    """Return what limits a robot's speed."""
-    _own(msg, robot)
-    return Safety(within(msg, 'speed_limit', msg.speed_limit, 0.0, FAST_MPS),
-                  member(msg, 'reason', Reason, msg.reason), msg.stopped,
-                  short_text(msg, 'detail', msg.detail))
+    msg = _write_safety(value, robot, header)
+    msg.code = safety_code(value.reason, value.detail)
+    return msg

@@ -9,12 +9,11 @@ from time import monotonic, perf_counter
 from typing import Any, NamedTuple, Optional, Sequence, Tuple, Union
 
 from builtin_interfaces.msg import Time
-from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import read_image_bytes, write_detections
 from robot_swarm_orch.nodes.robot.inference_thread import thread_of
-from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.onboard.cpu_budget import CpuBudget
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.frozen_images import why_blind
@@ -24,13 +23,6 @@ from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortO
 from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
 from robot_swarm_orch.types import Image, Odometry, Sight
 from std_msgs.msg import Header
-
-
-def load_lane_model(path: str = '') -> LaneModel:
-    """Return the lane model of a file, by default this package's; ConfigError if it is none."""
-    model = load_model(path, DetectorOptions())
-    check(isinstance(model, LaneModel), f'{path} is an object detector, not a lane model')
-    return model
 
 
 def eye_of(model: Union[LaneModel, Detector], config: RobotConfig) -> Any:

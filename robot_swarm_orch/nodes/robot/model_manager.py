@@ -19,8 +19,9 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.process.lifecycle import Host
-from robot_swarm_orch.nodes.robot.lane_camera import eye_of, LaneCamera, load_model
+from robot_swarm_orch.nodes.robot.lane_camera import eye_of, LaneCamera
 from robot_swarm_orch.nodes.robot.model_store import ModelStore
+from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, name_of, read_plan, Rollout, Stage)
 from robot_swarm_orch.perception.onboard.detector import Detector

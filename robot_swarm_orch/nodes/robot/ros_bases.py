@@ -71,7 +71,8 @@ class RosBases(BodyHost[Any]):
 
     def _camera(self, robot: str, node: Node) -> 'LaneCamera':
         """Return one robot's camera; models are loaded once, and nothing of it without need."""
-        from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera, load_model
+        from robot_swarm_orch.nodes.robot.lane_camera import LaneCamera
+        from robot_swarm_orch.perception.model_loading import load_model
         if self._lane_model is None:
             self._lighter_models = [
                 load_model(self._trusted(path, f'camera_lighter_{number}'), self._eye)
