@@ -16,7 +16,7 @@ from robot_swarm_orch.evaluation.demo import namespaces
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 PATIENCE_S = 240.0
 # Figures of time depend on what else the machine does; their judges have tests of their own.
