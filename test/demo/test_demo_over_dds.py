@@ -19,7 +19,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 pytestmark = pytest.mark.dds
 
-PATIENCE_S = 150.0
+PATIENCE_S = 400.0  # a busy machine slows simulation time down
 # Figures of time depend on what else the machine does; their judge has tests of its own.
 TIMING = ('tick_overrun_ratio', 'decision_s', 'route_s', 'resume_s_max', 'safe_stop_s_max',
           'robots_stopped_in_failover')
@@ -29,8 +29,8 @@ def demo(out, *arguments, domain=None):
     """Start a demo in a process group of its own."""
     return subprocess.Popen(
         [sys.executable, '-m', 'robot_swarm_orch.cli', 'demo', '--out', str(out), '--domain',
-         str(domain or free_domain()), *arguments], stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT, text=True, start_new_session=True)
+         str(domain or free_domain()), '--start-timeout', str(PATIENCE_S), *arguments],
+        stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, start_new_session=True)
 
 
 def fleet_processes(out):

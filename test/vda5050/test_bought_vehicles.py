@@ -15,7 +15,7 @@ from robot_swarm_orch.sim.checkers.checks import HoldJudge  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
 pytestmark = [
-    pytest.mark.dds, pytest.mark.real_time,
+    pytest.mark.dds,
     pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed'),
     pytest.mark.skipif(not MODULES.exists(),
                        reason='the vehicles are not installed: run .ci/vda5050')]

@@ -15,7 +15,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.evaluation.demo.truth import read_truth  # noqa: E402
 
 pytestmark = [
-    pytest.mark.dds, pytest.mark.real_time,
+    pytest.mark.dds,
     pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed'),
     pytest.mark.skipif(not MODULES.exists(),
                        reason='the master control is not installed: run .ci/vda5050')]
