@@ -12,6 +12,7 @@ from functools import cached_property
 from itertools import count
 import json
 import os
+from pathlib import Path
 import signal
 import socket
 import subprocess
@@ -19,8 +20,6 @@ import sys
 from tempfile import TemporaryFile
 import time
 
-from fork_server import ForkedProcess
-from free_domains import free_domain
 from rclpy.context import Context
 from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
@@ -38,6 +37,10 @@ from robot_swarm_orch.simtime.state import Command, Control
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, OrderState
 import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))  # scripts use this module too
+from fork_server import ForkedProcess  # noqa: E402,I100
+from free_domains import free_domain  # noqa: E402
 
 # A one-way ring of 6 by 4 m with a shelf, a desk and two parking pockets.
 SITE = {

@@ -10,9 +10,12 @@ from dataclasses import replace
 import json
 from pathlib import Path
 import shutil
+import sys
 
-from fleet_rig import Fleet, PATIENT
 import yaml
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / 'nodes'))  # a script uses this module
+from fleet_rig import Fleet, PATIENT  # noqa: E402,I100
 
 HERE = Path(__file__).resolve().parent
 MODULES = HERE.parent.parent / '.swarm' / 'vda5050' / 'node_modules'
