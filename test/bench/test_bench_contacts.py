@@ -47,6 +47,7 @@ def test_a_seed_replays_and_its_network_is_within_what_is_promised(options):
     assert conditions(1) != conditions(2) and conditions(1) == conditions(1)
 
 
+@pytest.mark.extended
 def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(options):
     for seed in range(300):
         delay_s = conditions(seed).delay_s_min + conditions(seed).delay_s_mean
