@@ -4,6 +4,7 @@
 import { ask, byId, chooseFiles, el, field, note, pair, selectField } from '../dom.js';
 import { rounded } from './drawing.js';
 import { readDxf } from './dxf.js';
+import { distance, rectOf } from './geometry.js';
 
 /**
  * The plan beneath a drawing: a picture, the map of a laser as Nav2 saves it, or a DXF. It is there to draw on, and
@@ -143,10 +144,7 @@ export class Backdrop extends EventTarget {
   /** Lay the lines of a DXF beneath. @param {string} text */
   lay(text) {
     const { lines, unit, left } = readDxf(text);
-    let [x0, y0, x1, y1] = [Infinity, Infinity, -Infinity, -Infinity];
-    for (const [x, y] of lines.flat()) {
-      [x0, y0, x1, y1] = [Math.min(x0, x), Math.min(y0, y), Math.max(x1, x), Math.max(y1, y)];
-    }
+    const [x0, y0, x1, y1] = rectOf(lines.flat());
     // From its lower left corner: far from it, pens are not exact.
     const polylines = lines.map((line) => line.map(([x, y]) => [rounded(x - x0), rounded(y - y0)]));
     const [x, y] = this.editor.hall;
@@ -163,7 +161,7 @@ export class Backdrop extends EventTarget {
     this.editor.take('measure');
     this.editor.addEventListener('measured', async (event) => {
       const [from, to] = /** @type {CustomEvent<[Point, Point]>} */ (event).detail;
-      const drawn = Math.hypot(to[0] - from[0], to[1] - from[1]);
+      const drawn = distance(from, to);
       const given = await ask('Floor plan scale', [field('Distance between the two points [m]', {
         name: 'length', type: 'number', min: 0.1, step: 'any', required: true, value: rounded(drawn) })],
       'Set the scale');

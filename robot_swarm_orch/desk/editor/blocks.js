@@ -3,7 +3,8 @@
 
 import { addNode, freeName, join } from './changes.js';
 import { rounded } from './drawing.js';
-import { beside, layStreet, nodeNear, pointOf } from './laying.js';
+import { beside, distance, towards } from './geometry.js';
+import { layStreet, nodeNear, pointOf } from './laying.js';
 
 /**
  * Whole blocks at once: rows of racks with their aisles, rows of stations, parking places along a street.
@@ -26,7 +27,7 @@ function turned([x0, y0, x1, y1], isAcross) {
 /** Whether streets run along a line already, but for some metres of it.
  * @param {Drawing} drawing @param {Point} from @param {Point} to @param {number} [but] */
 function hasStreet(drawing, from, to, but = 0.6 * drawing.clearance) {
-  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+  const length = distance(from, to);
   const near = 0.6 * drawing.clearance;
   let covered = 0;
   for (const { a, b } of drawing.streets.values()) {
@@ -91,9 +92,7 @@ export function layRacks(drawing, rect, how) {
       how.isAcross);
     const [left, bottom, right, top] = rack;
     if (right - left < 0.2 || top - bottom < 0.2) continue;
-    for (const part of cutByStreets(drawing, rack, margin)) {
-      drawing.addRack(/** @type {Rack} */ (part.map(rounded)));
-    }
+    for (const part of cutByStreets(drawing, rack, margin)) drawing.addRack(/** @type {Rack} */ (part.map(rounded)));
   }
 }
 
@@ -132,7 +131,7 @@ export function layStations(drawing, rect, how) {
  *   charger, 0: none
  * @returns {number} how many there are */
 export function layPockets(drawing, from, to, { spacing, gap, kind, chargerEvery }) {
-  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+  const length = distance(from, to);
   const room = drawing.clearance - 1e-6;
   const near = [...drawing.nodes].map(([name, { x, y }]) => ({ name, off: beside(from, to, [x, y]) }))
     .filter(({ off: [along, aside] }) => along > -spacing / 2 && along < length + spacing / 2
@@ -142,8 +141,7 @@ export function layPockets(drawing, from, to, { spacing, gap, kind, chargerEvery
   let made = 0;
   let last = -Infinity;
   for (const { name, off: [along] } of row) {
-    const part = along / (length || 1);
-    const point = /** @type {Point} */ ([from[0] + part * (to[0] - from[0]), from[1] + part * (to[1] - from[1])]);
+    const point = towards(from, to, along / (length || 1));
     // Where streets meet already, who drives in and out would be in everybody's way.
     if (along - last < gap - 1e-6 || drawing.streetsOf(name).length > 2 || nodeNear(drawing, point, room)) continue;
     last = along;

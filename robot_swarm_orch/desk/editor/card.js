@@ -4,12 +4,11 @@
 import { button, el, pair, selectField } from '../dom.js';
 import { direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
-import { docksOf, setDock, setDockKey } from './docks.js';
-import { rounded } from './drawing.js';
+import { docksOf, setDockKey } from './docks.js';
+import { listOf, rounded } from './drawing.js';
 import { escapeNames, setEscape } from './escape.js';
 import { pointOf } from './laying.js';
-import {
-  headingOf, isNoTurn, listOf, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
+import { headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
 
 /**
  * The card of what is chosen: its name, where it is, what it is for, and what can be done to it.
@@ -100,7 +99,7 @@ function headingFields(editor, place) {
 function dockFields(editor, place) {
   const dock = docksOf(editor.drawing).get(place);
   const toggle = checkbox('Robots dock here', Boolean(dock),
-    (docks) => editor.change((paper) => setDock(paper, place, docks ? {} : undefined)));
+    (docks) => editor.change((paper) => paper.putEntry('docking', place, docks ? {} : undefined)));
   if (!dock) return [toggle];
   const set = (/** @type {string} */ key, /** @type {any} */ value) => editor.change(
     (paper) => setDockKey(paper, place, key, value));

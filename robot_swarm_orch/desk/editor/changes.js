@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { reversed, shifted } from './curves.js';
+import { reversed, shifted, shiftedPoints } from './curves.js';
 import { between, rounded } from './drawing.js';
 import { dropOrphanedRules, keepOneWayRules, renameInRules } from './rules.js';
 
@@ -61,11 +61,8 @@ export function rename(drawing, part, old, name) {
   for (const [key, area] of drawing.areas) {
     if (area.nodes?.includes(old)) drawing.put('areas', key, { ...area, nodes: area.nodes.map(now) });
   }
-  const zones = drawing.parts.facts.get('free_zones') ?? {};
-  if (Object.values(zones).some((zone) => zone.doors.includes(old))) {
-    drawing.put('facts', 'free_zones', Object.fromEntries(Object.entries(zones).map(
-      ([key, zone]) => [key, { ...zone, doors: zone.doors.map(now) }])));
-  }
+  drawing.rewrite('free_zones', (key, zone) => [
+    [key, zone.doors.includes(old) ? { ...zone, doors: zone.doors.map(now) } : zone]]);
   return '';
 }
 
@@ -85,51 +82,28 @@ export function setPlace(drawing, node, kind, name) {
 
 /** Take out what is chosen, and what means nothing without it. @param {Drawing} drawing @param {Choice} choice */
 export function remove(drawing, choice) {
-  for (const key of choice.racks) drawing.put('racks', key, undefined);
-  for (const key of choice.areas) drawing.put('areas', key, undefined);
-  for (const key of choice.streets) drawing.put('streets', key, undefined);
-  for (const [key, { a, b }] of [...drawing.streets]) {
-    if (choice.nodes.has(a) || choice.nodes.has(b)) drawing.put('streets', key, undefined);
+  const isGone = (/** @type {string} */ node) => choice.nodes.has(node);
+  for (const part of /** @type {const} */ (['racks', 'areas', 'streets', 'nodes'])) {
+    drawing.update(part, choice[part], () => undefined);
   }
-  for (const [name, { node }] of [...drawing.places]) {
-    if (node && choice.nodes.has(node)) drawing.put('places', name, undefined);
-  }
+  drawing.update('streets', drawing.streets.keys(), (lane) => (isGone(lane.a) || isGone(lane.b) ? undefined : lane));
+  drawing.update('places', drawing.places.keys(), (place) => (isGone(place.node) ? undefined : place));
   for (const [name, area] of [...drawing.areas]) {
-    const nodes = area.nodes?.filter((node) => !choice.nodes.has(node));
-    if (nodes && nodes.length < (area.nodes?.length ?? 0)) {
-      drawing.put('areas', name, nodes.length ? { ...area, nodes } : undefined);
-    }
+    const nodes = area.nodes?.filter((node) => !isGone(node)) ?? [];
+    if (area.nodes?.some(isGone)) drawing.put('areas', name, nodes.length ? { ...area, nodes } : undefined);
   }
-  for (const name of choice.nodes) drawing.put('nodes', name, undefined);
   dropOrphanedRules(drawing);
 }
 
 /** Shift what is chosen. @param {Drawing} drawing @param {Choice} choice @param {number} dx @param {number} dy */
 export function shift(drawing, choice, dx, dy) {
-  const nodes = new Set(choice.nodes);
-  for (const key of choice.streets) {
-    const { a, b } = drawing.streets.get(key) ?? { a: '', b: '' };
-    nodes.add(a).add(b);
-  }
-  for (const name of nodes) {
-    const node = drawing.nodes.get(name);
-    if (node) drawing.put('nodes', name, { ...node, x: rounded(node.x + dx), y: rounded(node.y + dy) });
-  }
-  for (const [key, street] of drawing.streets) {
-    if (street.curve && nodes.has(street.a) && nodes.has(street.b)) {
-      drawing.put('streets', key, { ...street, curve: shifted(street.curve, dx, dy) });
-    }
-  }
-  for (const key of choice.racks) {
-    const [x0, y0, x1, y1] = drawing.racks.get(key) ?? [0, 0, 0, 0];
-    drawing.put('racks', key, [rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]);
-  }
-  for (const key of choice.areas) {
-    const area = drawing.areas.get(key);
-    if (area?.polygon) {
-      drawing.put('areas', key, { ...area, polygon: area.polygon.map(([x, y]) => [rounded(x + dx), rounded(y + dy)]) });
-    }
-  }
+  const nodes = new Set([...choice.nodes, ...[...choice.streets].flatMap((key) => drawing.endsOf(key))]);
+  drawing.update('nodes', nodes, (node) => ({ ...node, x: rounded(node.x + dx), y: rounded(node.y + dy) }));
+  drawing.update('streets', drawing.streets.keys(), (lane) => (
+    lane.curve && nodes.has(lane.a) && nodes.has(lane.b) ? { ...lane, curve: shifted(lane.curve, dx, dy) } : lane));
+  drawing.update('racks', choice.racks, ([x0, y0, x1, y1]) => [x0 + dx, y0 + dy, x1 + dx, y1 + dy].map(rounded));
+  drawing.update('areas', choice.areas, (area) => (
+    area.polygon ? { ...area, polygon: shiftedPoints(area.polygon, dx, dy) } : area));
 }
 
 /** Turn one-way streets round, or make streets one-way or two-way. @param {Drawing} drawing
@@ -149,10 +123,7 @@ export function direct(drawing, keys, way) {
 /** Give streets a speed limit, or none (0). @param {Drawing} drawing @param {Iterable<string>} keys
  * @param {number} speed [m/s] */
 export function limit(drawing, keys, speed) {
-  for (const key of keys) {
-    const street = drawing.streets.get(key);
-    if (street) drawing.put('streets', key, { ...street, speed: speed || undefined, back: undefined });
-  }
+  drawing.update('streets', keys, (street) => ({ ...street, speed: speed || undefined, back: undefined }));
 }
 
 /** Let a node become one with another: its streets and its place go over. @param {Drawing} drawing

@@ -3,7 +3,7 @@
 
 import { byId, el, refill } from '../dom.js';
 import { refusal } from '../link.js';
-import { nothing } from './choosing.js';
+import { only } from './choosing.js';
 
 /**
  * Has the drawing checked by the fleet's own rules while one draws, and lists what is wrong.
@@ -113,7 +113,7 @@ export class Checker {
   lead({ nodes }) {
     const { editor } = this;
     const known = nodes.filter((name) => editor.drawing.nodes.has(name));
-    editor.take('', { ...nothing(), nodes: new Set(known) });
+    editor.take('', only('nodes', known));
     const first = editor.drawing.nodes.get(known[0]);
     if (first) editor.hand.go(first.x, first.y, Math.max(editor.hand.scale, 16));
   }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { merge, remove, shift } from './changes.js';
-import { beside, nodeNear, pointOf, streetNear } from './laying.js';
-import { rectOf } from './tools.js';
+import { beside, contains, cornersOf, distance, rectOf, sidesOf } from './geometry.js';
+import { nodeNear, pointOf, streetNear } from './laying.js';
 
 /**
  * Choosing and moving: a click takes what lies there, a pull moves it, or takes all in a rectangle.
@@ -13,10 +13,16 @@ import { rectOf } from './tools.js';
  * @typedef {import('./drawing.js').Point} Point
  */
 
-/** @returns {Choice} */
-export function nothing() {
-  return { nodes: new Set(), streets: new Set(), racks: new Set(), areas: new Set() };
+/** @param {(part: keyof Choice) => Iterable<string>} keysOf @returns {Choice} */
+export function choiceOf(keysOf) {
+  const of = (/** @type {keyof Choice} */ part) => new Set(keysOf(part));
+  return { nodes: of('nodes'), streets: of('streets'), racks: of('racks'), areas: of('areas') };
 }
+
+export const nothing = () => choiceOf(() => []);
+
+/** A choice of things of one kind. @param {keyof Choice} kind @param {Iterable<string>} keys */
+export const only = (kind, keys) => choiceOf((part) => (part === kind ? keys : []));
 
 /** How many things are chosen. @param {Choice} choice */
 export function sizeOf(choice) {
@@ -26,48 +32,28 @@ export function sizeOf(choice) {
 /** What lies at a point: the smallest thing first. @param {Drawing} drawing @param {Point} point
  * @param {number} reach @returns {Choice} */
 export function lyingAt(drawing, point, reach) {
-  const found = nothing();
   const node = nodeNear(drawing, point, reach);
-  const street = node ? null : streetNear(drawing, point, 0.7 * reach);
-  if (node) found.nodes.add(node);
-  else if (street) found.streets.add(street.key);
-  if (sizeOf(found)) return found;
-  const [x, y] = point;
-  for (const [key, [x0, y0, x1, y1]] of drawing.racks) {
-    if (x >= x0 && x <= x1 && y >= y0 && y <= y1) {
-      found.racks.add(key);
-      return found;
-    }
-  }
-  for (const [name, { polygon }] of drawing.areas) {
-    const isOn = polygon?.some(([ax, ay], index) => {
-      const [bx, by] = polygon[(index + 1) % polygon.length];
-      const length = Math.hypot(bx - ax, by - ay) || 1;
-      const along = ((x - ax) * (bx - ax) + (y - ay) * (by - ay)) / length;
-      return along >= 0 && along <= length && Math.abs((y - ay) * (bx - ax) - (x - ax) * (by - ay)) / length < reach;
-    });
-    if (isOn) {
-      found.areas.add(name);
-      return found;
-    }
-  }
-  return found;
+  if (node) return only('nodes', [node]);
+  const street = streetNear(drawing, point, 0.7 * reach);
+  if (street) return only('streets', [street.key]);
+  const rack = [...drawing.racks].find(([, rect]) => contains(rect, point));
+  if (rack) return only('racks', [rack[0]]);
+  const area = [...drawing.areas].find(([, { polygon }]) => sidesOf(polygon ?? []).some(([from, to]) => {
+    const [along, aside] = beside(from, to, point);
+    return along >= 0 && along <= (distance(from, to) || 1) && aside < reach;
+  }));
+  return only('areas', area ? [area[0]] : []);
 }
 
 /** A street from end to end: what leads straight on from a piece of it. @param {Drawing} drawing
  * @param {string} piece @returns {Choice} */
 export function straightOn(drawing, piece) {
-  const found = nothing();
-  found.streets.add(piece);
-  const ends = (/** @type {string} */ key) => {
-    const { a, b } = drawing.streets.get(key) ?? { a: '', b: '' };
-    return [a, b];
-  };
-  const [from, to] = ends(piece).map((name) => pointOf(drawing, name));
+  const found = only('streets', [piece]);
+  const [from, to] = drawing.endsOf(piece).map((name) => pointOf(drawing, name));
   const isInLine = (/** @type {string} */ name) => beside(from, to, pointOf(drawing, name))[1] < 0.05;
   for (const key of found.streets) {  // it grows on the way
-    for (const next of ends(key).flatMap((name) => drawing.streetsOf(name))) {
-      if (ends(next).every(isInLine)) found.streets.add(next);
+    for (const next of drawing.endsOf(key).flatMap((name) => drawing.streetsOf(name))) {
+      if (drawing.endsOf(next).every(isInLine)) found.streets.add(next);
     }
   }
   return found;
@@ -76,14 +62,12 @@ export function straightOn(drawing, piece) {
 /** All that lies whole in a rectangle. @param {Drawing} drawing @param {Point} from @param {Point} to
  * @returns {Choice} */
 export function lyingIn(drawing, from, to) {
-  const [x0, y0, x1, y1] = rectOf(from, to);
-  const isIn = (/** @type {Point} */ [x, y]) => x >= x0 && x <= x1 && y >= y0 && y <= y1;
+  const rect = rectOf([from, to]);
+  const isIn = (/** @type {Point} */ point) => contains(rect, point);
   const found = nothing();
   for (const name of drawing.nodes.keys()) if (isIn(pointOf(drawing, name))) found.nodes.add(name);
   for (const [key, { a, b }] of drawing.streets) if (found.nodes.has(a) && found.nodes.has(b)) found.streets.add(key);
-  for (const [key, [left, bottom, right, top]] of drawing.racks) {
-    if (isIn([left, bottom]) && isIn([right, top])) found.racks.add(key);
-  }
+  for (const [key, rack] of drawing.racks) if (cornersOf(rack).every(isIn)) found.racks.add(key);
   for (const [name, { polygon }] of drawing.areas) if (polygon?.every(isIn)) found.areas.add(name);
   return found;
 }
@@ -91,27 +75,18 @@ export function lyingIn(drawing, from, to) {
 /** A choice with another one added, or taken out if it is in there. @param {Choice} choice @param {Choice} more
  * @returns {Choice} */
 export function toggled(choice, more) {
-  const result = nothing();
-  for (const part of /** @type {(keyof Choice)[]} */ (Object.keys(result))) {
-    result[part] = new Set(choice[part]);
-    for (const key of more[part]) if (!result[part].delete(key)) result[part].add(key);
-  }
-  return result;
+  return choiceOf((part) => [...choice[part], ...more[part]].filter(
+    (key) => choice[part].has(key) !== more[part].has(key)));
 }
 
 /** Whether all of one choice is in another. @param {Choice} small @param {Choice} large */
 export function isWithin(small, large) {
-  return sizeOf(small) > 0 && (/** @type {(keyof Choice)[]} */ (Object.keys(small))).every(
-    (part) => [...small[part]].every((key) => large[part].has(key)));
+  return sizeOf(small) > 0 && !sizeOf(choiceOf((part) => [...small[part]].filter((key) => !large[part].has(key))));
 }
 
 /** What is chosen, without what is there no more. @param {Drawing} drawing @param {Choice} choice */
 export function alive(drawing, choice) {
-  const result = nothing();
-  for (const part of /** @type {(keyof Choice)[]} */ (Object.keys(result))) {
-    for (const key of choice[part]) if (drawing.parts[part].has(key)) result[part].add(key);
-  }
-  return result;
+  return choiceOf((part) => [...choice[part]].filter((key) => drawing.parts[part].has(key)));
 }
 
 /** Move a choice; a single node that comes to lie on another one becomes one with it. @param {Drawing} drawing
@@ -120,21 +95,17 @@ export function move(drawing, choice, dx, dy) {
   shift(drawing, choice, dx, dy);
   const [name] = choice.nodes;
   if (sizeOf(choice) !== 1 || !name) return;
-  const [x, y] = pointOf(drawing, name);
-  const under = [...drawing.nodes].find(
-    ([other, node]) => other !== name && Math.hypot(node.x - x, node.y - y) < 0.05)?.[0];
+  const under = [...drawing.nodes.keys()].find(
+    (other) => other !== name && distance(pointOf(drawing, other), pointOf(drawing, name)) < 0.05);
   if (under) merge(drawing, name, under);
 }
 
 /** Take out what is chosen, and the dead nodes that only its streets led to. @param {Drawing} drawing
  * @param {Choice} choice */
 export function clear(drawing, choice) {
-  const ends = [...choice.streets].flatMap((key) => {
-    const street = drawing.streets.get(key);
-    return street ? [street.a, street.b] : [];
-  });
+  const ends = [...choice.streets].flatMap((key) => drawing.endsOf(key));
   remove(drawing, choice);
   const bare = ends.filter((name) => drawing.nodes.has(name) && !drawing.streetsOf(name).length
     && !drawing.placeAt(name));
-  remove(drawing, { ...nothing(), nodes: new Set(bare) });
+  remove(drawing, only('nodes', bare));
 }

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { addNode, freeName, join } from './changes.js';
-import { shifted } from './curves.js';
-import { docksOf, setDock, setDockKey } from './docks.js';
+import { shifted, shiftedPoints } from './curves.js';
+import { docksOf, setDockKey } from './docks.js';
 import { between, rounded } from './drawing.js';
 import { nodeNear, pointOf } from './laying.js';
 import { nothing } from './choosing.js';
@@ -30,10 +30,7 @@ export function copied(drawing, choice) {
     nodes: [...names].map((name) => [name, ...pointOf(drawing, name)]), streets,
     places: [...drawing.places].filter(([, place]) => place.node && choice.nodes.has(place.node)),
     racks: [...drawing.racks].filter(([key]) => choice.racks.has(key)).map(([, rack]) => rack),
-    areas: [...choice.areas].flatMap((name) => {
-      const area = drawing.areas.get(name);
-      return area?.polygon ? [/** @type {[string, import('./drawing.js').Area]} */ ([name, area])] : [];
-    }),
+    areas: [...drawing.areas].filter(([name, { polygon }]) => polygon && choice.areas.has(name)),
     rules: rulesOf(drawing), docks: docksOf(drawing) };
 }
 
@@ -78,17 +75,16 @@ export function paste(drawing, sheet, dx, dy) {
     copies.places.set(place, names[index]);
     const dock = sheet.docks.get(place);
     if (!dock) return;
-    setDock(drawing, names[index], dock);
+    drawing.putEntry('docking', names[index], dock);
     // A dock's name identifies one physical dock, so the copy gets the default: the name of its place.
     setDockKey(drawing, names[index], 'name', undefined);
   });
   for (const [x0, y0, x1, y1] of sheet.racks) {
     made.racks.add(drawing.addRack([rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]));
   }
-  for (const [area, { polygon, robots_max: most }] of sheet.areas) {
+  for (const [area, { polygon = [], robots_max: most }] of sheet.areas) {
     const name = freeName(drawing.areas, 'area_');
-    drawing.put('areas', name, {
-      polygon: polygon?.map(([x, y]) => [rounded(x + dx), rounded(y + dy)]), ...(most && { robots_max: most }) });
+    drawing.put('areas', name, { polygon: shiftedPoints(polygon, dx, dy), ...(most && { robots_max: most }) });
     made.areas.add(name);
     copies.areas.set(area, name);
   }

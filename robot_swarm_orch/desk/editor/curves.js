@@ -43,10 +43,12 @@ export function reversed(curve) {
   return viaOf(curve).length ? { ...curve, via: viaOf(curve).reverse() } : curve;
 }
 
+/** @param {Point[]} points @param {number} dx @param {number} dy @returns {Point[]} */
+export const shiftedPoints = (points, dx, dy) => points.map(([x, y]) => [rounded(x + dx), rounded(y + dy)]);
+
 /** @param {Curve} curve @param {number} dx @param {number} dy @returns {Curve} */
 export function shifted(curve, dx, dy) {
-  const via = viaOf(curve);
-  return via.length ? { ...curve, via: via.map(([x, y]) => [rounded(x + dx), rounded(y + dy)]) } : curve;
+  return viaOf(curve).length ? { ...curve, via: shiftedPoints(viaOf(curve), dx, dy) } : curve;
 }
 
 /** Both parts of a curve that is cut behind so many of its points; a straight one is undefined.

@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { cornersOf, rectOf } from './geometry.js';
+
 /**
  * A site on paper: what its file says, in parts that change one entry at a time, so that each step can
  * be undone, however many there were.
@@ -33,6 +35,12 @@ export function between(a, b) {
 export function rounded(value) {
   return Math.round(value * 1000) / 1000 || 0;
 }
+
+/** A name of the file, a list of them, or nothing, as a list. @param {any} value @returns {string[]} */
+export const listOf = (value) => [value ?? []].flat().map(String);
+
+/** @param {unknown} one @param {unknown} two */
+export const isSame = (one, two) => JSON.stringify(one) === JSON.stringify(two);
 
 /** A street as a file has it. @param {string} a @param {string} b @param {boolean} both @param {number} [speed] */
 function row(a, b, both, speed) {
@@ -78,12 +86,37 @@ export class Drawing extends EventTarget {
   /** Set an entry, or take it out (undefined). @template {keyof Parts} P
    * @param {P} part @param {string} key @param {any} value */
   put(part, key, value) {
-    const entries = /** @type {Map<string, any>} */ (this.parts[part]);
-    const before = entries.get(key);
-    if (before === value) return;
-    this.step.push({ part, key, before, after: value });
-    if (value === undefined) entries.delete(key);
-    else entries.set(key, value);
+    const change = { part, key, before: this.parts[part].get(key), after: value };
+    if (change.before === value) return;
+    this.step.push(change);
+    this.apply([change], 'after');
+  }
+
+  /** Replace those of some entries that exist; undefined takes one out. @template {keyof Parts} P @param {P} part
+   * @param {Iterable<string>} keys @param {(value: Parts[P] extends Map<string, infer V> ? V : never) => any} change */
+  update(part, keys, change) {
+    for (const key of [...keys]) if (this.parts[part].has(key)) this.put(part, key, change(this.parts[part].get(key)));
+  }
+
+  /** Set another key of the file to a list or mapping; an empty one is taken out. @param {string} key
+   * @param {object} value @param {object} before what it is now; if that is the same, the file keeps its form */
+  putFact(key, value, before) {
+    if (!isSame(value, before)) this.put('facts', key, Object.keys(value).length ? value : undefined);
+  }
+
+  /** Replace each entry of a mapping in the file by any number of entries.
+   * @param {string} key @param {(name: string, value: any) => [string, any][]} replace */
+  rewrite(key, replace) {
+    const before = this.mapping(key);
+    this.putFact(key, Object.fromEntries(Object.entries(before).flatMap((entry) => replace(...entry))), before);
+  }
+
+  /** Set one entry of a mapping in the file, or take it out (undefined). @param {string} key @param {string} name
+   * @param {any} value */
+  putEntry(key, name, value) {
+    const after = { ...this.mapping(key), [name]: value };
+    if (value === undefined) delete after[name];
+    this.putFact(key, after, this.mapping(key));
   }
 
   /** End a step: what was put since the last one is undone together. */
@@ -113,22 +146,15 @@ export class Drawing extends EventTarget {
     }
   }
 
-  undo() {
+  /** Undo or redo a step; false if there is none. @param {'undo' | 'redo'} way */
+  travel(way) {
     this.revert();
-    const step = this.done.pop();
+    const [from, to] = way === 'undo' ? [this.done, this.undone] : [this.undone, this.done];
+    const step = from.pop();
     if (!step) return false;
-    this.apply([...step].reverse(), 'before');
-    this.undone.push(step);
-    this.dispatchEvent(new Event('change'));
-    return true;
-  }
-
-  redo() {
-    this.revert();
-    const step = this.undone.pop();
-    if (!step) return false;
-    this.apply(step, 'after');
-    this.done.push(step);
+    if (way === 'undo') this.apply([...step].reverse(), 'before');
+    else this.apply(step, 'after');
+    to.push(step);
     this.dispatchEvent(new Event('change'));
     return true;
   }
@@ -161,7 +187,7 @@ export class Drawing extends EventTarget {
     }
     for (const rack of site.racks ?? []) this.addRack(rack);
     for (const [name, area] of Object.entries(site.areas ?? {})) {
-      parts.areas.set(name, { ...area, ...(area.nodes && { nodes: [area.nodes].flat().map(String) }), was: name });
+      parts.areas.set(name, { ...area, ...(area.nodes && { nodes: listOf(area.nodes) }), was: name });
     }
     for (const [key, value] of Object.entries(site)) if (!DRAWN.includes(key)) parts.facts.set(key, value);
     this.isNew = parts.nodes.size === 0;
@@ -222,6 +248,17 @@ export class Drawing extends EventTarget {
     return key;
   }
 
+  /** A mapping of the file. @param {string} key @returns {Record<string, any>} */
+  mapping(key) {
+    return this.parts.facts.get(key) ?? {};
+  }
+
+  /** The nodes of a street; none if it is gone. @param {string} key */
+  endsOf(key) {
+    const street = this.streets.get(key);
+    return street ? [street.a, street.b] : [];
+  }
+
   /** The place at a node, with its name. @param {string} node @returns {[string, Place] | undefined} */
   placeAt(node) {
     for (const entry of this.places) if (entry[1].node === node) return entry;
@@ -240,12 +277,9 @@ export class Drawing extends EventTarget {
 
   /** Left, bottom, right and top of all that is drawn; null if nothing is. @returns {Rack | null} */
   bounds() {
-    const corners = [...this.nodes.values()].map(({ x, y }) => /** @type {Point} */ ([x, y]));
-    for (const [x0, y0, x1, y1] of this.racks.values()) corners.push([x0, y0], [x1, y1]);
-    for (const { polygon } of this.areas.values()) if (polygon) corners.push(...polygon);
-    for (const { polygon } of Object.values(this.parts.facts.get('free_zones') ?? {})) corners.push(...polygon);
-    if (!corners.length) return null;
-    return corners.reduce((/** @type {Rack} */ [x0, y0, x1, y1], [x, y]) => [
-      Math.min(x0, x), Math.min(y0, y), Math.max(x1, x), Math.max(y1, y)], [Infinity, Infinity, -Infinity, -Infinity]);
+    const corners = [
+      ...[...this.nodes.values()].map(({ x, y }) => [x, y]), ...[...this.racks.values()].flatMap(cornersOf),
+      ...[...this.areas.values(), ...Object.values(this.mapping('free_zones'))].flatMap((one) => one.polygon ?? [])];
+    return corners.length ? rectOf(corners) : null;
   }
 }

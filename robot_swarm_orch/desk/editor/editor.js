@@ -5,15 +5,16 @@ import { byId, note } from '../dom.js';
 import { paletteOf } from '../palette.js';
 import { applyTheme } from '../theme.js';
 import {
-  alive, clear, isWithin, lyingAt, lyingIn, move, nothing, sizeOf, straightOn, toggled,
+  alive, choiceOf, clear, isWithin, lyingAt, lyingIn, move, nothing, only, sizeOf, straightOn, toggled,
 } from './choosing.js';
 import { copied, paste } from './copies.js';
 import { Drawing } from './drawing.js';
+import { cornersOf, distance, rectOf } from './geometry.js';
 import { Hand } from './hand.js';
 import { streetNear } from './laying.js';
 import { removedReferences } from './references.js';
 import { snapped } from './snap.js';
-import { rectOf, TOOLS, USUAL } from './tools.js';
+import { TOOLS, USUAL } from './tools.js';
 import { View } from './view.js';
 
 /**
@@ -57,22 +58,14 @@ export class Editor extends EventTarget {
     this.words = '';
     this.version = 0;
     const map = byId('map', HTMLCanvasElement);
-    this.hand = new Hand(map, this.hall);
+    /** @type {Hand} */
+    this.hand = new Hand(map, this);
     this.view = new View(this.hand);
-    this.hand.keys = (event) => this.nudge(event);
-    const heard = {
-      press: this.onPress, draw: this.onDraw, release: this.onRelease, twice: this.onTwice, aim: this.onAim,
-      leave: this.onLeave };
-    for (const [type, act] of Object.entries(heard)) {
-      this.hand.addEventListener(type, (event) => act.call(this, /** @type {CustomEvent} */ (event).detail));
-    }
     this.drawing.addEventListener('change', () => {
       this.version += 1;
       this.choice = alive(this.drawing, this.choice);
       this.heat = this.bottleneck = null;
-      const [x0, y0, x1, y1] = this.drawing.bounds() ?? this.hall;
-      const [left, bottom, right, top] = this.hall;
-      this.hall = [Math.min(left, x0), Math.min(bottom, y0), Math.max(right, x1), Math.max(top, y1)];
+      this.hall = rectOf([this.hall, this.drawing.bounds() ?? this.hall].flatMap(cornersOf));
       this.dispatchEvent(new Event('change'));
     });
     new ResizeObserver(() => this.resize()).observe(map);
@@ -118,8 +111,7 @@ export class Editor extends EventTarget {
 
   /** @param {Touch} touch */
   onDraw(touch) {
-    const [x, y] = this.pressed.at;
-    if (Math.hypot(touch.at[0] - x, touch.at[1] - y) * this.hand.scale > 5) this.pressed.isClick = false;
+    if (distance(this.pressed.at, touch.at) * this.hand.scale > 5) this.pressed.isClick = false;
     if (this.pressed.isClick) return;
     this.aim = this.pull === 'box' ? touch.at : this.snap(touch);
     this.preview();
@@ -186,7 +178,7 @@ export class Editor extends EventTarget {
       if (this.tool !== 'street') note(words);
       const area = this.drawing.step.find((change) => change.part === 'areas');
       this.drawing.commit();
-      if (area) this.take('', { ...nothing(), areas: new Set([area.key]) });
+      if (area) this.take('', only('areas', [area.key]));
     } else {
       this.version += 1;
       note(words.startsWith('0 ') ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
@@ -237,10 +229,7 @@ export class Editor extends EventTarget {
 
   /** Choose all there is. */
   all() {
-    const { nodes, streets, racks, areas } = this.drawing;
-    this.take('', {
-      nodes: new Set(nodes.keys()), streets: new Set(streets.keys()), racks: new Set(racks.keys()),
-      areas: new Set(areas.keys()) });
+    this.take('', choiceOf((part) => this.drawing.parts[part].keys()));
   }
 
   clear() {
@@ -255,21 +244,15 @@ export class Editor extends EventTarget {
   repeat(dx, dy, times = 1) {
     const { sheet } = this;
     if (!sheet) return;
-    const made = nothing();
-    for (let number = 1; number <= times; number += 1) {
-      const more = paste(this.drawing, sheet, number * dx, number * dy);
-      for (const part of /** @type {(keyof typeof made)[]} */ (Object.keys(made))) {
-        for (const key of more[part]) made[part].add(key);
-      }
-    }
+    const copies = Array.from({ length: times }, (_, at) => paste(this.drawing, sheet, (at + 1) * dx, (at + 1) * dy));
     this.drawing.commit();
-    this.take('', made);
+    this.take('', choiceOf((part) => copies.flatMap((copy) => [...copy[part]])));
   }
 
   /** @param {'undo' | 'redo'} way */
   step(way) {
     this.onLeave();
-    if (!this.drawing[way]()) note(`There is nothing to ${way}`);
+    if (!this.drawing.travel(way)) note(`There is nothing to ${way}`);
     this.dispatchEvent(new Event('choose'));
   }
 
@@ -307,7 +290,7 @@ export class Editor extends EventTarget {
         bottleneck: this.bottleneck, conflicts: this.conflicts,
         aim: this.tool ? this.aim : null, from: this.tool ? this.from : null,
         words: [(this.aim ?? []).join(' | '), this.from && this.words].filter(Boolean).join(': '),
-        box: isRect && this.from && this.aim ? rectOf(this.from, this.aim) : null });
+        box: isRect && this.from && this.aim ? rectOf([this.from, this.aim]) : null });
       requestAnimationFrame(turn);
     };
     requestAnimationFrame(turn);

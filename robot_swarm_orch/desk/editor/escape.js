@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { isSame, listOf } from './drawing.js';
+
 /**
  * The file's `escape`: what robots keep clear, and where they go in an alarm. See site/escape_routes.py.
  *
@@ -10,15 +12,12 @@
 
 /** @param {Drawing} drawing @param {List} list @returns {string[]} names of nodes, places and areas */
 export function escapeNames(drawing, list) {
-  return [drawing.parts.facts.get('escape')?.[list] ?? []].flat().map(String);
+  return listOf(drawing.mapping('escape')[list]);
 }
 
 /** @param {Drawing} drawing @param {List} list @param {string[]} names */
 export function setEscapeNames(drawing, list, names) {
-  if (JSON.stringify(names) === JSON.stringify(escapeNames(drawing, list))) return;
-  const escape = { ...drawing.parts.facts.get('escape'), [list]: names };
-  if (!names.length) delete escape[list];
-  drawing.put('facts', 'escape', Object.keys(escape).length ? escape : undefined);
+  if (!isSame(names, escapeNames(drawing, list))) drawing.putEntry('escape', list, names.length ? names : undefined);
 }
 
 /** Add a name to a list, or remove it. @param {Drawing} drawing @param {List} list @param {string} name

@@ -4,6 +4,7 @@
 import { addNode, join } from './changes.js';
 import { halves, pointsOn } from './curves.js';
 import { between } from './drawing.js';
+import { beside, cornersOf, distance, sidesOf, towards } from './geometry.js';
 import { splitRules } from './rules.js';
 
 /**
@@ -17,14 +18,6 @@ import { splitRules } from './rules.js';
  */
 
 const NEAR_M = 0.05;  // so near to each other two points are one
-
-/** How far along a line and how far off it a point lies [m]. @param {Point} from @param {Point} to
- * @param {Point} point @returns {[number, number]} */
-export function beside([ax, ay], [bx, by], [x, y]) {
-  const length = Math.hypot(bx - ax, by - ay) || 1;
-  const [ux, uy] = [(bx - ax) / length, (by - ay) / length];
-  return [(x - ax) * ux + (y - ay) * uy, Math.abs((y - ay) * ux - (x - ax) * uy)];
-}
 
 /** @param {Drawing} drawing @param {string} name @returns {Point} */
 export function pointOf(drawing, name) {
@@ -65,12 +58,9 @@ export function streetNear(drawing, point, reach = NEAR_M) {
   let least = reach;
   for (const [key, from, to, piece] of piecesOf(drawing)) {
     const [along, aside] = beside(from, to, point);
-    const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+    const length = distance(from, to);
     if (aside > least || along < -1e-6 || along > length + 1e-6 || !length) continue;
-    const part = along / length;
-    /** @type {Point} */
-    const at = [from[0] + part * (to[0] - from[0]), from[1] + part * (to[1] - from[1])];
-    found = { key, at, piece };
+    found = { key, at: towards(from, to, along / length), piece };
     least = aside;
   }
   return found;
@@ -127,10 +117,8 @@ function crossings(drawing, from, to, length) {
  * @returns {string[]}
  */
 export function layStreet(drawing, from, to, { both = false, spacing = 2, isModest = false } = {}) {
-  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+  const length = distance(from, to);
   if (length < NEAR_M) return [];
-  const at = (/** @type {number} */ along) => /** @type {Point} */ ([
-    from[0] + along / length * (to[0] - from[0]), from[1] + along / length * (to[1] - from[1])]);
   const room = drawing.clearance - 1e-6;
   /** @type {Stop[]} */
   const stops = [];
@@ -152,7 +140,7 @@ export function layStreet(drawing, from, to, { both = false, spacing = 2, isMode
     if (isFree(number * spacing)) stops.push({ along: number * spacing });
   }
   stops.sort((one, two) => one.along - two.along);
-  const names = stops.map((stop) => stop.name ?? nodeAt(drawing, at(stop.along)));
+  const names = stops.map((stop) => stop.name ?? nodeAt(drawing, towards(from, to, stop.along / length)));
   for (let index = 1; index < names.length; index += 1) {
     const [a, b] = [names[index - 1], names[index]];
     if (!isModest || !drawing.streets.has(between(a, b))) join(drawing, a, b, both);
@@ -162,9 +150,7 @@ export function layStreet(drawing, from, to, { both = false, spacing = 2, isMode
 
 /** Lay a ring, against the clock; both ways if wanted. @param {Drawing} drawing
  * @param {import('./drawing.js').Rack} rect @param {{both?: boolean, spacing?: number, clockwise?: boolean}} how */
-export function layLoop(drawing, [x0, y0, x1, y1], { clockwise = false, ...how }) {
-  /** @type {Point[]} */
-  const corners = [[x0, y0], [x1, y0], [x1, y1], [x0, y1]];
-  if (clockwise) corners.reverse();
-  corners.forEach((corner, index) => layStreet(drawing, corner, corners[(index + 1) % 4], how));
+export function layLoop(drawing, rect, { clockwise = false, ...how }) {
+  const corners = clockwise ? cornersOf(rect).reverse() : cornersOf(rect);
+  for (const [from, to] of sidesOf(corners)) layStreet(drawing, from, to, how);
 }

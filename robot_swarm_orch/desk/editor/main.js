@@ -33,10 +33,7 @@ const simulations = new Simulations(editor, link);
 const trial = new Trial(editor, simulations);
 const sizing = new Sizing(editor, simulations);
 const results = new Results(link, (result) => (result.kind === 'sizing' ? sizing : trial).present(result));
-simulations.addEventListener('done', () => {
-  panel.hasTried = true;
-  panel.show();
-});
+simulations.addEventListener('done', () => panel.tick({ hasTried: true }));
 
 /** Ask where copies go, and how many. */
 async function repeat() {
@@ -68,15 +65,9 @@ for (const tool of document.querySelectorAll('[data-tool]')) {
 }
 editor.addEventListener('repeat', repeat);
 editor.addEventListener('change', () => file.show());
-file.addEventListener('clear', () => {
-  panel.hasTried = panel.hasSaved = false;
-  panel.show();
-});
+file.addEventListener('clear', () => panel.tick({ hasTried: false, hasSaved: false }));
 file.addEventListener('open', () => planStore.load());
-file.addEventListener('save', () => {
-  panel.hasSaved = true;
-  panel.show();
-});
+file.addEventListener('save', () => panel.tick({ hasSaved: true }));
 
 document.addEventListener('keydown', (event) => {
   const isTyping = event.target instanceof HTMLInputElement || event.target instanceof HTMLSelectElement;

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { docksOf } from './docks.js';
+import { listOf } from './drawing.js';
+import { sidesOf } from './geometry.js';
 import { lineOf, pointOf } from './laying.js';
-import { entriesOf, listOf } from './rules.js';
+import { entriesOf } from './rules.js';
 
 /**
  * Where the map shows headings, lane orientations, no-turn nodes and docks. The file may be invalid: what is malformed
@@ -80,12 +82,9 @@ function laneMarks(drawing) {
 
 /** Whether a point is in a polygon, by the rule of site/areas.py. @param {Point} point @param {Point[]} corners */
 function isInside([x, y], corners) {
-  let crossings = 0;
-  for (const [index, [ax, ay]] of corners.entries()) {
-    const [bx, by] = corners[(index + 1) % corners.length];
-    if ((ay > y) !== (by > y) && x < ax + (y - ay) / (by - ay) * (bx - ax)) crossings += 1;
-  }
-  return crossings % 2 === 1;
+  const crossed = sidesOf(corners).filter(
+    ([[ax, ay], [bx, by]]) => (ay > y) !== (by > y) && x < ax + (y - ay) / (by - ay) * (bx - ax));
+  return crossed.length % 2 === 1;
 }
 
 /** @param {Drawing} drawing @param {string} name @returns {string[]} */

@@ -34,8 +34,7 @@ export class Panel {
     this.editor = editor;
     this.checker = checker;
     /** What the viewer did besides drawing. */
-    this.hasTried = false;
-    this.hasSaved = false;
+    this.done = { hasTried: false, hasSaved: false };
     this.shown = '';
     /** Whose card is there; '': that of what is chosen. */
     this.tool = '';
@@ -55,6 +54,12 @@ export class Panel {
     for (const event of ['change', 'choose']) editor.addEventListener(event, () => this.show());
     // A validation result must not replace the card, in which the user may be typing.
     editor.addEventListener('judged', () => this.showSteps());
+    this.show();
+  }
+
+  /** @param {Partial<Panel['done']>} done */
+  tick(done) {
+    Object.assign(this.done, done);
     this.show();
   }
 
@@ -85,8 +90,8 @@ export class Panel {
       ['Add stations for deliveries', kinds.has('station'), 'stations'],
       ['Add racks for storage', kinds.has('storage'), 'racks'],
       ['Add parking and chargers', kinds.has('parking') || kinds.has('charger'), 'pockets'],
-      ['Run a simulation', this.hasTried, 'try'],
-      ['Save the site file', this.hasSaved, 'save']];
+      ['Run a simulation', this.done.hasTried, 'try'],
+      ['Save the site file', this.done.hasSaved, 'save']];
     const list = byId('steps', HTMLElement);
     list.hidden = !drawing.isNew || steps.every(([, isDone]) => isDone)
       || (editor.tool === '' && sizeOf(editor.choice) > 0);

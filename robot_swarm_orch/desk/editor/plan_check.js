@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, byId, el, refill } from '../dom.js';
+import { only } from './choosing.js';
 import { rounded } from './drawing.js';
+import { distance, towards } from './geometry.js';
 import { lineOf } from './laying.js';
 
 /**
@@ -82,11 +84,9 @@ function conflictOn(plan, grid, line, margin) {
   let worst = null;
   let least = margin;
   for (let at = 1; at < line.length; at += 1) {
-    const [[ax, ay], [bx, by]] = [line[at - 1], line[at]];
-    const steps = Math.min(2000, Math.ceil(Math.hypot(bx - ax, by - ay) / (margin / 4))) || 1;
+    const steps = Math.min(2000, Math.ceil(distance(line[at - 1], line[at]) / (margin / 4))) || 1;
     for (let step = 0; step <= steps; step += 1) {
-      /** @type {Point} */
-      const point = [ax + (bx - ax) * step / steps, ay + (by - ay) * step / steps];
+      const point = towards(line[at - 1], line[at], step / steps);
       const clearance = clearanceAt(plan, grid, point);
       if (clearance < least) [least, worst] = [clearance, point];
     }
@@ -131,7 +131,7 @@ export class PlanCheck {
 
   select() {
     const { editor } = this;
-    editor.take('', { nodes: new Set(), streets: new Set(this.lanes), racks: new Set(), areas: new Set() });
+    editor.take('', only('streets', this.lanes));
     editor.hand.go(...editor.conflicts[0], Math.max(editor.hand.scale, 16));
   }
 }

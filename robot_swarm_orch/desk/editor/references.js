@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { matches } from '../glob.js';
+import { isSame, listOf } from './drawing.js';
 import { escapeNames, setEscapeNames } from './escape.js';
 
 /**
@@ -24,20 +25,6 @@ function updated(patterns, names, places) {
     const lost = hit.map(([, name]) => name).filter((name) => name && !matches(pattern, name));
     return places.some((place) => matches(pattern, place)) ? [pattern, ...lost] : lost;
   }))];
-}
-
-/** @param {any} value @returns {string[]} */
-const listOf = (value) => [value ?? []].flat().map(String);
-
-/** @param {unknown} one @param {unknown} two */
-const isSame = (one, two) => JSON.stringify(one) === JSON.stringify(two);
-
-/** Replace each entry of a mapping in the file by any number of entries. @param {Drawing} drawing
- * @param {string} key @param {(name: string, value: any) => [string, any][]} replace */
-function rewrite(drawing, key, replace) {
-  const before = Object.entries(drawing.parts.facts.get(key) ?? {});
-  const after = before.flatMap(([name, value]) => replace(name, value));
-  if (!isSame(before, after)) drawing.put('facts', key, after.length ? Object.fromEntries(after) : undefined);
 }
 
 /** An order or leg of a button after a change; null if it has lost a place that it needs.
@@ -63,13 +50,13 @@ function updatePlaces(drawing, names) {
   const places = [...drawing.places.keys()];
   const resting = places.filter((name) => ['charger', 'parking'].includes(drawing.places.get(name)?.kind ?? ''));
   const ends = new Map(names);  // orders also name groups
-  rewrite(drawing, 'place_groups', (group, given) => {
+  drawing.rewrite('place_groups', (group, given) => {
     const members = updated(listOf(given), names, places);
     if (isSame(members, listOf(given))) return [[group, given]];
     if (!members.length) ends.set(group, '');
     return members.length ? [[group, members]] : [];
   });
-  const assigned = drawing.parts.facts.get('assigned') ?? {};
+  const assigned = drawing.mapping('assigned');
   /** @type {Map<string, any>} */
   const users = new Map();  // two patterns may give a renamed place to different robots
   for (const [pattern, robots] of Object.entries(assigned)) {
@@ -77,19 +64,17 @@ function updatePlaces(drawing, names) {
       users.set(key, users.has(key) ? [...listOf(users.get(key)), ...listOf(robots)] : robots);
     }
   }
-  if (!isSame(Object.fromEntries(users), assigned)) {
-    drawing.put('facts', 'assigned', users.size ? Object.fromEntries(users) : undefined);
-  }
-  rewrite(drawing, 'buttons', (name, button) => {
+  drawing.putFact('assigned', Object.fromEntries(users), assigned);
+  drawing.rewrite('buttons', (name, button) => {
     const now = button && updatedOrder(button, ends);
     return button && !now ? [] : [[name, now]];
   });
-  rewrite(drawing, 'largest_loads', (pattern, size) => updated([pattern], names, places).map((key) => [key, size]));
-  rewrite(drawing, 'loads', (name, load) => {
+  drawing.rewrite('largest_loads', (pattern, size) => updated([pattern], names, places).map((key) => [key, size]));
+  drawing.rewrite('loads', (name, load) => {
     const allowed = updated(listOf(load?.places), names, places);
     return [[name, isSame(allowed, listOf(load?.places)) ? load : { ...load, places: allowed }]];
   });
-  rewrite(drawing, 'devices', (name, device) => {
+  drawing.rewrite('devices', (name, device) => {
     const place = names.get(device?.place);
     return place === '' ? [] : [[name, place ? { ...device, place } : device]];
   });
@@ -127,8 +112,7 @@ export function dropDeletedReferences(drawing) {
 export function removedReferences(drawing) {
   return Object.entries(REMOVABLE).flatMap(([key, words]) => {
     const first = drawing.step.find((change) => change.part === 'facts' && change.key === key);
-    const now = drawing.parts.facts.get(key) ?? {};
-    return Object.keys(first?.before ?? {}).filter((name) => !Object.hasOwn(now, name)).map(
+    return Object.keys(first?.before ?? {}).filter((name) => !Object.hasOwn(drawing.mapping(key), name)).map(
       (name) => `${words} ${name}`);
   });
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { renameDocks } from './docks.js';
+import { between, listOf } from './drawing.js';
 import { dropDeletedReferences, renameReferences } from './references.js';
 
 /**
@@ -18,9 +19,6 @@ import { dropDeletedReferences, renameReferences } from './references.js';
 const NAMES = /** @type {const} */ ([['headings', 'places', 'places'], ['orientations', 'along', 'nodes'],
   ['no_turn', 'nodes', 'nodes'], ['no_turn', 'areas', 'areas']]);
 
-/** @param {any} value @returns {string[]} */
-export const listOf = (value) => [value ?? []].flat().map(String);
-
 /** @param {Drawing} drawing @param {string} list @returns {Entry[]} */
 export const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []].flat().filter(Boolean);
 
@@ -28,15 +26,11 @@ export const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []
 const isFor = (entry, scope) => (scope ? listOf(entry.only).includes(scope) : !listOf(entry.only).length);
 
 /** @param {Drawing} drawing @param {string} list @param {Entry[]} entries */
-function store(drawing, list, entries) {
-  if (JSON.stringify(entries) !== JSON.stringify(entriesOf(drawing, list))) {
-    drawing.put('facts', list, entries.length ? entries : undefined);
-  }
-}
+const store = (drawing, list, entries) => drawing.putFact(list, entries, entriesOf(drawing, list));
 
 /** @param {Drawing} drawing */
 export function scopesOf(drawing) {
-  return ['', ...Object.keys(drawing.parts.facts.get('robots') ?? {})];
+  return ['', ...Object.keys(drawing.mapping('robots'))];
 }
 
 /** Take something out of a scope's entries, and add a new entry; those for a type come last, so they win.
@@ -133,8 +127,7 @@ export function keepOneWayRules(drawing, a, b, isReversed) {
 /** Give a new node in the lane between a and b, and both halves, the rules of that lane.
  * @param {Drawing} drawing @param {string} a @param {string} b @param {string} node */
 export function splitRules(drawing, a, b, node) {
-  const isLane = (/** @type {string} */ from, /** @type {string} */ to) => (
-    (from === a && to === b) || (from === b && to === a));
+  const isLane = (/** @type {string} */ from, /** @type {string} */ to) => between(from, to) === between(a, b);
   store(drawing, 'orientations', entriesOf(drawing, 'orientations').map((entry) => (
     leads(entry, a, b) || leads(entry, b, a) ? { ...entry, along: listOf(entry.along).flatMap(
       (name, at, chain) => (isLane(name, chain[at + 1]) ? [name, node] : [name])) } : entry)));
@@ -185,6 +178,6 @@ export function dropOrphanedRules(drawing) {
   }
   const chains = entriesOf(drawing, 'orientations');
   if (!chains.length) return;
-  const lanes = new Set([...drawing.streets.values()].flatMap(({ a, b }) => [`${a}\n${b}`, `${b}\n${a}`]));
-  store(drawing, 'orientations', chains.flatMap((entry) => cut(entry, (a, b) => lanes.has(`${a}\n${b}`))));
+  const lanes = new Set([...drawing.streets.values()].map(({ a, b }) => between(a, b)));
+  store(drawing, 'orientations', chains.flatMap((entry) => cut(entry, (a, b) => lanes.has(between(a, b)))));
 }

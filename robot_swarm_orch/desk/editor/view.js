@@ -47,7 +47,7 @@ export function floorOf(drawing, hall) {
     const marked = street.both ? -1 : Math.floor(inner.length / 2);  // one piece shows the direction
     return way.slice(1).map((to, at) => /** @type {[number, number, 0 | 1]} */ ([way[at], to, at === marked ? 0 : 1]));
   });
-  const zones = Object.entries(drawing.parts.facts.get('free_zones') ?? {});
+  const zones = Object.entries(drawing.mapping('free_zones'));
   return new Floor({
     name: '', hash: '', bounds: hall, footprint_radius_m: drawing.clearance / 2, nodes, node_names: names, places,
     streets, racks: [...drawing.racks.values()], areas: [], aisles: [],
