@@ -14,6 +14,7 @@ from robot_swarm_orch.description.model import Description
 from robot_swarm_orch.description.parts import Color, Joint, Vector, Visual
 from robot_swarm_orch.description.poses import matrix_of, rpy_of, xyz_of
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.error_messages import located
 
 _JOINT_KINDS = ('fixed', 'continuous', 'revolute', 'prismatic', 'floating', 'planar')
 _GRAY: Color = (0.7, 0.7, 0.7, 1.0)
@@ -64,13 +65,11 @@ def _description(robot: Element, source: str, folder: Path) -> Description:
     mass_kg = 0.0
     for name, link in links.items():
         pose = np.linalg.inv(poses[base]) @ poses[name]
-        try:
+        with located(f'link {name}'):
             mass_kg += numbers_of(link, 'inertial/mass', 'value', 1, '0')[0]
             for tag, found in shapes.items():
                 found += [_shape(part, name, f'{name}_{tag}_{index}', pose, materials)
                           for index, part in enumerate(link.findall(tag))]
-        except ConfigError as error:
-            raise ConfigError(f'link {name}: {error}') from error
     urdf = '<?xml version="1.0"?>\n' + ElementTree.tostring(robot, encoding='unicode')
     return Description(robot.get('name', 'robot'), source, urdf, root, base, joints,
                        tuple(shapes['visual']), tuple(shapes['collision']), mass_kg)
@@ -84,7 +83,7 @@ def _vector(parent: Element, tag: str, key: str, default: str = '0 0 0') -> Vect
 def _joint(joint: Element) -> Joint:
     name, kind = joint.get('name', ''), joint.get('type', '')
     parent, child = joint.find('parent'), joint.find('child')
-    try:
+    with located(f'joint {name}'):
         if kind not in _JOINT_KINDS:
             raise ConfigError(f'its type is {kind!r}: use one of {", ".join(_JOINT_KINDS)}')
         if parent is None or child is None:
@@ -94,8 +93,6 @@ def _joint(joint: Element) -> Joint:
                      _vector(joint, 'axis', 'xyz', '1 0 0'),
                      numbers_of(joint, 'limit', 'lower', 1, '0')[0],
                      numbers_of(joint, 'limit', 'upper', 1, '0')[0])
-    except ConfigError as error:
-        raise ConfigError(f'joint {name}: {error}') from error
 
 
 def _tree(links: List[str], joints: List[Joint]) -> Tuple[str, Tuple[Joint, ...]]:

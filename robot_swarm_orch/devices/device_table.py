@@ -32,7 +32,7 @@ from robot_swarm_orch.devices.freshness import UNLIMITED
 from robot_swarm_orch.devices.request_repeats import NEVER
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 from robot_swarm_orch.util.documents import Document, Json
-from robot_swarm_orch.util.sections import located
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 BITS = ('coil', 'input', 'register')

@@ -8,6 +8,7 @@ from typing import List, Optional
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS, Known, read_csv
+from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.missing_packages import importing, pip_install
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -43,11 +44,9 @@ def read_table(path: str, known: Known, sheet: str = '', encoding: str = '',
 
 
 def _content(path: str) -> bytes:
-    try:
+    with file_errors(f'cannot read {path}'):
         with open(path, 'rb') as file:
             return file.read(FILE_MAX_BYTES + 1)
-    except OSError as error:
-        raise ConfigError(f'cannot read {path}: {error.strerror}') from error
 
 
 def _sheets(data: bytes, path: str) -> List[Table]:

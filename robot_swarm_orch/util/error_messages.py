@@ -1,11 +1,21 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Context managers that turn a library's error into one that says what could not be done."""
+"""Context managers that add to an error where it occurred, or what could not be done."""
 
 from contextlib import contextmanager
 from typing import Iterator, Type
 
 from robot_swarm_orch.errors import ConfigError
+
+
+@contextmanager
+def located(where: str) -> Iterator[None]:
+    """Begin the message of a ConfigError with where it is, such as a file or an entry of it."""
+    try:
+        yield
+    except ConfigError as error:
+        error.args = (f'{where}: {error}' if where else str(error),)
+        raise
 
 
 @contextmanager

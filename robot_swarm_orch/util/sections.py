@@ -2,13 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Typed access to one mapping of a YAML file, with errors that say where it is."""
 
-from contextlib import contextmanager
 from dataclasses import fields, replace
-from typing import (
-    Collection, ContextManager, Dict, Iterator, List, Optional, Tuple, TYPE_CHECKING, TypeVar)
+from typing import Collection, ContextManager, Dict, List, Optional, Tuple, TYPE_CHECKING, TypeVar
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 if TYPE_CHECKING:
@@ -39,16 +38,6 @@ def suggestion(word: str, known: Collection[str]) -> str:
 def parameter_names(config: 'DataclassInstance', without: Collection[str] = ()) -> List[str]:
     """Return the fields of a configuration."""
     return [item.name for item in fields(config) if item.name not in without]
-
-
-@contextmanager
-def located(where: str) -> Iterator[None]:
-    """Begin the message of a ConfigError with where it is, such as a file or an entry of it."""
-    try:
-        yield
-    except ConfigError as error:
-        error.args = (f'{where}: {error}' if where else str(error),)
-        raise
 
 
 class Section:

@@ -10,7 +10,7 @@ import sys
 import tempfile
 from typing import Callable
 
-from robot_swarm_orch.errors import ConfigError, SwarmError
+from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
 from robot_swarm_orch.evaluation.demo.history import read_history
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
@@ -22,6 +22,7 @@ from robot_swarm_orch.evaluation.demo.text import report_text
 from robot_swarm_orch.evaluation.demo.truth import read_truth, Truth
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.sim.world import WorldOptions
+from robot_swarm_orch.util.error_messages import file_errors
 
 PASSED, FAILED, TOO_SLOW, STOPPED = 0, 1, 3, 130
 
@@ -120,12 +121,10 @@ def reserved_domain(domain: int):
 
 def reserved_folder(folder: Path):
     """Keep a second demo out of the same folder: it would delete what the first one writes."""
-    try:
+    with file_errors(f'--out {folder} cannot be written'):
         folder.mkdir(parents=True, exist_ok=True)
         return _reserved(folder / '.lock', f'another demo is writing to {folder}: stop it, or '
                          'choose another folder with --out')
-    except OSError as error:
-        raise ConfigError(f'--out {folder} cannot be written: {error.strerror}') from error
 
 
 def _reserved(path: Path, taken: str):

@@ -14,6 +14,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.told import STATES
 from robot_swarm_orch.security.secret_files import is_private
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.yaml_files import read_yaml
 
@@ -69,10 +70,8 @@ def load_receivers(path: str) -> Tuple[Receiver, ...]:
                           'as `NAME: {url: https://..., secret: whsec_...}`')
     receivers = []
     for name, given in content.items():
-        try:
+        with located(f'webhooks_file {path}, {name}'):
             receivers.append(_receiver(str(name), given))
-        except ConfigError as error:
-            raise ConfigError(f'webhooks_file {path}, {name}: {error}') from error
     return tuple(receivers)
 
 

@@ -17,6 +17,7 @@ from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.onboard.detector import Thing
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 _ANYWHERE_M = 1e3
@@ -78,7 +79,5 @@ def _rule(where: str, name: str, told: Json) -> Rule:
               f'{"list of names" if is_list else "number"}')
     values: Document = {key: tuple(value) if key == 'classes' else float(value)
                         for key, value in told.items()}
-    try:
+    with located(where):
         return Rule(name, **values)
-    except ConfigError as error:
-        raise ConfigError(f'{where}: {error}') from error

@@ -24,7 +24,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo.server import AXLE
 from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.util.error_messages import explained
+from robot_swarm_orch.util.error_messages import located
 from scipy.spatial.transform import Rotation
 
 # A field of RobotConfig, and the limit of DiffDrive that it must not exceed.
@@ -71,7 +71,7 @@ class UserModel:
         self._axle[:3, 3] = 0.5 * (left + right)
         self._axle[2, 3] -= float(drive.findtext('wheel_radius', '0.2'))  # on the floor
         self._shapes = list(self._collisions(self._model, np.linalg.inv(self._axle)))
-        with explained(f'cannot measure {self.path}', ConfigError):
+        with located(f'cannot measure {self.path}'):
             self.radius_m = radius_of(self._shapes)
         # DiffDrive also accepts limits for both motions, such as max_velocity.
         given = {name: drive.findtext(tag) or drive.findtext(

@@ -18,6 +18,7 @@ from robot_swarm_orch.sim.scenarios.parse_people import parse_people
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.sections import Section, shown
 from robot_swarm_orch.util.yaml_files import read_yaml
 
@@ -51,10 +52,8 @@ def load_scenario(source: Union[str, PathLike, Mapping[str, object]]) -> Scenari
         return _scenario(source, Path(), 'scenario')
     path = Path(source)
     document = read_yaml(path, 'scenario file', _FORM)
-    try:
+    with located(f'the scenario file {path}'):
         return _scenario(document, path.parent, path.stem)
-    except ConfigError as error:
-        raise ConfigError(f'the scenario file {path}: {error}') from error
 
 
 def _scenario(document: Json, folder: Path, name: str) -> Scenario:
@@ -92,10 +91,8 @@ def _site(given: Json, folder: Path) -> Site:
     if not isinstance(given, Mapping):
         raise ConfigError(f'site is {"missing" if given is None else shown(given)}: it must be '
                           'the path of a site file, or its content')
-    try:
+    with located('site'):
         return load_site(given)
-    except ConfigError as error:
-        raise ConfigError(f'site: {error}') from error
 
 
 def _as_json(value: Json) -> Json:

@@ -8,7 +8,7 @@ from typing import Dict, Optional, Tuple
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.util.sections import located
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings, Measured
 from robot_swarm_orch.vda5050.navigation.map_transform import (
