@@ -4,15 +4,15 @@
 
 from dataclasses import asdict, dataclass
 import json
-from typing import Optional, Sequence, Tuple
+from typing import Optional, Tuple
 
 from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, StallCause
+from robot_swarm_orch.util.wording import joined
 
 WAIT_KIND = 'stall'
 """The kind of a row of the leader's waits that carries a stall."""
 
-_NAMED_MAX = 6
 
 CAUSES = {code.name: code for code in StallCause.codes()}
 """The causes by name. The most specific come first."""
@@ -47,13 +47,13 @@ class Stall:
     @property
     def text(self) -> str:
         """Return how long, who, where and why."""
-        return Diagnosis.STALL(for_s=self.for_s, robots=listed(self.robots),
-                               places=listed(self.places), why=self.explanation)
+        return Diagnosis.STALL(for_s=self.for_s, robots=joined(self.robots),
+                               places=joined(self.places), why=self.explanation)
 
     @property
     def labels(self) -> Tuple[str, str, str]:
         """Return the labels of its metric: robots, place and cause."""
-        return listed(self.robots), self.places[0], self.cause
+        return joined(self.robots), self.places[0], self.cause
 
     def as_wait(self) -> Tuple[str, int, str, str, float]:
         """Return a row of the waits. No robot has its name, so earlier releases ignore it."""
@@ -71,10 +71,3 @@ def stall_from_json(text: str) -> Optional[Stall]:
     except (KeyError, OverflowError, TypeError, ValueError):
         return None
     return stall if stall.robots and stall.places else None
-
-
-def listed(names: Sequence[str]) -> str:
-    """Return the first few names for use in a sentence."""
-    if len(names) > _NAMED_MAX:
-        return f'{", ".join(names[:_NAMED_MAX])} and {len(names) - _NAMED_MAX} more'
-    return ' and '.join(filter(None, (', '.join(names[:-1]), *names[-1:])))

@@ -5,10 +5,10 @@
 from math import dist
 from typing import Optional, Sequence
 
-from robot_swarm_orch.domain.stalls import listed
 from robot_swarm_orch.insight.picture import some
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_label
+from robot_swarm_orch.util.wording import joined
 
 
 class Location(str):
@@ -32,7 +32,7 @@ class Location(str):
         """Return the nodes without their names, which the web UI does not show."""
         if self.site is None or not self.nodes:
             return str(self)
-        return listed(list(dict.fromkeys(_describe(self.site, node) for node in self.nodes)))
+        return joined(list(dict.fromkeys(_describe(self.site, node) for node in self.nodes)))
 
 
 def location(site: Optional[Site], *nodes: int) -> Location:
@@ -43,7 +43,7 @@ def location(site: Optional[Site], *nodes: int) -> Location:
 def location_named(site: Optional[Site], *names: str) -> Location:
     """Return the nodes that the leader has named."""
     nodes = [] if site is None else [site.node_named(name) for name in names]
-    return Location(listed(names), site, nodes)
+    return Location(joined(names), site, nodes)
 
 
 def _describe(site: Site, node: Optional[int]) -> str:

@@ -4,11 +4,12 @@
 
 from typing import Iterable, Mapping, Optional, Tuple
 
-from robot_swarm_orch.domain.stalls import listed, Stall, stall_from_json, WAIT_KIND
+from robot_swarm_orch.domain.stalls import Stall, stall_from_json, WAIT_KIND
 from robot_swarm_orch.insight.cause import Cause
 from robot_swarm_orch.insight.cause_table import Why
 from robot_swarm_orch.insight.locations import location_named
 from robot_swarm_orch.insight.picture import Picture, Wait
+from robot_swarm_orch.util.wording import joined
 
 
 def stalls_in(waits: Mapping[str, Wait]) -> Tuple[Stall, ...]:
@@ -23,7 +24,7 @@ def stall_cause(picture: Picture, stall: Stall, robot: str = '') -> Cause:
     others = [other for other in stall.robots if other != robot]
     return Why.STALLED.of(
         picture, robot, stall.node, advice=stall.explanation, why=stall.explanation,
-        together=f', together with {listed(others)},' if others else '',
+        together=f', together with {joined(others)},' if others else '',
         places=location_named(picture.site, *stall.places), for_s=stall.for_s)
 
 

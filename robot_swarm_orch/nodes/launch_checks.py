@@ -27,6 +27,7 @@ from robot_swarm_orch.nodes.parameter_forms import check_policies
 from robot_swarm_orch.nodes.params import check_files, check_ids, check_names, fits
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 if TYPE_CHECKING:
@@ -44,7 +45,7 @@ def judge(specs: Iterable[ProcessSpec],
     """
     site_ids: Dict[str, str] = {}
     for spec in specs:
-        try:
+        with located(spec.name):
             values = values_of(spec)
             path = values.get('site_file') or default_site_file()
             if path not in site_ids:
@@ -55,8 +56,6 @@ def judge(specs: Iterable[ProcessSpec],
                     start + item.name: getattr(made[settings], item.name)
                     for settings, start in KINDS[spec.kind].classes()
                     for item in fields(settings)})
-        except ConfigError as error:
-            raise type(error)(f'{spec.name}: {error}') from error
 
 
 def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]:

@@ -44,9 +44,8 @@ def read_table(path: str, known: Known, sheet: str = '', encoding: str = '',
 
 
 def _content(path: str) -> bytes:
-    with file_errors(f'cannot read {path}'):
-        with open(path, 'rb') as file:
-            return file.read(FILE_MAX_BYTES + 1)
+    with file_errors(f'cannot read {path}'), open(path, 'rb') as file:
+        return file.read(FILE_MAX_BYTES + 1)
 
 
 def _sheets(data: bytes, path: str) -> List[Table]:

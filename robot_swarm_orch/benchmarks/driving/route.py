@@ -16,7 +16,6 @@ Peers on the same graph: SciPy's Dijkstra over the same arcs and costs, and its 
 over the nodes, which knows neither turns nor streets and counts edges.
 """
 
-from math import atan2
 import platform
 import random
 import re
@@ -36,6 +35,7 @@ from robot_swarm_orch.maps.importer import ImportOptions
 from robot_swarm_orch.maps.movingai import draw_grid, GridMap
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.routing.route_search import WholeSearch
+from robot_swarm_orch.sim.ghost import heading_of
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.compiled import IS_COMPILED
 from scipy.sparse import csr_matrix
@@ -169,12 +169,8 @@ class OrderStream:
             self.unreached += 1
             return
         self.lengths.append(len(route))
-        yaw = self._at[robot][1] if len(route) < 2 else self._heading(*route[-2:])
+        yaw = self._at[robot][1] if len(route) < 2 else heading_of(self._site, *route[-2:])
         self._at[robot] = (route[-1], yaw)
-
-    def _heading(self, a, b):
-        dx, dy = self._site.xy[b] - self._site.xy[a]
-        return atan2(dy, dx)
 
     def _new(self, robot):
         node, yaw = self._at[robot]

@@ -18,6 +18,7 @@ from robot_swarm_orch.evaluation.demo.timeline import (
     WIPE)
 from robot_swarm_orch.evaluation.demo.truth import Truth
 from robot_swarm_orch.types import Mode, Reason, Report
+from robot_swarm_orch.util.wording import first_few
 
 # A robot says LEASE in its next report, so the last of those that stopped is heard up to this
 # much later.
@@ -125,7 +126,7 @@ def _judge_majority(figures, record, evidence, truth, site) -> None:
         moving = sorted(truth.moving_at(until_s))
         figures.failures.append(
             f'{len(moving)} robots were still moving {until_s - record.begun_s:.1f} s after '
-            f'{record.fault}: {_named(moving)}')
+            f'{record.fault}: {first_few(moving, _SHOWN)}')
     else:
         figures.figures['safe_stop_s'] = _rounded(rest_s - record.begun_s)
         _judge_stillness(figures, record, truth, rest_s, lease_s or evidence.end_s)
@@ -140,7 +141,7 @@ def _judge_stillness(figures, record, truth, rest_s, until_s) -> None:
     figures.figures['robots_moved_without_lease'] = len(moved)
     if moved:
         figures.failures.append(f'{len(moved)} robots moved under the old term, before the first '
-                                f'new lease after {record.fault}: {_named(moved)}')
+                                f'new lease after {record.fault}: {first_few(moved, _SHOWN)}')
 
 
 def _judge_resumption(figures, record, evidence, truth, site, term, lease_s) -> None:
@@ -153,7 +154,7 @@ def _judge_resumption(figures, record, evidence, truth, site, term, lease_s) -> 
     if stuck:
         figures.failures.append(
             f'{len(stuck)} robots with authority never moved after {record.fault}: '
-            f'{_named(stuck)}')
+            f'{first_few(stuck, _SHOWN)}')
     figures.figures['resume_s'] = _rounded(max(
         [0.0] + [t - lease_s for t in moves.values() if t is not None]))
 
@@ -239,12 +240,6 @@ def may_resume(report: Report, site) -> bool:
         return False
     x_m, y_m = site.xy[report.held[-1]]
     return hypot(x_m - report.pose.x_m, y_m - report.pose.y_m) > AT_NODE_M
-
-
-def _named(robots) -> str:
-    """Return the first few of some robots."""
-    more = len(robots) - _SHOWN
-    return ', '.join(robots[:_SHOWN]) + (f' and {more} more' if more > 0 else '')
 
 
 def _rounded(value: float) -> float:
