@@ -83,6 +83,12 @@ def _rejection(code: str, remedy: str, *earlier: str) -> Code:
 class OrderReason(Bar):
     """Why an order is as it is, and why an order or operator command is rejected."""
 
+    # First, because it ends with a client's text, which may end like any other sentence
+    WAITS_FOR_CONFIRMATION = Code(
+        WARNING, 'waits for confirmation {wait:d} at {place}{prompt}',
+        'waiting at {place}{prompt}', 'confirm it with {swarm:confirm {order} --wait {wait}}',
+        'confirm it', prompt=(_NONE, Clause.PROMPT))
+
     # Rejections with an error code
     MALFORMED = _rejection('malformed', 'fix it and submit it again', 'malformed')
     INVALID = _rejection('invalid', 'fix it and submit it again')
@@ -102,10 +108,6 @@ class OrderReason(Bar):
                      'submit a new order that picks it up at {place}')
 
     # It waits
-    WAITS_FOR_CONFIRMATION = Code(
-        WARNING, 'waits for confirmation {wait:d} at {place}{prompt}',
-        'waiting at {place}{prompt}', 'confirm it with {swarm:confirm {order} --wait {wait}}',
-        'confirm it', prompt=(_NONE, Clause.PROMPT))
     CAN_TAKE = Code(INFO, '{again}{count:d} robots can take it now{behind}',
                     one='{again}1 robot can take it now{behind}', **_AROUND)
     NO_ROBOT = Code(WARNING, '{again}no robot can take it: {bars:, }{behind}', '',

@@ -71,6 +71,13 @@ def test_the_released_parts_of_sentences_are_still_in_the_table():
         assert part in sentences
 
 
+def test_no_prompt_hides_that_an_order_waits_for_a_person():
+    for code in OrderReason.codes():
+        prompt = Clause.PROMPT(text=sample(code))
+        found = OrderReason.read(str(sample(OrderReason.WAITS_FOR_CONFIRMATION, prompt=prompt)))
+        assert (found.code, found.args['wait']) == (OrderReason.WAITS_FOR_CONFIRMATION, 3)
+
+
 def test_a_part_that_went_through_the_log_gets_its_code_back():
     made = OrderReason.LOAD_PUT_BACK(why=str(OrderReason.CANCELLED()), place='s0')
     assert OrderReason.read(made).part(OrderReason.CANCELLED)

@@ -154,6 +154,15 @@ def test_sensors_are_kept_until_something_newer_is_heard():
     assert inputs.odometry.pose.x_m == 1.0 and inputs.battery == 0.5
 
 
+def test_a_driver_may_send_strings_of_length_zero_and_any_serial_number():
+    rig, data = Rig(), odometry(1.0)
+    rig.put('odom', data[:12] + bytes(8) + data[28:])  # both frames without their NUL
+    battery = serialize_message(BatteryState(percentage=0.5, serial_number='ABC'))
+    rig.put('battery_state', battery.replace(b'ABC', b'\xff\xff\xff'))
+    inputs = rig.tick()
+    assert inputs.odometry.pose.x_m == 1.0 and inputs.battery == 0.5
+
+
 def test_a_sensor_value_that_makes_no_sense_changes_nothing_and_is_counted():
     """The last good odometry ages until the agent stops for it; a bad battery is unknown."""
     rig = Rig()

@@ -122,7 +122,9 @@ class HostedRobot(FleetRobot):
         came = None if msg is None else self._heard(Reason.STALE_ODOM, self._read_odometry, msg)
         msg = self._battery_in.newest_bytes()
         if msg is not None:
-            heard = hear(lambda data: read_battery(sensor_fields(data, BatteryState)), msg)
+            # Not its serial number, which a driver may fill with bytes that are no text.
+            heard = hear(lambda data: read_battery(
+                sensor_fields(data, BatteryState, 'cell_voltage')), msg)
             self._battery = float('nan') if heard is None else heard
             if self._battery == self._battery:
                 self._battery_s = self._times()[0]

@@ -40,10 +40,10 @@ def fields_of(data: bytes, message: type, upto: str = '') -> Any:
         return read_message(data, message)
 
 
-def sensor_fields(data: bytes, message: type) -> Any:
+def sensor_fields(data: bytes, message: type, upto: str = '') -> Any:
     """Return the same for a message of a driver; ROS reads it only in another encoding."""
     try:
-        return _reader(message, '')(data)
+        return _reader(message, upto)(data)
     except _MALFORMED as error:
         if not data.startswith(cdr.PLAIN):
             return read_message(data, message)
@@ -176,7 +176,7 @@ class _Strings(dict):
         for _ in range(count):
             at = end + -end % 4 + 4
             end = at + cdr.LENGTH.unpack_from(data, at - 4)[0]
-            if data.find(0, at) != end - 1:
+            if end > at and data.find(0, at) != end - 1:  # an unset string may have length 0
                 raise ValueError('a string does not end where it should')
             texts.append(data[at:end - 1].decode())
         self.size = end - first
