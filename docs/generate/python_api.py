@@ -4,10 +4,11 @@
 
 import ast
 from copy import copy
+from dataclasses import is_dataclass
 from importlib import import_module
 import inspect
 from types import ModuleType
-from typing import Dict, Iterator, List, Union
+from typing import Any, Dict, Iterator, List, Union
 
 from docs.generate.api_descriptions import DESCRIPTIONS
 from docs.generate.markdown import code, fenced, prose, wrapped
@@ -67,6 +68,13 @@ def outline(definition: ast.ClassDef, source: str, path: str,
                 yield f'    {line}  # {comment}' if comment else f'    {line}'
 
 
+def declaring(value: Any) -> Any:
+    """Return a class or function, or the base from which a dataclass has all its fields."""
+    if is_dataclass(value) and not inspect.get_annotations(value):
+        return next(filter(is_dataclass, value.__bases__), value)
+    return value
+
+
 def section(module: ModuleType, unused: Dict[str, str]) -> Iterator[str]:
     """Yield the classes and functions of a module, after a list of its other names."""
     defined, constants, imported = [], [], []
@@ -85,8 +93,9 @@ def section(module: ModuleType, unused: Dict[str, str]) -> Iterator[str]:
         yield wrapped(f'{title}: {", ".join(map(code, names))}.') if names else ''
     for name in defined:
         value = getattr(module, name)
-        source = inspect.getsource(value)
+        source = inspect.getsource(declaring(value))
         definition, = ast.parse(source).body
+        setattr(definition, 'name', value.__name__)
         path = f'{value.__module__}.{name}'.removeprefix(f'{PACKAGE}.')
         yield f'### {name}'
         in_full = module.__name__ == f'{PACKAGE}.api' and not path.startswith('domain.')
