@@ -51,7 +51,7 @@ SYSTEM_PACKAGES = (
     SystemPackage('mosquitto', ('test/vda5050', 'test/devices', 'test/gateway/test_broker'),
                   ('mosquitto',)),
     SystemPackage('prometheus', ('test/telemetry', 'test/deploy'), ('promtool',)),
-    SystemPackage('etcd-server', ('test/bench/test_bench_etcd.py',), ('etcd',)),
+    SystemPackage('etcd-server', ('test/benchmarks/test_bench_etcd.py',), ('etcd',)),
     SystemPackage('openssh-client', ('test/security/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),
     SystemPackage('nginx', ('test/desk/test_login_page.py',), ('nginx',)),

@@ -60,7 +60,7 @@ TOOLS = (
          ('test/util/test_ray_pool.py', 'test/nodes/test_offload_over_dds.py',
           'test/sim/test_verify.py'), ('requirements/ray.txt',)),
     Tool('mosquitto', CONDA, 50, ('test/vda5050', 'test/devices', 'test/gateway/test_broker')),
-    Tool('etcd', CONDA, 50, ('test/bench/test_bench_etcd.py',)),
+    Tool('etcd', CONDA, 50, ('test/benchmarks/test_bench_etcd.py',)),
     Tool('deploy', CONDA, 1000, ('test/deploy',), ('.ci/deploy',)),
     Tool('gazebo', CONDA, 1600, ('test/sim/test_gazebo', 'test/sim/test_bodies.py'),
          ('.ci/gazebo',)),

@@ -5,7 +5,7 @@
 from math import nan
 from random import Random
 
-from coordinator_bench import ring_site, ROBOT
+from coordinator_rig import ring_site, ROBOT
 from hypothesis import given, settings, strategies as st
 import numpy as np
 import pytest

@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import CommandKind, Mode, OrderState
 

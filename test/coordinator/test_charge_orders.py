@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Orders to charge, and what a low battery does to other orders, in a group of replicas."""
 
-from coordinator_bench import Group, move, ring_site
+from coordinator_rig import Group, move, ring_site
 import pytest
 from reason_checks import has_reason
 from robot_swarm_orch.coordinator.intake import why_refused

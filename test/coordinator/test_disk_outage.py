@@ -4,7 +4,7 @@
 
 from random import Random
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 import pytest
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch, RETRY_S_MAX, RETRY_S_MIN
 from robot_swarm_orch.insight.group import group_lines, group_rows

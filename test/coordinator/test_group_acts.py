@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Acts on all orders of a group, by real coordinators."""
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 import pytest
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.domain.order_reasons import OrderReason

@@ -4,7 +4,7 @@
 
 from random import Random
 
-from coordinator_bench import Group, ROBOT
+from coordinator_rig import Group, ROBOT
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica

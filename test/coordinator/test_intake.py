@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import ring_site
+from coordinator_rig import ring_site
 import pytest
 from robot_swarm_orch.coordinator import intake
 from robot_swarm_orch.domain.action_parameters import Work

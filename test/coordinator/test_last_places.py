@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Where a robot was last that is not heard any more, whoever leads."""
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 from robot_swarm_orch.types import OrderState
 from test_order_acts import ready, until
 

@@ -4,7 +4,7 @@
 
 from math import inf
 
-from coordinator_bench import ring_site
+from coordinator_rig import ring_site
 from order_rig import Floor
 import pytest
 from robot_swarm_orch.config import RobotConfig

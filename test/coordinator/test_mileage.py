@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 import pytest
 from robot_swarm_orch.coordinator.mileage import Mileage, TOLD_EVERY_MS
 from robot_swarm_orch.coordinator.state.events import RobotsDrove

@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import Group, HoppingRobot, move
+from coordinator_rig import Group, HoppingRobot, move
 import pytest
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState

@@ -6,7 +6,7 @@ from pathlib import Path
 from random import Random
 import shutil
 
-from coordinator_bench import Group, move, ROBOT
+from coordinator_rig import Group, move, ROBOT
 from hypothesis import given, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig

@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import Group, move, ring_site
+from coordinator_rig import Group, move, ring_site
 import pytest
 from reason_checks import has_reason
 from robot_swarm_orch.coordinator.state.events import OrderAmended, OrderCancelled

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who can get where while ways are closed, and that nobody is sent to stand before a barrier."""
 
-from coordinator_bench import Group, move, ring_site
+from coordinator_rig import Group, move, ring_site
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest

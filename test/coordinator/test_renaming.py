@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A log that calls places as YAML read them is led on, with the names of the site file."""
 
-from coordinator_bench import Group, move, ring_site
+from coordinator_rig import Group, move, ring_site
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, OrderState, Pause, SlotWord
 from robot_swarm_orch.util.spelling import as_name

@@ -5,7 +5,7 @@
 from collections import Counter
 from dataclasses import replace
 
-from coordinator_bench import Group, move, ring_site, ROBOT, STEP_S
+from coordinator_rig import Group, move, ring_site, ROBOT, STEP_S
 import pytest
 from robot_swarm_orch.coordinator.replica import STATUSES_AT_ONCE
 from robot_swarm_orch.errors import ConfigError

@@ -4,7 +4,7 @@
 
 from random import Random
 
-from coordinator_bench import Group, move, ROBOT
+from coordinator_rig import Group, move, ROBOT
 import pytest
 from robot_swarm_orch.cli.administer.backup import restore
 from robot_swarm_orch.config import CoordinatorConfig

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A leader that works slowly keeps its lead; one that stands still loses it as soon as ever."""
 
-from coordinator_bench import Group, move, STEP_S
+from coordinator_rig import Group, move, STEP_S
 import pytest
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.replica import Lifeline

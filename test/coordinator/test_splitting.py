@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """How inspections are cut into parts, and which robots urgent orders may take."""
 
-from coordinator_bench import ring_site
+from coordinator_rig import ring_site
 from hypothesis import given, strategies as st
 from order_rig import Floor
 import pytest

@@ -12,7 +12,7 @@ from pathlib import Path
 import shutil
 import sqlite3
 
-from coordinator_bench import Group, HoppingRobot, move
+from coordinator_rig import Group, HoppingRobot, move
 import pytest
 from reason_checks import has_reason
 from robot_swarm_orch import cli

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot is taken from an order only for one that can begin, and no order gets one to lose it."""
 
-from coordinator_bench import move
+from coordinator_rig import move
 from hypothesis import given, settings, strategies as st
 import pytest
 from reason_checks import has_reason

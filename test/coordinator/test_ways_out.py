@@ -7,7 +7,7 @@ Walked through are all combinations of where the order stood, of what happened t
 where its load really is.
 """
 
-from coordinator_bench import move
+from coordinator_rig import move
 from order_rig import ROBOTS
 import pytest
 from robot_swarm_orch.coordinator.state import events as ev

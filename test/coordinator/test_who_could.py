@@ -4,7 +4,7 @@
 
 from dataclasses import replace
 
-from coordinator_bench import Group, ring_site
+from coordinator_rig import Group, ring_site
 import pytest
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.state import bars

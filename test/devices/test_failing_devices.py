@@ -13,7 +13,6 @@ from pathlib import Path
 import shutil
 import socket
 import subprocess
-import sys
 
 import pytest
 from robot_swarm_orch.devices.device_table import DeviceSignal, read_table
@@ -26,7 +25,6 @@ from robot_swarm_orch.devices.modbus_driver import ModbusDriver  # noqa: E402,I1
 from robot_swarm_orch.devices.mqtt_driver import (  # noqa: E402
     _DeviceBroker, ALARM_HOLD_S, MqttDriver)
 
-sys.path.insert(0, str(Path(__file__).parent))
 from test_links import free_port, Plc, until  # noqa: E402,I100
 
 GATE = {'ask': {'topic': 'gate/set', 'open': 'ON', 'shut': 'OFF'},

@@ -5,7 +5,7 @@
 from random import Random
 import time
 
-from coordinator_bench import Group, ROBOT
+from coordinator_rig import Group, ROBOT
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
 from robot_swarm_orch.coordinator.replica import Replica

@@ -8,7 +8,7 @@ import json
 from random import Random
 
 from chronicle_rig import any_event, Fold, robots, START_MS
-from coordinator_bench import Group, ring_site, ROBOT
+from coordinator_rig import Group, ring_site, ROBOT
 from hypothesis import given, HealthCheck, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig

@@ -10,7 +10,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from coordinator_bench import move  # noqa: E402,I100
+from coordinator_rig import move  # noqa: E402,I100
 from read_group import ReadGroup  # noqa: E402
 from robot_swarm_orch import srv  # noqa: E402
 from robot_swarm_orch.client.port import (  # noqa: E402

@@ -2,13 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot before a door or conveyor: `swarm why` names it, and what it says of itself."""
 
-from pathlib import Path
-import sys
-
 from robot_swarm_orch.site import load_site
 
-sys.path.insert(0, str(Path(__file__).parent))
-from staged_fleet import Staged  # noqa: E402
+from staged_fleet import Staged
 
 HALL = load_site({
     'name': 'hall', 'nodes': {'p': [-3, 0], 'a': [0, 0], 'd1': [4, 0], 'b': [8, 0], 's': [11, 0]},

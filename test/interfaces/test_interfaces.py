@@ -2,15 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """What others build on is as it was: names, types, QoS, parameters, message definitions."""
 
-from pathlib import Path
-import sys
-
 import pytest
 import yaml
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-sys.path.insert(0, str(Path(__file__).parent))
 import interface_snapshot as snapshot  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A node under Nav2's lifecycle manager keeps the bond that the manager waits for."""
 
-from pathlib import Path
 import sys
 from types import SimpleNamespace
 
@@ -13,7 +12,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from lifecycle_msgs.srv import ChangeState  # noqa: E402,I100
 from robot_swarm_orch.nodes.process.bond import bond_of  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 
 CONFIGURE, ACTIVATE, DEACTIVATE = 1, 3, 4

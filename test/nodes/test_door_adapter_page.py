@@ -4,7 +4,6 @@
 
 from pathlib import Path
 import re
-import sys
 import time
 from types import SimpleNamespace
 
@@ -20,7 +19,6 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN, SHUT  # noqa: E402
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))
 from free_domains import free_domain  # noqa: E402,I100
 
 pytestmark = pytest.mark.dds

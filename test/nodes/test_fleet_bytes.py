@@ -4,8 +4,6 @@
 
 from dataclasses import replace
 from math import inf
-from pathlib import Path
-import sys
 
 from hypothesis import given, settings, strategies as st
 import pytest
@@ -22,7 +20,6 @@ from robot_swarm_orch.types import Grant, GrantStatus, Vow  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 import wire_values as v  # noqa: E402,I100
 
 SEEDED = settings(max_examples=200, deadline=None, derandomize=True)

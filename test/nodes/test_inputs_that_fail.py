@@ -12,7 +12,6 @@ from dataclasses import replace
 from math import cos, inf, nan, sin
 from pathlib import Path
 import re
-import sys
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
 
@@ -32,7 +31,6 @@ from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa:
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from std_msgs.msg import Bool, Header  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from input_rig import BEAMS, InputRig  # noqa: E402,I100
 
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'safety.md'

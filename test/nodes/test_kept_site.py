@@ -2,19 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """A coordinator that is started with a changed site file goes on with the log's own site."""
 
-from pathlib import Path
 from random import Random
-import sys
 
+from coordinator_rig import ring_site, ROBOT
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.errors import OtherSite
 from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.raft import MemoryStore
-
-sys.path.append(str(Path(__file__).resolve().parents[1] / 'coordinator'))
-from coordinator_bench import ring_site, ROBOT  # noqa: E402,I100
 
 OLD, NEW = ring_site(12), ring_site(16)
 

@@ -8,7 +8,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from coordinator_bench import move, ring_site  # noqa: E402,I100
+from coordinator_rig import move, ring_site  # noqa: E402,I100
 from read_group import ReadGroup  # noqa: E402
 from robot_swarm_orch.msg import LoadPlace  # noqa: E402
 from robot_swarm_orch.srv import FindLoads, FindOrders  # noqa: E402

@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Models on their way to cameras, without DDS: tried, taken, undone, refused, kept."""
 
-from pathlib import Path
-import sys
 from types import SimpleNamespace
 
 import numpy as np
@@ -24,7 +22,6 @@ from robot_swarm_orch.security.file_signatures import private_key, signature_of 
 from robot_swarm_orch.types import Image, Motion, Odometry, Pose  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from model_files import digest_of, key_pair, lane_model  # noqa: E402,I100
 from robot_swarm_orch.perception.model_loading import load_model  # noqa: E402
 

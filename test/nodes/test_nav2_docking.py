@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The client of Nav2's docking server, against action servers made here, over real DDS."""
 
-from pathlib import Path
 import sys
 from time import monotonic
 
@@ -21,7 +20,6 @@ from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking  # noqa: E402
 from robot_swarm_orch.site.vehicles.dock import Dock  # noqa: E402
 from robot_swarm_orch.types import LoadStatus, STANDSTILL  # noqa: E402
 
-sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))
 from free_domains import free_domain  # noqa: E402,I100
 
 

@@ -17,7 +17,6 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, Mode, Order, OrderKind, OrderState  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Watcher  # noqa: E402,I100
 from test_nav2_shaped_robot import MixedFleet, ROBOT  # noqa: E402
 

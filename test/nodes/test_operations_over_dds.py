@@ -13,7 +13,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from coordinator_bench import ring_site  # noqa: E402,I100
+from coordinator_rig import ring_site  # noqa: E402,I100
 from fleet_rig import Fleet, PATIENCE_S, PATIENT, running, VOTERS, Watcher  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.site.loading import unpacked  # noqa: E402

@@ -5,8 +5,6 @@
 from dataclasses import replace
 from importlib.util import find_spec
 import json
-from pathlib import Path
-import sys
 
 import pytest
 
@@ -16,7 +14,6 @@ if find_spec('mujoco') is None:
                 allow_module_level=True)
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-sys.path.insert(0, str(Path(__file__).parent))
 from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402

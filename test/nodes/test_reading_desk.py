@@ -9,7 +9,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from chronicle_rig import Fold  # noqa: E402,I100
-from coordinator_bench import move  # noqa: E402
+from coordinator_rig import move  # noqa: E402
 from read_group import ReadGroup  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle  # noqa: E402
 from robot_swarm_orch.coordinator.event_log.chronicle_file import (  # noqa: E402

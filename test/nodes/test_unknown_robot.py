@@ -4,8 +4,6 @@
 
 from dataclasses import replace
 from math import cos, inf, nan, pi, radians, sin
-from pathlib import Path
-import sys
 from types import SimpleNamespace
 
 import numpy as np
@@ -23,7 +21,6 @@ from robot_swarm_orch.nodes.robot.robot_health import condition_of  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from scipy.spatial.transform import Rotation  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from input_rig import InputRig  # noqa: E402,I100
 from test_inputs_that_fail import changed  # noqa: E402
 

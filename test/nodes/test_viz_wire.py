@@ -3,8 +3,6 @@
 """Drawings become markers that RViz accepts, and come back as the same drawings."""
 
 import math
-from pathlib import Path
-import sys
 
 import numpy as np
 import pytest
@@ -25,7 +23,6 @@ from robot_swarm_orch.viz.shapes import Drawing, Kind, Shape  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 from visualization_msgs.msg import Marker, MarkerArray  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'viz'))
 from viz_values import report, SITE, view  # noqa: E402,I100
 
 HEADER = Header(frame_id='map')

@@ -4,8 +4,6 @@
 
 from dataclasses import replace
 from math import nan
-from pathlib import Path
-import sys
 
 from hypothesis import given, settings, strategies as st
 import pytest
@@ -21,7 +19,6 @@ from robot_swarm_orch.raft import Append, Entry, Vote  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent))
 from wire_values import NODE_COUNT, SITE, VALUES  # noqa: E402
 
 

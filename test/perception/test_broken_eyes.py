@@ -4,8 +4,6 @@
 
 from concurrent.futures import wait
 from math import inf
-from pathlib import Path
-import sys
 from threading import Event
 from types import SimpleNamespace
 
@@ -32,7 +30,6 @@ from robot_swarm_orch.types import Image, Reason  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
-sys.path.insert(0, str(Path(__file__).parent.parent / 'nodes'))
 from input_rig import InputRig  # noqa: E402,I100
 from robot_swarm_orch.perception.model_loading import load_model  # noqa: E402
 from test_blind_images import vignette  # noqa: E402

@@ -3,8 +3,6 @@
 """Output layouts of real exporters: a person ahead is found, or the model is rejected."""
 
 from math import pi
-from pathlib import Path
-import sys
 
 import numpy as np
 import pytest
@@ -13,8 +11,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
 from robot_swarm_orch.perception.onboard.output_decoding import OutputDecoder
 
-sys.path.insert(0, str(Path(__file__).parent))
-from test_detector import detector, look, model_file, NAMES, PICTURE  # noqa: E402,I100
+from test_detector import detector, look, model_file, NAMES, PICTURE
 
 # One person, in a model input of 320 x 256 px.
 CENTRE, CORNERS = (160, 168, 40, 80), (140, 128, 180, 208)

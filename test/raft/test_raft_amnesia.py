@@ -3,8 +3,8 @@
 """What a replica with an empty disk may do (raft/amnesia.py), rule by rule."""
 
 import pytest
-from raft_bench import accept, drain, entries, leading, lone_raft
 from raft_harness import Cluster
+from raft_rig import accept, drain, entries, leading, lone_raft
 from robot_swarm_orch.raft import (
     Append, AppendReply, FileStore, HardState, MemoryStore, NOOP, PreVote, PreVoteReply, Role,
     TimeoutNow, Vote, VoteReply)

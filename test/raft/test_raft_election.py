@@ -3,7 +3,7 @@
 """One replica and its elections, rule by rule."""
 
 import pytest
-from raft_bench import drain, lone_raft
+from raft_rig import drain, lone_raft
 from robot_swarm_orch.errors import ConfigError, InvariantError
 from robot_swarm_orch.raft import (
     Append, AppendReply, Entry, HardState, NOOP, NotLeader, PreVote, PreVoteReply, RaftConfig,

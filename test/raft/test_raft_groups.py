@@ -6,8 +6,8 @@ from contextlib import suppress
 from dataclasses import replace
 
 import pytest
-from raft_bench import accept, chunk, drain, leading, lone_raft, MEMBERS, state_at
 from raft_harness import Cluster, Faults
+from raft_rig import accept, chunk, drain, leading, lone_raft, MEMBERS, state_at
 from robot_swarm_orch.raft import (
     Append, AppendReply, CONFIG, decode, Entry, FileStore, MembershipRefused, MemoryStore,
     NotLeader, PreVote, Role, TimeoutNow, Vote)

@@ -5,9 +5,9 @@
 import math
 
 import pytest
-from raft_bench import lone_raft
 from raft_harness import Cluster, Faults, Machine
 from raft_judge import PromiseBroken
+from raft_rig import lone_raft
 from robot_swarm_orch.errors import InvariantError, SwarmError
 from robot_swarm_orch.raft import Append, HardState, MemoryStore, Role
 from robot_swarm_orch.raft import leader as leader_module

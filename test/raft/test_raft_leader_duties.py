@@ -5,7 +5,7 @@
 import random
 
 import pytest
-from raft_bench import (
+from raft_rig import (
     accept, chunk, drain, entries, leading, lone_raft, MEMBERS, state_at, VOTERS)
 from robot_swarm_orch.raft import (
     Append, AppendReply, HardState, InstallSnapshot, NOOP, NORMAL, NotLeader, Raft, RaftConfig,

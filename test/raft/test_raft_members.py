@@ -5,7 +5,7 @@
 import random
 
 import pytest
-from raft_bench import accept, chunk, drain, entries, leading, lone_raft, MEMBERS, state_at
+from raft_rig import accept, chunk, drain, entries, leading, lone_raft, MEMBERS, state_at
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import (
     Append, AppendReply, CONFIG, Entry, HardState, Members, MembershipRefused, NotLeader, PreVote,

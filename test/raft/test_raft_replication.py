@@ -3,7 +3,7 @@
 """Replication and commitment: followers and leaders one at a time, rule by rule."""
 
 import pytest
-from raft_bench import accept, drain, entries, leading, lone_raft
+from raft_rig import accept, drain, entries, leading, lone_raft
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.raft import (
     Append, AppendReply, HardState, may_precede_save, PreVoteReply, Role, VoteReply)

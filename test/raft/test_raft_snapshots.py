@@ -5,7 +5,7 @@
 import random
 
 from hypothesis import given, settings, strategies as st
-from raft_bench import accept, chunk, drain, leading, lone_raft, state_at
+from raft_rig import accept, chunk, drain, leading, lone_raft, state_at
 from robot_swarm_orch.raft import AppendReply, InstallSnapshot, Role, SnapshotReply
 
 STATE = state_at(10, b'0123456789')

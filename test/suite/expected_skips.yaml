@@ -16,7 +16,7 @@
   message: comes with Nav2
   why: nav2_msgs and bond are not among the wheels.
 
-- tests: test/bench/test_traffic_peers.py::*
+- tests: test/benchmarks/test_traffic_peers.py::*
   message: pypibt is not installed
   why: A planner that only a benchmark compares with; it is installed from its repository.
 - tests: test/vda5050/test_schemas.py::*

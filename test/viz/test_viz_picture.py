@@ -3,8 +3,6 @@
 """A picture shows what is on the stage, where it is, and nothing that was removed."""
 
 from dataclasses import replace
-from pathlib import Path
-import sys
 
 import cv2
 import numpy as np
@@ -17,7 +15,6 @@ from robot_swarm_orch.viz.shapes import Drawing, Kind, MODES, Shape
 from robot_swarm_orch.viz.stage import Stage
 
 pytest.importorskip('matplotlib', reason='pictures need matplotlib')
-sys.path.insert(0, str(Path(__file__).parent))
 from viz_values import NODE, report, SITE  # noqa: E402,I100
 
 

@@ -2,9 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Map and roadmap say what the site file says."""
 
-from pathlib import Path
-import sys
-
 import numpy as np
 import pytest
 from robot_swarm_orch.bringup import default_site_file
@@ -13,8 +10,7 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.viz.roadmap import FREE, occupancy, OCCUPIED, roadmap, UNKNOWN
 from robot_swarm_orch.viz.shapes import Kind
 
-sys.path.insert(0, str(Path(__file__).parent))
-from viz_values import SITE  # noqa: E402,I100
+from viz_values import SITE
 
 
 def cell(grid, x_m, y_m):

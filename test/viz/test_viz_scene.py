@@ -5,8 +5,6 @@
 from collections import Counter
 from dataclasses import replace
 import math
-from pathlib import Path
-import sys
 
 import pytest
 from robot_swarm_orch.bringup import default_site_file
@@ -17,8 +15,7 @@ from robot_swarm_orch.types import Mode, Pose, Reason
 from robot_swarm_orch.viz.scene import REMOVALS, Scene, SEARCHES_AT_ONCE
 from robot_swarm_orch.viz.shapes import Kind, MODES, SEVERE
 
-sys.path.insert(0, str(Path(__file__).parent))
-from viz_values import NODE, nodes, report, SITE, view  # noqa: E402,I100
+from viz_values import NODE, nodes, report, SITE, view
 
 
 @pytest.fixture

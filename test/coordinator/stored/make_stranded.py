@@ -12,7 +12,7 @@ import json
 from pathlib import Path
 import sys
 
-from coordinator_bench import Group, move
+from coordinator_rig import Group, move
 from robot_swarm_orch import types
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.raft import FileStore
