@@ -7,9 +7,9 @@ import { sentence } from './wording.js';
 /**
  * The active alerts, which the gateway pushes, and what an operator can do with one.
  *
- * @typedef {{alert_id: string, kind: string, severity: 'critical' | 'warning', title: string, cause: string,
- *   action: string, robot: string | null, source: string | null, raised: string, ended: string | null,
- *   acknowledged: string | null, acknowledged_by: string | null, reason: string | null,
+ * @typedef {{alert_id: string, kind: string, severity: 'critical' | 'warning', title: string,
+ *   operator_cause: string, operator_action: string, robot: string | null, source: string | null, raised: string,
+ *   ended: string | null, acknowledged: string | null, acknowledged_by: string | null, reason: string | null,
  *   reason_by: string | null}} Alert
  * @typedef {import('./desk.js').Desk} Desk
  */
@@ -41,13 +41,13 @@ export class Alerts {
   }
 
   /** Why it was raised; '' if nobody said. People's own words stay as they are. @param {Alert} alert */
-  why({ kind, cause, reason, reason_by: by, source }) {
+  why({ kind, operator_cause: cause, reason, reason_by: by, source }) {
     const added = reason && (by === source ? reason : `${reason} (${by})`);
     return kind === 'stall' ? sentence(cause) : [cause, added].filter(Boolean).join('; ');
   }
 
   /** @param {Alert} alert */
-  action({ action }) {
+  action({ operator_action: action }) {
     return sentence(action);
   }
 

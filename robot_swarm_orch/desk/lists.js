@@ -52,7 +52,7 @@ function ofFleet(desk) {
     }, 2, `Queue full: ${waiting} waiting, new orders are rejected`)] : [],
     ...active.filter(({ kind }) => kind === 'stall').map((alert) => row(
       alert.robot ?? '', () => desk.chooseByName(alert.robot), 2,
-      `Stuck because ${alert.cause}. ${alerts.action(alert)}`))];
+      `Stuck because ${alert.operator_cause}. ${alerts.action(alert)}`))];
 }
 
 /** @param {Desk} desk */

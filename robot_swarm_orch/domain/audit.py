@@ -15,6 +15,7 @@ from typing import Any, Dict, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain.command_descriptor import Descriptor
 from robot_swarm_orch.domain.operator_commands import Blockage, descriptor_of, Takeover, Together
+from robot_swarm_orch.domain.reasons import Code, INFO, ReasonTable, WARNING
 
 COMMANDS = ('stops', 'closures', 'robots', 'orders', 'stock', 'site', 'rejected', 'other')
 """Categories of operator commands."""
@@ -36,6 +37,28 @@ _RESULT_MAX = 200
 
 Cursor = Tuple[int, int, int]
 """Where a record is in the trail: (ROS time [ms], log index, position in the entry)."""
+
+
+class NoteTopic(ReasonTable):
+    """The `what` of a note. The log stores the sentence, so never reword one."""
+
+    SIGN_IN = Code(INFO, 'sign in', 'Signed in {result}')
+    SIGN_OUT = Code(INFO, 'sign out', 'Signed out')
+    ACKNOWLEDGE = Code(INFO, 'acknowledged: {titles}', 'Acknowledged: {titles}')
+    SAVE_TEMPLATE = Code(INFO, 'saved the order template {name}',
+                         'Saved the order template {name}')
+    DELETE_TEMPLATE = Code(INFO, 'deleted the order template {name}',
+                           'Deleted the order template {name}')
+    REASON = Code(INFO, REASON_FOR + '{subject}')
+
+
+class NoteResult(ReasonTable):
+    """The `result` of a note, which is stored in the same way."""
+
+    REFUSED = Code(WARNING, 'refused{rest}')
+    UNCONFIRMED = Code(
+        WARNING, '{obeyed:d} of {asked:d} robots confirmed{when}; not confirmed: {robots}')
+    CONFIRMED = Code(INFO, '{obeyed:d} of {asked:d} robots confirmed{when}')
 
 
 @dataclass(frozen=True)

@@ -4,6 +4,7 @@
 
 import asyncio
 import json
+from pathlib import Path
 
 from gateway_rig import GatewayRig
 import pytest
@@ -11,7 +12,8 @@ from robot_swarm_orch.client.port import GetLog, LogPage
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.alerts.book import AlertBook, Condition, ENDED_KEPT
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
-from robot_swarm_orch.gateway.alerts.store import read_alerts
+from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
+from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.types import LogLine
 import virtual_fleet
@@ -125,6 +127,19 @@ def test_a_history_that_cannot_be_read_is_kept_aside(tmp_path, content):
     (tmp_path / 'alerts.json').write_text(content)
     assert read_alerts(tmp_path / 'alerts.json') == []
     assert (tmp_path / 'alerts.json.unreadable').read_text() == content
+
+
+def test_the_history_of_an_earlier_release_gets_codes_and_keeps_its_bytes_and_texts(rig, tmp_path):
+    path = tmp_path / 'alerts.json'
+    stored = Path(__file__).with_name('alerts_version_1.json').read_bytes()
+    path.write_bytes(stored)
+    history = read_alerts(path)
+    write_alerts(path, history)
+    assert path.read_bytes() == stored
+    stall, fault = tell_alerts(rig.gateway.alerts, history).alerts
+    assert (stall.reason_code, fault.reason_code) == ('no_room', 'stale_scan')
+    assert '`swarm map check' in stall.action and fault.operator_action == fault.action
+    assert stall.operator_action == 'if it lasts, drive one robot aside manually'
 
 
 def test_a_load_is_found_by_any_name(rig):

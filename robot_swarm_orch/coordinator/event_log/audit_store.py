@@ -18,8 +18,8 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.wording import who_of
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.audit import (
-    AuditQuery, AuditRecord, REASON_FOR, record_subject, ROUTINE, stop_subject, StopNote,
-    subject_in)
+    AuditQuery, AuditRecord, NoteResult, NoteTopic, record_subject, ROUTINE, stop_subject,
+    StopNote, subject_in)
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
 from robot_swarm_orch.types import Outcome
 
@@ -114,14 +114,14 @@ class AuditStore:
             json.dumps(record.details), json.dumps(record.reasons), subject))
 
     def _add_note(self, record: AuditRecord, note: events.Noted) -> None:
-        stop = StopNote.of(note.what, note.result)
+        stop, topic = StopNote.of(note.what, note.result), NoteTopic.read(note.what)
         if stop is not None:
             self._add_stop(stop, stop.record(record.who, *record.cursor))
-        elif note.what.startswith(REASON_FOR):
-            self._add_reason(record, note.what.removeprefix(REASON_FOR), note.result)
-        elif note.result.startswith('refused'):
+        elif topic.code is NoteTopic.REASON:
+            self._add_reason(record, topic.args['subject'], note.result)
+        elif NoteResult.read(note.result).code is NoteResult.REFUSED:
             self._insert(replace(record, category='rejected'))
-        elif note.what in ('sign in', 'sign out'):
+        elif topic.code in (NoteTopic.SIGN_IN, NoteTopic.SIGN_OUT):
             self._insert(replace(record, category='logins'))
         else:
             self._insert(record)
@@ -145,7 +145,7 @@ class AuditStore:
             ).fetchone()
         if same is None:
             self._insert(record, subject)
-        elif 'confirmed' in stop.result:  # only its sender knows who obeyed
+        elif 'obeyed' in NoteResult.read(stop.result).args:  # only its sender knows that
             self._db.execute(f'UPDATE audit SET who = ?, details = ? WHERE {_AT}',
                              (record.who, json.dumps(record.details), *same))
 

@@ -97,7 +97,7 @@ export function mount(root, desk) {
       el('tbody', {}, ...records.map((record) => el(
         'tr', { 'data-state': URGENT.includes(record.action) ? 'bad' : null },
         ...[dateTime(record.time), record.who || (record.action === 'release' ? 'Not recorded' : 'System'),
-          record.text, record.reason || reasonButton(record),
+          record.operator_text || record.text, record.reason || reasonButton(record),
         ].map((cell, at) => el('td', { 'data-title': titles[at] }, cell))))));
   }
 

@@ -8,7 +8,8 @@ import { Refused } from '../link.js';
  * What the pages of robots, audit trail and reports share.
  *
  * @typedef {{record: string | null, time: string, who: string, category: string, action: string,
- *   target: string, robot: string, text: string, reason: string, stop: string | null}} AuditRecord
+ *   target: string, robot: string, text: string, operator_text: string, reason: string,
+ *   stop: string | null}} AuditRecord
  */
 
 useStyle(new URL('records.css', import.meta.url));

@@ -171,7 +171,8 @@ export class RobotPage {
     const { ended, records } = this.known;
     const items = [
       ...(records ?? []).map((record) => ({ time: record.time, content: [
-        record.text, el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
+        record.operator_text || record.text,
+        el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
       ...(ended ?? []).map((order) => ({ time: order.ended_at ?? '', content: [
         `${stateLabel(order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
     ].filter(({ time }) => time).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, HISTORY_MAX);

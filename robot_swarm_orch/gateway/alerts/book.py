@@ -24,7 +24,7 @@ class Condition:
     identity: tells it from others of its kind, and is the same at every gateway. delay_s: it
     raises an alert after lasting this long, and ends it after being gone this long. since_s: when
     it began, 0 if unknown. stop_id: the id of a stop, or of its oldest repeat. reason_code: which
-    fault of a robot, or which cause of a stall.
+    fault of a robot, or which cause of a stall; it is not stored.
     """
 
     kind: str

@@ -4,6 +4,7 @@
 
 from typing import Iterable, Iterator, Optional
 
+from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.domain.stalls import CAUSES
 from robot_swarm_orch.gateway.alerts.book import Condition
@@ -20,12 +21,21 @@ KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
 _BATTERY_LOW = 0.1
+_BATTERY = 'has a low battery', 'Check that a charger is free and reachable.'
 
 QUORUM_LOST = Condition(
     NO_QUORUM, '', CRITICAL, 'Fleet control is down',
     'Call IT to restart the coordinators or repair the network.',
     'Too few coordinators are reachable, so robots stop and no orders are accepted',
     delay_s=1.0)  # the fleet status has been missing for three seconds by then
+
+
+def stored_reason_code(stored: Condition) -> str:
+    """Return the reason code of a condition from the alert history, which holds only its texts."""
+    if stored.kind == STALL:
+        return StallCause.read(stored.cause).code.name
+    codes = {state.alert[0]: why.name.lower() for why, state in OF_REASON.items() if state.alert}
+    return {**codes, _BATTERY[0]: 'battery'}.get(stored.title.removeprefix(f'{stored.robot} '), '')
 
 
 def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:
@@ -65,8 +75,7 @@ def of_report(report: Report) -> Optional[Condition]:
     state = None if report.mode == Mode.MANUAL else OF_REASON.get(report.safety)
     fault, code = state.alert if state else None, report.safety.name.lower()
     if fault is None and report.battery < _BATTERY_LOW:
-        fault = 'has a low battery', 'Check that a charger is free and reachable.'
-        code = 'battery'
+        fault, code = _BATTERY, 'battery'
     return fault and Condition(
         ROBOT_FAULT, f'{report.robot} {fault[0]}', WARNING, f'{report.robot} {fault[0]}', fault[1],
         robot=report.robot, delay_s=_DELAY_S, reason_code=code)
@@ -78,8 +87,7 @@ def of_explanation(why: Document) -> Iterator[Condition]:
         if cause['kind'] == 'stalled':
             found = cause['arguments']['why']
             yield Condition(STALL, cause['who'], WARNING, f'{cause["who"]} is stuck',
-                            cause['operator_remedy'],
-                            CAUSES[found['code']](**found['arguments']).operator_text,
+                            cause['remedy'], CAUSES[found['code']](**found['arguments']),
                             cause['who'], reason_code=found['code'])
     for name in why.get('offline_coordinators', ()):
         yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} is offline',

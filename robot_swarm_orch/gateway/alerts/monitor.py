@@ -16,7 +16,7 @@ from typing import Callable, List, Optional, Sequence
 
 from robot_swarm_orch.client.port import FleetPort, GetLog, NoConsensus
 from robot_swarm_orch.client.simulation import age_scale, is_paused
-from robot_swarm_orch.domain.audit import REASON_FOR, stop_subject
+from robot_swarm_orch.domain.audit import NoteTopic, stop_subject
 from robot_swarm_orch.gateway.alerts import conditions as found
 from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition, ID_PATTERN
 from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
@@ -33,8 +33,6 @@ _CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 2.0
 # A gateway that has just started needs this long to discover the fleet [s].
 _DISCOVERY_S = 15.0
 _BELIEVED_S = 30 * 86400.0
-# How `what` of an audit note begins: before titles, with the alerts' ids as result; before an id.
-_ACKNOWLEDGED, _EXPLAINED = 'acknowledged: ', REASON_FOR + stop_subject('')
 _IDS_PER_NOTE = 8
 _LINES, _PAGES_MAX = 500, 4
 
@@ -111,7 +109,8 @@ class AlertMonitor:
         for first in range(0, len(fresh), _IDS_PER_NOTE):
             some = fresh[first:first + _IDS_PER_NOTE]
             self._gate.keep_note(
-                caller, _ACKNOWLEDGED + '; '.join(one.condition.title for one in some),
+                caller, NoteTopic.ACKNOWLEDGE(titles='; '.join(
+                    one.condition.title for one in some)),
                 ' '.join(one.alert_id for one in some))
         await self.save()
 
@@ -167,12 +166,12 @@ class AlertMonitor:
 
     def _take_note(self, line: LogLine) -> None:
         note = object_in(line.json)
-        what, result = note['what'], note['result']
-        if what.startswith(_EXPLAINED):
+        topic, result = NoteTopic.read(note['what']), note['result']
+        if topic.code is NoteTopic.REASON:
             for alert in self.book.alerts():
-                if what == _EXPLAINED + alert.condition.stop_id:
+                if topic.args['subject'] == stop_subject(alert.condition.stop_id):
                     self.book.give_reason(alert, result, line.who)
-        elif what.startswith(_ACKNOWLEDGED):
+        elif topic.code is NoteTopic.ACKNOWLEDGE:
             for alert in filter(None, self.book.find(re.findall(ID_PATTERN, result))):
                 self.book.acknowledge(alert, line.who, self._gate.wall_clock())
 

@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The file with a gateway's alerts."""
 
-from dataclasses import asdict, fields
+from dataclasses import asdict, fields, replace
 import json
 from pathlib import Path
 from typing import cast, List, Sequence, Union
 
 from robot_swarm_orch.gateway.alerts.book import Alert, Condition
+from robot_swarm_orch.gateway.alerts.conditions import stored_reason_code
 from robot_swarm_orch.gateway.supervision import LOG
 from robot_swarm_orch.util.atomic_files import write_whole
 
@@ -27,6 +28,8 @@ def read_alerts(path: Path) -> List[Alert]:
             for field in fields(record):
                 if not isinstance(getattr(record, field.name), cast(type, field.type)):
                     raise TypeError(f'{field.name} has the wrong type')
+        for one in alerts:
+            one.condition = replace(one.condition, reason_code=stored_reason_code(one.condition))
         return alerts
     except (FileNotFoundError, NotADirectoryError):
         return []
@@ -44,5 +47,7 @@ def read_alerts(path: Path) -> List[Alert]:
 def write_alerts(path: Path, alerts: Sequence[Alert]) -> None:
     """Replace the file; raises OSError."""
     path.parent.mkdir(parents=True, exist_ok=True)
-    write_whole(path, json.dumps(
-        {'version': VERSION, 'alerts': [asdict(one) for one in alerts]}).encode())
+    rows = [asdict(one) for one in alerts]
+    for row in rows:  # earlier releases reject a field that they do not know
+        del row['condition']['reason_code']
+    write_whole(path, json.dumps({'version': VERSION, 'alerts': rows}).encode())

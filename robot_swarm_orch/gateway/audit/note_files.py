@@ -12,7 +12,7 @@ from pathlib import Path
 import secrets
 from typing import List, Sequence
 
-from robot_swarm_orch.domain.audit import REASON_FOR, StopNote
+from robot_swarm_orch.domain.audit import NoteTopic, StopNote
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.supervision import LOG, Trouble
 from robot_swarm_orch.util.atomic_files import write_whole
@@ -48,7 +48,8 @@ class NoteFiles:
     def save(self, notes: Sequence[AuditNote]) -> None:
         """Store the stops and reasons among some notes, in place of those before."""
         rows = [(note.what, note.result, note.operator_id) for note in notes
-                if note.what.startswith(REASON_FOR) or StopNote.of(note.what, note.result)]
+                if NoteTopic.read(note.what).code is NoteTopic.REASON
+                or StopNote.of(note.what, note.result)]
         try:
             if rows:
                 self._folder.mkdir(parents=True, exist_ok=True)

@@ -5,7 +5,7 @@
 import re
 from typing import Any, Callable, Dict, Mapping, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.domain.audit import AuditRecord, FLEET
+from robot_swarm_orch.domain.audit import AuditRecord, FLEET, NoteResult, NoteTopic
 from robot_swarm_orch.domain.command_descriptor import Kind
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
@@ -13,20 +13,13 @@ from robot_swarm_orch.domain.order_reasons import for_operator
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
 from robot_swarm_orch.site.node_names import node_name
+from robot_swarm_orch.stops.overview import NO_REASON
 from robot_swarm_orch.types import OrderKind, Outcome
 from robot_swarm_orch.util.wording import first_few
 
 _NAMES_MAX = 4
-# What clients write when nobody gave a reason.
-_NO_REASON = ('from the web UI', 'via the gateway')
-_CONFIRMED = re.compile(r'(\d+) of (\d+) robots confirmed[^;]*(?:; not confirmed: (.*))?').match
+_ERROR_CODE = re.compile(r' \[[a-z_-]+\]$')
 
-# Notes of other parts of the gateway: `what` and `result` on two lines, action, words.
-_NOTES = (
-    ('sign in\n(.*)', 'sign_in', 'Signed in {}'), ('sign out\n.*', 'sign_out', 'Signed out'),
-    ('acknowledged: (.*)\n.*', 'acknowledge', 'Acknowledged: {}'),
-    ('saved the order template (.*)\ndone', 'save_template', 'Saved the order template {}'),
-    ('deleted the order template (.*)\ndone', 'delete_template', 'Deleted the order template {}'))
 _REQUESTS: Tuple[Tuple[str, str], ...] = (
     *((f'POST /(?:robots|areas|places|orders)/([^/]+)/{name}', one.attempt or f'{name} {{}}')
       for name, one in DESCRIPTORS.items()),
@@ -49,12 +42,14 @@ class Words(NamedTuple):
     What was done.
 
     action: for programs, such as `close`. target: the robot, area, place or order; '' for the
-    fleet. text: for people, without who did it.
+    fleet. text: for people, without who did it. operator_text: the same in an operator's words,
+    if it quotes the fleet.
     """
 
     action: str
     target: str
     text: str
+    operator_text: str = ''
 
 
 def reason_of(record: AuditRecord) -> str:
@@ -62,7 +57,7 @@ def reason_of(record: AuditRecord) -> str:
     own = record.details.get('why') or record.details.get('note') or ''
     added = [text if who == record.who else f'{text} (added by {who})'
              for who, text in record.reasons]
-    return '; '.join([own] * (own not in ('', *_NO_REASON)) + added)
+    return '; '.join([own] * (own not in ('', *NO_REASON)) + added)
 
 
 class Wording:
@@ -119,10 +114,10 @@ def _release(robot: str, details: _Details) -> Words:
 
 
 def _unconfirmed(details: _Details) -> str:
-    found = _CONFIRMED(details['result'])
-    if found and found[3]:
-        return f'. Not confirmed by {found[3]}'
-    return '. No robot confirmed it' if found and found[1] == '0' else ''
+    result = NoteResult.read(details['result'])
+    if result.code is NoteResult.UNCONFIRMED:
+        return f'. Not confirmed by {result.args["robots"]}'
+    return '. No robot confirmed it' if result.args.get('obeyed') == 0 else ''
 
 
 def _submission(robot: str, details: _Details) -> Words:
@@ -138,30 +133,30 @@ def _submission(robot: str, details: _Details) -> Words:
 
 
 def _note(_: str, details: _Details) -> Words:
-    what, result = details['what'], details['result']
-    if not result.startswith('refused'):
-        for pattern, action, words in _NOTES:
-            found = re.fullmatch(pattern, f'{what}\n{result}', re.DOTALL)
-            if found:
-                return Words(action, '', words.format(*found.groups()))
+    what, result = details['what'], NoteResult.read(details['result'])
+    if result.code is not NoteResult.REFUSED:
+        topic = NoteTopic.read(what)
+        if topic.code.operator != topic.code.text:
+            return Words(topic.code.name, '',
+                         topic.code.operator.format(result=result, **topic.args))
         return Words('note', '', what[:1].upper() + what[1:] + (f': {result}' if result else ''))
     for pattern, words in _REQUESTS:
         found = re.fullmatch(pattern, what.replace(' /v1/', ' /', 1))
         if found:
             what = words.format(*found.groups())
             break
-    return Words('rejected', '',
-                 f'Tried to {what}, which was rejected{_why(result.partition(": ")[2])}')
-
-
-def _why(reason: str) -> str:
-    return reason and f': {for_operator(words_of(reason))}'
+    text, rest = f'Tried to {what}, which was rejected', result.args['rest']
+    whom, colon, why = rest.partition(': ')
+    return Words('rejected', '', text + _ERROR_CODE.sub('', rest),
+                 text + whom + colon + for_operator(words_of(why)))
 
 
 def _failure(robot: str, details: _Details) -> Words:
     text = (f'{robot} cannot tell whether its pick or drop succeeded'
             if details['outcome'] == Outcome.IN_DOUBT else f'{robot} could not finish a step')
-    return Words('failure', robot, text + _why(details['reason']))
+    why = details['reason']
+    text += ': ' if why else ''
+    return Words('failure', robot, text + why, text + for_operator(words_of(why)))
 
 
 # Records that are no operator commands; those have their text in their descriptors.

@@ -5,8 +5,9 @@
 from typing import Annotated, Iterable, List, Sequence
 
 from fastapi import Path, Query, Request
+from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.gateway.alerts.book import Alert
-from robot_swarm_orch.gateway.alerts.conditions import STOP
+from robot_swarm_orch.gateway.alerts.conditions import STALL, STOP
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
@@ -72,10 +73,12 @@ def tell_alerts(monitor: AlertMonitor, alerts: Iterable[Alert]) -> ToldAlerts:
 
 def _tell(alert: Alert) -> ToldAlert:
     about = alert.condition
+    why = StallCause.read(about.cause if about.kind == STALL else '')
     return ToldAlert(
         alert_id=alert.alert_id, kind=about.kind, severity=about.severity, title=about.title,
         cause=about.cause, action=about.action, robot=about.robot or None,
         source=about.source or None, raised=moment(alert.raised_s), ended=moment(alert.ended_s),
         acknowledged=moment(alert.acknowledged_s), acknowledged_by=alert.acknowledged_by or None,
         reason=alert.reason or None, reason_by=alert.reason_by or None,
-        reason_code=about.reason_code or None)
+        reason_code=about.reason_code or None, operator_cause=why.operator_text or about.cause,
+        operator_action=why.remedy(True) or about.action)

@@ -53,6 +53,7 @@ class ToldRecord(BaseModel):
     target: str = Field(description='the robot, area, place or order; empty: the fleet, or many')
     robot: str
     text: str = Field(description='what was done')
+    operator_text: str = Field('', description="`text` in an operator's words; empty: the same")
     reason: str
     stop: Optional[str] = Field(description='id of the emergency stop, if it is one')
     nodes: List[str] = Field([], description='the nodes that were blocked or unblocked, by name')

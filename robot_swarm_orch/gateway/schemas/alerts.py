@@ -41,6 +41,8 @@ class ToldAlert(BaseModel):
     title: str
     cause: str = Field(description='empty: unknown, or not given')
     action: str = Field(description='what to do')
+    operator_cause: str = Field('', description="`cause` in an operator's words")
+    operator_action: str = Field('', description='`action` for somebody without a terminal')
     robot: Optional[str]
     source: Optional[str] = Field(description='who made the stop or raised the alarm')
     raised: Optional[str]
