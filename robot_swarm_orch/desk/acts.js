@@ -34,7 +34,7 @@ export class Acts {
   async act(done, path, body, method = 'POST', headers = {}) {
     try {
       const told = await this.link.call(method, path, body, headers);
-      note(done || told.text || 'Done');
+      note(done || told.operator_text || told.text || 'Done');
       return told;
     } catch (error) {
       return showRefusal(error);

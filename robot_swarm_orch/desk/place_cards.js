@@ -107,7 +107,7 @@ export function loadCard(desk, name, found) {
       ['Since', load.since && clockTime(load.since)], ['Reported by', load.who]]),
     Boolean(load.history?.length) && el('details', {}, el('summary', {}, 'History'), el('ol', {},
       ...(load.history ?? []).map((past) => el(
-        'li', {}, past.since && `${clockTime(past.since)}: `, whereabouts(past).replace(/^is/, 'was'))))),
+        'li', {}, past.since && `${clockTime(past.since)}: `, whereabouts(past, 'was'))))),
     isThere && !load.order_id && commands(desk, command('Move load to …', () => openOrderForm(
       desk, { kind: 'move', pick: load.place, load_id: load.load_id }), { className: 'main' })),
   ];

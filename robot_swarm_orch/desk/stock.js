@@ -36,9 +36,9 @@ export class Stock {
 }
 
 /** Where a load is, behind its name. @param {Load} load */
-export function whereabouts({ state, place, robot }) {
-  if (state === 'carried') return `is on ${robot}${place ? `, on its way to ${place}` : ''}`;
-  if (state === 'in_doubt') return `is either on ${robot} or at ${place}: please check`;
-  if (state === 'gone') return `is no longer at ${place}; its location is unknown`;
-  return `${state === 'stranded' ? 'was left' : 'is'} at ${place}`;
+export function whereabouts({ state, place, robot }, is = 'is') {
+  if (state === 'carried') return `${is} on ${robot}${place ? `, on its way to ${place}` : ''}`;
+  if (state === 'in_doubt') return `${is} either on ${robot} or at ${place}: please check`;
+  if (state === 'gone') return `${is} no longer at ${place}; its location is unknown`;
+  return `${state === 'stranded' ? 'was left' : is} at ${place}`;
 }

@@ -41,6 +41,10 @@ class Received(NamedTuple):
     payload: bytes
 
 
+class Unanswered(str):
+    """Why there is no connection, if the broker is silent rather than rejecting the client."""
+
+
 class _SupervisedClient(mqtt.Client):
     """A client whose network thread reports an exception and reconnects, instead of ending."""
 
@@ -85,7 +89,8 @@ class MqttClient:
         self._live_only = frozenset(live_only)
         self._subscribing: Dict[Optional[int], Tuple[str, ...]] = {}  # by message id
         self._denied: List[str] = []  # topics whose subscription the broker has rejected
-        self._why, self._away_s = 'no answer yet', time.monotonic()
+        self._why: str = Unanswered('no answer yet')
+        self._away_s = time.monotonic()
         is_new = config.mqtt_version == '5'
         client = self._client = _SupervisedClient(
             self._crashed, CallbackAPIVersion.VERSION2, config.client_id,
@@ -149,13 +154,14 @@ class MqttClient:
     def _disconnected(self, client: mqtt.Client, _: object, flags: mqtt.DisconnectFlags,
                       reason: ReasonCode, properties: Optional[Properties]) -> None:
         if self.is_there:
-            self._why, self._away_s = f'the connection was lost ({reason})', time.monotonic()
+            self._why = Unanswered(f'the connection was lost ({reason})')
+            self._away_s = time.monotonic()
         self.is_there = False
 
     def _failed(self, client: mqtt.Client, _: object) -> None:
         error = sys.exc_info()[1]  # the library calls this while it handles the error
         self._why = (f'TLS failed ({error}); check the certificates' if isinstance(error, SSLError)
-                     else 'no response at that address')
+                     else Unanswered('no response at that address'))
 
     def _take(self, client: mqtt.Client, _: object, message: mqtt.MQTTMessage) -> None:
         if message.retain and message.topic in self._live_only:

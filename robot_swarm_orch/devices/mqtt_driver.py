@@ -13,7 +13,7 @@ from robot_swarm_orch.devices.device_table import (
 from robot_swarm_orch.devices.fire_panels import said_in_words
 from robot_swarm_orch.devices.freshness import MAX_AGE_S, max_age_s, Message, TrackedState
 from robot_swarm_orch.devices.mqtt import BrokerConfig, MqttMessage
-from robot_swarm_orch.devices.mqtt_client import MqttClient
+from robot_swarm_orch.devices.mqtt_client import MqttClient, Unanswered
 from robot_swarm_orch.devices.request_repeats import Repeater
 from robot_swarm_orch.types import ALARM, SHUT
 from robot_swarm_orch.util.documents import Json
@@ -24,7 +24,6 @@ ALARM_HOLD_S = 60.0
 _KEEPALIVE_S = 2
 _FIELDS = {'host': 'broker', 'port': 'broker_port'}
 _QUEUE_MAX, _PAYLOAD_MAX_BYTES = 20_000, 4096
-_UNREACHABLE = ('no answer yet', 'no response', 'the connection was lost')
 
 
 class _DeviceBroker(MqttClient):
@@ -52,7 +51,7 @@ class _DeviceBroker(MqttClient):
     def fault(self, topics: Iterable[str]) -> str:
         """Return why nothing can be received on some topics, '' if it can."""
         if not self.is_there:
-            return ('the MQTT broker does not answer' if self._why.startswith(_UNREACHABLE)
+            return ('the MQTT broker does not answer' if isinstance(self._why, Unanswered)
                     else f'no connection to the MQTT broker at {self.name}: {self._why}')
         return next((f'the MQTT broker rejects the subscription to {topic}: correct its access '
                      'rules, and restart the device node'

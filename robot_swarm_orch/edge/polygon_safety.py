@@ -19,10 +19,9 @@ from typing import Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m, SMALL_M, unscanned
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
-from robot_swarm_orch.edge.safety import Limiter, Situation
+from robot_swarm_orch.edge.safety import Limiter, scan_detail, Situation
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, Scan
@@ -166,14 +165,14 @@ class PolygonLimiter(Limiter):
         points = (x + 1j * y) * _turn(-self._lead_rad - turned)
         near = points[np.abs(points) < config.footprint_radius_m + 2.0 * _BREADTH_M]
         if len(near):
+            detail = scan_detail(round(float(np.abs(near).min()), 2))
             if _touches(self._polygon, near).any():
-                detail = SafetyDetail.SCAN_OBSTACLE(distance_m=np.abs(near).min())
                 return 0.0, Reason.SCAN, detail, True
             self._rates = [self._turn_radps(near, sign) for sign in (1.0, -1.0)]
-            self._turn_detail = SafetyDetail.SCAN_OBSTACLE(distance_m=np.abs(near).min())
+            self._turn_detail = detail
         blind_m = self._blind_from_m(scan, ranges)
         if blind_m < config.footprint_radius_m + _BREADTH_M:
-            self._is_blind, self._turn_detail = True, SafetyDetail.SCAN_BLIND(distance_m=blind_m)
+            self._is_blind, self._turn_detail = True, scan_detail(round(float(blind_m), 2), True)
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         way = self._way(s) - body.pose.yaw_rad
@@ -181,8 +180,7 @@ class PolygonLimiter(Limiter):
         hidden = self._unseen_m(scan, ranges, way + turned, way - self._lead_rad)
         room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
-                SafetyDetail.SCAN_BLIND(distance_m=hidden) if hidden < ahead
-                else SafetyDetail.SCAN_OBSTACLE(distance_m=ahead), False)
+                scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
 
     def _blind_from_m(self, scan: Scan, ranges: np.ndarray) -> float:
         """Return how near the center something could stand unseen, in any direction."""

@@ -38,6 +38,7 @@ it. The margins are chosen so that a robot which follows another at full speed u
 authority reaches the end of its base first, and never meets these two rules.
 """
 
+from functools import lru_cache
 from math import copysign, cos, hypot, isfinite, pi, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
 
@@ -171,6 +172,13 @@ def limit_yaw(wanted: Motion, max_radps: float) -> Motion:
     return Motion(wanted.speed_mps * (max_radps / abs(rate)), copysign(max_radps, rate))
 
 
+@lru_cache(maxsize=2048)
+def scan_detail(distance_m: float, is_blind: bool = False) -> str:
+    """Return the laser's detail. It is needed on each tick, so round the distance to 0.01 m."""
+    code = SafetyDetail.SCAN_BLIND if is_blind else SafetyDetail.SCAN_OBSTACLE
+    return code(distance_m=distance_m)
+
+
 class Limiter:
     """Judges one robot's situation each tick."""
 
@@ -248,7 +256,7 @@ class Limiter:
             nearest = float(np.fmin.reduce(ranges, initial=_BEYOND_ANY_SCAN_M))
         radius = config.footprint_radius_m
         if nearest < radius + _BREADTH_M:
-            return 0.0, Reason.SCAN, SafetyDetail.SCAN_OBSTACLE(distance_m=nearest), True
+            return 0.0, Reason.SCAN, scan_detail(round(nearest, 2)), True
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         speed, age = body.motion.speed_mps, max(0.0, s.control_s - scan.taken_s)
@@ -262,12 +270,12 @@ class Limiter:
             ahead = self._round_m(s, ranges, turn + self._way(s))
         else:
             ahead = self._ahead_m(scan, ranges, turn, radius)
-        detail = SafetyDetail.SCAN_OBSTACLE
-        if hidden < ahead:
-            ahead, detail = hidden, SafetyDetail.SCAN_BLIND
+        is_blind = hidden < ahead
+        if is_blind:
+            ahead = hidden
         room = ahead - speed * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
-                detail(distance_m=ahead), False)
+                scan_detail(round(float(ahead), 2), is_blind), False)
 
     def _range(self, s):
         """Return (speed, reason, detail, stand) by how far the laser sees."""
@@ -309,9 +317,10 @@ class Limiter:
         x, y = self._points(scan, ranges)
         along, left = x * cos(turn) - y * sin(turn), x * sin(turn) + y * cos(turn)
         hit = (np.abs(left) < radius + _BREADTH_M) & (along > 0.0)
-        if not hit.any():
+        left = left[hit]
+        if not left.size:
             return _BEYOND_ANY_SCAN_M
-        left = left[hit] ** 2
+        left = left ** 2
         turning = np.sqrt(np.maximum((radius + _TURNS_M) ** 2 - left, 0.0))
         near = np.maximum(np.sqrt(np.maximum(radius ** 2 - left, 0.0)),
                           turning - self.config.scan_margin_m)

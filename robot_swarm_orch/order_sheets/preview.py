@@ -17,7 +17,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.given import words_of
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
 from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
-from robot_swarm_orch.sheets.orders import read_orders, Settings
+from robot_swarm_orch.sheets.orders import NO_ID_COLUMN, read_orders, Settings
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import meant
@@ -54,7 +54,7 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
     for row, column, words in found.problems:
         rows.setdefault(row, {'row': row, 'errors': []})['errors'].append(
             {'column': column, 'detail': for_page(words)})
-    notes, wrong = [for_page(remark) for remark in found.remarks], len(rows)
+    notes, wrong = list(found.remarks), len(rows)
     place = _place_finder(site)
     for row, order in found.orders:
         if wrong >= PROBLEMS_MAX:  # suggestions for unknown names are slow
@@ -63,8 +63,11 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
         order = replace(order, pick=place(order.pick), drop=place(order.drop))
         rows[row] = {'row': row, **_checked(order, site, robots)}
         wrong += bool(rows[row]['errors'])
-    return json.dumps({'rows': [rows[row] for row in sorted(rows)], 'notes': notes,
-                       'has_ids': found.has_ids}).encode()
+    return json.dumps({
+        'rows': [rows[row] for row in sorted(rows)], 'notes': [for_page(note) for note in notes],
+        'has_ids': found.has_ids, 'operator_notes': [  # the page offers new ids by itself
+            for_page(note) for note in notes if getattr(note, 'code', None) is not NO_ID_COLUMN]
+    }).encode()
 
 
 def _place_finder(site: Site) -> Callable[[str], str]:

@@ -12,6 +12,7 @@ from zlib import crc32
 from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
 from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.orders import Order, OrderKind
+from robot_swarm_orch.domain.reasons import Code, INFO
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
@@ -31,6 +32,9 @@ COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass'
 _ID = re.compile(r'[A-Za-z0-9_.-]{1,56}').fullmatch
 _STEM_MAX = 44  # with the number of a row behind it, an id still has at most 56
 _LATEST_S = 2 ** 31  # ROS times end in 2038
+NO_ID_COLUMN = Code(
+    INFO, 'there is no id column, so ids are built from the file name and row: {first}. A file '
+    'with this name is submitted only once; for a new list, use another name or --ids')
 _MOMENTS = {'deadline': values.DAYS_END, 'not before': time(), 'appointment': None}
 _TELLING = {'kind', 'from', 'to', 'places'}  # a row without any of them is no order
 _PARAMETERS = ('parameters', 'pick parameters', 'drop parameters')
@@ -228,10 +232,7 @@ class _Reader:
         """Return what people should know of how the rows were read."""
         remarks = self._listing.remarks('an order')
         if orders and 'order' not in self._columns:
-            remarks.append(
-                'there is no id column, so ids are built from the file name and row: '
-                f'{orders[0].order_id}. A file with this name is submitted only once; for a new '
-                'list, use another name or --ids')
+            remarks.append(NO_ID_COLUMN(first=orders[0].order_id))
         for field in _MOMENTS:
             column = self._columns.get(field)
             zone = self._styles[field].zone if column else None

@@ -54,7 +54,7 @@ class HeldStop:
         stop = self.stop
         return (f'stop of {"all robots" if stop.is_fleet else ", ".join(self.robots)} by '
                 f'{stop.source or "an unknown source"}'
-                + (f' ({stop.reason})' if stop.reason not in ('', *NO_REASON) else ''))
+                + (f' ({stop.reason})' if stop.reason else ''))
 
 
 def naming(release: EmergencyStop, held: Iterable[HeldStop], robot: str) -> EmergencyStop:
@@ -69,8 +69,10 @@ def affecting(held: Iterable[HeldStop], robots: Iterable[str]) -> List[HeldStop]
             if one.stop.is_fleet or '' in meant or not meant.isdisjoint(one.robots)]
 
 
-def summary(held: Iterable[HeldStop]) -> List[str]:
-    """Return a line for each stop, and one for all repeats of a stop."""
+def summary(held: Iterable[HeldStop], omitted: Sequence[str] = ()) -> List[str]:
+    """Return a line for each stop, and one for all repeats of a stop, without omitted reasons."""
+    held = [replace(one, stop=replace(one.stop, reason='')) if one.stop.reason in omitted else one
+            for one in held]
     return [text + (f', {count} times: does its source still publish it?' if count > 2 else '')
             for text, count in Counter(map(str, held)).items()]
 

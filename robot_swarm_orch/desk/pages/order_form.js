@@ -233,11 +233,11 @@ class OrderForm {
     if (!(error instanceof Refused)) throw error;
     const errors = error.kind === 'key-reused' ? [{ where: 'order_id', detail: 'Another order has this id.' }]
       : error.problem.errors?.length ? error.problem.errors : [{ where: '', detail: error.message }];
-    for (const { where, detail } of errors) {
+    for (const { where, detail, operator_detail: short } of errors) {
       const [, leg, member, part] = /^(?:body\/?)?(?:order\/)?(?:legs\/(\d+)\/?)?(\w*)\/?(\w*)/.exec(where) ?? [];
       const { fields } = this.legs[Number(leg)] ?? this.step;
       const found = fields[`${member}/${part}`] ?? fields[member] ?? this.fields[member] ?? this.timing.fieldOf(member);
-      const message = sentence(detail.replace(/^leg \d+: /, ''));
+      const message = sentence(short ?? detail);
       if (found?.isShown) found.fail(message);
       else this.error.textContent = leg ? `Step ${Number(leg) + 1}: ${message}` : message;
     }

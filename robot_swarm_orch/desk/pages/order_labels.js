@@ -115,7 +115,10 @@ export function ruleLabel(rule) {
 
 /** A sentence of the gateway, with a capital letter. @param {unknown} error */
 export function sentence(error) {
-  const text = (error instanceof Error ? error.message : String(error)).replace(/^(body|query)\/\S*: /, '');
+  const { errors, operator_detail: worded } = /** @type {any} */ (error)?.problem ?? {};
+  const whole = error instanceof Error ? error.message : String(error);
+  /** @type {string} */
+  const text = errors?.length === 1 && !worded ? errors[0].detail : whole;
   return text.replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 }
 

@@ -15,7 +15,7 @@ import { Table } from './table.js';
  *
  * @typedef {{row: number, errors: {column: string, detail: string}[], content?: string,
  *   order?: import('./order_labels.js').Body, outcome?: 'earlier' | 'submitted', isKnown?: boolean}} Row
- * @typedef {{rows: Row[], notes: string[], has_ids: boolean}} Preview
+ * @typedef {{rows: Row[], operator_notes: string[], has_ids: boolean}} Preview
  */
 
 const AT_ONCE = 200;
@@ -161,7 +161,8 @@ export class Upload {
       if (turn !== this.reads) return;
       const why = error instanceof DOMException ? 'The file has changed or cannot be read. Choose it again.'
         : error instanceof Refused && error.kind === 'too-large' ? `${file.name} is too large (${
-          error.message.replace('the body is limited to', 'the limit is')}). Split it.` : sentence(error);
+          error.problem.size_max ? `the limit is ${error.problem.size_max} bytes` : error.message}). Split it.`
+          : sentence(error);
       refill(this.message, [el('p', { className: 'error' }, `Nothing was submitted. ${why}`)]);
     }
   }
@@ -169,7 +170,7 @@ export class Upload {
   /** @param {string} [failure] */
   draw(failure = '') {
     if (!this.preview) return;
-    const { rows, notes, has_ids: hasIds } = this.preview;
+    const { rows, operator_notes: notes, has_ids: hasIds } = this.preview;
     const wrong = rows.filter((row) => row.errors.length);
     const ready = rows.filter(isReady).length;
     const [earlier, submitted] = Object.keys(OUTCOMES).map((its) => rows.filter((row) => row.outcome === its).length);
@@ -192,8 +193,7 @@ export class Upload {
         localStorage.setItem(IDS + this.file?.name, shortId('list'));
         this.read();
       }), ' gives all its rows new order ids.'),
-      ...notes.filter((text) => !text.startsWith('there is no id column')).map(
-        (text) => el('p', { className: 'faint' }, sentence(text)))]);
+      ...notes.map((text) => el('p', { className: 'faint' }, sentence(text)))]);
     this.table.element.hidden = false;
     this.table.setRows([...wrong, ...rows.filter((row) => !row.errors.length)]);
   }

@@ -15,6 +15,7 @@ from urllib.parse import quote, unquote
 from fastapi import Request
 from fastapi.responses import RedirectResponse, Response
 from pydantic import BaseModel, ConfigDict, Field
+from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.users import PASSWORD_MAX
 from robot_swarm_orch.gateway.middleware.api import Api
@@ -80,7 +81,7 @@ def add_login_routes(app: Api, gate: Gate, login: Authenticator) -> None:
         caller, response = Caller(name, user.role), Response(status_code=204)
         _set_session(gate, login, request, response,
                      await login.begin_session(request, caller, stamp=user.stamp))
-        gate.note(caller, 'sign in', f'as {caller.role}, from {address}')
+        gate.note(caller, NoteTopic.SIGN_IN(), f'as {caller.role}, from {address}')
         return response
 
     @app.serve(f'DELETE {SESSION_PATH}', ANYBODY)
@@ -90,7 +91,7 @@ def add_login_routes(app: Api, gate: Gate, login: Authenticator) -> None:
         caller = login.signed_in(cookie)
         await login.end_session(cookie)
         if caller is not None:
-            gate.note(caller, 'sign out', 'done')
+            gate.note(caller, NoteTopic.SIGN_OUT(), 'done')
         _set_cookie(gate, request, response, login.cookie_name, '', 0)
         return response
 
@@ -145,7 +146,8 @@ def _add_openid_routes(app: Api, gate: Gate, login: Authenticator, openid: 'Open
         caller, response = Caller(name, role), back_to(page)
         _set_session(gate, login, request, response,
                      await login.begin_session(request, caller, gate.config.oidc_issuer))
-        gate.note(caller, 'sign in', f'as {role}, by single sign-on from {address_of(request)}')
+        gate.note(caller, NoteTopic.SIGN_IN(),
+                  f'as {role}, by single sign-on from {address_of(request)}')
         return response
 
 

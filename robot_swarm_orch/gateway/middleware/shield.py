@@ -278,7 +278,7 @@ class Shield:
 
     def _too_large(self, size_max):
         return Problem('too-large', f'the body is limited to {size_max} bytes',
-                       headers={'Connection': 'close'})
+                       headers={'Connection': 'close'}, size_max=size_max)
 
     # -- answers --------------------------------------------------------------------------------
 

@@ -12,6 +12,7 @@ from typing import Annotated, Any, Dict, List, Optional
 
 from fastapi import Request
 from pydantic import BaseModel, Field
+from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.domain.operator_commands import Cancellation
 from robot_swarm_orch.domain.recurrence import next_s
 from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
@@ -101,7 +102,7 @@ def add_template_routes(app: Api, gate: Gate) -> None:
         await asyncio.to_thread(file.replace, name, {
             'order': given.order.model_dump(exclude_unset=True, exclude=set(_ONE_USE)),
             'due_in_s': given.due_in_s, 'saved_by': request.state.caller.subject})
-        gate.keep_note(request.state.caller, f'saved the order template {name}', 'done')
+        gate.keep_note(request.state.caller, NoteTopic.SAVE_TEMPLATE(name=name), 'done')
         return told_done(f'template {name} is saved')
 
     @app.serve('DELETE /order-templates/{name}', 'operator', 'orders')
@@ -109,7 +110,7 @@ def add_template_routes(app: Api, gate: Gate) -> None:
         """Delete an order template."""
         if not await asyncio.to_thread(file.replace, name, None):
             raise Problem('not-found', f'there is no template {name!r}')
-        gate.keep_note(request.state.caller, f'deleted the order template {name}', 'done')
+        gate.keep_note(request.state.caller, NoteTopic.DELETE_TEMPLATE(name=name), 'done')
         return told_done(f'template {name} is deleted')
 
 

@@ -23,7 +23,8 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import GivenStop, ROBOT_ID
 from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
-from robot_swarm_orch.stops.overview import affecting, HeldStop, older_release_notice, summary
+from robot_swarm_orch.stops.overview import (
+    affecting, HeldStop, NO_REASON, older_release_notice, summary)
 from robot_swarm_orch.stops.stop_set import is_fleet_id, unique_seq
 from robot_swarm_orch.types import EmergencyStop
 from robot_swarm_orch.util.wording import first_few
@@ -148,9 +149,10 @@ async def _say(gate, names, caller, asked, is_active, ends=None) -> ToldStop:
             f'{first_few(some, _NAMES_MAX)} {verb}' for some, verb in (
                 (silent, 'did not respond'), (heard, 'responded but did not confirm')) if some)
             + ': check on site, then retry', 1.0, obey=obey, missing=missing)
-    held = affecting(gate.port.last_stops(), [asked.robot])
+    held, short = affecting(gate.port.last_stops(), [asked.robot]), ''
     if held and not is_active:
         if {one.stop_id for one in before} <= {one.stop_id for one in held}:
             about += '. Nothing was released'
+        short = f'{about}. Still active: {first_few(summary(held, NO_REASON), _NAMES_MAX)}'
         about += f'. Still active: {first_few(summary(held), _NAMES_MAX)}'
-    return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about)
+    return ToldStop(obey=obey, missing=missing, stops=_told(held), text=about, operator_text=short)

@@ -217,6 +217,7 @@ class ToldStop(BaseModel):
     stops: List[ToldActiveStop] = Field([], description='the stops now active for these robots')
     text: str = Field(description='human-readable result, including any ignored parts of the '
                       'request')
+    operator_text: str = Field('', description="`text` in an operator's words; empty: the same")
 
 
 class ToldNotObeyed(Problem):
