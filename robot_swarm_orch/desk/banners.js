@@ -58,7 +58,7 @@ function alarm(desk) {
   return banner('alarm', 'bad', 'Alarm: robots clear the escape routes',
     raised.length ? origins(desk, raised, 'Raised') : [text], `${routes} Follow the emergency plan of the site.`,
     [...alerts.buttons(raised), button('End the alarm …', () => desk.acts.endAlarm(
-      raised.map(({ cause }) => cause).join('; ') || text), { 'data-needs': 'admin' })]);
+      raised.map((one) => one.operator_cause).join('; ') || text), { 'data-needs': 'admin' })]);
 }
 
 /** @param {Desk} desk */
@@ -94,7 +94,8 @@ function control({ alerts, link }) {
   // It stays in the status and the lists once somebody has seen it.
   const unseen = offline.filter((one) => !one.acknowledged);
   return unseen.length > 0 && banner('coordinator', 'warn', unseen.map((one) => one.title).join('. '),
-    [`Since ${clockTime(unseen[0].raised)}. ${unseen[0].cause}.`], unseen[0].action, alerts.buttons(unseen));
+    [`Since ${clockTime(unseen[0].raised)}. ${unseen[0].operator_cause}.`], unseen[0].operator_action,
+    alerts.buttons(unseen));
 }
 
 /** @param {Desk} desk */
