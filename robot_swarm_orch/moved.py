@@ -272,11 +272,15 @@ _CLASSES = {
 # Names that have left a module, by its new path: (where they are now, the names).
 _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
     'benchmarks.figures': (('benchmarks.services.consensus', 'compare group_report'),),
+    'benchmarks.services.bridge': (('benchmarks.catalog', 'BridgeOptions'),),
+    'client.bulk_summaries': (('util.wording', 'names=joined'),),
+    'coordinator.assignment.scheduled_orders': (('coordinator.state.derived_orders', 'first_of'),),
     'coordinator.replica': (('coordinator.context', 'Parts=Context'),),
     'coordinator.right_of_way.traffic': (('coordinator.right_of_way.claims', 'NOBODY'),),
     'coordinator.state.fleet_state': (('coordinator.state.order_forms', 'order_placed'),),
     'coordinator.state.legs': (('coordinator.state.order_forms', 'order_asked'),),
     'coordinator.state.order_acts': (('coordinator.state.robot_events', 'pause drain'),),
+    'gateway.routes.acts': (('gateway.routes.commands', 'WithReason notes_of'),),
     'gateway.routes.orders': (('gateway.problems', 'RETRY_QUEUE_S'),),
     'gateway.schemas.given': (
         ('gateway.schemas.order_requests', 'KINDS LEG_KINDS GivenLeg GivenOrder'),),
@@ -284,6 +288,7 @@ _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
         ('gateway.schemas.order_responses', 'ToldLeg ToldOrder ToldHappening ToldOrderPage '
          'ToldOrders tell_status tell_order tell_page'),),
     'gateway.webhooks.sinks': (('gateway.webhooks.sinks.http_sink', 'HttpSink post'),),
+    'insight.cause': (('insight.cause_table', 'CLEAR_AWAY'),),
     'insight.causes': (('config', 'STILL_MPS'),),
     'maps.drawing': (('site.writing', 'site_text'),),
     'nodes.edge_node': (('nodes.robot.robot_host', 'TimedPlanner'),),

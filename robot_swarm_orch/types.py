@@ -551,8 +551,8 @@ class FleetView:
     cause of the alarm that sends all robots to refuges; '' if there is none. in_escape_routes:
     robots that are still in an escape route. street_loads: occupancy of each lane from 0 to
     FULL_STREET, sent only occasionally. ways: the planned route of each of `robots`; empty if the
-    leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`; empty from
-    an earlier release. no_escape_routes: there is an alarm, and the site defines no escape routes.
+    leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`.
+    no_escape_routes: there is an alarm, and the site defines no escape routes.
     """
 
     term: int

@@ -2,11 +2,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """The description of an alarm, which states if the site defines no escape routes."""
 
+import re
+from typing import Tuple
+
 NO_ESCAPE_ROUTES = 'the site defines no escape routes'
 """Ends the alarm text of `FleetView` on such a site."""
 
 # Leaves room for that remark in a text field of 256 characters.
 _TEXT_MAX = 200
+_RAISED = re.compile(r'(.*?), raised by (.*?)(?: \d+ min ago)?(?:; |$)')
 
 
 def describe_alarm(text: str, has_escape_routes: bool) -> str:
@@ -20,3 +24,8 @@ def describe_alarm(text: str, has_escape_routes: bool) -> str:
 def lacks_escape_routes(description: str) -> bool:
     """Return `no_escape_routes` for a leader of an earlier release, which sends only this."""
     return description.endswith(NO_ESCAPE_ROUTES)
+
+
+def alarms_in(description: str) -> Tuple[Tuple[str, str], ...]:
+    """Return `alarms` for such a leader: what was raised, and by whom."""
+    return tuple(_RAISED.findall(description))

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple, Optional
 
 from robot_swarm_orch.domain.reasons import Code, Reason, ReasonTable, Severity
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.util.documents import Document
 
 
@@ -97,3 +98,6 @@ class _Commands(NamedTuple):
 def remedy_for(picture: Picture, reason: Reason, **context: str) -> str:
     """Return the engineer's remedy of a reason, with command lines for this fleet."""
     return reason.remedy(swarm=_Commands(picture), **context)
+
+
+__getattr__ = old_names(__name__)

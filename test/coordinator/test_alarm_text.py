@@ -41,9 +41,12 @@ def test_the_command_line_does_too_however_long_the_text_is(has_routes, text, ca
 def test_the_fleet_status_has_the_alarms_in_fields_of_their_own(is_earlier_release):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
     from robot_swarm_orch.nodes.messages.wire import Wire
-    alarms = () if is_earlier_release else (('hall B, raised by mistake', 'anna'),)
-    view = FleetView(1, 'c1', 1, 1, (), (), (), (), 0, 0, 0, alarm=describe_alarm('hall B', False),
-                     alarms=alarms, no_escape_routes=not is_earlier_release)
+    text = 'hall B (smoke), raised by anna 2 min ago; dock, raised by panel_1'
+    alarms = (('hall B (smoke)', 'anna'), ('dock', 'panel_1')) if is_earlier_release else (
+        ('hall B, raised by mistake', 'anna'),)
+    view = FleetView(1, 'c1', 1, 1, (), (), (), (), 0, 0, 0, alarm=describe_alarm(text, False),
+                     alarms=() if is_earlier_release else alarms,
+                     no_escape_routes=not is_earlier_release)
     wire = Wire('hall')
     read = wire.read_view(wire.write_view(view))
     assert (read.alarms, read.no_escape_routes) == (alarms, True)

@@ -16,7 +16,8 @@ from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import read_battery  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
-from robot_swarm_orch.types import Grant, GrantStatus, Vow  # noqa: E402
+from robot_swarm_orch.nodes.messages.wire_checks import LIST_MAX  # noqa: E402
+from robot_swarm_orch.types import Grant, GrantStatus, Lease, Vow  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 
@@ -119,3 +120,10 @@ def test_a_battery_is_read_as_its_message_is(percentage, present):
                                           percentage=percentage, present=present))
     assert repr(read_battery(sensor_fields(data, BatteryState))) == repr(
         read_battery(deserialize_message(data, BatteryState)))
+
+
+def test_a_lease_for_too_many_robots_is_rejected():
+    wire = Wire('hall')
+    lease = Lease(1, 'c1', 1, 1.0, (('r1', 3),) * (LIST_MAX + 1))
+    with pytest.raises(WireError, match='FleetLease.robots'):
+        wire.read_lease_bytes(wire.lease_to_send(lease))

@@ -115,3 +115,7 @@ def test_nothing_is_sent_unasked_and_a_further_robot_advertises_when_asked(tmp_p
         for node in nodes:
             node.destroy_node()
         watcher.close()
+
+
+def test_the_step_of_the_node_is_not_the_integration_step_of_the_world():
+    assert SimParams(step_s=0.1).world_options() == SimParams().world_options()

@@ -11,6 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import RaftMessage, TaskOrder, TaskStatus  # noqa: E402
+from robot_swarm_orch.nodes.messages.packed import codec  # noqa: E402
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of, sensor_fields  # noqa: E402
 from robot_swarm_orch.nodes.messages.packed.raft_bytes import Envelopes  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
@@ -56,8 +57,11 @@ def test_an_order_is_refused_in_the_words_of_its_message():
 
 def test_bytes_that_end_too_soon_or_hold_no_text_are_not_read_the_short_way():
     data = WIRE.order_to_send(USUAL)
-    for bad in (*(data[:size] for size in range(len(data))), data.replace(b'dock', b'd\xffck'),
-                data.replace(b'dock', b'd\0ck')):
+    truncated = [data[:size] for size in range(len(data))]
+    for bad in (*truncated, data.replace(b'dock', b'd\xffck'), data.replace(b'dock', b'd\0ck')):
+        with pytest.raises(codec._MALFORMED):
+            codec._reader(TaskOrder, '')(bad)
+    for bad in truncated:
         with pytest.raises(WireError):
             sensor_fields(bad, TaskOrder)
     with pytest.raises(WireError, match='TaskOrder.bytes'):

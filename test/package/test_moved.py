@@ -40,6 +40,8 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     ('edge.agent', 'Gear', 'edge.control.driving_direction:DrivingDirection'),
     ('coordinator.replica', 'Parts', 'coordinator.context:Context'),
     ('coordinator.legs', 'order_asked', 'coordinator.state.order_forms:order_asked'),
+    ('insight.cause', 'CLEAR_AWAY', 'insight.cause_table:CLEAR_AWAY'),
+    ('client.words', 'names', 'util.wording:joined'),
     ('trust', 'ring', 'security.keyring:'), ('trust', 'keys', 'security.keys:'),
     ('bench', 'route', 'benchmarks.driving.route:'), ('', 'codec', 'util.codec:')])
 def test_a_name_that_moved_is_imported_from_its_old_module(module, name, now):

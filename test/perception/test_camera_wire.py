@@ -79,3 +79,10 @@ def test_detections_arrive_as_they_were_sent(blocked):
     assert msg.inference_time == pytest.approx(0.001)
     seen = tuple((one.label, one.confidence) for one in msg.detections)
     assert seen == ((('blocked', 0.75),) if blocked else ())
+
+
+@pytest.mark.parametrize('frame', [b'cam\0\0\0', b'cam\xe9ra'], ids=['padded', 'latin-1'])
+def test_an_image_is_read_whatever_its_frame_is(frame):
+    msg = message()
+    image = read_image_bytes(serialize_message(msg).replace(b'camera', frame))
+    assert np.array_equal(image.pixels, read_image(msg).pixels)

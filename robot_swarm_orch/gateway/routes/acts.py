@@ -21,6 +21,7 @@ from robot_swarm_orch.gateway.schemas.given import (
     GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays)
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, tell_last_place, tell_pose, ToldConfirmation)
+from robot_swarm_orch.moved import old_names
 
 _LIVE = tuple(state for state in OrderState
               if state.name.lower() not in ENDED and state != OrderState.UNKNOWN)
@@ -146,3 +147,6 @@ def _add_ways(app, gate, names, verb):
             raise Problem('invalid', 'specify `nodes` or `streets`')
         return await operate(gate, request, Blockage(nodes, edges, verb == 'block', who(request)),
                              given)
+
+
+__getattr__ = old_names(__name__)

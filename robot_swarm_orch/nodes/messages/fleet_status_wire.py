@@ -3,9 +3,10 @@
 """Converts FleetStatus between messages and values; a part of `wire.Wire`."""
 
 from array import array
+from dataclasses import replace
 from typing import Any, Tuple
 
-from robot_swarm_orch.domain.alarm_text import lacks_escape_routes
+from robot_swarm_orch.domain.alarm_text import alarms_in, lacks_escape_routes
 from robot_swarm_orch.msg import FleetStatus
 from robot_swarm_orch.nodes.messages.layout import (
     between, Columns, CUT_TEXT, each, ID, layout, NODES, one_of, Part, ROBOT, Rule, TEXT)
@@ -37,7 +38,7 @@ def _read_way_nodes(wire: Any, msg: FleetStatus, name: str, nodes: Any) -> Tuple
 class ViewWire:
     """Reads and writes what the leader tells all of the fleet."""
 
-    write_view, read_view = layout(
+    write_view, _read_view = layout(
         FleetView, FleetStatus, coordinators=each(ID, 64, 'coordinators'), robots=_ROBOTS,
         modes=each(one_of(Mode))._replace(read=_read_modes), blocked=NODES, drained=_ROBOTS,
         blocked_edges=Rule(lambda wire, *where: wire._edges(*where),
@@ -48,9 +49,16 @@ class ViewWire:
         paused=each(TEXT, LIST_MAX), alarm=CUT_TEXT, in_escape_routes=_ROBOTS, street_loads=_BYTES,
         alarms=Columns({'alarm_texts': each(CUT_TEXT, LIST_MAX),
                         'alarm_sources': each(CUT_TEXT, LIST_MAX)}),
-        no_escape_routes=Rule(lambda _, msg, __, lacks: lacks or lacks_escape_routes(msg.alarm)),
         ways=Part(Ways, {
             'nodes': Rule(_read_way_nodes, lambda nodes: array('I', nodes), 'way_nodes'),
             'counts': _BYTES._replace(name='way_counts'),
             'starts_s': each(between(-WAY_START_MAX_S, WAY_START_MAX_S))._replace(
                 name='way_starts')}))
+
+    def read_view(self, msg: FleetStatus) -> FleetView:
+        """Return the fleet's status; a leader of an earlier release has its alarms in one text."""
+        view = self._read_view(msg)
+        if view.alarms or not view.alarm:
+            return view
+        return replace(view, alarms=alarms_in(view.alarm),
+                       no_escape_routes=view.no_escape_routes or lacks_escape_routes(view.alarm))

@@ -162,7 +162,7 @@ class Laser:
 
     def read_bytes(self, data: bytes, moves: bool, now_s: float) -> Optional[Scan]:
         """Return the scan of the base frame; None while TF has yet to say where the laser sits."""
-        msg = sensor_fields(data, LaserScan)
+        msg = sensor_fields(data, LaserScan, 'intensities')
         pose = self.mounting.find(msg.header.frame_id, now_s)
         if pose is None:
             return None

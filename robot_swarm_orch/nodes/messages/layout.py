@@ -36,7 +36,7 @@ class Rule(NamedTuple):
     read(wire, msg, name, received) returns the value or raises WireError; write(value) returns
     what is sent. name: of the message's field, if it does not follow from the value's.
     accepts: a condition on `x` under which `read` need not be called. pack: replaces `write` where
-    bytes are written.
+    bytes are written. known: values by what is received, for which `read` is not called either.
     """
 
     read: Optional[Callable[[Any, Any, str, Any], Any]] = None
@@ -44,6 +44,7 @@ class Rule(NamedTuple):
     name: str = ''
     accepts: str = ''
     pack: Optional[Callable[[Any], Any]] = None
+    known: Optional[Mapping[Any, Any]] = None
 
 
 class Spread(NamedTuple):
@@ -84,9 +85,8 @@ def between(low: float, high: float, may_be_nan: bool = False) -> Rule:
 
 def one_of(kind: Type[Enum]) -> Rule:
     """Return the rule of an enumeration."""
-    known = {one.value: one for one in kind}
-    return Rule(lambda wire, msg, name, value: (
-        known[value] if value in known else member(msg, name, kind, value)), int)
+    return Rule(lambda wire, msg, name, value: member(msg, name, kind, value), int,
+                known={one.value: one for one in kind})
 
 
 def each(rule: Rule, most: float = inf, noun: str = 'entries') -> Rule:
@@ -235,6 +235,9 @@ class _Source:
         if rule.read is None:
             return f'msg.{name}'
         read = f'{self._name(rule.read)}(wire, msg, {name!r}, msg.{name})'
+        if rule.known:
+            known = self._name(rule.known)
+            return f'({known}[x] if (x := msg.{name}) in {known} else {read})'
         accepts = re.sub(r'\bx\b', f'(x := msg.{name})', rule.accepts, count=1)
         return f'(x if {accepts} else {read})' if accepts else read
 

@@ -49,9 +49,10 @@ def _error_of(msg, x_variance, y_variance) -> float:
 
     However large they are they count: who is lost says so, and must not pass for silent.
     """
-    variance = max(within(msg, 'covariance', min(one, FAR_M), -_ROUNDING_M2, FAR_M)
-                   for one in (x_variance, y_variance))
-    return SIGMAS * sqrt(max(0.0, variance))
+    for one in (x_variance, y_variance):
+        if not one >= -_ROUNDING_M2:
+            refuse(msg, 'covariance', f'{one} must be between {-_ROUNDING_M2} and {FAR_M}')
+    return SIGMAS * sqrt(min(max(0.0, x_variance, y_variance), FAR_M))
 
 
 def _drift_of(msg, x_variance, y_variance) -> float:

@@ -34,8 +34,8 @@ from robot_swarm_orch.nodes.messages.order_wire import OrderWire
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.stop_wire import StopWire
 from robot_swarm_orch.nodes.messages.wire_checks import (
-    at_most, DURATION_S, FAST_MPS, FAST_RADPS, MASS_KG, NODES_MAX, PAYLOAD_MAX, RADIUS_M, refuse,
-    seconds_of, YAW_RAD)
+    at_most, DURATION_S, FAST_MPS, FAST_RADPS, LIST_MAX, MASS_KG, NODES_MAX, PAYLOAD_MAX, RADIUS_M,
+    refuse, seconds_of, YAW_RAD)
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
@@ -134,7 +134,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     write_lease, read_lease, lease_to_send, read_lease_bytes = packed_layout(
         Lease, FleetLease, duration_s=_DURATION, report_period_s=_DURATION, open_nodes=NODES,
-        heard=Columns({'robots': each(AS_IS), 'heard_seqs': AS_IS}))
+        heard=Columns({'robots': each(AS_IS, LIST_MAX, 'robots'), 'heard_seqs': AS_IS}))
 
     def lease_messages(self, inbox) -> tuple:
         """Return the new messages of a subscription to leases, for `read_lease`."""

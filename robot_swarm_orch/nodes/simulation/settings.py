@@ -73,6 +73,7 @@ class SimParams:
     def world_options(self) -> 'WorldOptions':
         """Return what the simulated hardware is like; ConfigError."""
         from robot_swarm_orch.sim.world import WorldOptions
-        shared = vars(self).keys() & {one.name for one in fields(WorldOptions)}
+        # The world's `step_s` is another: it divides longer steps of the node.
+        shared = vars(self).keys() & {one.name for one in fields(WorldOptions)} - {'step_s'}
         return WorldOptions(pick_s=self.load_s, drop_s=self.load_s,
                             **{name: getattr(self, name) for name in shared})

@@ -12,7 +12,7 @@ from functools import lru_cache
 from importlib import import_module
 from itertools import chain, groupby, takewhile
 import re
-from struct import calcsize, error as StructError, Struct, unpack_from
+from struct import calcsize, error as StructError, Struct
 from typing import Any, Callable, Dict, Iterator, List, Sequence, Tuple
 
 from robot_swarm_orch.errors import WireError
@@ -43,7 +43,7 @@ def fields_of(data: bytes, message: type, upto: str = '') -> Any:
 def sensor_fields(data: bytes, message: type, upto: str = '') -> Any:
     """Return the same for a message of a driver; ROS reads it only in another encoding."""
     try:
-        return _reader(message, upto)(data)
+        return _reader(message, upto, True)(data)
     except _MALFORMED as error:
         if not data.startswith(cdr.PLAIN):
             return read_message(data, message)
@@ -71,9 +71,9 @@ def _struct(codes: Sequence[str], at: int) -> Struct:
 # -- reading -------------------------------------------------------------------------------------
 
 @lru_cache(maxsize=None)
-def _reader(message: type, upto: str) -> Callable[[bytes], Any]:
+def _reader(message: type, upto: str, is_lenient: bool = False) -> Callable[[bytes], Any]:
     """Return the function that reads a message; it raises one of `_MALFORMED`."""
-    source = _ReaderSource()
+    source = _ReaderSource(is_lenient)
     result = source.message(message, upto)
     source.flush()
     exec('\n'.join([
@@ -88,9 +88,10 @@ def _reader(message: type, upto: str) -> Callable[[bytes], Any]:
 class _ReaderSource:
     """The lines of a reader. Numbers that follow each other are read at once, as are strings."""
 
-    def __init__(self) -> None:
+    def __init__(self, is_lenient: bool) -> None:
+        self._is_lenient = is_lenient
         self.lines: List[str] = []
-        self.scope: Dict[str, Any] = {'unpack_from': unpack_from}
+        self.scope: Dict[str, Any] = {}
         self._indent = ' '
         self._run: List[Tuple[str, str]] = []  # target and code of the fields not read yet
 
@@ -126,7 +127,7 @@ class _ReaderSource:
         self._run.append((target, code))
 
     def _strings(self, target: str, start: str, count: object) -> None:
-        known = self._name(_Strings())
+        known = self._name(_Strings(self._is_lenient))
         self._add('at += -at & 3',
                   f'{target}, size = ({known}.get(data[{start}:at + {known}.size]) '
                   f'or {known}.read(data, {start}, at, {count}))', 'at += size')
@@ -143,9 +144,12 @@ class _ReaderSource:
             self._strings(target, 'at - 4', 'n')
         elif code:
             width = calcsize(f'<{code}')
-            self._add(f'at += ({cdr.HEADER_AT} - at) % {width}', f'{target} = ' + (
+            unpacker = self._name(lru_cache(256)(lambda n: Struct(f'<{n}{code}').unpack_from))
+            if size or width > 4:  # behind a length, narrower values are aligned
+                self._add(f'at += ({cdr.HEADER_AT} - at) % {width}')
+            self._add(f'{target} = ' + (
                 f'memoryview(data)[at:at + {width} * n].cast({code!r})' if code in 'Bfd'
-                else f'unpack_from(f"<{{n}}{code}", data, at)'), f'at += {width} * n')
+                else f'{unpacker}(n)(data, at)'), f'at += {width} * n')
         else:
             self._add(f'{target} = []', 'for _ in range(n):')
             self._indent += ' '
@@ -165,9 +169,10 @@ class _ReaderSource:
 class _Strings(dict):
     """The strings at one place of a message, and their size, by their bytes: most repeat."""
 
-    __slots__ = ('size',)
+    __slots__ = ('size', '_is_lenient')
 
-    def __init__(self) -> None:
+    def __init__(self, is_lenient: bool) -> None:
+        self._is_lenient = is_lenient  # a driver's frame may be padded with NUL, or not UTF-8
         self.size = 0  # of those read last, and probably of the next
 
     def read(self, data: bytes, start: int, first: int, count: int) -> Tuple[Tuple[str, ...], int]:
@@ -176,9 +181,12 @@ class _Strings(dict):
         for _ in range(count):
             at = end + -end % 4 + 4
             end = at + cdr.LENGTH.unpack_from(data, at - 4)[0]
-            if end > at and data.find(0, at) != end - 1:  # an unset string may have length 0
+            if self._is_lenient and end <= len(data):
+                texts.append(data[at:end].partition(b'\0')[0].decode(errors='replace'))
+            elif end > at and data.find(0, at) != end - 1:  # an unset string may have length 0
                 raise ValueError('a string does not end where it should')
-            texts.append(data[at:end - 1].decode())
+            else:
+                texts.append(data[at:end - 1].decode())
         self.size = end - first
         if len(self) * self.size > _REMEMBERED_BYTES:
             self.clear()
