@@ -133,6 +133,11 @@ class Descriptor:
         """Return what a command or event with these fields applies to; '' for the fleet."""
         return next(filter(None, (values.get(one.name) for one in self.targets)), '')
 
+    def audit_text(self, values: Mapping[str, Any]) -> str:
+        """Return in words what an event with these fields did."""
+        text = self.audit(values) if callable(self.audit) else self.audit.format(**values)
+        return text or self.summary
+
     def type_of(self, argument: Argument) -> Any:
         """Return the Python type of an argument."""
         return self.type.__dataclass_fields__[argument.name].type

@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.event_log.replay import first_entry, replay, s
 from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.raft import Entry
@@ -76,7 +77,14 @@ def test_every_event_that_people_read_has_a_sentence_of_its_own():
     kinds = {kind for kind in vars(ev).values() if isinstance(kind, type)
              and kind.__module__ == ev.__name__ and kind is not ev.Batch}
     silent = {ev.AuthorityChanged, ev.StateDigest}
-    assert kinds - silent == {*wording._WORDS, *wording._ABOUT_NODES}
+    audited = {getattr(ev, one.event) for one in DESCRIPTORS.values() if one.event and one.audit}
+    assert kinds - silent == {*wording._WORDS, *wording._ABOUT_NODES} | audited
+
+
+def test_the_event_of_a_command_is_told_by_its_audit_text_if_it_has_no_sentence(monkeypatch):
+    monkeypatch.delitem(wording._WORDS, ev.LoadStranded)
+    assert wording._sentence(ev.LoadStranded('r1', 's2'), '', (), None) == (
+        'Reported that the load of r1 is now at s2')
 
 
 @pytest.mark.parametrize('event, text', [

@@ -3,7 +3,8 @@
 """
 Log entries in words and as JSON, for people and tools.
 
-An event that has no sentence of its own here is told by its name and fields.
+An event that has no sentence of its own here is told by the audit text of its operator command, or
+else by its name and fields.
 """
 
 from dataclasses import fields, is_dataclass
@@ -11,6 +12,7 @@ import json
 from typing import Dict, NamedTuple
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.operator_commands import descriptor_of_event
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.raft import CONFIG, NORMAL
@@ -140,6 +142,9 @@ def _shortened(text):
 
 
 def _any_words(event):
+    values = _plain(event)
+    if command := descriptor_of_event(kind_of(event), values):
+        return command.audit_text(values)
     told = (f'{item.name} {getattr(event, item.name)}' for item in fields(event)
             if getattr(event, item.name) not in ('', (), None))
     return f'{type(event).__name__}: {", ".join(told)}'

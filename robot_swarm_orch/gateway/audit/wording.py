@@ -82,8 +82,7 @@ class Wording:
                 values[one.name] = node_name(self._site, values[one.name])
             elif one.kind is Kind.LANES:
                 target, values['ways'] = self._ways(values['nodes'], values[one.name])
-        text = command.audit(values) if callable(command.audit) else command.audit.format(**values)
-        return Words(command.action or command.name, target, text or command.summary)
+        return Words(command.action or command.name, target, command.audit_text(values))
 
     def _ways(self, nodes: Sequence[int], edges: Sequence[Sequence[int]]) -> Tuple[str, str]:
         """Return the name of what is closed, if it has one, and words for it."""
