@@ -17,7 +17,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from tutorial_page import parse_steps, read_page, Step  # noqa: E402
 from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 needs_curl = pytest.mark.skipif(not shutil.which('curl'), reason='curl is not installed')
 
 
