@@ -56,7 +56,7 @@ class Advisor:
         for stander in stuck:
             pusher.push(stander.number)
         for number, node in pusher.advice.items():
-            self.to[number], self._until_s[number] = node, now_s + ADVICE_S
+            self._tell(number, node, now_s + ADVICE_S)
 
     def _can_drive(self, number, start, end):
         """Return whether a robot's type can drive to a neighbouring node, also through a door."""
@@ -74,6 +74,9 @@ class Advisor:
         """End the advice of the robots for which `is_taken(number)` is true."""
         for number in list(filter(is_taken, self.to)):
             self._forget(number)
+
+    def _tell(self, number, node, until_s):
+        self.to[number], self._until_s[number] = node, until_s
 
     def _forget(self, number):
         del self.to[number], self._until_s[number]
