@@ -28,10 +28,11 @@ ROSDEP_KEYS = {
 # Used where they exist: mcap, numba, onnxruntime, shtab and what the gateway is made of
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
+# pyvrp is the peer of one benchmark, and only type checkers import typing_extensions.
 OPTIONAL = {'action_msgs', 'aio_pika', 'authlib', 'bond', 'cryptography', 'fastapi', 'httptools',
             'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime',
-            'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'ray',
-            'shtab', 'starlette', 'uvicorn', 'websockets', 'xacro'}
+            'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'pyvrp',
+            'ray', 'shtab', 'starlette', 'typing_extensions', 'uvicorn', 'websockets', 'xacro'}
 # How files that programs read are parsed, by the end of their names.
 PARSERS = {'.xml': ElementTree.parse, '.json': lambda path: json.loads(path.read_text()),
            '.yaml': lambda path: list(yaml.safe_load_all(path.read_text()))}
@@ -88,9 +89,8 @@ def test_every_executable_has_its_main():
     for name, module, function in entries:
         folder = ROOT / 'robot_swarm_orch' / Path(*module.split('.'))
         path = folder / '__init__.py' if folder.is_dir() else folder.with_suffix('.py')
-        functions = {node.name for node in ast.parse(path.read_text()).body
-                     if isinstance(node, ast.FunctionDef)}
-        assert function in functions, name
+        assert re.search(rf'(?m)^(def {function}\(|{function} = entry_point\()',
+                         path.read_text()), name
 
 
 @pytest.mark.parametrize('path', sorted((ROOT / 'requirements').glob('*.txt')),
