@@ -97,12 +97,12 @@ def test_a_file_that_is_written_or_edited_keeps_its_curves():
 
 @pytest.mark.skipif(not shutil.which('node'), reason='Node.js is not installed')
 def test_the_editor_keeps_curves_that_it_opens_turns_moves_and_cuts(tmp_path):
-    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk/editor', tmp_path / 'e')
+    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk', tmp_path / 'desk')
     (tmp_path / 'package.json').write_text('{"type": "module"}')
     (tmp_path / 'hand.js').write_text("""
-        import { direct, limit, rename, shift } from './e/changes.js';
-        import { Drawing } from './e/drawing.js';
-        import { layStreet } from './e/laying.js';
+        import { direct, limit, rename, shift } from './desk/editor/changes.js';
+        import { Drawing } from './desk/editor/drawing.js';
+        import { layStreet } from './desk/editor/laying.js';
         const paper = new Drawing();
         paper.open(JSON.parse(process.argv[2]));
         console.log(JSON.stringify(paper.site()));

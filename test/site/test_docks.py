@@ -42,11 +42,11 @@ def test_the_default_direction_is_the_heading_of_the_types_that_dock():
 
 @pytest.mark.skipif(not shutil.which('node'), reason='Node.js is not installed')
 def test_the_editor_renames_and_deletes_a_dock_with_its_place(tmp_path):
-    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk/editor', tmp_path / 'e')
+    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk', tmp_path / 'desk')
     (tmp_path / 'package.json').write_text('{"type": "module"}')
     (tmp_path / 'edit.js').write_text("""
-        import { remove, rename, setPlace } from './e/changes.js';
-        import { Drawing } from './e/drawing.js';
+        import { remove, rename, setPlace } from './desk/editor/changes.js';
+        import { Drawing } from './desk/editor/drawing.js';
         const paper = new Drawing();
         paper.open(JSON.parse(process.argv[2]));
         const choice = { nodes: new Set(['s']), streets: [], racks: [], areas: [] };

@@ -23,7 +23,7 @@ RELEASE = EmergencyStop(site_id='hall', source='admin', seq=1)
 class Subscription:
     """Gives out what a test puts in."""
 
-    qos, has_news = SimpleNamespace(depth=1), True
+    handle, qos, has_news = None, SimpleNamespace(depth=1), True
 
     def __init__(self):
         self.queue = []
