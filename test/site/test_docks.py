@@ -52,7 +52,7 @@ def test_the_editor_renames_and_deletes_a_dock_with_its_place(tmp_path):
         const choice = { nodes: new Set(['s']), streets: [], racks: [], areas: [] };
         for (const edit of [() => rename(paper, 'places', 'shelf', 'storage_7'),
                             () => setPlace(paper, 's', 'charger', 'plug'),
-                            () => setPlace(paper, 's', ''), () => paper.undo(),
+                            () => setPlace(paper, 's', ''), () => paper.travel('undo'),
                             () => remove(paper, choice)]) {
           edit();
           paper.commit();
