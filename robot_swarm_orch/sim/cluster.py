@@ -588,6 +588,7 @@ class Cluster:
 
     def _judge_tick(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         """Show the checkers what a robot has just decided."""
+        robot.note_free_zone(outputs.motion)
         if outputs.report is not None:
             robot.report = outputs.report
             robot.reports += 1

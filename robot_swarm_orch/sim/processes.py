@@ -7,7 +7,7 @@ What is lost when a program dies is in the program (`Replica`, `RobotAgent`); wh
 here: disk, journal, the words that wait for a frozen process, the clock of its machine.
 """
 
-from math import inf
+from math import copysign, inf
 from typing import Iterator, Optional
 
 from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
@@ -16,6 +16,7 @@ from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
+from robot_swarm_orch.types import Motion, STANDSTILL
 
 
 class Crash(Exception):
@@ -178,6 +179,14 @@ class SimRobot:
             setattr(self, kind, item)
         else:
             getattr(self, kind).append(item)
+
+    def note_free_zone(self, motion: Motion) -> None:
+        """In a free zone no driver asks: avoidance may use any speed that the limiter allows."""
+        if self.asked is None and self.agent.where.zone() is not None:
+            safety = self.agent.safety
+            self.asked = STANDSTILL if safety.stopped else Motion(
+                safety.speed_limit_mps,
+                copysign(self.agent.config.yaw_rate_radps, motion.yaw_rate_radps))
 
     def hear(self) -> list:
         """Return the words of robots in free zones that have arrived, and forget them."""

@@ -9,10 +9,13 @@ from math import inf
 from typing import Deque, Dict, List, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
-from robot_swarm_orch.domain.operator_commands import Confirmation, undone
+from robot_swarm_orch.domain.operator_commands import (
+    AlarmEnd, Amendment, Cancellation, Confirmation, undone)
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
+from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.result import EventResult
 
 _ROUNDING_S = 1e-6
@@ -23,10 +26,10 @@ class Director:
 
     def __init__(self, fleet: ScenarioFleet, script: Script):
         """Queue all orders and events."""
-        self._fleet = fleet
+        self._fleet, self._floor = fleet, FloorWork(fleet)
         self._orders: Deque[TimedOrder] = deque(script.orders)
         self._events = [(event.at_s, number, event) for number, event in enumerate(script.events)]
-        self._awaiting_leader: List[Tuple[float, int, Event]] = []
+        self._postponed: List[Tuple[float, int, Event]] = []
         self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
         self._disconnected: List[str] = []
         self.log: List[EventResult] = []
@@ -34,7 +37,7 @@ class Director:
     @property
     def skipped(self) -> int:
         """Return how many events of the script have not taken place."""
-        return sum(number >= 0 for _, number, _ in (*self._events, *self._awaiting_leader))
+        return sum(number >= 0 for _, number, _ in (*self._events, *self._postponed))
 
     def act(self) -> None:
         """Carry out what is due."""
@@ -42,23 +45,34 @@ class Director:
         due_s = fleet.now_s + _ROUNDING_S
         while self._orders and self._orders[0].at_s <= due_s:
             fleet.submit(self._orders.popleft().order)
-        due, self._awaiting_leader = self._awaiting_leader, []
+        due, self._postponed = self._postponed, []
         while self._events and self._events[0][0] <= due_s:
             due.append(heappop(self._events))
         for time_s, number, event in due:
-            if event.action in ('kill', 'disconnect') and event.target == LEADER and (
-                    fleet.leader() is None):
-                self._awaiting_leader.append((time_s, number, event))
+            if self._has_to_wait(event):
+                self._postponed.append((time_s, number, event))
             else:
                 self._begin(number, self._resolved(event))
+        self._floor.step()
         fleet.serve_client()
+
+    def _has_to_wait(self, event: Event) -> bool:
+        """Return whether an event needs a leader, or the end of a drive by hand."""
+        if event.action == 'automatic':
+            return self._floor.is_driving(event.target)
+        return (event.action in ('kill', 'disconnect') and event.target == LEADER
+                and self._fleet.leader() is None)
 
     def _resolved(self, event: Event) -> Event:
         """Return an event with its command, or a coordinator's id in the place of `leader`."""
         if event.action == 'confirm':  # the wait that the client knows of now
-            status = self._fleet.statuses.get(event.target)
+            order_id = self._fleet.current(event.target)
+            status = self._fleet.statuses.get(order_id)
             return replace(event, command=Confirmation(
-                event.target, status and wait_in(status.reason) or 0))
+                order_id, status and wait_in(status.reason) or 0))
+        if isinstance(event.command, (Amendment, Cancellation)):
+            return replace(event, command=replace(
+                event.command, order_id=self._fleet.current(event.target)))
         if event.target != LEADER or event.command is not None or (
                 event.action in ('fail', 'repair', 'press')):
             return event
@@ -74,7 +88,13 @@ class Director:
 
         def on_answer(rejection: str) -> None:
             self.log[index] = replace(self.log[index], rejection=rejection)
-        if event.command is None:
+            if not rejection:
+                self._floor.make_true(event.command)
+        if event.action == 'move':
+            self._floor.move(event.target, event.points)
+        elif event.action == 'load':
+            on_answer(self._floor.load(event.target))
+        elif event.command is None:
             self._inject(event.action, event.target)
         else:
             self._fleet.command(event.command, on_answer)
@@ -86,14 +106,16 @@ class Director:
         if event.action == 'message_loss':
             return replace(event, until_s=None,
                            target=repr(self._fleet.options.network.loss_ratio))
-        return replace(event, until_s=None, action=UNDONE_BY[event.action],
-                       command=event.command and undone(event.command))
+        return replace(event, until_s=None, action=UNDONE_BY[event.action], command=(
+            AlarmEnd() if event.action == 'alarm' else event.command and undone(event.command)))
 
     def _inject(self, action: str, target: str) -> None:
         fleet = self._fleet
         if action == 'message_loss':
             for network in (fleet.network, fleet.coordinator_network):
                 network.options = replace(network.options, loss_ratio=float(target))
+        elif action in ('stop', 'release'):
+            self._floor.set_stop('' if target == FLEET else target, action == 'stop')
         elif action == 'press':
             fleet.doors.buttons.press(fleet.now_s, target)
         elif action in ('fail', 'repair'):
@@ -113,7 +135,7 @@ class Director:
         if name in fleet.site.docks and device is None:
             fleet.world.docking_faults[name] = '' if works else 'dock'
         elif device is None:
-            fleet.world.set_charger_power(fleet.site.places[name].node, works)
+            fleet.world.set_charger_power(fleet.world.site.places[name].node, works)
         else:
             device.faults.sticks_until_s = -inf if works else inf
 

@@ -80,8 +80,10 @@ class Checker:
             fleet.ask_about(one.subject)
             return one.text.casefold() in fleet.why(one.subject).casefold()
         world, index = fleet.world, fleet.world.index_of[one.subject]
-        away_m = dist(fleet.site.xy[fleet.site.node_named(one.text)],
-                      (world.x[index], world.y[index]))
+        node = world.site.node_named(one.text)
+        if node is None:  # a site change has yet to add it
+            return False
+        away_m = dist(world.site.xy[node], (world.x[index], world.y[index]))
         return bool(away_m < 2.0 * fleet.config_of(one.subject).position_error_m
                     and abs(world.v[index]) < STILL_MPS)
 

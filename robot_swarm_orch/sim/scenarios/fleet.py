@@ -3,16 +3,21 @@
 """The simulated fleet of a scenario, with a client that submits, commands and asks why."""
 
 from collections import deque
+from dataclasses import replace
 from math import inf
 from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.coordinator.outputs import Outputs
+from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.operator_commands import Enrolment, GroupAct, Stranding
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
@@ -35,7 +40,8 @@ class ScenarioFleet(MixedCluster):
     A cluster as a scenario describes it.
 
     The client reaches the leader without loss, and repeats to each new leader what is unanswered.
-    `history` has the (time, state, robot) of each change of each submitted order.
+    `history` has the (time, state, robot) of each change of each submitted order. That of a
+    stranded order goes on with its rescue.
     """
 
     def __init__(self, scenario: Scenario, seed: int, checkers: Checkers):
@@ -54,6 +60,7 @@ class ScenarioFleet(MixedCluster):
         self.statuses: Dict[str, OrderStatus] = {}
         self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
         self._open: Dict[str, Order] = {}
+        self._rescues: Dict[str, str] = {}  # submitted order -> its latest rescue
         self._unsent: Deque[Order] = deque()
         self._commands: Deque[Tuple[Command, OnAnswer]] = deque()
         self._is_commanding = False
@@ -80,11 +87,16 @@ class ScenarioFleet(MixedCluster):
         """Send an operator command, after the earlier ones were answered."""
         self._commands.append((command, on_answer))
 
+    def current(self, order_id: str) -> str:
+        """Return the id under which a submitted order goes on: its own, or its rescue's."""
+        return self._rescues.get(order_id, order_id)
+
     def ask_about(self, order_id: str) -> None:
         """Ask the leader for the status of an open order, which includes why it waits."""
         leader = self.leader()
         if leader is not None and order_id in self._open and order_id in self.statuses:
-            self._hand(leader, 'submit', Order(order_id, order_id, OrderKind.GO, '', ''))
+            name = self.current(order_id)
+            self._hand(leader, 'submit', Order(name, name, OrderKind.GO, '', ''))
 
     def serve_client(self) -> None:
         """Send the leader what it has not received yet."""
@@ -95,6 +107,8 @@ class ScenarioFleet(MixedCluster):
         if replica.term != self._term:
             if not all(name in replica.state.robots for name in self.robots):
                 return  # the first leader is still enrolling them
+            if self._is_commanding and _took_effect(self._commands[0][0], replica):
+                self._commands.popleft()[1]('')
             self._term, self._is_commanding = replica.term, False
             self._unsent = deque(self._open.values())
         if self._unsent:
@@ -125,8 +139,20 @@ class ScenarioFleet(MixedCluster):
         if status.state == OrderState.UNKNOWN or before is not None and status.seq < before.seq:
             return
         self.statuses[name] = status
-        if name in self._open and (before is None or (before.state, before.robot) != (
-                status.state, status.robot)):
+        self._record(name if name in self.history else original_of(name))
+
+    def _record(self, name: str) -> None:
+        """Add the newest status of a submitted order, or of its rescue, to its history."""
+        status = self.statuses.get(self.current(name))
+        if status is None or name not in self._open:
+            return
+        reason = OrderReason.read(status.reason)
+        if reason.code is OrderReason.LOAD_ARRIVED:
+            status = replace(status, state=OrderState.DONE)
+        if reason.code is OrderReason.LOAD_RESCUED:
+            self._rescues[name] = reason.args['rescue']
+            self._record(name)
+        elif [one[1:] for one in self.history[name][-1:]] != [(status.state, status.robot)]:
             self.history[name].append((self.now_s, status.state, status.robot))
             if status.state in FINAL_STATES:
                 del self._open[name]
@@ -144,9 +170,10 @@ class ScenarioFleet(MixedCluster):
 
     def nearest_place(self, robot: str) -> str:
         """Return the name of the place or node that is nearest to a robot."""
-        index, points = self.world.index_of[robot], list(self.site.points)
-        away_m = np.hypot(*(self.site.xy[points] - (self.world.x[index], self.world.y[index])).T)
-        return node_name(self.site, points[int(away_m.argmin())])
+        site = self.world.site
+        index, points = self.world.index_of[robot], list(site.points)
+        away_m = np.hypot(*(site.xy[points] - (self.world.x[index], self.world.y[index])).T)
+        return node_name(site, points[int(away_m.argmin())])
 
     def why(self, subject: str) -> str:
         """Return what `swarm why` prints about a robot or an order now."""
@@ -154,7 +181,7 @@ class ScenarioFleet(MixedCluster):
             return explain(self.picture(), subject).text
         if subject not in self.history:
             return f'order {subject} was not submitted yet'
-        return explain_order(self.picture(), subject).text
+        return explain_order(self.picture(), self.current(subject)).text
 
     def picture(self) -> Picture:
         """Return what `swarm why` would receive from the fleet."""
@@ -174,5 +201,15 @@ class ScenarioFleet(MixedCluster):
             lease=self._lease if is_led else None,
             lease_age_s=now_s - self._lease_s if is_led else 0.0,
             waits=waits_from_json(waits_to_json(waits)), silent_s=silent,
-            alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.site,
+            alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.world.site,
             doors={} if leader is None else self.replicas[leader].doors()[0])
+
+
+def _took_effect(command: Command, leader: Replica) -> bool:
+    """Return whether a new leader would reject an unanswered command because it is done."""
+    state = leader.state
+    if isinstance(command, Enrolment):
+        return state.keeper.owner.get(command.node) == state.keeper.numbers[command.robot]
+    if isinstance(command, GroupAct):
+        return command.coordinator in ('', leader.config.node_id)
+    return isinstance(command, Stranding) and not state.robots[command.robot].order_id

@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The invariant checkers of `swarm verify`, extended to orders of every kind."""
 
+from dataclasses import replace
 from typing import Callable, Collection, Dict, Iterable, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
+from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Leg, Order, OrderKind
@@ -27,7 +29,8 @@ class DeliveryChecker(OrderJudge):
     Checks that each transport of an order takes effect once.
 
     An order may pick again after a drop while it has a delivery left: for its next leg, or because
-    the load was set down for another robot.
+    the load was set down for another robot. A rescue counts as the order that it continues, and
+    must pick where a person has put the load.
     """
 
     def __init__(self, orders: Iterable[Order],
@@ -36,15 +39,24 @@ class DeliveryChecker(OrderJudge):
         super().__init__()
         self._left: Dict[str, List[Tuple[str, ...]]] = {
             order.order_id: _deliveries(order, groups or {}) for order in orders}
+        self._stranded: Dict[str, str] = {}  # order -> where a person has put its load
 
     def feed(self, happening: Happening) -> None:
         """Judge one `Happening` of the world."""
+        if happening.order not in self._left and original_of(happening.order) in self._left:
+            happening = replace(happening, order=original_of(happening.order))
         super().feed(happening)
-        if happening.kind != 'drop':
+        if happening.kind == 'pick' and (
+                place := self._stranded.pop(happening.order, happening.place)) != happening.place:
+            self.report(happening.time_s, f'{happening.robot} picks for {happening.order} at '
+                        f'{happening.place}, but its load is at {place}')
+        if happening.kind not in ('drop', 'unloaded'):
             return
         left = self._left.get(happening.order)  # None: the fleet created it, such as a repetition
         if left and happening.place in left[0]:
             del left[0]
+        elif happening.kind == 'unloaded':
+            self._stranded[happening.order] = happening.place
         self._stands.pop(happening.order, None)  # a delivered load must not be picked again
         if left != []:
             for step in ('pick', 'drop'):

@@ -10,16 +10,17 @@ from typing import Mapping, Union
 import numpy as np
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
-from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, Names, parse_events
+from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
-from robot_swarm_orch.site import load_site, Site
+from robot_swarm_orch.sim.scenarios.parse_sites import parse_changes, parse_site
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import located
-from robot_swarm_orch.util.sections import Section, shown
+from robot_swarm_orch.util.graphs import adjacency
+from robot_swarm_orch.util.sections import Section
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 SEED_MAX = 2 ** 63 - 1
@@ -63,15 +64,19 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
         raise ConfigError('this is a site file: name it in a scenario, as `site: FILE`')
     rest = _as_json({key: value for key, value in document.items() if key != 'site'})
     top = Section(rest, '', _KEYS)
-    site = _site(document.get('site'), folder)
+    site = parse_site('site', document.get('site'), folder)
     top.text('description', '')
     duration_s = top.number('duration_s', _DURATION_S, 1.0)
     options, robots = parse_fleet(top, site)
     robot_names = tuple(robot.name for robot in robots)
-    orders = parse_orders(top, site, robot_names, duration_s,
+    sites = parse_changes(site, top.items('events', EVENT_KEYS), folder, duration_s)
+    orders = parse_orders(top, sites, robot_names, duration_s,
                           options.coordinator.inspect_places_max)
-    names = Names(site, robot_names, options.coordinator.voters,
-                  {timed.order.order_id: timed.at_s for timed in orders})
+    names = Names(sites, robot_names, options.coordinator.voters,
+                  {timed.order.order_id: timed.at_s for timed in orders},
+                  adjacency((one.order.group, one.order.order_id) for one in orders
+                            if one.order.group),
+                  tuple(robot.name for robot in robots if robot.is_vda5050))
     events = parse_events(top, names, duration_s)
     camera_model = top.text('camera_model', CAMERA_MODEL)
     if camera_model.lower().endswith('.onnx'):
@@ -83,16 +88,6 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)
-
-
-def _site(given: Json, folder: Path) -> Site:
-    if isinstance(given, (str, PathLike)):
-        return load_site(folder / str(given).replace('\\', '/'))
-    if not isinstance(given, Mapping):
-        raise ConfigError(f'site is {"missing" if given is None else shown(given)}: it must be '
-                          'the path of a site file, or its content')
-    with located('site'):
-        return load_site(given)
 
 
 def _as_json(value: Json) -> Json:

@@ -54,6 +54,7 @@ class Event:
     Something that happens at `at_s`; `until_s` is when it is undone, None for never.
 
     target: as written in the file. command: what is sent to the leader, if an operator acts.
+    points: where a person moves a robot, (x, y) [m].
     """
 
     at_s: float
@@ -61,6 +62,7 @@ class Event:
     action: str
     target: str
     command: Optional[Command] = None
+    points: Tuple[Tuple[float, float], ...] = ()
 
 
 class Condition(Enum):

@@ -3,36 +3,44 @@
 """Parses the timed events of a scenario."""
 
 from dataclasses import dataclass
+import json
 from typing import Any, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Interface, Kind, PLACE_KINDS, ROBOT_KINDS)
 from robot_swarm_orch.domain.operator_commands import (
-    Blockage, generated_for, make_command, Pause, SlotWord)
+    Blockage, DESCRIPTORS, generated_for, make_command, Pause, SiteChange, SlotWord)
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
-from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET, node_named, place_or_node
+from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.site.named_areas import part_named, part_names, ways_in
 from robot_swarm_orch.site.node_names import read_ways
 from robot_swarm_orch.util.sections import Section
 
-_DESCRIBED = {one.name: one for one in generated_for(Interface.SCENARIO)}
+_DESCRIBED = {one.name: one for one in (*generated_for(Interface.SCENARIO), *(
+    DESCRIPTORS[name] for name in (
+        'manual', 'automatic', 'alarm', 'end_alarm', 'clear', 'enrol', 'strand', 'settle',
+        'unload', 'amend', 'cancel_group', 'amend_group', 'transfer')))}
 UNDONE_BY: Dict[str, str] = {
-    'block': 'unblock', 'close': 'open', 'pause': 'resume',
+    'block': 'unblock', 'close': 'open', 'pause': 'resume', 'alarm': 'end_alarm',
     **{one.undoes: name for name, one in _DESCRIBED.items() if one.undoes},
-    'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
+    'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
-                               *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate',
-                               'message_loss')))
+                               *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
+                               'change_site', 'message_loss')))
+EVENT_KEYS = ('at_s', 'for_s', *ACTIONS)
+_NO_TEXT = (Kind.NUMBER, Kind.FLAG, Kind.PRIORITY, Kind.DEADLINE)
 
 
 def _form_of(action: str) -> object:
     """Return where the value of an action has names; see util/yaml_files.py."""
     if action not in _DESCRIBED:
-        return None if action == 'message_loss' else str
+        return {'message_loss': None, 'change_site': SITE_FORM}.get(action, str)
     arguments = _DESCRIBED[action].arguments
-    texts = {one.name: str for one in arguments if one.kind not in (Kind.NUMBER, Kind.FLAG)}
-    return texts if len(arguments) != 1 else texts.get(arguments[0].name)
+    texts = {one.name: str for one in arguments if one.kind not in _NO_TEXT}
+    return str if len(texts) == len(arguments) else texts
 
 
 EVENT_FORM = {action: form for action in ACTIONS if (form := _form_of(action))}
@@ -42,17 +50,39 @@ EVENT_FORM = {action: form for action in ACTIONS if (form := _form_of(action))}
 class Names:
     """What events and expectations may refer to."""
 
-    site: Site
+    sites: Sites
     robots: Tuple[str, ...]
     coordinators: Tuple[str, ...]
     orders: Dict[str, float]  # id -> time of submission
+    groups: Dict[str, List[str]]  # name -> its orders
+    vehicles: Tuple[str, ...]  # the robots that use VDA 5050
 
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
     """Return the events, sorted by time."""
-    events = [_event(section, names, duration_s)
-              for section in top.items('events', ('at_s', 'for_s', *ACTIONS))]
-    return tuple(sorted(events, key=lambda event: event.at_s))
+    parsed = sorted(((_event(section, names, duration_s), section)
+                     for section in top.items('events', EVENT_KEYS)),
+                    key=lambda pair: pair[0].at_s)
+    events = tuple(event for event, _ in parsed)
+    for number, (event, section) in enumerate(parsed):
+        if event.action != 'move' or _is_under('kill', event, events[:number]):
+            continue
+        robot = event.target
+        if robot in names.vehicles:
+            raise section.error(f'the simulated vehicle {robot} has no joystick: switch it off '
+                                f'first, with `kill: {robot}`')
+        if not _is_under('manual', event, events[:number]):
+            raise section.error(f'{robot} drives by itself at {event.at_s:g} s: put `manual: '
+                                f'{robot}` or `kill: {robot}` before move')
+    return events
+
+
+def _is_under(action: str, event: Event, earlier: Tuple[Event, ...]) -> bool:
+    """Return whether an earlier action on the target of an event has not been undone yet."""
+    last = next((one for one in reversed(earlier) if one.target == event.target
+                 and one.action in (action, UNDONE_BY[action])), None)
+    return last is not None and last.action == action and (
+        last.until_s is None or last.until_s > event.at_s)
 
 
 def _event(section: Section, names: Names, duration_s: float) -> Event:
@@ -62,16 +92,23 @@ def _event(section: Section, names: Names, duration_s: float) -> Event:
         if action not in (*UNDONE_BY, 'message_loss'):
             raise section.error(f'{action} cannot be undone: remove for_s')
         until_s = at_s + section.number('for_s', 0.0, 0.01)
-    target, command = _target(section, action, names)
-    if action == 'cancel' and at_s < names.orders[target]:
-        raise section.error(f'{target} is not submitted until {names.orders[target]:g} s: cancel '
-                            'it later')
+    site = names.sites.at(at_s)
+    if action == 'move':
+        given = section.section(action, ('robot', 'to'))
+        nodes = [node_named(given, name, site) for name in given.texts('to') or [given.text('to')]]
+        return Event(at_s, None, action, given.name('robot', names.robots, 'robot'),
+                     points=tuple((x_m, y_m) for x_m, y_m in site.xy[nodes].tolist()))
+    target, command = _target(section, action, names, site)
+    if action in ('cancel', 'amend') and at_s < names.orders[target]:
+        raise section.error(f'{target} is not submitted until {names.orders[target]:g} s: '
+                            f'{action} it later')
     return Event(at_s, until_s, action, target, command)
 
 
-def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[Command]]:
+def _target(section: Section, action: str, names: Names,
+            site: Site) -> Tuple[str, Optional[Command]]:
     """Return the checked value of an action's key, and the operator command if it is one."""
-    site, begins = names.site, action in UNDONE_BY
+    begins = action in UNDONE_BY
     if action in ('block', 'unblock'):
         return ', '.join(section.texts(action)), _blockage(section, action, site)
     if action in ('close', 'open'):
@@ -86,7 +123,13 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
         return name, (Pause(name, '', begins) if name in names.robots
                       else Pause('', '' if name == FLEET else name, begins))
     if action in _DESCRIBED:
-        return _described(section, _DESCRIBED[action], names)
+        return _described(section, _DESCRIBED[action], names, site)
+    if action == 'change_site':
+        return site.name, SiteChange(json.dumps(section.values[action]))
+    if action in ('stop', 'release'):
+        return section.name(action, [FLEET, *names.robots], 'robot'), None
+    if action == 'load':
+        return section.name(action, names.robots, 'robot'), None
     if action == 'confirm':
         return section.name(action, names.orders, 'order'), None
     if action == 'press':
@@ -104,21 +147,41 @@ def _target(section: Section, action: str, names: Names) -> Tuple[str, Optional[
                         'robot or coordinator'), None
 
 
-def _described(section: Section, descriptor: Descriptor, names: Names) -> Tuple[str, Command]:
-    """Return target and command of `NAME: VALUE` or, for several, `NAME: {ARGUMENT: VALUE}`."""
+def _described(section: Section, descriptor: Descriptor, names: Names,
+               site: Site) -> Tuple[str, Command]:
+    """Return target and command of `NAME: {ARGUMENT: VALUE}`, or `NAME: VALUE` if one will do."""
     name, arguments = descriptor.name, descriptor.arguments
-    if len(arguments) == 1:
-        values = {arguments[0].name: _argument(section, name, descriptor, arguments[0], names)}
-    else:
+    if not arguments or isinstance(section.values[name], dict):
         given = section.section(name, [one.name for one in arguments])
-        values = {one.name: _argument(given, one.name, descriptor, one, names) for one in arguments
-                  if one.name in given or not descriptor.is_optional(one)}
-    return descriptor.target_in(values) or FLEET, make_command(name, **values)
+        values = {one.name: _argument(given, one.name, descriptor, one, names, site)
+                  for one in arguments if one.name in given or not descriptor.is_optional(one)}
+    elif all(map(descriptor.is_optional, arguments[1:])):
+        first = arguments[0]
+        values = {first.name: _argument(section, name, descriptor, first, names, site)}
+    else:
+        keys = ', '.join(f'{one.name}: ...' for one in arguments)
+        raise section.error(f'{name} needs several values: write `{name}: {{{keys}}}`')
+    target = descriptor.target_in(values) or values.get('group') or values.get('coordinator')
+    return str(target or FLEET), make_command(name, **values)
 
 
 def _argument(section: Section, key: str, descriptor: Descriptor, argument: Argument,
-              names: Names) -> object:
-    kind, site = argument.kind, names.site
+              names: Names, site: Site) -> object:
+    kind = argument.kind
+    if key not in section:
+        raise section.error(f'{key} is missing: {argument.help}')
+    if kind is Kind.NODE:
+        return place_or_node(section, key, site)
+    if kind is Kind.NODES:
+        return tuple(sorted({node_named(section, name, site) for name in section.texts(key)}))
+    if kind is Kind.GROUP:
+        return section.name(key, names.groups, 'order group')
+    if kind is Kind.COORDINATOR:
+        return section.name(key, names.coordinators, 'coordinator')
+    if kind is Kind.PRIORITY:
+        return section.integer(key, None, 0, 255)
+    if kind is Kind.DEADLINE:
+        return section.number(key, 0.0)
     if kind in ROBOT_KINDS:
         return section.name(key, names.robots, 'robot')
     if kind in PLACE_KINDS:

@@ -32,7 +32,8 @@ def parse_expectations(top: Section, names: Names, events: Iterable[Event],
         if len(given) > _EXPECTATIONS_MAX:
             raise section.error(f'there are more than {_EXPECTATIONS_MAX} checks: name the order '
                                 'or robot in each item')
-    cancelled = {event.target for event in events if event.action == 'cancel'}
+    cancelled = {event.target for event in events if event.action == 'cancel'}.union(
+        *(names.groups[event.target] for event in events if event.action == 'cancel_group'))
     return (*(one for one in given if one.condition != Condition.STATE or one.states),
             *_defaults(given, names, cancelled))
 
@@ -74,7 +75,7 @@ def _expectation(section: Section, condition: Condition, names: Names,
     if condition == Condition.STATE:
         return replace(bare, states=_states(section))
     if condition == Condition.AT:
-        place_or_node(section, key, names.site)
+        place_or_node(section, key, names.sites.at(duration_s if by_s is None else by_s))
     if condition in (Condition.AT, Condition.WHY_CONTAINS):
         return replace(bare, text=section.text(key))
     return replace(bare, level=section.number(key, 0.0, 0.0, 1.0))

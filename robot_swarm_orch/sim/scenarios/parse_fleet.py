@@ -47,11 +47,16 @@ def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSe
 
 def place_or_node(section: Section, key: str, site: Site) -> int:
     """Return the node that a key names."""
-    node = site.node_named(section.text(key))
+    return node_named(section, section.text(key), site)
+
+
+def node_named(section: Section, name: str, site: Site) -> int:
+    """Return a place's node, or the node of that name."""
+    node = site.node_named(name)
     if node is None:
-        section.name(key, [*site.places, *site.node_names[:site.real_count]], 'place or node')
+        section.known(name, [*site.places, *site.node_names[:site.real_count]], 'place or node')
     if node is None or not site.is_point(node):
-        raise section.error(f'no robot can stop at {shown(section.text(key))}')
+        raise section.error(f'no robot can stop at {shown(name)}')
     return node
 
 

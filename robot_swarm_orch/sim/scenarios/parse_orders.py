@@ -11,7 +11,7 @@ from robot_swarm_orch.domain.action_parameters import (
 from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.sim.scenarios.model import TimedOrder
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.types import Leg, Order, OrderKind
 from robot_swarm_orch.util.sections import Section
 
@@ -22,16 +22,17 @@ ORDER_KEYS = ('at_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 't
 _KINDS = {kind.name.lower(): kind for kind in OrderKind}
 
 
-def parse_orders(top: Section, site: Site, robots: Collection[str], duration_s: float,
+def parse_orders(top: Section, sites: Sites, robots: Collection[str], duration_s: float,
                  inspect_places_max: int) -> Tuple[TimedOrder, ...]:
     """Return the orders in the sequence of their submission."""
     parsed: List[Tuple[TimedOrder, Section]] = []
     for number, section in enumerate(top.items('orders', ORDER_KEYS), 1):
         order = _order(section, section.text('order_id', f'order-{number}'))
-        reason = why_refused(order, site, robots, inspect_places_max)
+        at_s = section.moment('at_s', duration_s)
+        reason = why_refused(order, sites.at(at_s), robots, inspect_places_max)
         if reason:
             raise section.error(words_of(reason))
-        parsed.append((TimedOrder(section.moment('at_s', duration_s), order), section))
+        parsed.append((TimedOrder(at_s, order), section))
     parsed.sort(key=lambda pair: pair[0].at_s)
     earlier: Set[str] = set()
     for timed, section in parsed:

@@ -2,23 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a careful person sees and does on the floor: lift loads, carry robots, use a joystick."""
 
-from math import atan2, hypot, pi, remainder
 from random import Random
 from typing import Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.sim import by_hand
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.verification.console import Console, Waiting
-from robot_swarm_orch.types import LoadStatus, Motion, Pose, STANDSTILL
+from robot_swarm_orch.types import LoadStatus, STANDSTILL
 
 _AT_REST = 0.005       # [m/s; rad/s]
-_AT_NODE_M = 0.04
-_ALIGNED_RAD = 0.05
 _DETOUR_M = 0.002      # a path through a robot on a lane is at most so much longer than the lane
-_WALKING_MPS, _TURNING_RADPS, _GAIN = 0.8, 1.5, 1.5
 _DRIVE_S = 12.0        # a robot that does not follow the joystick is given up after this time
 _CLEAR_OF_ROBOTS_M = 3.0
-_WORKSHOP_M = -20.0    # robots that are taken away stand in a row, outside the site
 
 
 class FloorWorker:
@@ -45,13 +41,11 @@ class FloorWorker:
 
     def _offset(self, robot: str, node: int) -> Tuple[float, float]:
         """Return the distance [m] and the relative bearing [rad] from a robot to a node."""
-        world, index = self._world, self._world.index_of[robot]
-        x_m, y_m = world.site.xy[node] - (world.x[index], world.y[index])
-        return hypot(x_m, y_m), remainder(atan2(y_m, x_m) - world.yaw[index], 2.0 * pi)
+        return by_hand.offset(self._world, robot, self._world.site.xy[node])
 
     def node_under(self, robot: str) -> Optional[int]:
         """Return the node on which a robot stands, if any."""
-        return next(iter(self.nodes_near(robot, _AT_NODE_M)), None)
+        return next(iter(self.nodes_near(robot, by_hand.AT_NODE_M)), None)
 
     def nodes_near(self, robot: str, within_m: float) -> List[int]:
         """Return the nodes within a distance of a robot's center."""
@@ -68,7 +62,7 @@ class FloorWorker:
         """Return whether a robot stands on a node, or faces it on a lane from one of `starts`."""
         site = self._world.site
         distance_m, bearing_rad = self._offset(robot, node)
-        return distance_m < _AT_NODE_M or abs(bearing_rad) < _ALIGNED_RAD and any(
+        return distance_m < by_hand.AT_NODE_M or abs(bearing_rad) < by_hand.ALIGNED_RAD and any(
             self._offset(robot, start)[0] + distance_m
             < site.edge_length_m(start, node) + _DETOUR_M
             for start in starts if node in site.successors[start])
@@ -92,27 +86,19 @@ class FloorWorker:
 
     def take_away(self, robot: str) -> None:
         """Carry a robot off the site."""
-        index = self._world.index_of[robot]
-        self._world.put(index, Pose(_WORKSHOP_M - 3.0 * index, _WORKSHOP_M, 0.0))
+        by_hand.take_away(self._world, robot)
 
     def set_down(self, robot: str, node: int) -> None:
         """Set a robot down on a node, facing the lane out of it."""
-        site = self._world.site
-        x_m, y_m = site.xy[node].tolist()
-        out_x, out_y = site.xy[site.successors[node][0]] - site.xy[node]
-        self._world.put(self._world.index_of[robot], Pose(x_m, y_m, atan2(out_y, out_x)))
+        by_hand.set_down(self._world, robot, node)
 
     def drive(self, robot: str, node: int) -> Waiting[None]:
         """Turn a robot in manual mode towards a node, drive there and let go of the joystick."""
         joysticks = self._cluster.joysticks
 
         def has_arrived() -> bool:
-            distance_m, bearing_rad = self._offset(robot, node)
-            speed_mps = min(_WALKING_MPS, _GAIN * distance_m)
-            joysticks[robot] = Motion(
-                speed_mps if abs(bearing_rad) < 2.0 * _ALIGNED_RAD else 0.0,
-                max(-_TURNING_RADPS, min(_TURNING_RADPS, 2.0 * _GAIN * bearing_rad)))
-            return distance_m < _AT_NODE_M
+            joysticks[robot] = by_hand.joystick(self._world, robot, self._world.site.xy[node])
+            return joysticks[robot] is None
         yield from self._console.wait(_DRIVE_S, has_arrived)
         joysticks[robot] = STANDSTILL
         yield from self._console.wait(0.5)

@@ -1,0 +1,83 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What the operator of a scenario does on the floor: moves robots and loads, presses stops."""
+
+from itertools import count
+from typing import Dict, List, Sequence, Tuple
+
+from robot_swarm_orch.domain.operator_commands import Clearance, Enrolment, Stranding
+from robot_swarm_orch.sim import by_hand
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.model import Command
+from robot_swarm_orch.stops.overview import naming, StopOverview
+from robot_swarm_orch.types import EmergencyStop, Pose, STANDSTILL
+
+Point = Tuple[float, float]
+
+_AT_REST = 0.005  # [m/s; rad/s]
+
+
+class FloorWork:
+    """Changes the true state of a fleet's world."""
+
+    def __init__(self, fleet: ScenarioFleet):
+        """Begin with nothing to do."""
+        self._fleet, self._world = fleet, fleet.world
+        self._drives: Dict[str, List[Point]] = {}
+        self._stops, self._numbers = StopOverview(), count(1)
+        fleet.stops.subscribe(lambda state: self._stops.receive(state, fleet.now_s))
+
+    def make_true(self, command: Command) -> None:
+        """Do what an accepted command has reported about the floor."""
+        world = self._world
+        if isinstance(command, Clearance) and not command.occupied:
+            by_hand.take_away(world, command.robot)
+        elif isinstance(command, Enrolment):
+            by_hand.set_down(world, command.robot, command.node)
+        elif isinstance(command, Stranding) and self._carries(command.robot):
+            world.unload_by_hand(world.index_of[command.robot], command.place)
+
+    def _carries(self, robot: str) -> bool:
+        return self._world.load(self._world.index_of[robot]).carrying
+
+    def load(self, robot: str) -> str:
+        """Put a load on a robot; return why not, or ''."""
+        if self._carries(robot):
+            return f'{robot} already carries a load'
+        self._world.load_by_hand(self._world.index_of[robot])
+        return ''
+
+    def set_stop(self, robot: str, is_active: bool) -> None:
+        """Press or release the emergency stop of a robot, or of the fleet ('')."""
+        fleet, number = self._fleet, next(self._numbers)
+        message = EmergencyStop('scenario', number, is_active, f'stop {number}' * is_active)
+        if is_active:
+            fleet.judges.stop.stopped(message.reason, robot)
+        else:
+            fleet.judges.stop.released(fleet.judges.stop.presses(fleet.judges.stop.issued(robot)))
+            message = naming(message, self._stops.held(fleet.now_s), robot)
+        fleet.stops.publish(fleet.now_s, message, robot)
+
+    def move(self, robot: str, points: Sequence[Point]) -> None:
+        """Begin to drive a robot through some points; carry one that is off to the last."""
+        if self._fleet.robots[robot].agent is None:
+            index = self._world.index_of[robot]
+            self._world.put(index, Pose(*points[-1], float(self._world.yaw[index])))
+        else:
+            self._drives.setdefault(robot, []).extend(points)
+
+    def is_driving(self, robot: str) -> bool:
+        """Return whether a drive with the joystick has not ended yet."""
+        return robot in self._drives
+
+    def step(self) -> None:
+        """Work the joysticks."""
+        fleet, world = self._fleet, self._world
+        for robot, points in list(self._drives.items()):
+            index, is_on = world.index_of[robot], fleet.robots[robot].agent is not None
+            motion = by_hand.joystick(world, robot, points[0]) if points and is_on else None
+            fleet.joysticks[robot] = motion or STANDSTILL
+            if motion is None and points:
+                del points[0]
+            elif not points and max(abs(world.v[index]), abs(world.w[index])) < _AT_REST:
+                del self._drives[robot], fleet.joysticks[robot]
