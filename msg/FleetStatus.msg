@@ -40,3 +40,4 @@ float32[] way_starts                # for each of `robots`, when it would have p
 string[] alarm_texts                # for each active alarm, what was raised
 string[] alarm_sources              # for each of alarm_texts, who or what raised it
 bool no_escape_routes               # during an alarm: true if the site defines no escape routes
+uint32[] obstructed                 # nodes taken up by robots that cannot drive (offline, stopped, paused, manual), sorted; routes avoid them

@@ -1498,6 +1498,7 @@ types:
   - string[] alarm_texts
   - string[] alarm_sources
   - bool no_escape_routes
+  - uint32[] obstructed
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id
