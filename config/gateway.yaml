@@ -95,3 +95,4 @@
     webhooks_dir: ''  # directory that stores each receiver's delivery position across restarts
     shifts: ['Early 06:00-14:00', 'Late 14:00-22:00', 'Night 22:00-06:00']  # shifts in reports: each a name and two times on quarter hours, in the viewer's time zone; they must not overlap
     demo_dir: ''  # directory through which the web UI injects faults; set by `swarm demo`; empty: not a demo
+    floor_plans: []  # Nav2 maps to draw beneath a robot's laser points: one map.yaml, or LEVEL=map.yaml for each level; empty: the floor plan chosen in the site editor

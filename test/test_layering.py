@@ -48,7 +48,7 @@ ALLOWED = {
     'sizing': {'client', 'maps', 'sheets', 'sim'},
     'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
-    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight',
+    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight', 'maps',
               'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
               'vda5050', 'viz'},
     'api': {'client', 'nodes'},

@@ -89,12 +89,12 @@ function become(old, fresh) {
   }
   old.onclick = fresh.onclick;
   if (old instanceof HTMLInputElement && fresh instanceof HTMLInputElement) old.checked = fresh.checked;
-  refill(old, [...fresh.childNodes]);
+  if (!fresh.dataset.kept) refill(old, [...fresh.childNodes]);
 }
 
 /**
  * Let a part of the page hold something new, changing only what differs: so whoever reads, selects or
- * stands there with the keyboard is not disturbed.
+ * stands there with the keyboard is not disturbed. An element with `data-kept` keeps its content.
  * @param {HTMLElement} part @param {(Node | null | undefined | false)[]} inside
  */
 export function refill(part, inside) {

@@ -36,6 +36,7 @@ from robot_swarm_orch.gateway.routes import (
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
+from robot_swarm_orch.gateway.routes.sensor_views import add_sensor_routes, SensorSources
 from robot_swarm_orch.gateway.routes.site import add_site_routes
 from robot_swarm_orch.gateway.routes.web_ui import add_page, PAGE_PATH
 from robot_swarm_orch.gateway.schemas.given import words_of
@@ -61,14 +62,15 @@ class Gateway:
 
     def __init__(self, port: FleetPort, site: Site, config: GatewayConfig,
                  count: Callable[[str], None] = lambda name: None,
-                 site_word: Callable[[], Optional[SiteWord]] = lambda: None, **clocks):
+                 site_word: Callable[[], Optional[SiteWord]] = lambda: None,
+                 sensors: SensorSources = SensorSources(), **clocks):
         """
         Build it. Raises ConfigError.
 
         site_word: returns the leader's newest word on the fleet's site. clocks: `clock` and
         `wall_clock` for the Gate.
         """
-        self._site_word = site_word
+        self._site_word, self._sensors = site_word, sensors
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
         self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
         config = replace(config, audience=config.audience or site.name,
@@ -87,10 +89,10 @@ class Gateway:
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
+        self._editor_files = EditorFiles(Path(config.data_dir) / 'editor')
         self.app = self._application(config, site)
         if config.desk:
-            site_editor.add_draft_routes(self.app, self.studio,
-                                         files=EditorFiles(Path(config.data_dir) / 'editor'))
+            site_editor.add_draft_routes(self.app, self.studio, files=self._editor_files)
         self.asgi = Shield(self.app, config)
 
     def _application(self, config, site):
@@ -118,6 +120,7 @@ class Gateway:
         add_alert_routes(app, self.alerts)
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         sights.add_sight_routes(app, self.gate, names)
+        add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         audit.add_audit_routes(app, self.gate, site)
         reports.add_report_routes(app, self.gate, config.shifts)
         streams.add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)

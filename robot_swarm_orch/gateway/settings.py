@@ -180,12 +180,15 @@ class GatewayConfig:
     demo_dir: str = param(
         '', 'directory through which the web UI injects faults; set by `swarm demo`; empty: not a '
         'demo')
+    floor_plans: tuple = param(
+        (), "Nav2 maps to draw beneath a robot's laser points: one map.yaml, or LEVEL=map.yaml "
+        'for each level; empty: the floor plan chosen in the site editor')
 
     def __post_init__(self):
         """Check ranges and relations; a gateway without keys must not be reached from outside."""
         check_ranges(self)
         for name in ('origins', 'hosts', 'oidc_scopes', 'role_names', 'token_id_claims',
-                     'proxies', 'shifts'):
+                     'proxies', 'shifts', 'floor_plans'):
             object.__setattr__(self, name, tuple(getattr(self, name)))
         read_shifts(self.shifts)
         object.__setattr__(self, 'public_url', self.public_url.rstrip('/'))

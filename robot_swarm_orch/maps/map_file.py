@@ -91,7 +91,7 @@ class Floor:
                 cos(yaw) * (y - y0) - sin(yaw) * (x - x0))
 
 
-def read_floor(path: Union[str, Path]) -> Floor:
+def read_floor(path: Union[str, Path], wall_pixels: int = _SEEN_PIXELS) -> Floor:
     """Return the floor of a map.yaml; raises SiteError that names file and key."""
     path = Path(path)
     told = read_yaml(path, 'map')
@@ -104,7 +104,7 @@ def read_floor(path: Union[str, Path]) -> Floor:
     free = seen == _FLOOR
     need(free.any(), f'{path}: no pixel is free: check free_thresh, negate and the image')
     floor = Floor(free, resolution_m, _origin(path, told))
-    return replace(floor, walls=_walls(floor, seen))
+    return replace(floor, walls=_walls(floor, seen, wall_pixels))
 
 
 def _origin(path: Path, told: dict) -> Tuple[float, float, float]:
@@ -184,11 +184,11 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     return seen
 
 
-def _walls(floor: Floor, seen: np.ndarray) -> Walls:
+def _walls(floor: Floor, seen: np.ndarray, pixels: int) -> Walls:
     """Return what is known of the floor for pictures, in fewer pixels; thin walls stay."""
     rows, columns = (np.flatnonzero((seen != _GREY).any(axis=axis)) for axis in (1, 0))
     seen = seen[rows[0]:rows[-1] + 1, columns[0]:columns[-1] + 1]
-    every = -(-max(seen.shape) // _SEEN_PIXELS)
+    every = -(-max(seen.shape) // pixels)
     high, wide = (size // every * every for size in seen.shape)
     seen = seen[:high, :wide].reshape(high // every, every, wide // every, every).min(axis=(1, 3))
     left, top = floor.middles(rows[0] - 0.5, columns[0] - 0.5)

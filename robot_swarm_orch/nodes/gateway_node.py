@@ -9,6 +9,7 @@ fleet, and any of them any request: what must survive is in the coordinators' lo
 """
 
 from dataclasses import replace
+from pathlib import Path
 import time
 
 from robot_swarm_orch.client.desk import NEWS_S
@@ -17,12 +18,15 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
+from robot_swarm_orch.maps.floor_plans import read_floor_plans
 from robot_swarm_orch.nodes.client.radio import Radio
+from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.missing_packages import importing
 
 REPORTS_PERIOD_S = 0.1
@@ -41,12 +45,14 @@ class GatewayNode(Host):
         self._restarts, self._restart_s = Restarts('the web server', self._count), None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
+        self._plans = read_floor_plans(self._config.floor_plans, self.site)
 
     def build(self) -> None:
         """Open topics and the socket, and serve."""
         check(not TOO_OLD, TOO_OLD)
         with importing(HOW_TO_GET):
             from robot_swarm_orch.gateway.app import Gateway
+            from robot_swarm_orch.gateway.routes.sensor_views import SensorSources
             from robot_swarm_orch.gateway.server import WebServer
         if not self._config.data_dir:
             self._config = replace(self._config, data_dir=str(default_data_dir(self.site_id)))
@@ -56,11 +62,15 @@ class GatewayNode(Host):
 
         self.resources.callback(self._radio.close)
         watch = self._site_watch = SiteWatch(self.endpoints, node, self.wire, self.site)
+        feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
+        site_file = self.shared.site_file
+        sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
+                                (EditorFiles.beside(Path(site_file)),) if site_file else ())
 
         def make(loop):
             self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)
             self._gateway = Gateway(self._desk, self.site, self._config, count=self._count,
-                                    site_word=lambda: watch.word)
+                                    site_word=lambda: watch.word, sensors=sensors)
             return self._gateway
         self._server = WebServer(make, self._config)
         self.resources.callback(self._server.stop)
@@ -94,6 +104,8 @@ class GatewayNode(Host):
             return
         self._exchange()
         self._radio.turn_on_demand(self.clock.timeout_s())
+        if self.active:
+            self._sensor_views.turn(time.monotonic())
         if self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
 

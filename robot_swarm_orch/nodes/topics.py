@@ -182,6 +182,15 @@ LOOK_ANSWER = Topic(
     'look_answer', OF_ROBOT + 'look_answer', f'{OURS}/msg/Detections', 'perception -> robot',
     _best_effort(4), 'Offloaded inference results. Only the reply to the latest request is used, '
     'and the robot can drive without it.')
+SENSOR_VIEW_REQUEST = Topic(
+    'sensor_view_request', OF_ROBOT + 'sensor_view_request', f'{OURS}/msg/SensorViewRequest',
+    'gateway -> robot', _best_effort(1),
+    "Requests for a robot's sensor view, repeated while somebody looks at it. One topic per "
+    'robot, so that the others receive nothing.')
+SENSOR_VIEW = _fleet(
+    'sensor_view', 'SensorView', 'robot -> gateways', _best_effort(64),
+    'Laser points and reservations for the web UI: only on request, and at most 1.4 kB twice a '
+    'second per robot. Never retransmitted, because the next view replaces it.')
 CALL_FOR_BIDS = _fleet(
     'call_for_bids', 'CallForBids', 'leader -> robots', _best_effort(2),
     'Calls for bids, sent only while orders wait. Best effort, because calls repeat and the '

@@ -146,6 +146,10 @@ topics:
       /coordinator_c1: reliable, volatile
     subscriptions:
       /r001/_edge: reliable, volatile
+  /fleet/ring/robot/r001/sensor_view_request:
+    type: robot_swarm_orch/msg/SensorViewRequest
+    subscriptions:
+      /edge: best effort, volatile
   /fleet/ring/robot/r101/authority:
     type: robot_swarm_orch/msg/MovementAuthority
     subscriptions:
@@ -154,6 +158,10 @@ topics:
     type: robot_swarm_orch/msg/TaskCommand
     subscriptions:
       /r101/edge: reliable, volatile
+  /fleet/ring/robot/r101/sensor_view_request:
+    type: robot_swarm_orch/msg/SensorViewRequest
+    subscriptions:
+      /r101/edge: best effort, volatile
   /fleet/ring/robot_markers:
     type: visualization_msgs/msg/MarkerArray
     publishers:
@@ -172,6 +180,11 @@ topics:
       /r101/edge: reliable, volatile
     subscriptions:
       /coordinator_c1: best effort, volatile
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
+  /fleet/ring/sensor_view:
+    type: robot_swarm_orch/msg/SensorView
+    publishers:
       /edge: best effort, volatile
       /r101/edge: best effort, volatile
   /fleet/ring/simulation/time:
@@ -755,6 +768,13 @@ parameters:
     qos_overrides./fleet/ring/robot/command.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot/command.subscription.reliability: string, default 'reliable',
       read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.reliability: string, default
+      'best_effort', read-only
     qos_overrides./fleet/ring/robot_report.publisher.depth: integer, default 256, read-only
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
@@ -768,6 +788,10 @@ parameters:
     qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.depth: integer, default 64, read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.reliability: string, default 'best_effort', read-only
     qos_overrides./fleet/ring/site.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
@@ -999,6 +1023,13 @@ parameters:
     qos_overrides./fleet/ring/robot/command.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot/command.subscription.reliability: string, default 'reliable',
       read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.depth: integer, default 1, read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/robot/sensor_view_request.subscription.reliability: string, default
+      'best_effort', read-only
     qos_overrides./fleet/ring/robot_report.publisher.depth: integer, default 256, read-only
     qos_overrides./fleet/ring/robot_report.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/robot_report.publisher.history: string, default 'keep_last', read-only
@@ -1012,6 +1043,10 @@ parameters:
     qos_overrides./fleet/ring/robot_stops.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/robot_stops.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.depth: integer, default 64, read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/sensor_view.publisher.reliability: string, default 'best_effort', read-only
     qos_overrides./fleet/ring/site.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
@@ -1740,6 +1775,39 @@ types:
   - bool stopped
   - string detail
   - string code
+  robot_swarm_orch/msg/SensorView:
+  - std_msgs/Header header
+  - string site_id
+  - string robot_id
+  - uint64 site_hash
+  - uint8 POSE_OK=0
+  - uint8 POSE_UNCERTAIN=1
+  - uint8 POSE_OLD=2
+  - uint8 POSE_UNKNOWN=3
+  - uint8 pose_state
+  - float64 x
+  - float64 y
+  - float32 yaw
+  - float32 pose_error
+  - float32 pose_age
+  - float32 footprint_radius
+  - bool carrying
+  - uint32[] held
+  - uint32[] lane
+  - uint8 LASER_OK=0
+  - uint8 LASER_OLD=1
+  - uint8 LASER_FROZEN=2
+  - uint8 LASER_REJECTED=3
+  - uint8 LASER_MISSING=4
+  - uint8 LASER_NONE=5
+  - uint8 LASER_VDA5050=6
+  - uint8 laser_state
+  - float32 scan_age
+  - int16[] points_x
+  - int16[] points_y
+  robot_swarm_orch/msg/SensorViewRequest:
+  - std_msgs/Header header
+  - string site_id
   robot_swarm_orch/msg/SimulationAck:
   - string site_id
   - string process

@@ -11,6 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('paho.mqtt', reason='paho-mqtt is not installed')
 from bought_rig import BoughtFleet, MODULES, MOSQUITTO  # noqa: E402,I100
 from fleet_rig import running, Watcher  # noqa: E402
+from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.sim.checkers.checks import HoldJudge  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
@@ -39,6 +40,14 @@ class Judge(Watcher):
             self.holds.feed(report.robot, report.boot_id, report.seq, stamp_s, report.held)
         super().hear()
 
+    def sensor_view(self, robot):
+        """Ask a robot for its sensor view until it has a current pose."""
+        views = self.endpoints.inbox(self.node, topics.SENSOR_VIEW)
+        requests = self.endpoints.outlet(self.node, topics.SENSOR_VIEW_REQUEST, robot=robot)
+        return self.until(
+            lambda: [view for view in views.all() if view.pose_state == view.POSE_OK],
+            'it answers', lambda: requests.send(topics.SENSOR_VIEW_REQUEST.message()))[0]
+
     def order(self, *names):
         """Hand in orders from shelf to desk, and wait until all are done."""
         orders = [Order(name, '', OrderKind.MOVE, 'shelf', 'desk') for name in names]
@@ -58,6 +67,8 @@ def test_bought_vehicles_and_our_own_share_a_floor_and_survive_the_loss_of_the_b
                 report.mode == Mode.AUTOMATIC for report in watcher.reports.values()),
                 'both robots have joined', patience_s=PATIENCE_S)
             watcher.order('before-1', 'before-2')
+            view = watcher.sensor_view(fleet.bought[0])
+            assert view.laser_state == view.LASER_VDA5050 and view.held
             fleet.end('broker', signal.SIGKILL)
             watcher.until(lambda: 'no MQTT broker' in watcher.health['/vda5050'].message,
                           'diagnostics name the broker', patience_s=PATIENCE_S)

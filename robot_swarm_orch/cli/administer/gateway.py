@@ -38,6 +38,9 @@ def add_gateway(verbs) -> None:
         'user` (default: only with --keys)')
     add('--data-dir', default='', metavar='DIR', help='directory for users, sessions and other '
         'stored data (default: robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
+    add('--floor-plan', action='append', metavar='[LEVEL=]MAP.yaml', help='Nav2 map to draw '
+        "beneath a robot's laser points; repeat it for each level (default: the floor plan chosen "
+        'in the site editor)')
     add('--params-file', default='', metavar='YAML', help='additional parameters in the format of '
         'config/gateway.yaml (default: none)')
 
@@ -47,7 +50,7 @@ def _gateway(options) -> int:
     from robot_swarm_orch.bringup import FleetPlan, processes, write_parameters
     from robot_swarm_orch.nodes.gateway_node import GatewayNode
     from robot_swarm_orch.nodes.process.running import run
-    asked = {'login': options.login,
+    asked = {'login': options.login, 'floor_plans': options.floor_plan,
              'data_dir': options.data_dir and str(Path(options.data_dir).resolve())}
     plan = FleetPlan(
         site_file=str(Path(options.site_file or default_site_file()).resolve()), data_dir='',

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, byId, chooseFiles, el, field, note, pair, selectField } from '../dom.js';
+import { drawPlan, pathOf } from '../floor_plan.js';
 import { rounded } from './drawing.js';
 import { readDxf } from './dxf.js';
 import { distance, rectOf } from './geometry.js';
@@ -11,13 +12,8 @@ import { distance, rectOf } from './geometry.js';
  * no part of the site. The event `change` follows each change.
  *
  * @typedef {import('./drawing.js').Point} Point
- * @typedef {{picture?: ImageBitmap, image?: Blob, lines?: Path2D, polylines?: number[][][], width: number,
- *   height: number, x: number, y: number, turn: number, scale: number}} Plan
- *   image, polylines: what `picture` or `lines` is made from; width, height: in pixels or units;
- *   x, y: where its lower left corner lies [m]; turn: against the clock [rad]; scale: metres to a pixel or unit
+ * @typedef {import('../floor_plan.js').Plan} Plan
  */
-
-const OPACITY = 0.55;
 
 /** A map of Nav2 as a picture: it saves PGM, which browsers do not show. @param {ArrayBuffer} data */
 export function readPgm(data) {
@@ -32,13 +28,6 @@ export function readPgm(data) {
     pixels.set([grey, grey, grey, 255], 4 * at);
   }
   return new ImageData(pixels, width, height);
-}
-
-/** @param {number[][][]} polylines */
-export function pathOf(polylines) {
-  const path = new Path2D();
-  for (const line of polylines) line.forEach(([x, y], index) => (index ? path.lineTo(x, y) : path.moveTo(x, y)));
-  return path;
 }
 
 /** @param {ImageData} pixels */
@@ -62,22 +51,7 @@ export class Backdrop extends EventTarget {
 
   /** @param {CanvasRenderingContext2D} pen in metres */
   draw(pen) {
-    const { plan } = this;
-    if (!plan) return;
-    pen.save();
-    pen.globalAlpha = OPACITY;
-    pen.translate(plan.x, plan.y);
-    pen.rotate(plan.turn);
-    if (plan.lines) {
-      pen.scale(plan.scale, plan.scale);
-      pen.strokeStyle = this.editor.view.colors.faint;
-      pen.lineWidth = 1 / (this.editor.hand.scale * plan.scale);
-      pen.stroke(plan.lines);
-    } else if (plan.picture) {
-      pen.scale(plan.scale, -plan.scale);
-      pen.drawImage(plan.picture, 0, -plan.height);
-    }
-    pen.restore();
+    if (this.plan) drawPlan(pen, this.plan, this.editor.view.colors.faint, this.editor.hand.scale);
   }
 
   /** Put a plan beneath, or move the one that is there. */

@@ -2,18 +2,15 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { note } from '../dom.js';
+import { fetchPlan, FORMAT } from '../floor_plan.js';
 import { showRefusal } from '../link.js';
-import { pathOf } from './backdrop.js';
-import { fromBase64, toBase64 } from './base64.js';
+import { toBase64 } from './base64.js';
 
 /**
  * Keeps the floor plan on the server, under the name of the site, so that it is there when the site is opened again.
- * A stored plan is the JSON of a `Plan` with `format`, its image in Base64, and neither `picture` nor `lines`.
  *
  * @typedef {import('./backdrop.js').Plan} Plan
  */
-
-const FORMAT = 1;
 
 export class PlanStore {
   /** @param {import('./editor.js').Editor} editor @param {import('./backdrop.js').Backdrop} backdrop
@@ -45,14 +42,8 @@ export class PlanStore {
     this.stored = { path, plan: null };
     this.backdrop.put(null);
     this.queue(async () => {
-      const text = await (await this.link.send('GET', path)).text();
-      if (!text) return;
-      const { format, image, ...rest } = JSON.parse(text);
-      if (format !== FORMAT) throw new Error('it was stored by a later release. Select the file again.');
-      const blob = image && fromBase64(image);
-      const plan = { ...rest, ...(blob ? { image: blob, picture: await createImageBitmap(blob) }
-        : { lines: pathOf(rest.polylines) }) };
-      if (path !== this.path || this.backdrop.plan) return;
+      const plan = await fetchPlan(this.link, path);
+      if (!plan || path !== this.path || this.backdrop.plan) return;
       this.stored = { path, plan };
       this.backdrop.put(plan);
     });

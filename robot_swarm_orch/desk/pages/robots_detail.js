@@ -5,6 +5,7 @@ import { command, facts as factList, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { Poll } from '../poll.js';
+import { SensorPanel, sensorSlot } from '../sensors/panel.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
 import { dateTime } from './records.js';
@@ -63,6 +64,7 @@ export class RobotPage {
     this.element = el('div', { className: 'robot' });
     /** @type {{why?: import('../card.js').Why, ended?: Order[], records?: AuditRecord[], submitted?: AuditRecord[]}} */
     this.known = {};
+    this.sensors = new SensorPanel(desk);
     this.poll = new Poll(PERIOD_MS, (isCurrent) => this.read(isCurrent));
   }
 
@@ -105,7 +107,9 @@ export class RobotPage {
       el('div', { className: 'page-head' }, el('h2', {}, name, ' ', statePill(stateOf(desk, robot, false))),
         ...this.actions(robot)),
       el('div', { className: 'columns' },
-        el('div', {}, this.status(robot, takenOut), this.pending(robot)), this.history())]);
+        el('div', {}, this.status(robot, takenOut), this.pending(robot)),
+        el('div', {}, sensorSlot(), this.history()))]);
+    this.sensors.update(this.element, name);
   }
 
   /** @param {Robot} robot */

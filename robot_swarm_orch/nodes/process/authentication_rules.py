@@ -76,6 +76,8 @@ RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in
     (topics.MODELS, Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS, kept=True)),
     (topics.LOOK_REQUEST, Rule(Proof.TAGS, _ROBOTS, _DEVICES, _who_asks)),
     (topics.LOOK_ANSWER, Rule(Proof.TAGS, _DEVICES, _ROBOTS)),
+    (topics.SENSOR_VIEW_REQUEST, Rule(Proof.TAGS, _CLIENTS, _ROBOTS)),
+    (topics.SENSOR_VIEW, Rule(Proof.SIGNED, _ROBOTS, _CLIENTS, _who_reports)),  # fixed in size
     (topics.DEVICE_REQUEST, Rule(Proof.TAGS, _COORDINATORS, _DEVICES)),
     (topics.DEVICE_STATE, Rule(Proof.TAGS, _DEVICES, _COORDINATORS)),
     (topics.ORDER, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),

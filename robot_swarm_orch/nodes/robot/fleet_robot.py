@@ -10,6 +10,7 @@ from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tupl
 
 from rclpy.node import Node
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.domain.sensor_views import LaserState
 from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.waiting import NodeWait
@@ -96,6 +97,11 @@ class FleetRobot:
     def _senses(self, body: Optional[Odometry], now_s: float) -> Dict[str, Any]:
         """Return the fields of Inputs that are about the base, as last known."""
         raise NotImplementedError
+
+    @property
+    def laser_fault(self) -> Optional[LaserState]:
+        """Return why the agent gets no scans, if the base knows."""
+        return LaserState.REJECTED if Reason.STALE_SCAN in self._faults else None
 
     def _move(self, motion: Motion) -> None:
         """Tell the base what the agent wants, unless a driver has."""

@@ -11,6 +11,7 @@ from typing import Any, Callable, Optional, Sequence, Tuple, TypeVar
 from rclpy.node import Node
 from robot_swarm_orch.bringup.plan import BATCH_ROBOTS
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
+from robot_swarm_orch.domain import sensor_views
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -22,6 +23,7 @@ from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.body_host import BodyHost, Robot
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
+from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.look_ahead import Table
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S, ObstacleBoard
@@ -80,6 +82,12 @@ class RobotHost(BodyHost[Robot]):
     """
 
     _avoidance = AvoidanceConfig()
+
+    def build(self) -> None:
+        """Make the robots, and offer their sensor views."""
+        super().build()
+        self.open_timer(sensor_views.PERIOD_S,
+                        SensorViewServer(self, self._io, self._hosted).answer)
 
     def _check_size(self) -> None:
         """Raise ConfigError for robots that are too large for their streets."""

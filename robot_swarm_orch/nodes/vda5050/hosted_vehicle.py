@@ -7,6 +7,7 @@ from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.sensor_views import LaserState
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.msg import MovementAuthority
@@ -108,6 +109,11 @@ class HostedVehicle(FleetRobot):
         vehicle = self.vehicle
         return {'load': vehicle.reading(), 'battery': vehicle.battery,
                 'manual': vehicle.is_by_hand, 'tools': vehicle.ears.sheet.tools}
+
+    @property
+    def laser_fault(self) -> LaserState:
+        """Return that the protocol carries no scans."""
+        return LaserState.VDA5050
 
     def _tell(self, outputs: Outputs) -> None:
         """Publish what the agent decided, and whether the vehicle takes orders."""
