@@ -43,6 +43,7 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Lease, Mode, STANDSTILL
 
 STEP_S, COARSE_STEP_S = 0.01, 0.05
+COARSEST_STEP_S = 0.1  # the control period of robots
 _WORLD_STEPS = 2  # the world moves every so many steps
 _SLOTS = 10       # robots tick every so many steps, a tenth of them in each
 _GROUP_ID = 2     # any: there is one group
@@ -63,7 +64,7 @@ class ClusterOptions:
     scans: bool = True        # False: robots without lasers, which a robot's config must allow
     disks: bool = False       # True: logs are files on simulated disks (`disk.py`)
     drift_ratio: float = 0.0  # clocks are fast or slow by up to this share
-    step_s: float = STEP_S    # or COARSE_STEP_S, which is faster, and rounds delays up to that
+    step_s: float = STEP_S    # a coarse step is faster, and rounds delays up to that
     # Robots whose settings differ from `robot`, which is all that the coordinators know.
     own: Mapping[str, RobotConfig] = field(default_factory=dict, hash=False)
     start_plugin: Callable[[str], Runner] = PluginProcess
@@ -73,8 +74,9 @@ class ClusterOptions:
         """Check relations."""
         check(self.scans or not self.robot.scan_required,
               'scans is off but scan_required is set: no robot could ever move')
-        check(self.step_s in (STEP_S, COARSE_STEP_S),
-              f'step_s is {self.step_s:g}: it must be {STEP_S} or {COARSE_STEP_S}')
+        check(self.step_s in (STEP_S, COARSE_STEP_S, COARSEST_STEP_S),
+              f'step_s is {self.step_s:g}: it must be {STEP_S}, {COARSE_STEP_S} or '
+              f'{COARSEST_STEP_S}')
         check(self.step_s == STEP_S or len(self.coordinator.voters) == 1,
               f'step_s {self.step_s} is too coarse for Raft: use {STEP_S}, or one coordinator')
 

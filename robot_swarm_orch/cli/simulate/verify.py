@@ -25,7 +25,9 @@ operator command.
 
 With --sites, each seed also generates the site, fleet and orders. It fails on
 a stall, an empty battery, a violated invariant, or a fleet that is slower than
-one robot alone.
+one robot alone. With --breakdowns as well, robots die and places close for
+good. Orders that are still possible must be done, the others must say why and
+what to do, and no battery may run empty while a charger is reachable.
 
 Runs are deterministic. A failing seed is printed with its faults, the commit
 and the command that replays it, and the exit status is 1. See
@@ -82,6 +84,9 @@ def add_verify(verbs) -> None:
         'robot_swarm_orch/sim/verification/faults.py (default: the built-in values)')
     add('--sites', nargs='?', const='all', choices=('all', *FAMILIES), metavar='FAMILY',
         help=f'generate a site per seed, of one family or of all in turn: {", ".join(FAMILIES)}')
+    add('--breakdowns', action='store_true',
+        help='with --sites: robots die and places close for good; with --seeds 1, print the '
+        'site, the timeline and the final state')
     add('--results', type=Path, metavar='JSONL',
         help='with --sites: append one JSON line per seed, and skip the seeds already there')
     add('--failures', type=Path, metavar='FOLDER',
@@ -94,16 +99,20 @@ def _verify_sites(options: argparse.Namespace) -> int:
     if options.profile or options.faults or options.robots != _ROBOTS:
         raise ConfigError('--sites generates the robots and faults of each seed: remove --robots, '
                           '--profile and --faults')
+    if options.breakdowns and options.full_solo:
+        raise ConfigError('--breakdowns makes no comparison with one robot: remove --full-solo')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
         '' if options.sites == 'all' else options.sites, options.results, options.full_solo,
-        options.ray))
+        options.ray, options.breakdowns))
 
 
 def _verify(options) -> int:
     if options.sites:
         return _verify_sites(options)
+    if options.breakdowns:
+        raise ConfigError('--breakdowns applies to generated sites: add --sites')
     if options.results or options.failures or options.full_solo:
         raise ConfigError('--results, --failures and --full-solo apply to generated sites: add '
                           '--sites')

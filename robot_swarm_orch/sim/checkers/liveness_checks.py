@@ -36,11 +36,12 @@ def _diameter_s(site: Site, speed_mps: float, nodes: Sequence[int]) -> float:
     times_s = np.zeros((site.real_count, site.real_count))
     for a in nodes:
         for b in site.successors[a]:
-            times_s[a, b] = _lane_s(site, a, b, speed_mps)
+            times_s[a, b] = lane_s(site, a, b, speed_mps)
     return float(shortest_path(times_s[nodes][:, nodes].copy()).max())
 
 
-def _lane_s(site: Site, a: int, b: int, speed_mps: float) -> float:
+def lane_s(site: Site, a: int, b: int, speed_mps: float) -> float:
+    """Return a generous time for one lane, with its turn, door or lift."""
     if (a, b) in site.rides:
         return site.rides[a, b] + site.guards[b].opens_s
     time_s = _NODE_S + site.edge_length_m(a, b) / min(speed_mps, site.speed_mps(a, b))

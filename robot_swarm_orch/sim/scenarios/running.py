@@ -52,12 +52,13 @@ class Run:
         self._encounters = EncounterLog(self.fleet)
         self._has_crashed = False
 
-    def finish(self, full: bool = False, progress: Optional[Progress] = None) -> Result:
-        """Run to the end; see `run_scenario`."""
+    def finish(self, full: bool = False, progress: Optional[Progress] = None,
+               until: Callable[[], bool] = lambda: False) -> Result:
+        """Run to the end, or until a condition holds; see `run_scenario`."""
         fleet = self.fleet
         while fleet.now_s < self._scenario.duration_s - 1e-6 and self._advance(_CHECK_STEPS):
             self._checker.update()
-            if not full and self._checker.is_decided:
+            if until() or not full and self._checker.is_decided:
                 break
             if fleet.steps % _SAMPLE_STEPS == 0:
                 self._recorder.sample()

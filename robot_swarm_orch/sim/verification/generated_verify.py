@@ -14,9 +14,10 @@ from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.sites.generator import family_of
+from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
 from robot_swarm_orch.sim.verification.seed_records import (
-    append_records, read_records, SeedRecord, summary_table)
+    append_records, counts_table, read_records, SeedRecord, summary_table)
 from robot_swarm_orch.sim.verification.verify import shared_out
 from robot_swarm_orch.util.atomic_files import write_whole
 
@@ -35,6 +36,7 @@ class SitesOptions:
     results: Optional[Path] = None
     full_solo: bool = False
     ray: str = ''
+    breakdowns: bool = False
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -48,8 +50,11 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = partial(run_seed, family=options.family, full_solo=options.full_solo)
+    run = (partial(run_breakdown_seed, family=options.family) if options.breakdowns
+           else partial(run_seed, family=options.family, full_solo=options.full_solo))
     for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
+        if options.breakdowns and options.seeds == 1:
+            show(outcome.explanation)
         if outcome.record.failure:
             show(_report_failure(outcome, options))
         records.append(outcome.record)
@@ -60,7 +65,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
             show(f'{len(records)} of {len(seeds)} seeds, {len(_failed(records))} failed, '
                  f'{shown_s - started_s:.0f} s')
     failed = _failed(records)
-    show(*summary_table(records), sep='\n')
+    show(*(counts_table if options.breakdowns else summary_table)(records), sep='\n')
     show(f'{len(seeds)} seeds from {seeds[0]}, {sum(one.is_at_limit for one in records)} at the '
          f'limit of the progress guarantee, in {perf_counter() - started_s:.0f} s: '
          + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
@@ -74,6 +79,7 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
     records = read_records(options.results)
     append_records(options.results, [])  # fails now rather than after the first seed
     return list({one.seed: one for one in records if one.seed in seeds
+                 and bool(one.counts) == options.breakdowns
                  and one.family == family_of(one.seed, options.family)}.values())
 
 
@@ -84,14 +90,20 @@ def _failed(records: List[SeedRecord]) -> List[int]:
 def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
     """Save the scenario of a failed seed; return the explanation and how to replay it."""
     record = outcome.record
-    path = options.failures / f'{record.family}_{record.seed}.yaml'
+    prefix = 'breakdowns_' if options.breakdowns else ''
+    path = options.failures / f'{prefix}{record.family}_{record.seed}.yaml'
     try:
         options.failures.mkdir(parents=True, exist_ok=True)
         write_whole(path, outcome.scenario_yaml.encode())
+        if options.breakdowns:
+            write_whole(path.with_suffix('.txt'),
+                        f'{outcome.explanation}\n{record.failure}\n'.encode())
         replay = f'replay: swarm simulate {quote(str(path))}'
     except OSError as error:
         replay = (f'cannot save {path} ({error.strerror}): run the seed again with another '
                   'folder in --failures')
+    if options.breakdowns:
+        return f'seed {record.seed} FAILED at {record.failure} ({replay})'
     traits = (record.family, f'{record.robots} robots', *record.features,
               *(['faults'] if record.has_faults else []), f'commit {commit() or "unknown"}')
     return '\n  '.join((f'seed {record.seed} FAILED ({", ".join(traits)})',

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outcomes of `swarm verify --sites`: one JSON line per seed, and a summary by family."""
 
-from dataclasses import asdict, dataclass
+from collections import Counter
+from dataclasses import asdict, dataclass, field
 import json
 from pathlib import Path
-from typing import Iterable, List, Optional, Sequence, Tuple
+from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.text_files import read_text
@@ -18,7 +19,8 @@ class SeedRecord:
 
     failure: its first finding, '' if it passed. solo_ratio: the fleet's time over that of one
     robot alone, None if not compared; only an upper bound if `solo_is_bound`, because the solo run
-    was cut short. stall_share: see `LivenessChecker.longest_share`.
+    was cut short. stall_share: see `LivenessChecker.longest_share`. counts: what happened
+    in a run with breakdowns, which measures neither stall_share nor leader_step_ms; else empty.
     """
 
     seed: int
@@ -36,6 +38,7 @@ class SeedRecord:
     battery_min: float
     leader_step_ms: float
     cpu_s: float
+    counts: Dict[str, int] = field(default_factory=dict, hash=False)
 
 
 def read_records(path: Path) -> List[SeedRecord]:
@@ -76,6 +79,16 @@ def summary_table(records: Sequence[SeedRecord]) -> List[str]:
             f'{"min battery":>13}{"fleet/solo":>12}{"leader step":>13}',
             *(_row(name, [one for one in records if one.family == name]) for name in families),
             _row('all', records)]
+
+
+def counts_table(records: Sequence[SeedRecord]) -> List[str]:
+    """Return the totals of runs with breakdowns."""
+    totals: Counter[str] = Counter()
+    for record in records:
+        totals.update(record.counts)
+    return [*(f'{count:7} {name}' for name, count in sorted(totals.items())),
+            f'{sum(one.time_s for one in records) / len(records):7.0f} virtual seconds per seed',
+            f'{sum(one.cpu_s for one in records) / len(records):7.2f} CPU seconds per seed']
 
 
 def _row(name: str, records: Sequence[SeedRecord]) -> str:
