@@ -26,6 +26,7 @@ from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
 from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
+from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer  # noqa: E402
 from robot_swarm_orch.perception.model_rollout import Model, Plan, to_text  # noqa: E402
 from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
@@ -190,6 +191,16 @@ def answered(**fields):
     return Act(answer)
 
 
+def flood_of_requests(rig, key):
+    """Ask for the sensor view many times, with bytes that are no request."""
+    server = SensorViewServer(SimpleNamespace(
+        endpoints=rig.boxes, wire=rig.wire, clock=SimpleNamespace(now_s=lambda: rig.base.now_s)),
+        None, [rig.hosted])
+    rig.box(key).queue += [b'nonsense'] * 1000
+    server.answer()
+    assert len(rig.box('sensor_view').all()) == 1
+
+
 SCANS = [beams(nan), changed(ranges=[]), changed(angle_increment=0.5), changed(angle_max=1.0),
          changed(header__frame_id='scaner'), changed(header__stamp=later), frozen(),
          beams(nan, True), beams(0.05), beams(-inf), beams(0.0, True)]
@@ -210,6 +221,7 @@ CASES = {
     'models': (NOBODY, [Act(unsigned_plan)], {}),
     'look_answer': (NOBODY, [answered(robot_id='r2'), answered(seq=7), answered(model='m' * 999)],
                     {'config': CAMERA}),
+    'sensor_view_request': (NOBODY, [Act(flood_of_requests)], {}),
     'call_for_bids': (silent, [FOREIGN], {}),
     'status': (silent, [FOREIGN], {}),
     'site': (silent, [FOREIGN, changed(payload=[1, 2, 3])], {}),

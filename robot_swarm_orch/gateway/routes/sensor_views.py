@@ -67,9 +67,9 @@ def add_sensor_routes(app: Api, port: FleetPort, names: Names, sources: SensorSo
         while (got := sources.look(robot)).age_s > LIVE_S and got.asking_s < FIRST_ANSWER_S:
             await asyncio.sleep(_POLL_S)
         status = 'live' if got.age_s <= LIVE_S else await _why_silent(port, robot, got)
-        got = sources.look(robot)
-        return ToldSensors(robot=robot, status=status, view=got.view and tell_sensor_view(
-            got.view, got.age_s, names.site))
+        view, age_s, *_ = sources.look(robot)  # finding the status may have taken a while
+        return ToldSensors(robot=robot, status=status,
+                           view=tell_sensor_view(view, age_s, names.site) if view else None)
 
     @app.serve('GET /site/plan', 'viewer')
     async def get_level_plan(level: str = '') -> Response:
