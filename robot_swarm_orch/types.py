@@ -552,7 +552,8 @@ class FleetView:
     robots that are still in an escape route. street_loads: occupancy of each lane from 0 to
     FULL_STREET, sent only occasionally. ways: the planned route of each of `robots`; empty if the
     leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`.
-    no_escape_routes: there is an alarm, and the site defines no escape routes.
+    no_escape_routes: there is an alarm, and the site defines no escape routes. obstructed: nodes
+    taken up by robots that cannot drive.
     """
 
     term: int
@@ -580,6 +581,7 @@ class FleetView:
     ways: Ways = Ways()
     alarms: Tuple[Tuple[str, str], ...] = ()
     no_escape_routes: bool = False
+    obstructed: Nodes = ()
 
 
 @dataclass

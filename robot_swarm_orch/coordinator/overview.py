@@ -57,6 +57,7 @@ def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
                      for one in state.alarms.standing.values()),
         no_escape_routes=bool(state.alarms) and not site.escape,
         in_escape_routes=in_escape_routes(state, site),
+        obstructed=tuple(sorted(leader.traffic.obstructions.nodes)),
         ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 
 

@@ -30,8 +30,12 @@ import numpy as np
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.routing.encounter_costs import EncounterCosts
 from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
+from robot_swarm_orch.util.graphs import adjacency
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
+
+OBSTRUCTED_S = 1e6
+"""A node with this penalty is taken up by a robot, so lanes that pass close to it pay too [s]."""
 
 _BUCKETS = 8192  # the last one takes all that costs more
 _FREE = -1       # of an arc that is in no bucket; those below name the bucket it is first in
@@ -61,6 +65,8 @@ class ArcGraph:
         self.out = np.concatenate([[0], np.cumsum(np.bincount(self.start, minlength=count))])
         arriving = np.bincount(self.end, minlength=count)
         self.into = np.concatenate([[0], np.cumsum(arriving)]).astype(np.int32)
+        self._beside = adjacency((node, arc) for arc, lane in enumerate(pairs[order].tolist())
+                                 for node in site.lock_set(*lane) if node not in lane)
         self.xy = site.xy
         self.x_m, self.y_m = (np.ascontiguousarray(column) for column in site.xy[self.end].T)
         way = site.xy[self.end] - site.xy[self.start]
@@ -186,6 +192,9 @@ class ArcGraph:
             cost[self.into[node]:self.into[node + 1]] += penalty_s
         at_goal = slice(self.into[goal], self.into[goal + 1])
         cost[at_goal] = drive_s[at_goal]
+        for node in penalties.keys() & self._beside.keys():
+            if penalties[node] >= OBSTRUCTED_S:
+                cost[self._beside[node]] += penalties[node]
         for a, b in blocked_edges:
             cost[self.arc(a, b)] = inf
         return cost

@@ -88,7 +88,8 @@ class Claims:
         if holder is None or holder == number:
             return True
         wish = self._wishes.get(holder)
-        return wish is not None and wish.end != node and node not in wish.next_unit
+        return (wish is not None and not wish.is_immobile and wish.end != node
+                and node not in wish.next_unit)
 
     def in_the_way(self, nodes: Iterable[int]) -> List[int]:
         """Return the robots whose base ends on one of these nodes."""

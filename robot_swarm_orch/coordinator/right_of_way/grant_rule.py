@@ -13,6 +13,7 @@ from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims, NOBODY
 from robot_swarm_orch.coordinator.right_of_way.deadlock_resolution import DeadlockResolution
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
@@ -27,11 +28,11 @@ class GrantRule:
 
     def __init__(self, site: Site, keeper: Keeper, survey: NextUnits, claims: Claims,
                  waits: WaitGraph, areas: Areas, limits: Restrictions, advisor: Advisor,
-                 resolution: DeadlockResolution, oncoming: Oncoming):
+                 resolution: DeadlockResolution, oncoming: Oncoming, obstructions: Obstructions):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._survey, self._claims = site, keeper, survey, claims
         self._waits, self._areas, self._limits, self._advisor = waits, areas, limits, advisor
-        self._resolution, self._oncoming = resolution, oncoming
+        self._resolution, self._oncoming, self._obstructions = resolution, oncoming, obstructions
         self.open_doors: FrozenSet[int] = frozenset()
 
     def why_not(self, wish: ReservationRequest) -> Optional[Obstacle]:
@@ -40,6 +41,8 @@ class GrantRule:
         first = wish.report.wanted[wish.count]
         if self._limits.is_paused(number) or self._limits.is_in_paused_area(unit):
             return Obstacle(first, 'paused')
+        if self._obstructions.nodes and (obstruction := self._why_cut_off(wish)):
+            return obstruction
         if self._resolution.is_active and (refusal := self._resolution.refusal(number, unit)):
             return Obstacle(refusal[0], 'plan', refusal[1])
         if not unit:
@@ -47,6 +50,14 @@ class GrantRule:
         return (self._why_shut(wish) or self._why_barred(wish) or self._why_area(wish)
                 or self._why_oncoming(wish) or self.why_not_free(wish) or self._why_ring(wish)
                 or self.why_door(wish))
+
+    def _why_cut_off(self, wish: ReservationRequest) -> Optional[Obstacle]:
+        """Return the obstruction that a robot would only drive up to, unless it makes way."""
+        end = wish.end if wish.unit is None else wish.unit[1]
+        if (self._resolution.involves(wish.number) or self._advisor.to.get(wish.number) == end
+                or wish.unit is not None and not wish.unit[2]):  # it gets back onto a node
+            return None
+        return self._obstructions.obstacle(wish, end)
 
     def _why_oncoming(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return who has to leave a single lane first; robots that make way are exempt."""

@@ -45,8 +45,8 @@ class MakingWay:
         self._claims, self._waits, self._restrictions = claims, waits, restrictions
         self._situation = situation
         self._watch = ProgressWatch(requests, waits, situation.waits_for_device)
-        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit, restrictions.barred_to,
-                               restrictions.closed_to)
+        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit,
+                               situation.obstructions.barred_to, restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0
         self._advice: List[Tuple[int, int]] = []
@@ -129,6 +129,7 @@ class MakingWay:
         robots = {robot for robot in deadlocked(waits_for, standers.keys() - waits_for.keys())
                   if standers[robot].goal >= 0 and any(
                       standers[one].node in self._graph.site.bridge_ends
+                      or self._requests[one].cut_off
                       for one in (robot, *waits_for[robot]) if one in standers)}
         robots.update(self._watch.stalled(now_s, self._move_s))
         robots.update(

@@ -59,6 +59,7 @@ class Oncoming:
         own_s = self._cost_s(goal, request.end)
         ahead = [(left_s, other.number) for other in self._requests.values()
                  if (other.end if other.goal < 0 else other.goal) == goal and other.end >= 0
+                 and not other.is_immobile
                  and (left_s := self._cost_s(goal, other.end), other.number)
                  < (own_s, request.number)]
         if not ahead:
@@ -79,7 +80,7 @@ class Oncoming:
                    request: ReservationRequest) -> Iterator[ReservationRequest]:
         """Yield the other robots whose base ends in a lane, the nearest first."""
         for number in self._claims.in_the_way(lane):
-            if number != request.number:
+            if number != request.number and not self._requests[number].is_immobile:
                 yield self._requests[number]
 
     def _conflict(self, lane: Nodes, request: ReservationRequest,

@@ -41,11 +41,13 @@ class ReservationRequest:
     they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
     that lead to a node whose heir it is. active_s: when it was last seen to drive or turn.
     is_at_work: whether it works at a place or is about to, so that it is not to be moved.
+    is_immobile: whether it cannot drive. cut_off: the obstruction that leaves no route to its
+    goal; meanwhile `goal` is -1, as of an idle robot (`obstructions.py`).
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told', 'awaits', 'active_s', 'is_at_work', '_yaw_rad')
+                 'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -55,7 +57,8 @@ class ReservationRequest:
         self.active_s = self._yaw_rad = 0.0
         self.priority = self.count = 0
         self.front = self.end = self.goal = self.aim = -1
-        self.is_at_work = False
+        self.is_at_work = self.is_immobile = False
+        self.cut_off: Optional[Obstacle] = None
         self.unit: Any = None
         self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
         self.obstacle: Optional[Obstacle] = None
@@ -65,7 +68,18 @@ class ReservationRequest:
     @property
     def needs(self) -> Nodes:
         """Return the nodes that the robot has to be granted next, () if it wants none."""
-        return self.next_unit or self.report.wanted[:1]
+        return () if self.stays else self.next_unit or self.report.wanted[:1]
+
+    @property
+    def stays(self) -> bool:
+        """Return whether the robot will not drive on, whatever it wants."""
+        return self.is_immobile or self.cut_off is not None and self.aim == self.report.goal
+
+    def set_cut_off(self, now_s: float, obstacle: Optional[Obstacle]) -> None:
+        """Note what cuts the robot off from its goal; None if nothing does."""
+        self.cut_off, goal = obstacle, -1 if obstacle else self.report.goal
+        if goal != self.goal:
+            self.goal, self.goal_s = goal, now_s
 
     @property
     def waits_at(self) -> str:
@@ -81,8 +95,7 @@ class ReservationRequest:
             self._yaw_rad = report.pose.yaw_rad
         elif abs(wrap_rad(report.pose.yaw_rad - self._yaw_rad)) > _TURNED_RAD:
             self.active_s, self._yaw_rad = now_s, report.pose.yaw_rad
-        if report.goal != self.goal:
-            self.goal, self.goal_s = report.goal, now_s
+        self.set_cut_off(now_s, self.cut_off)
         front = report.wanted[0] if report.wanted else -1
         if front != self.front:
             self.front, self.since_s = front, now_s

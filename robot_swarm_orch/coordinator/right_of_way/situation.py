@@ -9,6 +9,7 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.state.keeper import Keeper
@@ -37,11 +38,11 @@ class Situation:
     def __init__(self, graph: MoveGraph, keeper: Keeper,
                  requests: Mapping[int, ReservationRequest], units: NextUnits,
                  restrictions: Restrictions, devices: Devices, manual: ManualMode,
-                 obstacles: ObstacleBoard, config: CoordinatorConfig):
+                 obstacles: ObstacleBoard, config: CoordinatorConfig, obstructions: Obstructions):
         """Keep the sources."""
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
-        self._obstacles = obstacles
+        self._obstacles, self.obstructions = obstacles, obstructions
         self._unwelcome = graph.site.escape.union(
             (graph.site.places[name].node for name in graph.site.stations),
             *(zone.doors for zone in graph.site.free_zones))
@@ -110,7 +111,7 @@ class Situation:
         """Return the nodes that are closed to every robot."""
         keeper = self.keeper
         return {*keeper.shut_nodes, *keeper.blocked, *self._manual.holder, *self._devices.closed,
-                *self._restrictions.paused_nodes()}
+                *self._restrictions.paused_nodes(), *self.obstructions.nodes}
 
     def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
         """Return the lanes that people have closed, or on which robots have seen an obstacle."""
@@ -133,8 +134,8 @@ class Situation:
             closed.update(keeper.owned[robot])
             for area in {area for node in keeper.owned[robot] for area in graph.areas_at(node)}:
                 taken[area] += 1
-        barred = {robot: self._restrictions.barred_to(robot) for robot in positions
-                  } if graph.site.only else {}
+        barred = {robot: self.obstructions.barred_to(robot) for robot in positions
+                  } if graph.site.only or self.obstructions.nodes else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
                        self.closed_lanes(now_s), taken, horizon, estimate_s,
                        self._unwelcome.union(one.goal for one in self._requests.values()),

@@ -39,6 +39,8 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     told to make way (`making_way.py`); newcomers are not (`pauses.py`). The nodes of a plan are
     given in its order, and to nobody else.
 12. *Single lanes.* A robot does not enter one against oncoming traffic (`oncoming.py`).
+13. *Obstructions.* A robot is given no node from which robots that cannot drive would cut it off
+    from its goal, and is not pushed into a trap (`obstructions.py`).
 
 What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
@@ -58,6 +60,7 @@ from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
+from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
@@ -114,15 +117,19 @@ class Traffic:
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self.waits = WaitGraph(self._wishes, self._claims, self._areas, self._survey)
         graph = MoveGraph(site, robot.speed_mps)
+        self.obstructions = Obstructions(site, keeper, self._units, self._wishes, limits,
+                                         self._devices, self._by_hand)
         situation = Situation(graph, keeper, self._wishes, self._survey, limits, self._devices,
-                              self._by_hand, obstacles or ObstacleBoard(), coordinator)
+                              self._by_hand, obstacles or ObstacleBoard(), coordinator,
+                              self.obstructions)
         self._making_way = MakingWay(graph, self._wishes, situation, self._survey, self._claims,
                                      self.waits, limits, cost_s, admit)
         self._resolution = self._making_way.resolution
         self._hindrances = GrantRule(
             site, keeper, self._survey, self._claims, self.waits, self._areas, limits,
             self._making_way.advisor, self._resolution,
-            Oncoming(graph, self._units.single_lanes, self._wishes, self._claims, cost_s))
+            Oncoming(graph, self._units.single_lanes, self._wishes, self._claims, cost_s),
+            self.obstructions)
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
         self.queues = Queues(self._wishes, self.waits)
@@ -132,7 +139,7 @@ class Traffic:
     def take_over(self, other):
         """Know what robots want from another one, which went by another version of the site."""
         for wish in other._wishes.values():
-            wish.told = None
+            wish.told, wish.cut_off, wish.is_immobile = None, None, False
         self._wishes.update(other._wishes)
         for wish in self._wishes.values():
             self._making_way.observe(wish.heard_s, wish)
@@ -165,11 +172,12 @@ class Traffic:
             self._since_s = now_s if self._since_s is None else self._since_s
             self.waits.is_new = now_s - self._since_s < _HEARING_S
         self._forget()
+        self.obstructions.update(now_s)
         self._resolution.advance(now_s)
         promised = {
             node: wish.number for wish in self._wishes.values()
             if wish.end >= 0 and self._junction[wish.end] and now_s - wish.heard_s < _PROMISE_S
-            for node in wish.next_unit}
+            and not wish.stays for node in wish.next_unit}
         if self._resolution.is_active:
             promised = {node: number for node, number in promised.items()
                         if not self._resolution.reserves(node)}
@@ -252,7 +260,8 @@ class Traffic:
                     break
                 self._give(wish.number, wish.next_unit)
                 self._survey.go_on(wish)
-            elif wish.obstacle.kind not in ('held', 'promised') or not self._follow(wish):
+            elif (wish.obstacle.kind not in ('held', 'promised')
+                  or wish.obstacle.node in self.obstructions.nodes or not self._follow(wish)):
                 break
         wish.obstacle = self.heirs.awaited(wish) or wish.obstacle
         if wish.count > before or not self.keeper.owned[wish.number].isdisjoint(wanted):

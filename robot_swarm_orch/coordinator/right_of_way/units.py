@@ -7,6 +7,7 @@ A robot wants the nodes of its route, each after what else its edge locks. So th
 find out which of them are steps of the route and which are only locked beside it.
 """
 
+import numpy as np
 from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site.lock_sets import BESIDE_MAX
 from robot_swarm_orch.util.graphs import breadth_first
@@ -32,6 +33,16 @@ class Units:
         self._has_extras = any(extras for _, extras in self.edges.values())
         # A lane at a lift also locks the cabin on every other level, so it may exceed the limit.
         self._beside_max = max([BESIDE_MAX, *(len(extras) for _, extras in self.edges.values())])
+        self._lanes = np.array(list(self.edges), dtype=int).reshape(-1, 2)
+        self._beside = np.array([(self.numbers[edge], node) for edge in self.edges
+                                 for node in self.edges[edge][1]], dtype=int).reshape(-1, 2)
+
+    def lanes_without(self, nodes, lanes, taken):
+        """Return all lanes as rows (from, to), but those into `nodes` or locking a `taken` one."""
+        is_open = ~np.isin(self._lanes[:, 1], [*nodes, *taken])
+        is_open[[self.numbers[lane] for lane in lanes if lane in self.numbers]] = False
+        is_open[self._beside[np.isin(self._beside[:, 1], list(taken)), 0]] = False
+        return self._lanes[is_open]
 
     def start(self, report):
         """Return the held node from which the wanted nodes go on: as a rule the last one."""

@@ -41,7 +41,8 @@ class WaitGraph:
         if request is None:
             return []
         needs, obstacle = request.needs, request.obstacle
-        if obstacle and obstacle.holder is not None and obstacle.kind in ('oncoming', 'plan'):
+        if obstacle and obstacle.holder is not None and (
+                request.stays or obstacle.kind in ('oncoming', 'plan')):
             return [obstacle.holder]
         others = [other for node in needs for other in (claims.holder(node),
                                                         claims.promised.get(node))
@@ -75,7 +76,7 @@ class WaitGraph:
     def _standing_before(self, robot: int) -> List[int]:
         """Return the other robots whose base ends in a robot's next unit."""
         return [other for other in self._claims.in_the_way(self._requests[robot].next_unit)
-                if other != robot]
+                if other != robot and not self._requests[robot].stays]
 
     def would_close(self, robot: int, place: int, needs: Collection[int]) -> bool:
         """
@@ -89,7 +90,7 @@ class WaitGraph:
         for other in breadth_first(self._claims.in_the_way(needs),
                                    lambda one: () if one == robot else self._standing_before(one)):
             unit = self._requests[other].next_unit
-            if other != robot and (
+            if other != robot and not self._requests[other].stays and (
                     place in unit or self.is_new and self._claims.has_unheard_owner(unit)):
                 return True
         return False

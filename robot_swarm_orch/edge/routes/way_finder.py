@@ -19,6 +19,7 @@ from robot_swarm_orch.edge.routes.obstacles import Obstacles
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard, OwnObstacles
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.routing.route_search import OBSTRUCTED_S
 from robot_swarm_orch.types import FleetView, Odometry, Reason, Safety
 
 # What driving into a node costs while somebody stands in it, and while people have blocked it [s].
@@ -48,7 +49,8 @@ class WayFinder:
         self.no_way = False
         self._robot, self._config = robot, config
         self._navigator, self._peers, self._rng = Navigator(robot, planner), peers, rng
-        self._blocked = self._blocked_edges = frozenset()
+        self._blocked = self._blocked_edges = self._obstructed = frozenset()
+        self._is_outdated = False  # obstructions have changed since the way was found
         self._told_edges = ()
         self._stuck_s = inf  # from when on it has waited for too long
         self._passed = -1  # the node at which it last thought of a better way
@@ -59,6 +61,9 @@ class WayFinder:
     def hear(self, view: FleetView, now_s: float = -inf) -> None:
         """Take in what the leader says is blocked; with a time also where others drive."""
         self._blocked = frozenset(view.blocked)
+        obstructed = frozenset(view.obstructed)
+        self._is_outdated |= obstructed != self._obstructed
+        self._obstructed = obstructed
         self._navigator.hear(now_s, view)
         self._told_edges = view.blocked_edges
         self._note_edges()
@@ -86,6 +91,8 @@ class WayFinder:
         the nodes that it holds. goal: a node, -1 for none. safety: the limiter's last word.
         awaited: the nodes whose heir it is.
         """
+        if not self._obstructed.isdisjoint(held):
+            self._obstructed = self._obstructed.difference(held)  # it is not in its own way
         self.obstacles.look_out(now_s, body, track, safety)
         if self.advice.lead(now_s, track, committed, standing_at, held):
             return
@@ -99,7 +106,7 @@ class WayFinder:
         if self.no_way and now_s < self._look_again_s:
             return
         waited = self._has_waited(now_s, standing_at, safety)
-        if not waited and self._leads_there(track.nodes[committed:], goal):
+        if not (waited or self._is_outdated) and self._leads_there(track.nodes[committed:], goal):
             if track.nodes[0] != self._passed and body.motion.speed_mps >= STILL_MPS:
                 self._revise(now_s, body, track, committed, held, awaited)
             elif self._is_stuck(now_s, standing_at, safety) and len(held) == 1 and not awaited:
@@ -108,11 +115,12 @@ class WayFinder:
             return
         costs = self._blocked_costs(goal)
         if waited:
-            costs.update(self._held_by_others(now_s, body, track, held, safety))
+            for other, cost_s in self._held_by_others(now_s, body, track, held, safety).items():
+                costs[other] = max(cost_s, costs.get(other, 0.0))
         node, yaw_rad = self.set_out(body, track, committed)
         route = self._navigator.route(now_s, body, track, committed, yaw_rad, goal, costs,
                                       self._barred())
-        self.no_way = not route
+        self.no_way, self._is_outdated = not route, False
         self._planned_around = self._in_the_way()
         if not route and standing_at >= 0 and self.obstacles.edges:
             route = self._way_out(track.roadmap, node, goal)
@@ -181,7 +189,8 @@ class WayFinder:
 
     def _blocked_costs(self, goal):
         """Return the cost of driving into blocked nodes [s]; the goal may be one."""
-        costs = {**self.obstacles.people, **dict.fromkeys(self._blocked, _BLOCKED_COST_S)}
+        costs = {**self.obstacles.people, **dict.fromkeys(self._blocked, _BLOCKED_COST_S),
+                 **dict.fromkeys(self._obstructed, OBSTRUCTED_S)}
         costs.pop(goal, None)
         return costs
 

@@ -49,6 +49,7 @@ class ViewWire:
         paused=each(TEXT, LIST_MAX), alarm=CUT_TEXT, in_escape_routes=_ROBOTS, street_loads=_BYTES,
         alarms=Columns({'alarm_texts': each(CUT_TEXT, LIST_MAX),
                         'alarm_sources': each(CUT_TEXT, LIST_MAX)}),
+        obstructed=NODES,
         ways=Part(Ways, {
             'nodes': Rule(_read_way_nodes, lambda nodes: array('I', nodes), 'way_nodes'),
             'counts': _BYTES._replace(name='way_counts'),
