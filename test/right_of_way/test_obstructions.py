@@ -126,3 +126,17 @@ def test_each_robot_type_is_cut_off_by_its_own_lanes():
                   areas={'narrow': {'nodes': ['c3'], 'only': ['slim']}})
     floor.send(small='z5', large='a5')
     assert floor.arrives('small', 30.0) and 'a2' not in floor.entered
+
+
+def test_a_robot_that_died_while_waiting_is_granted_nothing_more():
+    floor = Floor({'r': 'a1', 'ahead': 'a2'}, one_way=[SHORT, 'a5 b5 b0 a0'])
+    floor.operate(Pause('ahead'))
+    floor.send(r='a4')
+    floor.run(1.5)
+    floor.kill_robot('r')
+    floor.run(4.0)
+    floor.send(ahead='a5')
+    floor.operate(Pause('ahead', is_paused=False))
+    assert floor.arrives('ahead', 20.0)
+    keeper = floor.replicas['c1'].state.keeper
+    assert keeper.nodes_of(keeper.numbers['r']) == (floor.site.node_named('a1'),)

@@ -63,21 +63,24 @@ class Obstructions:
         present = [robot for robot, nodes in enumerate(self._keeper.owned) if nodes]
         unable = [robot for robot in present if not self._is_in_service(now_s, robot)]
         if len(unable) == len(present):  # a fleet that is stopped as a whole resumes as a whole
-            unable = [robot for robot in unable if robot in self.robots]
+            unable = [robot for robot in unable
+                      if robot in self.robots or not self._reports(now_s, robot)]
         self._since_s = {robot: self._since_s.get(robot, now_s) for robot in unable}
         self.robots = frozenset(robot for robot, since_s in self._since_s.items()
                                 if now_s - since_s >= _LASTING_S)
 
+    def _reports(self, now_s: float, robot: int) -> bool:
+        return robot in self._requests and now_s - self._requests[robot].heard_s <= _SILENT_S
+
     def _is_in_service(self, now_s: float, robot: int) -> bool:
-        request = self._requests.get(robot)
-        return (request is not None and now_s - request.heard_s <= _SILENT_S
-                and request.report.safety in _IN_SERVICE
+        return (self._reports(now_s, robot) and self._requests[robot].report.safety in _IN_SERVICE
                 and not self._restrictions.is_paused(robot))
 
     def _find_nodes(self) -> None:
         keeper = self._keeper
         nodes = {node: robot for robot in sorted(self.robots)
-                 for node in (*keeper.owned[robot], *self._manual.nodes.get(robot, ()))}
+                 for node in (*keeper.owned[robot], *keeper.awaited.get(robot, ()),
+                              *self._manual.nodes.get(robot, ()))}
         for area in self._site.areas if nodes else ():
             inside = [robot for robot in self.robots
                       if not area.nodes.isdisjoint(keeper.owned[robot])]

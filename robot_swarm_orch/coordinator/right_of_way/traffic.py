@@ -196,7 +196,8 @@ class Traffic:
                                      -wish.priority, wish.number))
         rows = []
         for wish in needy:
-            grant = self._grant_for(wish)
+            is_offline = wish.is_immobile and now_s - wish.heard_s >= _PROMISE_S
+            grant = None if is_offline else self._grant_for(wish)
             if grant is not None or wish.number in freeing:
                 report, wish.told = wish.report, None
                 keep = tuple(sorted({*report.held, *report.wanted}))
