@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from functools import lru_cache
 import json
-from typing import Callable, Dict, Optional, Sequence, Tuple
+from typing import Callable, Dict, List, Optional, Sequence, Set, Tuple
 
 from pydantic import ValidationError
 from robot_swarm_orch.client.http_json import write_order
@@ -20,8 +20,9 @@ from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
 from robot_swarm_orch.sheets.orders import NO_ID_COLUMN, read_orders, Settings
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.documents import Document
-from robot_swarm_orch.util.spelling import meant
+from robot_swarm_orch.util.spelling import did_you_mean, meant
 
+_ERRORS_MAX = 25  # of one row: more than it has columns
 _COLUMNS = {'order_id': 'order', 'pick': 'from', 'drop': 'to', 'load_id': 'load',
             'load_mass_kg': 'mass'}
 # The options of `swarm import` in messages, and what the page offers instead.
@@ -56,13 +57,18 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
             {'column': column, 'detail': for_page(words)})
     notes, wrong = list(found.remarks), len(rows)
     place = _place_finder(site)
-    for row, order in found.orders:
+    for row, order in sorted((*found.orders, *found.incomplete), key=lambda one: one.row):
         if wrong >= PROBLEMS_MAX:  # suggestions for unknown names are slow
             notes.append(f'orders from row {row} on were not checked: fix the other errors first')
             break
         order = replace(order, pick=place(order.pick), drop=place(order.drop))
-        rows[row] = {'row': row, **_checked(order, site, robots)}
-        wrong += bool(rows[row]['errors'])
+        if row not in rows:
+            rows[row] = {'row': row, **_checked(order, site, robots)}
+            wrong += bool(rows[row]['errors'])
+        elif 0.0 < order.deadline_s <= now_s:
+            rows[row]['errors'].append(_error('deadline', 'is in the past'))
+        if errors := rows[row]['errors']:
+            errors += _unknown_names(order, site, robots, {one['column'] for one in errors})
     return json.dumps({
         'rows': [rows[row] for row in sorted(rows)], 'notes': [for_page(note) for note in notes],
         'has_ids': found.has_ids, 'operator_notes': [  # the page offers new ids by itself
@@ -90,10 +96,24 @@ def _checked(order: Order, site: Site, robots: Optional[Sequence[str]]) -> Docum
     except ValidationError as error:
         return {'order': body, 'errors': [
             _error(str(one['loc'][0]) if one['loc'] else '', words_of(dict(one)))
-            for one in error.errors()[:3]]}
+            for one in error.errors()[:_ERRORS_MAX]]}
     reason = why_refused(submitted, site, robots)
     return {'order': body, 'content': str(content_digest(submitted)), 'errors': [
         _error(where, words) for words, where in (faults_of(reason) if reason else ())]}
+
+
+def _unknown_names(order: Order, site: Site, robots: Optional[Sequence[str]],
+                   reported: Set[str]) -> List[Document]:
+    """Return the unknown names of a row, which the fleet checks only if all else is valid."""
+    places = {**site.places, **site.place_groups}
+    return [_error(column, f'unknown {what} {name!r}' + did_you_mean(name, known))
+            for column, what, names, known in (
+                ('from', 'place', [order.pick], places), ('to', 'place', [order.drop], places),
+                ('alternates', 'place', order.alternates, places),
+                ('places', 'place', order.places, places),
+                ('robot', 'robot', [order.robot], robots))
+            if known is not None and column not in reported
+            for name in [one for one in names if one and one not in known][:3]]
 
 
 def _error(where: str, words: str) -> Document:

@@ -8,10 +8,11 @@ wrong with it, and columns that are not used are named.
 """
 
 from collections import Counter
-from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Sequence, Tuple
+import re
+from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.sheets import values
-from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, Row, unescaped
+from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, plain, Row, unescaped
 from robot_swarm_orch.sheets.columns import notes_in, Vocabulary
 from robot_swarm_orch.sheets.reading import read_table
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -20,6 +21,11 @@ PROBLEMS_MAX = 1000
 _NOTHING = ('-', '\N{EN DASH}', '\N{EM DASH}')
 _MAY_BE_DATES = ('group', 'repeat')  # other names that are dates were converted by a spreadsheet
 _DECIMALS = ('mass', 'x', 'y', 'quantity')
+_COUNT = r"\d[\d.,' ]*(?: ?kg| [^\W\d]+)?"  # 12, 1,250 kg or 3 orders
+_IS_COUNT = re.compile(_COUNT).fullmatch
+_IS_TOTAL = re.compile(
+    r'(?:(?:grand |sub[ -]?|sous[ -])?total[es]?|totaal|sum|suma|razem|gesamt|ergebnis'
+    rf'|(?:gesamt|zwischen)?summe|gesamtergebnis) ?(?:: ?(?:{_COUNT})?)?').fullmatch
 
 
 class Problem(NamedTuple):
@@ -53,7 +59,9 @@ class Listing:
         self._path, self._words, self._numbers, self._lists = path, words, numbers, lists
         self.head_row, self.columns = self._header.row, self._header.columns
         self.problems: List[Problem] = []
+        self.wrong_fields: Dict[int, Set[str]] = {}  # by row
         self._idle: List[int] = []
+        self._totals: List[int] = []
         head = next(row.cells for row in self._table.rows if row.number == self.head_row)
         # A table that was made for paper has its header on each page.
         self._rows = [row for row in self._table.rows
@@ -80,17 +88,32 @@ class Listing:
                 if place < len(row.cells)]
 
     def rows(self) -> Iterator[Tuple[int, Dict[str, str]]]:
-        """Go through the rows in which something is used: number, {field: cell that says it}."""
+        """
+        Go through the rows in which something is used: number, {field: cell that says it}.
+
+        Unreadable cells are left out and noted in `wrong_fields`, so the others are still checked.
+        """
         for row in self._rows:
             if len(self.problems) >= PROBLEMS_MAX:
                 self.wrong(row.number, '', 'this row and those below were not checked: fix the '
                            'other errors first')
                 return
-            cells = self._used(row) if self._fits_header(row) else None
-            if cells:
+            if self._is_total(row):
+                self._totals.append(row.number)
+            elif self._fits_header(row) and (cells := self._used(row)):
                 yield row.number, cells
-            elif cells is not None:
+            elif row.number not in self.wrong_fields:
                 self._idle.append(row.number)
+
+    def _is_total(self, row: Row) -> bool:
+        """Return whether a row is a label such as Total with sums, and cannot be meant as data."""
+        label = next(filter(None, row.cells), '')
+        if len(label) > 40 or not _IS_TOTAL(plain(label).strip()):
+            return False
+        filled = [place for place, cell in enumerate(row.cells) if cell and cell not in _NOTHING]
+        fields = {field for field, column in self.columns.items() if column.places[0] in filled}
+        return not fields >= {'from', 'to'} and all(
+            len(row.cells[place]) <= 40 and _IS_COUNT(row.cells[place]) for place in filled[1:])
 
     def _fits_header(self, row: Row) -> bool:
         """Return whether the cells of a row are below their names; else report the row."""
@@ -112,9 +135,9 @@ class Listing:
         return any(row.cells[place].lstrip('-').isdecimal() and row.cells[place + 1].isdecimal()
                    for place in places)
 
-    def _used(self, row: Row) -> Optional[Dict[str, str]]:
-        """Return the cells that say something, by field; None if one of them can't be used."""
-        used, count, before = {}, len(row.cells), len(self.problems)
+    def _used(self, row: Row) -> Dict[str, str]:
+        """Return the cells that say something and can be used, by field."""
+        used, count = {}, len(row.cells)
         for field, column in self.columns.items():
             places = column.places
             cell = row.cells[places[0]] if places[0] < count else ''
@@ -135,11 +158,12 @@ class Listing:
             if len(cell) < 12 and is_placeholder(cell, field):
                 self._placeholders.setdefault(str(cell), []).append(row.number)
                 continue
-            used[field] = unescaped(cell, field)
             why = self._trouble(cell, field)
             if why:
                 self.wrong(row.number, field, why)
-        return used if len(self.problems) == before else None
+            else:
+                used[field] = unescaped(cell, field)
+        return used
 
     def _trouble(self, cell: str, field: str) -> str:
         """Return why a cell does not hold what was meant, '' if it may."""
@@ -154,7 +178,11 @@ class Listing:
         return values.trouble(cell.replace('\n', ' ') if is_list else cell, is_name)
 
     def wrong(self, row: int, field: str, words: str) -> None:
-        """Note what is wrong with a cell, or ('') with a whole row."""
+        """Note what is wrong with a cell, or ('') with a whole row; one error for each cell."""
+        known = self.wrong_fields.setdefault(row, set())
+        if field and field in known:
+            return
+        known.add(field)
         column = self.columns.get(field)
         self.problems.append(Problem(row, '' if column is None else column.name, words))
 
@@ -181,6 +209,8 @@ class Listing:
         if self._are_loads_rounded:
             remarks.append('all loads of 18 digits end in 000: check that no spreadsheet has '
                            'rounded them')
+        if self._totals:
+            remarks.append(f'rows with totals are skipped; first row {self._totals[0]}')
         if self._idle:
             remarks.append(f'{len(self._idle)} rows contain no data for {what}; first row '
                            f'{self._idle[0]}')

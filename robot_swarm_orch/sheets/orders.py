@@ -59,6 +59,7 @@ class Understood(NamedTuple):
     problems: Tuple[Problem, ...]
     remarks: Tuple[str, ...]
     has_ids: bool = True  # false: they are made of the file name and row
+    incomplete: Tuple[Listed, ...] = ()  # what could be read of the rows with problems
 
 
 class Settings(NamedTuple):
@@ -131,28 +132,28 @@ class _Reader:
 
     def understood(self) -> Understood:
         """Return the orders of all rows."""
-        orders = []
+        orders: List[Listed] = []
+        incomplete: List[Listed] = []
         for row, cells in self._listing.rows():
             order = self._order(row, cells)
             if order is not None:
-                orders.append(Listed(row, order))
+                is_wrong = row in self._listing.wrong_fields
+                (incomplete if is_wrong else orders).append(Listed(row, order))
         return Understood(tuple(orders), tuple(self._listing.problems),
                           tuple(self._remarks([item.order for item in orders])),
-                          'order' in self._columns)
+                          'order' in self._columns, tuple(incomplete))
 
     def _order(self, row: int, cells: Dict[str, str]) -> Optional[Order]:
-        """Return the order of a row, None if something is wrong with it."""
-        if not cells.keys() & _TELLING:
+        """Return the order of a row, without the cells that are wrong; None if it has none."""
+        wrong = self._listing.wrong_fields
+        if _TELLING.isdisjoint((*cells, *wrong.get(row, ()))):
             self._wrong(row, '', f'the row has {next(iter(cells.values()))!r} but no destination: '
                         'complete the row, or delete it')
             return None
-        before = len(self._listing.problems)
         read, order_id = self._read(row, cells), self._id_in(row, cells)
         kind = read.get('kind', OrderKind.MOVE)
-        if len(self._listing.problems) == before:
+        if 'kind' not in wrong.get(row, ()):
             self._check_places(row, kind, cells)
-        if len(self._listing.problems) > before:
-            return None
         drop, places = cells.get('to', ''), _parts(cells.get('places', ''))
         if kind == OrderKind.INSPECT:
             drop, places = '', _parts(drop) + places

@@ -95,12 +95,11 @@ class _Reader:
 
     def placed(self, row: int, cells: Dict[str, str]) -> Optional[Placed]:
         """Return the place of a row, None if the site has it, or if something is wrong."""
-        before = len(self._listing.problems)
         name, kind, point = cells.get('name', ''), self._kind(row, cells), self._point(row, cells)
         if not name:
             self._listing.wrong(row, 'name', 'the cell is empty')
         node = self._node(row, cells, point)
-        if len(self._listing.problems) > before or kind is None or node is None:
+        if row in self._listing.wrong_fields or kind is None or node is None:
             return None
         first = self._rows.setdefault(name, row)
         if first != row:
@@ -111,7 +110,7 @@ class _Reader:
             self.known += 1
             return None
         self._check_free(row, name, node)
-        if len(self._listing.problems) > before:
+        if row in self._listing.wrong_fields:
             return None
         x_m, y_m = self._site.xy[node]
         return Placed(row, name, kind, self._site.node_names[node],

@@ -74,7 +74,7 @@ class _Reader:
     def held(self, row: int, cells: Dict[str, str]) -> Optional[Held]:
         """Return what a row says, None if that is nothing new, not asked for, or wrong."""
         load = '' if _word(cells, 'load') in EMPTY else cells.get('load', '')
-        one, before = Held(row, cells.get('place', ''), load), len(self._listing.problems)
+        one = Held(row, cells.get('place', ''), load)
         if _word(cells, 'state').replace(' ', '_') in _AWAY:
             self._leave_out(row, 'loads that are not at a place, according to their state')
             return None
@@ -83,7 +83,7 @@ class _Reader:
                         f'{next(iter(cells.values()))!r}')
             return None
         is_occupied = self._is_taken(one, cells)
-        if len(self._listing.problems) > before or not self._is_new(one):
+        if row in self._listing.wrong_fields or not self._is_new(one):
             return None
         if is_occupied != self._is_occupied:
             self._leave_out(row, f'places {"with" if is_occupied else "without"} a load, which '

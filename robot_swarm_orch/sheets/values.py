@@ -58,7 +58,9 @@ _IN_WORDS = re.compile(
 _DATE = re.compile(r'(\d{1,4})([./-])(\d{1,2})\2(\d{4}|\d\d)').match
 _TIME = re.compile(r'(\d{1,2}):(\d\d)(?::(\d\d)(?:[.,](\d{1,6}))?)?\s*([ap])?\.?(?:m\.?)?'
                    r'\s*(?:uhr|h)?(z|utc|gmt|[+-]\d\d:?\d\d)?', re.IGNORECASE).fullmatch
-_FULL_HOUR = re.compile(r'^(\d{1,2})\s*([ap]\.?m\.?)$', re.IGNORECASE).sub
+# 3pm, 3.30pm, 330 pm, 15.30 Uhr, 15h30. Alone, 15.30 may be a number or a day, and 2h a duration.
+_SPOKEN_TIME = re.compile(r'(\d{1,2}?)(?:([.h ]?)(\d\d))?\s*([ap]\.?m\.?|uhr)?',
+                          re.IGNORECASE).fullmatch
 _NOT_METRES = re.compile(
     r'\b(?:mm|cm|dm|km|ft|feet|foot|inch|inches|zoll|yd|yards|px|pixels?)\b').search
 _BROKEN = re.compile(r'#+|#N/[AD]|#NV|#[¡¿]?[^\W\d]+(?:/0)?[!?]|Err:\d+').fullmatch
@@ -180,11 +182,11 @@ def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) 
     rest = cell[found.end():].strip(' ,T') if found else cell
     if not rest and found:
         return _complete(cell, date, otherwise)
-    clock = _TIME(_FULL_HOUR(r'\1:00\2', rest))
+    clock = _TIME(_with_colon(rest, bool(found)))
     if not clock:
         raise ValueError(f'{cell!r} is not a date and time: ' + (
-            'format the column as dates' if _NUMBER(cell) else
-            f'write it as {now:%Y-%m-%d %H:%M}'))
+            'format the column as dates, or ' * bool(_NUMBER(cell))
+            + 'write it as YYYY-MM-DD HH:MM, or as HH:MM for today'))
     hour, minute, second = int(clock[1]), int(clock[2]), int(clock[3] or 0)
     if clock[5]:
         if not 1 <= hour <= 12:
@@ -193,6 +195,14 @@ def _written(cell: str, style: Style, now: datetime, otherwise: Optional[time]) 
     with explained(f'{cell!r} is not a date and time', ValueError, kind=ValueError):
         return _zoned(datetime.combine(date, time(
             hour, minute, second, int((clock[4] or '0').ljust(6, '0')))), clock[6] or '')
+
+
+def _with_colon(text: str, has_date: bool) -> str:
+    """Return a time of day with a colon, if it can be nothing else; otherwise the text."""
+    found = _SPOKEN_TIME(text)
+    if found and (found[4] or found[2] in ('h', 'H') or has_date and found[2] == '.'):
+        return f'{found[1]}:{found[3] or "00"}{found[4] or ""}'
+    return text
 
 
 def _in_digits(cell: str) -> str:

@@ -101,7 +101,7 @@ def test_merged_cells_are_one_column_or_a_question(tmp_path):
 @pytest.mark.parametrize('rows, words', [
     ('a;b;03/04/2026', ['row 2, Due: ', '--dates dmy or mdy']),
     ('a;b;31.02.2026', ["'31.02.2026' is not a date"]),
-    ('a;b;soon', ["'soon' is not a date and time: write it as 2026-12-21 06:00"]),
+    ('a;b;soon', ["'soon' is not a date and time: write it as YYYY-MM-DD HH:MM"]),
     ('a;b;46380,6', ['format the column as dates']),
     ('a;b;########', ['widen the column']),
     ('#N/A;b;', ['row 2, From: shows #N/A', 'formula']),
