@@ -59,6 +59,7 @@
     token_life_max_s: 3600.0  # maximum token lifetime; longer-lived tokens are rejected [s]; 1.0 to 172800.0
     clock_leeway_s: 5.0  # allowed clock skew between token issuers and this machine [s]; 0.0 to 60.0
     local_role: 'operator'  # role of all clients without authentication: viewer, operator or admin
+    recovery_role: 'admin'  # role that may take a robot out of the fleet and bring it back in a guided recovery: operator or admin
     tls_cert_file: ''  # TLS certificate (PEM) for HTTPS; empty: plain HTTP
     tls_key_file: ''  # private key of the TLS certificate (PEM)
     tls_client_ca_file: ''  # CA certificates (PEM) for mutual TLS; empty: clients need no certificate

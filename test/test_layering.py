@@ -71,6 +71,7 @@ SIBLINGS = {
     'cli.sites': {'verbs'},
     'coordinator.assignment': {'state'},
     'coordinator.event_log': {'state'},
+    'coordinator.recovery': {'state'},
     'coordinator.replication': {'state'},
     'coordinator.right_of_way': {'state'},
     'coordinator.stalls': {'right_of_way', 'state'},

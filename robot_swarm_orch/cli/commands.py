@@ -71,6 +71,7 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
               'close an area, an aisle or the stretch between two places'),
     'open': ('operate.bulk_commands.add_at_once', 'reopen what was closed'),
     **_described('operate.fleet.add_block', 'block', 'unblock'),
+    **_described('operate.recovery.add_recover', 'recover'),
     **_described('operate.fleet.add_enrol', 'enrol'),
     **_described('operate.acts.add_acts', 'clear',
                  *(one.name for one in generated_for(Interface.CLI))),

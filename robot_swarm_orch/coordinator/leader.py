@@ -276,7 +276,7 @@ class Leader:
             self._orders_in = {}
         if self._in_flight > self.state.index:
             return proposed
-        decided = self.requests.due()
+        decided = self.requests.due(now_s)
         missed = self._tally.missed()
         if missed:
             decided.append(events.DeadlinesMissed(missed))

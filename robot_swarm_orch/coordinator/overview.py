@@ -133,7 +133,8 @@ def last_places(state: FleetState, reports: ReportBook, site: Site) -> Tuple[Las
                 if site.is_point(node)}
         if not held:
             continue
-        report = reports.report_of(number)
+        # A robot that was enrolled again is not where it reported last.
+        report = None if keeper.boots[number] == NOBODY else reports.report_of(number)
         at = ([sum(axis) / len(held) for axis in zip(*held.values())] if report is None
               else [report.pose.x_m, report.pose.y_m])
         node = min(held, key=lambda one: dist(held[one], at))

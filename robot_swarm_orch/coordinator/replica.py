@@ -566,6 +566,10 @@ class Replica:
             return [], {}
         return waits(self._leader, self._awake_s), silent(self._leader, self._awake_s)
 
+    def plan_recovery(self, asked):
+        """Return the answer to a `domain.recovery.PlanRecovery`; None unless this one leads."""
+        return self._leader and self._leader.requests.plan(self._awake_s, asked)[0]
+
     def doors(self):
         """Return ({device: what it says}, troubles with devices), as far as this one leads."""
         if self._leader is None:

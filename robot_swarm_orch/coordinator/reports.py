@@ -34,11 +34,11 @@ class _Heard:
     """What was heard of one robot; times are -inf-like `since_s` until it speaks."""
 
     __slots__ = ('incarnation', 'report', 'seq', 'heard_s', 'any_s', 'joining', 'joining_s',
-                 'refused_s', 'double_s', 'pair')
+                 'refused_s', 'double_s', 'pair', 'any_report')
 
     def __init__(self, since_s):
         self.incarnation = -1
-        self.report = None
+        self.report = self.any_report = None
         self.seq = 0
         self.pair = None  # (robot, seq), if a lease can renew what it does
         self.heard_s = since_s
@@ -95,14 +95,13 @@ class ReportBook:
         """
         keeper = self._keeper
         number = keeper.numbers.get(report.robot)
+        if number is not None:
+            heard = self._of(number)
+            heard.any_s, heard.any_report = now_s, report
         if number is None or not keeper.enrolled[number]:
-            if number is not None:
-                self._of(number).any_s = now_s
             self._answer(now_s, report, GrantStatus.UNENROLLED if report.mode == Mode.JOINING
                          else GrantStatus.FENCED, 'an operator must enrol it first')
             return None
-        heard = self._of(number)
-        heard.any_s = now_s
         if report.site_hash != keeper.site_hash and (
                 report.site_hash not in self._state.versions.hashes(keeper)):
             self.has_stranger = True
@@ -183,6 +182,14 @@ class ReportBook:
         """Return the newest report that counts, or None."""
         return self._of(number).report
 
+    def any_report_of(self, number):
+        """Return the newest report under a robot's name, even if it does not count, or None."""
+        return self._of(number).any_report
+
+    def is_quiet(self, now_s, number):
+        """Return whether a robot has been silent for so long that it cannot be moving."""
+        return now_s - self._of(number).any_s >= self.quiet_s
+
     def heard_seq(self, number):
         """Return the newest seq heard of the registered boot, 0 if none."""
         heard = self._of(number)
@@ -239,7 +246,7 @@ class ReportBook:
         if number is None:
             return ''
         ago_s = now_s - self._of(number).any_s
-        if ago_s < self.quiet_s:
+        if not self.is_quiet(now_s, number):
             return (f'{name} may have reported as recently as {ago_s:.1f} s ago: switch it off '
                     f'and try again {self.quiet_s:.1f} s after its last report')
         return ''

@@ -9,7 +9,7 @@ orders of a group.
 """
 
 from dataclasses import replace
-from typing import Callable, Dict, List, Tuple
+from typing import Any, Callable, Dict, List, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.order_group_commands import (
     Answer, GroupCommands, OF_GROUPS, sum_up)
 from robot_swarm_orch.coordinator.questions import Questions
+from robot_swarm_orch.coordinator.recovery.planner import plan_recovery
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
@@ -28,6 +29,9 @@ from robot_swarm_orch.coordinator.state.operating import event_of, events_of, wh
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.unloading import unload, why_not_unload
+from robot_swarm_orch.domain.operator_commands import given_by, Recovery, Stranding
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan
 from robot_swarm_orch.types import Alarm, AlarmEnd, Clearance, SiteChange, Together, Unloading
 
 _SITES_WAITING_MAX = 3
@@ -60,6 +64,7 @@ class Requests:
         self._command, self._is_coming = command, is_coming
         self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
         self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
+        self._recoveries: List[Tuple[Recovery, object]] = []
         self._proposals: List[Tuple[SiteChange, object]] = []  # those of sites that are worked out
         self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, event, request id).
@@ -77,6 +82,9 @@ class Requests:
         """Take in a person's act (see `acts`); answered after commit."""
         if isinstance(act, Unloading):
             self._unloadings.append((act, request_id))
+            return
+        if isinstance(act, Recovery):
+            self._recoveries.append((act, request_id))
             return
         if isinstance(act, SiteChange):
             self._take_site(act, request_id)
@@ -140,6 +148,35 @@ class Requests:
         else:
             self._acts.append((event, request_id))
 
+    def plan(self, now_s: float, asked: PlanRecovery) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
+        """Return the plan of a recovery and its commands, by the state as it is now."""
+        return plan_recovery(asked, self._state, self._reports, self._parts.site, now_s)
+
+    def _take_recovery(self, now_s: float) -> None:
+        """Plan one recovery again and put it first, so that it meets the state that it saw."""
+        act, request_id = self._recoveries.pop(0)
+        plan, commands = self.plan(now_s, PlanRecovery(
+            act.robot, act.robot_is, act.robot_at, act.load_is, act.load_at))
+        if plan.problem or plan.confirmation != act.confirmation:
+            self._take(None, request_id, OrderReason.RECOVERY_OUTDATED(robot=act.robot))
+            return
+        events: List[object] = []
+        for command in (given_by(one, act.operator_id) for one in commands):
+            if isinstance(command, Unloading):
+                events += unload(command, self._state, self._command)
+            elif not isinstance(command, Stranding):
+                events.append(event_of(command, self._parts.site)[0])
+            elif self.earlier_members:
+                self._take(None, request_id, f'upgrade {", ".join(self.earlier_members)} first, '
+                           'or record the load with `swarm strand`')
+                return
+            else:  # its place may be UNKNOWN_PLACE
+                events.append(LoadStranded(command.robot, command.place, command.operator_id))
+        if events:
+            self._acts[:0] = [*((event, None) for event in events[:-1]), (events[-1], request_id)]
+        else:
+            self.answers.append((request_id, True, ''))
+
     def _take_unloadings(self) -> None:
         """Let robots bring loads of no order away, by the state as it is now."""
         waiting, self._unloadings = self._unloadings, []
@@ -165,10 +202,13 @@ class Requests:
                 waiting.append((act, request_id))
         self._proposals = waiting
 
-    def due(self) -> List[object]:
+    def due(self, now_s: float) -> List[object]:
         """Return the events to propose now; they come first in their entry."""
+        if self._recoveries:
+            self._take_recovery(now_s)
+        else:
+            self._take_unloadings()
         self._take_repair()
-        self._take_unloadings()
         self._take_proposals()
         self._acts += self._group_acts.due()
         return [event for event, _ in self._acts]
@@ -194,7 +234,8 @@ class Requests:
     def abandoned(self) -> List[Answer]:
         """Return answers to the requests that this leadership can no longer answer."""
         lost = [request_id for _, request_id in (
-            *self._acts, *self._unloadings, *self._proposals) if request_id is not None]
+            *self._acts, *self._unloadings, *self._recoveries, *self._proposals)
+            if request_id is not None]
         lost += self._questions.abandoned()
         lost += [request_id for asked in self._open.values() for *_, request_id in asked]
         return [(request_id, False, LEADER_CHANGED)

@@ -28,7 +28,7 @@ def waits(leader, now_s):
             continue
         at = report.held[-1] if report.held else -1
         if report.carrying and leader.state.is_idle(name):
-            rows.append((name, at, 'load', _stranded_at(leader.state, name), 0.0))
+            rows.append((name, at, 'load', stranded_at(leader.state, name), 0.0))
         order = leader.state.live.get(leader.state.robots[name].order_id)
         if order is not None and order.wait_ms:
             rows.append((name, at, WAIT_KIND, f'{order.order_id} {order.wait_reason}',
@@ -56,7 +56,7 @@ def waits(leader, now_s):
     return rows + [stall.as_wait() for stall in leader.stall_monitor.stalls]
 
 
-def _stranded_at(state, robot: str) -> str:
+def stranded_at(state, robot: str) -> str:
     """Return where the load of a robot's last order was stranded, '' if not or long ago."""
     last = next((order for order in reversed(state.ended.newest()) if order.robot == robot), None)
     reason = OrderReason.read(last.reason if last else '')

@@ -1,8 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field, note, selectField } from './dom.js';
-import { refusal, showRefusal } from './link.js';
+import { ask, el, field, note } from './dom.js';
+import { showRefusal } from './link.js';
 import { shortId, Submission } from './order_ids.js';
 import { byScope, describe, releaseQuestion } from './stops.js';
 
@@ -142,69 +142,12 @@ export class Acts {
     if (given) await this.act(`${robot} is switching mode`, `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
   }
 
-  /** Free the nodes of a robot that is off or gone: two questions, and what is known of it.
-   * @param {string} robot */
-  async clear(robot) {
-    const path = `/robots/${robot}/clear`;
-    /** What the server wants to have confirmed; null if it refused. @param {object} body */
-    const question = (body) => this.link.call('POST', path, body).then(() => null,
-      (error) => (refusal(error).kind === 'confirmation-needed' ? error.problem : showRefusal(error)));
-    const facts = await question({});
-    if (!facts) return;
-    const { heard_ago_s: ago, orders, last_place: last } = facts.facts;
-    const where = last && ` Last position: ${last.place ?? this.floor.describe(this.floor.find(last.node))}.`;
-    const given = await ask(`Remove ${robot} from the fleet?`, [
-      el('p', {}, 'Other robots will drive where it was. '
-        + `${ago === null ? 'It has sent no report' : `It last reported ${Math.round(ago)} s ago`}`
-        + `${orders?.length ? `. Orders: ${orders.join(', ')}` : ''}.${where ?? ''}`),
-      el('label', {}, el('input', { type: 'checkbox', name: 'off', required: true }),
-        ' The robot is switched off or removed'),
-      el('label', {}, el('input', { type: 'checkbox', name: 'away', required: true }),
-        ' It blocks no lane, except at the places listed below'),
-      field('Places that it still occupies', { name: 'occupied', placeholder: 'none' })],
-    'Remove robot', { isDanger: true });
-    if (!given) return;
-    const occupied = given.occupied.split(/[\s,;]+/).filter(Boolean);
-    const asked = occupied.length ? await question({ occupied }) : facts;  // other facts need another confirmation
-    if (asked) await this.act(`${robot} removed from the fleet`, path, { occupied, confirmation: asked.confirmation });
-  }
-
-  /** Say whether a pick or drop in doubt took place. @param {string} robot */
-  async settle(robot) {
-    const given = await ask(`Where is the load of ${robot}?`, [
-      el('p', {}, 'The result of its last pick or drop is unknown. Check on site.'),
-      selectField('The pick or drop', [['true', 'happened: the load is where the order wanted it'],
-        ['false', 'did not happen: the load is where it was before']], { name: 'happened' })], 'Confirm');
-    if (given) {
-      await this.act('Result recorded', `/robots/${robot}/settle`, { happened: given.happened === 'true' });
-    }
-  }
-
-  /** Say where a load stands that a robot had. @param {string} robot */
-  async strand(robot) {
-    const given = await ask(`Load removed from ${robot}?`, [
-      el('p', {}, 'Enter the place where you put the load. Another robot will pick it up there.'),
-      field('Place', { name: 'place', required: true, list: 'known' })], 'Request pickup');
-    if (given) await this.act('', `/robots/${robot}/strand`, { place: given.place });
-  }
-
-  /** @param {string} robot '' to be asked for its name, too */
+  /** Add a robot that the fleet has never had. @param {string} robot */
   async enrol(robot) {
-    const given = await ask(`Add ${robot || 'a robot'} to the fleet?`, [
+    const given = await ask(`Add ${robot} to the fleet?`, [
       el('p', {}, 'Enter the place where the robot is now. The fleet may then move it.'),
-      robot ? '' : field('Robot', { name: 'robot', required: true, list: 'known' }),
       field('Place', { name: 'place', required: true, list: 'known' })], 'Add robot', { isDanger: true });
-    if (!given) return;
-    const name = robot || given.robot;
-    await this.act(`${name} added to the fleet`, `/robots/${name}/enrol`, { place: given.place });
-  }
-
-  /** Let a robot bring a load of no order somewhere. @param {string} robot */
-  async unload(robot) {
-    const given = await ask(`Where should ${robot} unload?`, [
-      el('p', {}, 'Its load belongs to no order. The robot gets no orders until it is unloaded.'),
-      field('Place', { name: 'place', required: true, list: 'known' })], 'Unload');
-    if (given) await this.act('', `/robots/${robot}/unload`, { place: given.place });
+    if (given) await this.act(`${robot} added to the fleet`, `/robots/${robot}/enrol`, { place: given.place });
   }
 
   /** Say whether a storage place holds a load. @param {string} place @param {boolean} isOccupied

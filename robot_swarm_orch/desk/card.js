@@ -1,13 +1,13 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { command, commands, facts, head, linkTo, whyView } from './card_parts.js';
+import { command, commands, facts, head, incidentView, linkTo, reported, whyView } from './card_parts.js';
 import { el, lasting } from './dom.js';
 import { ENDED } from './orders.js';
 import { openOrderForm } from './pages/order_form.js';
 import { KINDS, lateness, priorityLabel, stateLabel, STATES } from './pages/order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './pages/out_of_service.js';
-import { severityOf, stateOf } from './pages/robot_state.js';
+import { stateOf } from './pages/robot_state.js';
 import { areaCard, loadCard, missingCard, placeCard } from './place_cards.js';
 import { clockTime } from './wording.js';
 
@@ -17,7 +17,7 @@ import { clockTime } from './wording.js';
  * @typedef {import('./desk.js').Desk} Desk
  * @typedef {import('./fleet.js').Robot} Robot
  * @typedef {{kind: string, who: string, operator_text: string, operator_remedy: string, node: number,
- *   holder: string}} Cause
+ *   holder: string, arguments?: object}} Cause
  * @typedef {{subject: string, text: string, person_needed: boolean, causes: Cause[]}} Why
  */
 
@@ -49,23 +49,25 @@ function robotCard(desk, robot, why) {
   const state = stateOf(desk, robot);
   const post = (/** @type {string} */ done, /** @type {string} */ verb) => () => acts.act(
     `${name} ${done}`, `/robots/${name}/${verb}`);
-  const standing = robot.standsSince && !past.isPast ? desk.fleet.time - robot.standsSince : 0;
+  const incident = desk.incidents.of(name);
+  const standing = told.is_heard && robot.standsSince && !past.isPast ? desk.fleet.time - robot.standsSince : 0;
   return [
     head(desk, name),
     el('div', { className: 'state' },
       el('span', { className: 'pill', 'data-state': state.tone || undefined }, state.label),
       // Also while it is stopped: a stop of its own keeps it stopped when the fleet is released.
       !past.isPast && command('Stop robot', () => acts.stop(name), { className: 'danger' })),
-    ...why ? whyView(desk, why) : [],
+    ...incident ? incidentView(desk, incident, why) : why ? whyView(desk, why) : [],
     facts([
-      ['Order', linkTo(desk, told.order_id, 'order')],
-      ['Destination', told.goal === null ? null : floor.describe(told.goal)],
-      ['Load', told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none'],
-      ['Battery', told.battery === null ? 'unknown' : `${Math.round(100 * told.battery)} %`],
-      ['Speed', !past.isTold && `${Math.abs(robot.speed).toFixed(1)} m/s`],
+      ['Order', linkTo(desk, incident ? incident.order_id : told.order_id, 'order')],
+      ['Destination', told.goal === null || !told.is_heard ? null : floor.describe(told.goal)],
+      ['Load', reported(robot, incident && !told.is_heard ? incident.load_id ?? 'none'
+        : told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none')],
+      ['Battery', told.battery === null ? 'unknown' : reported(robot, `${Math.round(100 * told.battery)} %`)],
+      ['Speed', !past.isTold && (told.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown')],
       ['Standing for', standing > 5 && lasting(standing)],
-      ['Location', near < 0 ? null : floor.describe(near)],
-      ['Reports', told.errors.join('; ').replaceAll('_', ' ')]]),
+      ['Location', near < 0 || desk.incidents.isAway(name) ? null : reported(robot, floor.describe(near))],
+      ['Reports', reported(robot, told.errors.join('; ').replaceAll('_', ' '))]]),
     commands(desk,
       confirmButton(desk, orders.find((order) => order.wait)),
       command('Send to …', () => openOrderForm(desk, { kind: 'go', robot: name })),
@@ -75,9 +77,7 @@ function robotCard(desk, robot, why) {
       isOutOfService(desk, name) ? command('Return to service …', () => returnToService(desk, name))
         : command('Out of service …', () => takeOutOfService(desk, name)),
       told.mode === 'manual' ? command('Automatic mode …', () => acts.drive(name, false))
-        : command('Manual mode …', () => acts.drive(name, true)),
-      severityOf(desk, robot) > 0 && told.carrying && command('Load removed …', () => acts.strand(name)),
-      !told.is_heard && command('Remove from fleet …', () => acts.clear(name), { 'data-needs': 'admin' })),
+        : command('Manual mode …', () => acts.drive(name, true))),
     !past.isPast && el('a', { className: 'more', href: `#/robots/${name}` }, 'Details and history'),
   ];
 }
@@ -96,13 +96,15 @@ function orderCard(desk, id, page, why) {
   const isOpen = !ENDED.has(status.state);
   const place = (/** @type {string | undefined} */ name) => (
     name && floor.places.has(name) ? linkTo(desk, name, 'place') : name);
+  const incident = isOpen && desk.incidents.ofOrder(status);
   const late = lateness(status, desk.fleetTime);
   return [
     head(desk, id),
-    ...isOpen && why ? whyView(desk, why) : [el('p', { className: 'why' },
-      stateLabel(status) + (status.reason ? `: ${status.operator_reason}` : ''))],
+    ...incident ? incidentView(desk, incident, why)
+      : isOpen && why ? whyView(desk, why) : [el('p', { className: 'why' },
+        stateLabel(desk, status) + (status.reason ? `: ${status.operator_reason}` : ''))],
     facts([
-      ['Task', KINDS[order?.kind ?? status.kind]], ['State', stateLabel(status)],
+      ['Task', KINDS[order?.kind ?? status.kind]], ['State', stateLabel(desk, status)],
       ['Robot', linkTo(desk, status.robot ?? order?.robot, 'robot')],
       ['From', place(page?.status?.pick ?? order?.pick)], ['To', place(page?.status?.drop ?? order?.drop)],
       ['Load', page?.status?.load_id ?? order?.load_id],

@@ -27,6 +27,7 @@ export function facts(rows) {
 /** A name that selects something. @param {Desk} desk @param {string | null | undefined} name
  * @param {keyof import('./desk.js').Choice} kind */
 export function linkTo(desk, name, kind) {
+  if (name && kind === 'place' && desk.floor.find(name) < 0) return name;
   return name ? button(name, () => desk.choose({ [kind]: name }), { className: 'link' }) : null;
 }
 
@@ -38,6 +39,26 @@ export function command(text, act, set = {}) {
 /** A row of commands; the past has none. @param {Desk} desk @param {...Part} buttons */
 export function commands(desk, ...buttons) {
   return !desk.past.isPast && el('div', { className: 'acts' }, ...buttons);
+}
+
+/** A value from a robot's last report, marked as old if the robot is offline.
+ * @param {import('./fleet.js').Robot} robot @param {string | Node} value */
+export function reported({ facts: told }, value) {
+  return told.is_heard || !value ? value : el('span', { className: 'old' }, value, ' (last known)');
+}
+
+/** What is wrong with a robot, and the button that recovers it.
+ * @param {Desk} desk @param {import('./incidents.js').Incident} incident @param {Why | null} [why]
+ * @returns {Part[]} */
+export function incidentView(desk, incident, why) {
+  return [el('div', { className: `why${incident.needs_person ? ' alarm' : ''}` }, el('p', {}, incident.text)),
+    commands(desk, desk.incidents.button(incident)), why && technical(desk, why)];
+}
+
+/** @param {Desk} desk @param {Why} why */
+function technical(desk, why) {
+  return why.person_needed && desk.acts.may('admin') && el('details', { className: 'technical' },
+    el('summary', {}, 'Details for maintenance'), el('p', {}, why.text));
 }
 
 /** Why a robot or order waits, what to do, and the buttons that do it. @param {Desk} desk @param {Why} why
@@ -58,7 +79,5 @@ export function whyView(desk, why) {
       isDeadlock && el('p', {},
         'These robots block each other. They reroute within seconds; if not, drive one out manually.'),
       remedies.length > 0 && el('p', { className: 'remedy' }, remedies.join(' '))),
-    buttons.length > 0 && commands(desk, ...buttons),
-    why.person_needed && desk.acts.may('admin') && el('details', { className: 'technical' },
-      el('summary', {}, 'Details for maintenance'), el('p', {}, why.text))];
+    buttons.length > 0 && commands(desk, ...buttons), technical(desk, why)];
 }

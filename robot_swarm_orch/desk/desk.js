@@ -10,6 +10,7 @@ import { Closures } from './closures.js';
 import { byId, lasting, note, refill } from './dom.js';
 import { Fleet } from './fleet.js';
 import { showHead } from './head.js';
+import { Incidents } from './incidents.js';
 import { showLegend } from './legend.js';
 import { Refused } from './link.js';
 import { LISTS } from './lists.js';
@@ -39,6 +40,8 @@ import { applyTheme, chooseOtherTheme, SYSTEM_DARK } from './theme.js';
  *   paused: string[], drained: string[], blocked_nodes: string[], blocked_streets: [string, string][],
  *   orders_waiting: number, orders_open: number, orders_done: number, queue_bound: number,
  *   emergency_stop: boolean, alarm: string | null, in_escape_routes: string[], no_escape_routes: boolean}} View
+ * @typedef {{element: HTMLElement, pickAt: (x: number, y: number, reach: number) => void, marked?: number,
+ *   update?: () => void}} SideForm  a form beside the map, which gets the clicks on it and may mark a node
  */
 
 const TEXT_PERIOD_S = 0.4;
@@ -69,6 +72,7 @@ export class Desk {
     this.page = null;
     this.whyAt = 0;
     this.alerts = new Alerts(this);
+    this.incidents = new Incidents(this);
     this.closures = new Closures(this);
     this.stock = new Stock(link);
     this.search = new Search(this);
@@ -79,9 +83,8 @@ export class Desk {
     this.lands = '';
     this.pointer = new Pointer(this);
     this.router = new Router(this);
-    /** While set, a click on a place calls it instead of selecting the place.
-     * @type {((place: string) => void) | null} */
-    this.onPlacePicked = null;
+    /** @type {SideForm | null} */
+    this.side = null;
     /** @type {Float32Array | null} */
     this.heat = null;
     this.heatAt = 0;
@@ -188,16 +191,22 @@ export class Desk {
     return true;
   }
 
+  /** Show a form beside the map, in place of any other. @param {SideForm | null} form */
+  showSide(form) {
+    this.side = form;
+    byId('side', HTMLElement).replaceChildren(...form ? [form.element] : []);
+  }
+
   /** A click on the map. @param {{at: [number, number], touch: boolean}} where */
   pick({ at: [x, y], touch }) {
     const reach = Math.max(1, (touch ? 24 : 12) / this.camera.scale);
     if (this.pointer.click(x, y, reach)) return;
-    if (this.onPlacePicked) {
-      const place = this.floor.placeAt.get(this.floor.nearest(x, y, reach));
-      if (place) this.onPlacePicked(place.place);
+    if (this.side) {
+      this.side.pickAt(x, y, reach);
       return;
     }
-    const robot = this.fleet.at(x, y, reach);
+    const near = this.fleet.at(x, y, reach);
+    const robot = near && !this.incidents.isAway(near.name) && near;
     const node = robot ? -1 : this.floor.nearest(x, y, reach);
     if (robot) this.choose({ robot: robot.name });
     else this.choose(node < 0 ? null : { place: this.floor.nameOf(node) });
@@ -208,6 +217,13 @@ export class Desk {
   wire() {
     byId('alarm', HTMLButtonElement).addEventListener('click', () => this.acts.alarm());
     byId('stop', HTMLButtonElement).addEventListener('click', () => this.acts.stop());
+    byId('attention', HTMLButtonElement).addEventListener('click', () => {
+      this.past.leave();
+      this.showSide(null);
+      this.router.go();
+      this.choose(null);
+      [this.tab, this.lands] = ['now', 'list'];
+    });
     const wide = matchMedia('(min-width: 60.01rem)');
     const fold = () => { byId('legend', HTMLDetailsElement).open = wide.matches; };
     wide.addEventListener('change', fold);
@@ -327,8 +343,10 @@ export class Desk {
       : choice?.order && fleet.robots.find(({ facts }) => facts.order_id === choice.order)?.name;
     const chosen = fleet.byName.get(choice?.robot ?? (carrier || '')) ?? null;
     const place = choice?.place ?? (load?.state === 'gone' ? null : load?.place);
+    const marked = this.side?.marked ?? -1;
     return {
-      chosen, place: place ? floor.find(place) : -1, way: this.wayOf(chosen), chain: this.chain(),
+      chosen: marked < 0 ? chosen : null, place: marked < 0 && place ? floor.find(place) : marked,
+      way: this.wayOf(chosen), chain: this.chain(),
       overlay: { key: `${closures.changes} ${past.isPast || stock.changes}`, blocks: closures.blocks,
         paused: closures.paused, occupied: past.isPast ? null : stock.occupied },
       draft: this.pointer.draft ?? [], heat: this.heat,
@@ -338,7 +356,7 @@ export class Desk {
   /** The way from what a robot wants to its goal; searched for anew when either changes.
    * @param {import('./fleet.js').Robot | null} robot @returns {number[]} */
   wayOf(robot) {
-    if (!robot || robot.facts.goal === null) return [];
+    if (!robot?.facts.is_heard || robot.facts.goal === null) return [];
     const end = [...robot.facts.held, ...robot.facts.wanted].filter((node) => this.floor.isPoint(node)).pop() ?? -1;
     const key = `${robot.name} ${end} ${robot.facts.goal}`;
     if (this.sought.key !== key) this.sought = { key, way: this.floor.way(end, robot.facts.goal) };
@@ -393,6 +411,8 @@ export class Desk {
 
   /** @param {number} now */
   showTexts(now) {
+    this.incidents.poll.update();
+    this.side?.update?.();
     showHead(this, now);
     showBanners(this);
     if (this.router.name) return;
@@ -404,7 +424,7 @@ export class Desk {
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,
       robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], view?.drained,
       view?.orders_waiting, view?.alarm, view?.emergency_stop, this.closures.changes, this.stock.changes,
-      this.alerts.changes, Math.round(now / (robot ? 2 : 10))]);
+      this.alerts.changes, this.incidents.changes, Math.round(now / (robot ? 2 : 10))]);
     if (key === this.shown || document.querySelector('#card button:active, #list button:active')) return;
     this.shown = key;
     const card = byId('card', HTMLElement);

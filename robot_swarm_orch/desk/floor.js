@@ -149,8 +149,9 @@ export class Floor {
   }
 
   /** The place, or else the node, nearest to a point, within a reach.
-   * @param {number} x @param {number} y @param {number} reach @returns {number} -1 for none */
-  nearest(x, y, reach) {
+   * @param {number} x @param {number} y @param {number} reach
+   * @param {(node: number) => boolean} [accepts] @returns {number} -1 for none */
+  nearest(x, y, reach, accepts = () => true) {
     let best = -1;
     let least = reach * reach;
     for (let node = 0; node < this.nodes.length; node += 1) {
@@ -158,7 +159,7 @@ export class Floor {
       const [nx, ny] = this.nodes[node];
       let gap = (nx - x) ** 2 + (ny - y) ** 2;
       if (this.placeAt.has(node)) gap *= 0.5;  // who clicks beside a place means the place
-      if (gap < least) [best, least] = [node, gap];
+      if (gap < least && accepts(node)) [best, least] = [node, gap];
     }
     return best;
   }

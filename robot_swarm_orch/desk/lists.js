@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { confirmButton } from './card.js';
+import { reported } from './card_parts.js';
 import { button, el, lasting } from './dom.js';
 import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
 import { severityOf, stateOf } from './pages/robot_state.js';
@@ -60,12 +61,19 @@ function isAllStopped({ alerts, past, shownView }) {
   return shownView?.emergency_stop || (!past.isPast && alerts.of('stop').some((alert) => !alert.robot));
 }
 
-/** Robots with a problem of their own. @param {Desk} desk @returns {Row[]} */
+/** Robots that need recovery. @param {Desk} desk @returns {Row[]} */
+function ofIncidents(desk) {
+  const { incidents, past } = desk;
+  return (past.isPast ? [] : [...incidents.byRobot.values()]).map((one) => row(
+    one.robot, () => desk.chooseByName(one.robot), one.needs_person ? 2 : 0, one.text, ' ', incidents.button(one)));
+}
+
+/** Other robots with a problem of their own. @param {Desk} desk @returns {Row[]} */
 function ofRobots(desk) {
   const shared = [...isAllStopped(desk) ? ['emergency'] : [],
     ...!desk.past.isPast && desk.alerts.of('no_quorum').length ? ['lease'] : []];
   return desk.fleet.robots.flatMap((robot) => {
-    const severity = severityOf(desk, robot);
+    const severity = desk.incidents.of(robot.name) ? 0 : severityOf(desk, robot);
     return severity && !(robot.facts.is_heard && shared.includes(robot.facts.limited_by))
       ? [row(robot.name, () => desk.choose({ robot: robot.name }), severity, stateOf(desk, robot).label)] : [];
   }).sort((one, two) => (two.severity ?? 0) - (one.severity ?? 0));
@@ -103,10 +111,21 @@ function ofClosures(desk) {
     })];
 }
 
+/** What is wrong now, the most urgent first. @param {Desk} desk */
+function problems(desk) {
+  return [...ofIncidents(desk), ...ofFleet(desk), ...ofRobots(desk), ...ofOrders(desk)].sort(
+    (one, two) => (two.severity ?? 0) - (one.severity ?? 0));
+}
+
+/** How many items of the list Now need a person. @param {Desk} desk */
+export function attentionCount(desk) {
+  return problems(desk).filter(({ severity }) => severity).length;
+}
+
 /** @type {Record<string, (desk: Desk) => (Node | false)[]>} */
 export const LISTS = {
   now(desk) {
-    return table(['Item', 'Problem'], [...ofFleet(desk), ...ofRobots(desk), ...ofOrders(desk), ...ofClosures(desk)],
+    return table(['Item', 'Problem'], [...problems(desk), ...ofClosures(desk)],
       (one) => one, 'Items that need attention',
       desk.past.isPast ? 'No robot fault is recorded for this time.' : 'Nothing needs attention.');
   },
@@ -117,7 +136,7 @@ export const LISTS = {
     return table(['Robot', 'Status', 'Battery'], robots, (robot) => ({
       name: robot.name, act: () => desk.choose({ robot: robot.name }), severity: severityOf(desk, robot) || undefined,
       cells: [[stateOf(desk, robot).label],
-        [robot.facts.battery === null ? '' : `${Math.round(100 * robot.facts.battery)} %`]],
+        [robot.facts.battery === null ? '' : reported(robot, `${Math.round(100 * robot.facts.battery)} %`)]],
     }), 'All robots', 'No robots yet.');
   },
 
@@ -132,7 +151,7 @@ export const LISTS = {
       (one, two) => two.priority - one.priority || one.index - two.index);
     return table(['Order', 'State', 'Robot'], [...live, ...desk.orders.ended], (order) => ({
       name: order.order_id, act: () => desk.choose({ order: order.order_id }), severity: order.missed_deadline ? 1 : 0,
-      cells: [[stateLabel(order), el('small', {}, KINDS[order.kind ?? ''] ?? '')], [order.robot ?? '']],
+      cells: [[stateLabel(desk, order), el('small', {}, KINDS[order.kind ?? ''] ?? '')], [order.robot ?? '']],
     }), 'Open orders, then recently ended orders', 'No open orders.');
   },
 

@@ -71,22 +71,22 @@ const REMEDIES = {
   ].slice(0, HELD_BACK_MAX),
   battery: (desk, { who }) => [...opening(desk), [
     'operator', `Charge ${who}`, () => desk.acts.charge(who, 255)]],
-  in_doubt: ({ acts, fleet }, { who, holder }) => {
-    const robot = fleet.byName.has(who) ? who : holder;
-    return robot ? [['operator', 'Confirm load location …', () => acts.settle(robot)]] : [];
-  },
-  stray_load: ({ acts }, { who }) => [
-    ['operator', 'Unload …', () => acts.unload(who)]],
-  silent: ({ acts }, { who }) => [['admin', `Remove ${who} from fleet …`, () => acts.clear(who)]],
-  node_blocked: ({ acts }) => [['admin', 'Add the robot there …', () => acts.enrol('')]],
-  unenrolled: ({ acts }, { who }) => [['admin', `Add ${who} to fleet …`, () => acts.enrol(who)]],
-  fenced: ({ acts }, { who }) => [['admin', `Add ${who} to fleet …`, () => acts.enrol(who)]],
+  unenrolled: ({ acts, incidents }, { who }) => (
+    incidents.of(who) ? [] : [['admin', `Add ${who} to fleet …`, () => acts.enrol(who)]]),
 };
+
+/** All texts among the arguments of a reason. @param {unknown} value @returns {string[]} */
+function namesIn(value) {
+  return typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(namesIn);
+}
 
 /** The buttons that mend some causes.
  * @param {Desk} desk @param {Cause[]} causes */
 export function mending(desk, causes) {
-  return causes.flatMap((cause) => REMEDIES[cause.kind]?.(desk, cause) ?? [])
+  const { incidents } = desk;
+  const robots = new Set(causes.flatMap((cause) => [cause.who, cause.holder, ...namesIn(cause.arguments)]));
+  const recoveries = [...robots].flatMap((robot) => incidents.button(incidents.of(robot)) || []);
+  return recoveries.concat(causes.flatMap((cause) => REMEDIES[cause.kind]?.(desk, cause) ?? [])
     .filter(([, words], index, all) => all.findIndex(([, other]) => other === words) === index)
-    .map(([role, words, act]) => button(words, act, { className: 'main', 'data-needs': role }));
+    .map(([role, words, act]) => button(words, act, { className: 'main', 'data-needs': role })));
 }

@@ -73,7 +73,7 @@ export class Painter extends MapView {
     const { camera } = this;
     const [x0, y1] = camera.toFloor(-40, -40);
     const [x1, y0] = camera.toFloor(camera.width + 40, camera.height + 40);
-    return fleet.robots.filter((robot) => robot.isPlaced
+    return fleet.robots.filter((robot) => robot.isPlaced && !this.desk.incidents.isAway(robot.name)
       && robot.nowX > x0 && robot.nowX < x1 && robot.nowY > y0 && robot.nowY < y1);
   }
 

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { command, commands, facts, head, linkTo } from './card_parts.js';
+import { command, commands, facts, head, incidentView, linkTo } from './card_parts.js';
 import { button, el } from './dom.js';
 import { paused } from './mending.js';
 import { openOrderForm } from './pages/order_form.js';
@@ -96,11 +96,13 @@ export function loadCard(desk, name, found) {
     return [head(desk, name), el('p', { className: 'why' }, desk.past.isPast ? 'Replay does not show stored loads.'
       : found ? 'This load is no longer known to the fleet.' : 'Loading …')];
   }
-  const isThere = ['stands', 'stranded'].includes(load.state);
+  const isThere = ['stands', 'stranded'].includes(load.state) && desk.floor.places.has(load.place ?? '');
+  const incident = desk.incidents.ofOrder(load);
   return [
     head(desk, load.load_id),
-    el('p', { className: `why${['gone', 'in_doubt'].includes(load.state) ? ' alarm' : ''}` },
-      `${load.load_id} ${whereabouts(load)}.`),
+    ...incident?.load_id === load.load_id ? incidentView(desk, incident) : [
+      el('p', { className: `why${['gone', 'in_doubt'].includes(load.state) ? ' alarm' : ''}` },
+        `${load.load_id} ${whereabouts(load)}.`)],
     facts([
       [{ carried: 'Destination', gone: 'Last seen' }[load.state] ?? 'Place', linkTo(desk, load.place, 'place')],
       ['Robot', linkTo(desk, load.robot, 'robot')], ['Order', linkTo(desk, load.order_id, 'order')],

@@ -4,6 +4,7 @@
 
 from dataclasses import dataclass
 from enum import IntEnum
+from typing import Container
 
 from robot_swarm_orch.util.spelling import composed
 
@@ -58,9 +59,12 @@ def load_key(name: str) -> str:
     return composed(name).casefold()
 
 
-def in_words(one: LoadPlace) -> str:
-    """Return where a load is now, in a sentence."""
+def in_words(one: LoadPlace, offline: Container[str] = ()) -> str:
+    """Return where a load is now, in a sentence; offline: the robots that are."""
     by_order = f' with order {one.order_id}' if one.order_id else ''
+    if one.state == LoadState.CARRIED and one.robot in offline:
+        return (f'{one.load_id} was last on {one.robot}{by_order}; the robot is offline and needs '
+                'recovery')
     if one.state == LoadState.CARRIED:
         return (f'{one.load_id} is on {one.robot}, on its way to '
                 f'{one.place or "a place not chosen yet"}{by_order}')

@@ -435,6 +435,27 @@ class Unloading:
     operator_id: str = ''
 
 
+@command('recover', 29, 'recover a failed robot and its load', ROBOT,
+         Argument('robot_is', Kind.TEXT, 'where the robot is'),
+         Argument('robot_at', Kind.TEXT, 'its place or node', 'area'),
+         Argument('load_is', Kind.TEXT, 'where the load is', 'result'),
+         Argument('load_at', Kind.TEXT, 'its place', 'place'),
+         Argument('confirmation', Kind.TEXT, 'from the service plan_recovery', 'load_id'),
+         details='All steps take effect together, and at most once.', once=True,
+         generated=Interface.NONE)
+@dataclass(frozen=True)
+class Recovery:
+    """Operator command: carry out the plan that was previewed for these answers."""
+
+    robot: str
+    robot_is: str = ''
+    robot_at: str = ''
+    load_is: str = ''
+    load_at: str = ''
+    confirmation: str = ''
+    operator_id: str = ''
+
+
 @command('vacate', 17, 'mark storage places as empty', undoes='occupy', action='set_stock',
          audit='Marked {place} as empty')
 @command('occupy', 16, 'mark storage places as occupied',

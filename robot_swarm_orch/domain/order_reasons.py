@@ -16,6 +16,9 @@ from robot_swarm_orch.domain.reasons import Code, ERROR, INFO, ReasonTable, Seve
 
 _NONE = ReasonTable.NONE
 
+UNKNOWN_PLACE = 'an unknown place'
+"""Where the log strands a load that is damaged or missing, so that every release can apply it."""
+
 
 def _bar(severity: Severity, one: str, many: str, operator: str = '', *earlier: str) -> Code:
     """Return the row of a bar. `who` is a robot, or a number of them; `operator` follows `is`."""
@@ -104,6 +107,8 @@ class OrderReason(Bar):
                         'there', '', 'follow it with {swarm:why {rescue}}', 'follow {rescue}')
     LOAD_ARRIVED = Code(INFO, 'its load was left at {place}, its destination', '',
                         'nothing is left to do')
+    LOAD_MISSING = Code(ERROR, f'its load was left at {UNKNOWN_PLACE}', 'its load was reported as '
+                        'damaged or missing', 'submit a new order for a replacement')
     LOAD_LEFT = Code(ERROR, 'its load was left at {place}', '', 'if the load must still be moved, '
                      'submit a new order that picks it up at {place}')
 
@@ -235,6 +240,8 @@ class OrderReason(Bar):
     ROBOT_UNKNOWN = Code(ERROR, '{robot:s} is unknown')
     ALREADY_ENROLLED = Code(ERROR, '{robot:s} is already enrolled and has reserved {nodes}: clear '
                             'it first', '{robot} is already part of the fleet: remove it first')
+    RECOVERY_OUTDATED = Code(WARNING, '{robot:s} was recovered already, or its situation has '
+                             'changed since the preview, so this request did nothing: look again')
     REJECTED = Code(ERROR, 'rejected by the leader', 'rejected by the fleet')
     NO_FLEET_STATUS = Code(ERROR, 'no leader: no recent fleet status was received',
                            'fleet control is not reachable')

@@ -84,7 +84,7 @@ class StallCause(ReasonTable):
     DEVICE = Code(ERROR, '{culprit} is out of order', '', 'check {culprit} and its controller')
     FAILED_ROBOT = Code(ERROR, '{culprit} has failed or is offline, and is in the way', '',
                         'repair {culprit}, or remove and clear it',
-                        'repair {culprit}, or remove it from the fleet')
+                        'repair {culprit}, or recover it and any load on it')
     STOPPED_ROBOT = Code(ERROR, '{culprit} was paused or stopped by an operator, and is in the '
                          'way', '', 'let {culprit} continue, or move it aside')
     FAULT = Code(ERROR, '{culprit} cannot drive', '', 'check {culprit}')

@@ -77,6 +77,9 @@ _MAINTENANCE = 'Call maintenance if it does not recover.'
 
 STATES = (
     # What the robot reports.
+    State({'incident': 'removed', 'needs_recovery': False}, 'Out of the fleet', 'out', 'warn'),
+    State({'incident': 'awaited', 'needs_recovery': True}, 'Offline, to be switched on',
+          'attention', 'warn'),
     State({'is_offline': True, 'is_drained': True}, 'Out of service, offline', 'out', 'warn'),
     State({'is_heard': False}, color='unheard'),
     State({'is_offline': True}, 'Offline', 'attention', 'bad', color='severe', severity=2),
@@ -85,6 +88,10 @@ STATES = (
     State({'limited_by': Reason.EMERGENCY}, 'Emergency stop', 'attention', 'bad', severity=2,
           marker='EMERGENCY STOP'),
     State({'mode': Mode.MANUAL}, 'Manual mode', 'held', 'warn', color='manual', legend='Manual'),
+    State({'incident': 'removed'}, 'Waiting to be brought back', 'attention', 'bad', severity=2),
+    State({'incident': 'misplaced'}, 'Not where expected', 'attention', 'bad', severity=2),
+    State({'mode': Mode.LOST}, 'Position uncertain', 'attention', 'bad', color='severe',
+          severity=2),
     State({'mode': Mode.JOINING}, 'Starting', 'held', color='joining'),
     State({'limited_by': Reason.POSE}, 'Position uncertain', 'attention', 'bad', severity=2,
           marker='POSE UNCERTAIN',
@@ -116,6 +123,7 @@ STATES = (
     State({'is_paused': True, 'is_moving': True}, 'Pausing', 'held', 'warn'),
     State({'is_paused': True}, 'Paused', 'held', 'warn'),
     State({'order_state': 'in_doubt'}, 'Load needs checking', 'attention', 'bad'),
+    State({'incident': 'stray_load'}, 'Load without an order', 'attention', 'bad', severity=1),
     State({'awaits_confirmation': True}, 'Waiting for confirmation', 'attention', 'warn'),
     State({'is_stalled': True}, 'Stuck', 'attention', 'bad'),
     State({'is_drained': True}, 'Out of service after this order', 'out', 'warn'),

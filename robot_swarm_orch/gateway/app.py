@@ -36,6 +36,7 @@ from robot_swarm_orch.gateway.routes import (
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
+from robot_swarm_orch.gateway.routes.recovery import add_recovery_routes
 from robot_swarm_orch.gateway.routes.sensor_views import add_sensor_routes, SensorSources
 from robot_swarm_orch.gateway.routes.site import add_site_routes
 from robot_swarm_orch.gateway.routes.web_ui import add_page, PAGE_PATH
@@ -114,6 +115,7 @@ class Gateway:
         order_groups.add_group_routes(app, self.gate)
         loads.add_load_routes(app, self.gate, names, time.monotonic)
         acts.add_act_routes(app, self.gate, names)
+        add_recovery_routes(app, self.gate, names)
         bulk_commands.add_at_once_routes(app, self.gate, names)
         stops.add_stop_routes(app, self.gate, names)
         alarm.add_alarm_routes(app, self.gate)

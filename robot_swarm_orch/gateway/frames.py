@@ -13,7 +13,7 @@ import json
 from math import inf
 from typing import Dict, List, NamedTuple, Optional
 
-from robot_swarm_orch.types import FleetView, Mode, OrderStatus, Report
+from robot_swarm_orch.types import FleetView, LastPlace, Mode, OrderStatus, Report
 from robot_swarm_orch.util.documents import Document
 
 # Robots report five times a second: one that was silent for so long is not heard [s].
@@ -78,6 +78,7 @@ class Frames:
         self._heard_s: Dict[int, float] = {}
         self._fresh: Dict[str, Report] = {}
         self._enrolled: Dict[str, Mode] = {}
+        self._offline: Dict[str, LastPlace] = {}
         self._full: Optional[Frame] = None
 
     # -- hearing --------------------------------------------------------------------------------
@@ -86,7 +87,8 @@ class Frames:
         """Pass over what becomes of orders."""
 
     def hear_view(self, view: FleetView) -> None:
-        """Remember who is enrolled."""
+        """Remember who is enrolled, and where the offline robots are."""
+        self._offline = {last.robot: last for last in view.silent}
         self._enrolled = dict(zip(view.robots, view.modes))
 
     def hear_report(self, report: Report) -> None:
@@ -122,6 +124,7 @@ class Frames:
                 mode = self._enrolled.get(name)
                 self._note(index, {'is_heard': False, 'mode': (
                     mode.name.lower() if mode is not None else 'unknown')}, facts)
+                places += self._place_offline(name, index, facts)
         content: Document = {'number': self.number, 'time': round(now_s, 2)}
         if len(self._names) > names_before:
             content['names'] = self._names[names_before:]
@@ -133,6 +136,21 @@ class Frames:
         if not is_still:
             self._keep(self.newest)
         return self.newest
+
+    def _place_offline(self, name: str, index: int, facts: Dict[int, Document]) -> List[int]:
+        """Show an offline robot at rest where the leader has it; return its place if it is new."""
+        last = self._offline.get(name)
+        if last is None:
+            return []
+        known = self._places.get(index)
+        place = [round(100.0 * last.x_m), round(100.0 * last.y_m), known[2] if known else 0, 0]
+        if place == known:
+            return []
+        self._places[index] = place
+        if self._enrolled.get(name) != Mode.LOST:  # an operator has enrolled it there
+            self._note(index, {'held': [last.node], 'wanted': [], 'goal': None, 'order_id': None,
+                               'carrying': False}, facts)
+        return [index, *place]
 
     def _number_of(self, name: str) -> int:
         """Return the number of a robot, which it keeps."""

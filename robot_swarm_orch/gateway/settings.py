@@ -110,6 +110,9 @@ class GatewayConfig:
         5.0, 'allowed clock skew between token issuers and this machine [s]', 0.0, 60.0)
     local_role: str = param(
         'operator', 'role of all clients without authentication: viewer, operator or admin')
+    recovery_role: str = param(
+        'admin', 'role that may take a robot out of the fleet and bring it back in a guided '
+        'recovery: operator or admin')
     tls_cert_file: str = param('', 'TLS certificate (PEM) for HTTPS; empty: plain HTTP')
     tls_key_file: str = param('', 'private key of the TLS certificate (PEM)')
     tls_client_ca_file: str = param(
@@ -199,6 +202,8 @@ class GatewayConfig:
         self._check_login()
         check(self.local_role in ROLES,
               f'local_role {self.local_role!r} is not one of {", ".join(ROLES)}')
+        check(self.recovery_role in ('operator', 'admin'),
+              f'recovery_role {self.recovery_role!r} is not one of operator, admin')
         check(bool(self.issuer), 'issuer is empty: set it to the iss claim of your tokens')
         check(bool(self.tls_cert_file) == bool(self.tls_key_file),
               'set both tls_cert_file and tls_key_file, or neither')

@@ -110,8 +110,9 @@ class Why(ReasonTable):
                 'is stopped: two robots use this name',
                 'rename one of the two robots and restart it', _MAINTENANCE)
     SILENT = Row(ERROR, 'has been offline for {duration}{last}', '', 'check its power, its '
-                 'network and its edge node; if it was removed, clear it ({swarm:clear {who}})',
-                 'check its power and Wi-Fi; if it was taken away, remove it from the fleet')
+                 'network and its edge node; if it stays offline, recover it and any load on it '
+                 '({swarm:recover {who}})',
+                 'check its power and Wi-Fi; if it stays offline, recover it and any load on it')
     LOST = SILENT.variant(
         'has been offline for {duration}{last}{comma} and is marked as lost; its nodes stay '
         'reserved', 'has been offline for {duration}{last}{comma} and is marked as lost; it still '
@@ -119,11 +120,11 @@ class Why(ReasonTable):
     POSE_OUTSIDE = Row(
         ERROR, 'is stopped: at {position} it is outside its reserved nodes ({nodes})',
         'is stopped: it is not where the fleet expects it',
-        'move it back onto its node, or check its position, clear it and enrol it again',
-        'move it back onto its lane, or remove it from the fleet and add it again')
+        'move it back onto its node, or switch it off and recover it ({swarm:recover {who}})',
+        'move it back onto its lane, or recover it where it is')
     JOINS_OUTSIDE = POSE_OUTSIDE.variant(
         'is stopped: it cannot join at {position}, outside the nodes reserved for it ({nodes})',
-        remedy='move it there, or clear it and enrol it at its current node')
+        remedy='move it there, or recover it where it is ({swarm:recover {who}})')
     POSE_ERROR = Row(ERROR, 'is stopped: {why}', 'is stopped: it is unsure of its position',
                      'relocalize it (set an initial pose, or drive it manually past landmarks); '
                      'it then continues automatically',

@@ -2,12 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes in a sentence: an engineer reads their names, an operator the places nearby."""
 
-from math import dist
 from typing import Optional, Sequence
 
 from robot_swarm_orch.insight.picture import some
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.node_names import node_label
+from robot_swarm_orch.site.node_names import describe_node, node_label
 from robot_swarm_orch.util.wording import joined
 
 
@@ -32,7 +31,7 @@ class Location(str):
         """Return the nodes without their names, which the web UI does not show."""
         if self.site is None or not self.nodes:
             return str(self)
-        return joined(list(dict.fromkeys(_describe(self.site, node) for node in self.nodes)))
+        return joined(list(dict.fromkeys(describe_node(self.site, node) for node in self.nodes)))
 
 
 def location(site: Optional[Site], *nodes: int) -> Location:
@@ -44,12 +43,3 @@ def location_named(site: Optional[Site], *names: str) -> Location:
     """Return the nodes that the leader has named."""
     nodes = [] if site is None else [site.node_named(name) for name in names]
     return Location(joined(names), site, nodes)
-
-
-def _describe(site: Site, node: Optional[int]) -> str:
-    if node is None or not site.is_point(node):
-        return 'a crossing'
-    if site.place_at(node) or not site.places:
-        return node_label(site, node)
-    near = min(site.places.values(), key=lambda place: dist(site.xy[place.node], site.xy[node]))
-    return f'the lane near {near.name}'

@@ -20,6 +20,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 
 _AFTER = (OrderReason.COMES_AFTER, OrderReason.AFTER_RUNNING, OrderReason.AFTER_WAITING,
           OrderReason.AFTER_UNDONE)
+_WITH_ADVICE = (*STRANDED, OrderReason.LOAD_MISSING)
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
     OrderState.CARRYING: 'is carried by', OrderState.DROPPING: 'is being set down by',
@@ -111,7 +112,7 @@ def _failed(picture, name, reason):
         return Why.RESOLVING.of(picture, name, why=reason, hint=remedy_for(picture, reason),
                                 operator_hint=reason.remedy(True))
     return Why.FAILED.of(picture, name, why=_reason(Part.COLON, reason),
-                         advice=reason if reason.code in STRANDED else None)
+                         advice=reason if reason.code in _WITH_ADVICE else None)
 
 
 def _under_way(picture, status):

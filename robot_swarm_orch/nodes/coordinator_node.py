@@ -179,7 +179,7 @@ class CoordinatorNode(Host):
                                  endpoints.inbox(node, topics.ORDERS), self._status_out)
         readers = tuple(endpoints.desk(node, topic) for topic in (
             topics.GET_ORDER, topics.LIST_ORDERS, topics.GET_LOG, topics.GET_GROUP,
-            topics.FIND_ORDERS))
+            topics.FIND_ORDERS, topics.PLAN_RECOVERY))
         self._reading_desk = ReadingDesk(self._replica, self._scribe, self.wire, *readers)
         reports = endpoints.desk(node, topics.GET_REPORT), endpoints.desk(node, topics.GET_AUDIT)
         self._report_desk = ReportService(self._scribe, *reports)

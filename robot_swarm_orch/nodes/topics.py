@@ -270,6 +270,9 @@ GET_GROUP = _service(
     'get_group', 'GetGroup', 'client -> leader',
     'Service: progress of an order group, and the dependencies of an order. Only the leader '
     'replies.')
+PLAN_RECOVERY = _service(
+    'plan_recovery', 'PlanRecovery', 'client -> leader',
+    'Service: the robots that need recovery, and the preview of one. Only the leader replies.')
 GET_LOG = _service(
     'get_log', 'GetLog', 'client -> leader',
     'Service: one page of the event log. Only the leader replies.')

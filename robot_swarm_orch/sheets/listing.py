@@ -12,7 +12,7 @@ import re
 from typing import AbstractSet, Dict, Iterator, List, NamedTuple, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.sheets import values
-from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, plain, Row, unescaped
+from robot_swarm_orch.sheets.cells import is_placeholder, letter, Moment, Row, unescaped
 from robot_swarm_orch.sheets.columns import notes_in, Vocabulary
 from robot_swarm_orch.sheets.reading import read_table
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -108,7 +108,7 @@ class Listing:
     def _is_total(self, row: Row) -> bool:
         """Return whether a row is a label such as Total with sums, and cannot be meant as data."""
         label = next(filter(None, row.cells), '')
-        if len(label) > 40 or not _IS_TOTAL(plain(label).strip()):
+        if len(label) > 40 or not _IS_TOTAL(label.casefold().strip()):
             return False
         filled = [place for place, cell in enumerate(row.cells) if cell and cell not in _NOTHING]
         fields = {field for field, column in self.columns.items() if column.places[0] in filled}

@@ -8,6 +8,7 @@ reused by a later version of the site, so any version that has the node names it
 number is shown only if the site is unknown or lacks the node.
 """
 
+from math import dist
 import re
 from typing import Iterable, Optional, Tuple
 
@@ -40,6 +41,16 @@ def node_label(site: Optional[Site], node: int) -> str:
             return 'the crossing of ' + ' and '.join(lane_name(site, *lane) for lane in lanes[:2])
     name = node_name(site, node)
     return f'node {name}' if name.lstrip('-').isdecimal() else name
+
+
+def describe_node(site: Site, node: Optional[int]) -> str:
+    """Return where a node is for an operator, who knows the places but not the nodes."""
+    if node is None or not site.is_point(node):
+        return 'a crossing'
+    if site.place_at(node) or not site.places:
+        return node_label(site, node)
+    near = min(site.places.values(), key=lambda place: dist(site.xy[place.node], site.xy[node]))
+    return f'the lane near {near.name}'
 
 
 def node_labels(site: Optional[Site], nodes: Iterable[int]) -> str:

@@ -83,6 +83,17 @@ def press(page, name, *dialog):
         page.get_by_role('dialog').get_by_role('button', name=one).click()
 
 
+def recover(page, button, answer, place=''):
+    """Recover the chosen robot, about which one question is asked."""
+    press(page, button)
+    form = page.locator('#recovery')
+    form.get_by_label(answer).check()
+    if place:
+        form.get_by_label('or type its name').fill(place)
+    for name in ('Next', 'Confirm recovery', 'Done'):
+        form.get_by_role('button', name=name).click()
+
+
 def now(page, name):
     """Choose what needs attention from the list of that."""
     page.locator('#tab-now').click()
@@ -206,9 +217,7 @@ def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):
     served.do(load)  # somebody put it there
     choose(desk, LADEN)
     reads(desk, 'belongs to no order')
-    press(desk, 'Unload')
-    desk.get_by_role('dialog').get_by_label('Place').fill(HALL.stations[1])
-    desk.get_by_role('dialog').get_by_role('button', name='Unload').click()
+    recover(desk, f'Recover {LADEN}', 'On the robot', HALL.stations[1])
     served.until(lambda: [one.drop for one in served.orders()] == [HALL.stations[1]])
 
     def take_off():
@@ -233,11 +242,8 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     # The robot says it at once; the log has it when the leader has asked for its command again.
     served.until(lambda: any(one.state in IN_DOUBT for one in served.state().live.values()))
     choose(desk, DOUBTFUL)
-    reads(desk, 'unknown whether')
-    press(desk, 'Confirm load location')
-    desk.get_by_role('dialog').get_by_label('The pick or drop').select_option('false')
-    desk.get_by_role('dialog').get_by_role('button', name='Confirm').click()
-    expect(desk.locator('#note')).to_have_text('Result recorded')  # its next pick is in doubt too
+    reads(desk, 'Check where the load')
+    recover(desk, f'Recover {DOUBTFUL}', f'Still at {HALL.storage[0]}')
 
 
 def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, monkeypatch):
@@ -247,22 +253,13 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
     served.do(lambda: cluster.kill_robot(DEAD))
     served.until(lambda: served.state().robots[DEAD].lost)
     choose(desk, DEAD)
-    reads(desk, 'offline for', 'last at')
-    press(desk, f'Remove {DEAD} from fleet')
-    dialog = desk.get_by_role('dialog')
-    expect(dialog).to_contain_text('Last position')
-    for box in dialog.get_by_role('checkbox').all():
-        box.check()
-    dialog.get_by_role('button', name='Remove robot').click()
+    reads(desk, 'is offline, and blocks')
+    recover(desk, f'Recover {DEAD}', 'Off the lanes')
     keeper = served.state().keeper
     served.until(lambda: not keeper.enrolled[keeper.numbers[DEAD]])
 
     served.do(lambda: cluster.restart_robot(DEAD))
-    reads(desk, 'it is not part of the fleet')
-    press(desk, f'Add {DEAD} to fleet')
-    dialog.get_by_label('Place').fill(at)
-    dialog.get_by_role('button', name='Add robot').click()
-    reads(desk, 'waiting for its first order')
+    reads(desk, 'waits to be brought back')
     # The fleet runs on while the page is clicked, and the robot may soon wait behind another one.
     reported, stepped = set(), cluster.judges.stepped
 
@@ -271,8 +268,22 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
         report = robot(served, DEAD).report
         reported.add((report.mode, report.safety))
     monkeypatch.setattr(cluster.judges, 'stepped', note_report)
-    press(desk, f'Resume {DEAD}')
+    recover(desk, f'Bring back {DEAD}', 'At a point', at)
     served.until(lambda: (Mode.AUTOMATIC, Reason.NONE) in reported)
+
+
+def test_an_uncertain_pose_is_not_shown_as_offline_and_an_operator_learns_who_may_act(page):
+    with ServedFleet(1, local_role='operator') as served:
+        world = served.fleet.cluster.world
+        odometry = world.odometry
+        world.odometry = lambda index: replace(odometry(index), pose_error_m=2.0)
+        open_desk(page, served)
+        choose(page, DEAD)
+        expect(page.locator('#card .pill')).to_have_text('Position uncertain')
+        press(page, f'Recover {DEAD}')
+        expect(page.locator('#recovery')).to_contain_text('only an administrator')
+        world.odometry = odometry
+        expect(page.locator('#recovery')).to_contain_text('needs no recovery any more')
 
 
 def test_two_fleets_under_one_name_are_told_and_stopped(desk, served):

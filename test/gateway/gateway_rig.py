@@ -69,8 +69,8 @@ class GatewayRig:
     def token(self, role='operator', subject='wms', algorithm='EdDSA', life_s=600.0, since_s=0.0,
               issuer='swarm', audience=None):
         """Return a fresh token."""
-        return issue(self.keys[algorithm], subject, role, issuer, audience or SITE.name, life_s,
-                     self.now_s + since_s)
+        return issue(self.keys[algorithm], subject, role, issuer, audience or self.fleet.site.name,
+                     life_s, self.now_s + since_s)
 
     def call(self, method, path, role='operator', token=None, headers=(), **more):
         """Make a request in a role ('' for none) and return httpx's response."""

@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery, QUERY_MARK
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch
+from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
 from robot_swarm_orch.insight.group import offline_voters
 from robot_swarm_orch.insight.orders import explain_order
@@ -32,7 +33,7 @@ SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 PATIENCE_S = 1.0
 TERMS = 'group', 'after', 'not_before_s', 'appointment_s', 'repeat'
 QUESTIONS = (GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport,
-             AuditQuery)
+             AuditQuery, PlanRecovery)
 _READY = Mode.AUTOMATIC, Reason.NONE
 CLOCK = LogClock()
 CLOCK.note(0, 1)
@@ -155,6 +156,8 @@ class VirtualFleet:
 
 def read(replica, question):
     """Return what a leader answers to a question, from its own fleet state."""
+    if isinstance(question, PlanRecovery):
+        return replica.plan_recovery(question)
     state = replica.state
     ended = [state.ended[order_id] for order_id in state.ended]
     known = sorted([*state.live.values(), *ended], key=lambda one: one.order_id)

@@ -367,6 +367,7 @@ services:
   /fleet/ring/get_report: robot_swarm_orch/srv/GetReport
   /fleet/ring/list_orders: robot_swarm_orch/srv/ListOrders
   /fleet/ring/operate: robot_swarm_orch/srv/Operate
+  /fleet/ring/plan_recovery: robot_swarm_orch/srv/PlanRecovery
   /fleet/ring/submit_order: robot_swarm_orch/srv/SubmitOrder
   /r101/edge/change_state: lifecycle_msgs/srv/ChangeState
   /r101/edge/get_available_states: lifecycle_msgs/srv/GetAvailableStates
@@ -1550,6 +1551,18 @@ types:
   - string[] topics
   - uint32[] sizes
   - uint8[] data
+  robot_swarm_orch/msg/Incident:
+  - string robot_id
+  - string kind
+  - string text
+  - bool needs_person
+  - int32 node
+  - string order_id
+  - string load_id
+  - string[] robot_answers
+  - string[] robot_labels
+  - string[] load_answers
+  - string[] load_labels
   robot_swarm_orch/msg/LoadCommand:
   - std_msgs/Header header
   - string robot_id
@@ -2074,6 +2087,7 @@ types:
   - uint8 END_ALARM=26
   - uint8 CONFIRM=27
   - uint8 PRESS=28
+  - uint8 RECOVER=29
   - uint8 verb
   - string robot_id
   - uint32 node
@@ -2095,6 +2109,19 @@ types:
   - '---'
   - bool done
   - string reason
+  robot_swarm_orch/srv/PlanRecovery:
+  - string robot_id
+  - string robot_is
+  - string robot_at
+  - string load_is
+  - string load_at
+  - '---'
+  - Incident[] incidents
+  - string[] steps
+  - string[] effects
+  - string[] warnings
+  - string problem
+  - string confirmation
   robot_swarm_orch/srv/SubmitOrder:
   - TaskOrder order
   - '---'

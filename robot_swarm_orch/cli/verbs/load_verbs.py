@@ -28,7 +28,7 @@ _PAGE, _AT_ONCE = 500, 50
 
 def show_load(client: FleetClient, options: argparse.Namespace) -> int:
     """Print where a load is and was, or where all are; 1 if there is no such load."""
-    client.view(options.timeout)  # whoever answers is to know as much of the log as its leader
+    view = client.view(options.timeout)  # whoever answers must know as much as the leader
     if not options.load:
         return _show_all(client, options)
     page = client.ask(LoadSearch(options.load))
@@ -42,7 +42,8 @@ def show_load(client: FleetClient, options: argparse.Namespace) -> int:
     kind = None if site is None else site.kind_of_load(page.loads[0].load_id)
     return show(
         options, {**_row(page.loads[0]), **_of_kind(kind), 'history': [*map(_row, page.history)]},
-        [in_words(page.loads[0]), *_kind_in_words(kind), *table(page.history)])
+        [in_words(page.loads[0], [last.robot for last in view.silent]),
+         *_kind_in_words(kind), *table(page.history)])
 
 
 def _of_kind(kind: Optional[LoadKind]) -> Document:

@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
 from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.loads import LoadState
-from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.order_reasons import OrderReason, UNKNOWN_PLACE
 from robot_swarm_orch.types import OrderKind
 
 _CHOOSES_IN = {'pick': (State.TO_PICK,), 'drop': (State.TO_DROP, State.AT_DROP)}
@@ -281,8 +281,10 @@ def strand(state, event, effects) -> str:
         return (f'order {order.order_id} of {event.robot} is {State(order.state).name}: no load '
                 'of it is on the robot or in doubt. If its device hangs, clear the robot first')
     load, reason, rescue = order.load, OrderReason.LOAD_LEFT(place=event.place), None
+    if event.place == UNKNOWN_PLACE:
+        reason = OrderReason.LOAD_MISSING()
     followers = []
-    if _is_to_go_on(order):
+    if is_to_go_on(order):
         rescue = _DERIVED_BY[event.rules].rescue_of(
             order, event.place, state.free_id(order.order_id), state.time_ms)
         if rescue is not None or event.rules == RULES:
@@ -303,7 +305,7 @@ def strand(state, event, effects) -> str:
     return ''
 
 
-def _is_to_go_on(order) -> bool:
+def is_to_go_on(order) -> bool:
     """Return whether an order with a load is neither cancelled nor given up."""
     return not order.is_cancelled and order.follow != Event.GAVE_UP
 
@@ -313,7 +315,7 @@ def lost_by_earlier_rules(state, event) -> str:
     record = state.robots.get(event.robot)
     order = state.live.get(record.order_id) if record is not None else None
     if (order is None or Event.STRANDED not in saga.TRANSITIONS[order.state]
-            or not _is_to_go_on(order)):
+            or not is_to_go_on(order)):
         return ''
     if order.order_id in state.ties.followers:
         return f'the orders that depend on order {order.order_id}'

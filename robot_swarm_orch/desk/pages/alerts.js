@@ -40,7 +40,7 @@ export function mount(root, desk) {
       { title: 'Response', value: (alert) => alert.acknowledged_by,
         cell: (alert) => el('div', { className: 'toolbar' },
           alert.acknowledged && `Acknowledged by ${alert.acknowledged_by} at ${clockTime(alert.acknowledged)}`,
-          ...alerts.buttons([alert])) },
+          !alert.ended && desk.incidents.button(desk.incidents.of(alert.robot)), ...alerts.buttons([alert])) },
     ],
   });
   const unseen = () => table.matching.filter((alert) => !alert.acknowledged);

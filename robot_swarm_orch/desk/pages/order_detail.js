@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { facts, whyView } from '../card_parts.js';
+import { facts, incidentView, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
@@ -109,8 +109,9 @@ export class OrderDetail {
         await act();
         this.read();
       }, { className, 'data-needs': 'operator' });
-    const explanation = why?.causes.length && !status.wait ? whyView(desk, why)
-      : [sentence(status.operator_reason)];
+    const incident = isOpen && desk.incidents.ofOrder(status);
+    const explanation = incident ? incidentView(desk, incident, why)
+      : why?.causes.length && !status.wait ? whyView(desk, why) : [sentence(status.operator_reason)];
     refill(this.element, [
       this.head(
         Boolean(status.wait) && operate('Confirm', () => desk.acts.confirm(status), 'main'),
@@ -119,7 +120,7 @@ export class OrderDetail {
         isOpen && operate('Deadline …', () => changeDeadline(desk, [status])),
         Boolean(order) && !isStranded && operate('Copy', () => openOrderForm(desk, reusable(order))),
         isOpen && operate('Cancel …', () => cancelOrders(desk, [status]))),
-      el('div', { className: 'sheet summary' }, statePill(status),
+      el('div', { className: 'sheet summary' }, statePill(desk, status),
         late > 0 && el('b', { className: 'late' }, `${duration(late)} late`),
         el('div', {}, ...explanation),
         Boolean(rescue) && el('div', {}, 'Follow the load in ', orderLink(rescue))),

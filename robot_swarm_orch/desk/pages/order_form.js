@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, button, byId, el, field, meant, note, pair, select, useStyle } from '../dom.js';
+import { ask, button, el, field, meant, note, pair, select, useStyle } from '../dom.js';
 import { Refused } from '../link.js';
 import { isUncertain, retrying, shortId, Submission } from '../order_ids.js';
 import {
@@ -26,9 +26,6 @@ const NAME = /^[^/\\%]*$/;
 
 /** Has the event `change` when a form has saved a template or schedule. */
 export const saved = new EventTarget();
-
-/** @type {OrderForm | null} */
-let current = null;
 
 class OrderForm {
   /** @param {Desk} desk @param {Places} places @param {Template[]} templates @param {Purpose} purpose */
@@ -128,19 +125,20 @@ class OrderForm {
   /** @param {Body} preset */
   open(preset) {
     this.set(preset);
-    byId('side', HTMLElement).append(this.form);
-    this.desk.onPlacePicked = (place) => this.pick(place);
+    const { floor } = this.desk;
+    this.desk.showSide({ element: this.form, pickAt: (x, y, reach) => {
+      const found = floor.placeAt.get(floor.nearest(x, y, reach));
+      if (found) this.pick(found.place);
+    } });
     // On a touch screen, focus in a text field would cover the map with the keyboard.
     const first = this.target && !this.target.input.value && matchMedia('(pointer: fine)').matches;
     (first && this.target ? this.target : this.step.fields.kind).input.focus();
   }
 
   close() {
-    if (current !== this) return;
-    current = null;
-    this.desk.onPlacePicked = null;
+    if (!this.form.isConnected) return;
     const hadFocus = this.form.contains(document.activeElement);
-    this.form.remove();
+    this.desk.showSide(null);
     if (hadFocus && this.opener instanceof HTMLElement) this.opener.focus();
   }
 
@@ -310,8 +308,7 @@ export async function openOrderForm(desk, preset = {}, purpose = {}) {
   useStyle(new URL('orders.css', import.meta.url));
   const [groups, templates] = await Promise.all(
     ['/place-groups', '/order-templates'].map((path) => desk.link.get(path).catch(() => null)));
-  current?.close();
-  current = new OrderForm(
+  const form = new OrderForm(
     desk, new Places(desk.floor, Object.keys(groups?.place_groups ?? {})), templates?.templates ?? [], purpose);
-  current.open(preset);
+  form.open(preset);
 }

@@ -7,6 +7,7 @@ import { ENDED } from '../orders.js';
 /**
  * What the pages call the kinds, states, priorities and times of orders.
  *
+ * @typedef {import('../desk.js').Desk} Desk
  * @typedef {import('../orders.js').Order} Order
  * @typedef {Record<string, any>} Body an order or step, as POST /orders takes it
  */
@@ -57,21 +58,24 @@ export function priorityLabel(priority) {
   return PRIORITIES[priority] ?? String(priority);
 }
 
-/** @param {Order} order */
-export function stateLabel(order) {
+/** @param {Desk} desk @param {Order} order */
+export function stateLabel(desk, order) {
+  const incident = !ENDED.has(order.state) && order.state !== 'in_doubt' && desk.incidents.ofOrder(order);
+  if (incident) return ['offline', 'awaited'].includes(incident.kind) ? 'Robot offline' : 'Robot needs recovery';
   return order.wait ? 'To confirm' : STATES[order.state] ?? order.state;
 }
 
-/** @param {Order} order */
-export function needsPerson(order) {
-  return Boolean(order.wait) || order.state === 'in_doubt';
+/** @param {Desk} desk @param {Order} order */
+export function needsPerson(desk, order) {
+  return !ENDED.has(order.state) && Boolean(order.wait || order.state === 'in_doubt' || desk.incidents.ofOrder(order));
 }
 
-/** @param {Order} order */
-export function statePill(order) {
-  const state = needsPerson(order) ? 'warn' : { done: 'good', failed: 'bad', refused: 'bad' }[order.state];
+/** @param {Desk} desk @param {Order} order */
+export function statePill(desk, order) {
+  const state = needsPerson(desk, order) ? 'warn' : { done: 'good', failed: 'bad', refused: 'bad' }[order.state];
   const isActive = !ENDED.has(order.state) && order.state !== 'accepted';
-  return el('span', { className: 'pill', 'data-state': state ?? (isActive ? 'active' : null) }, stateLabel(order));
+  return el('span', { className: 'pill', 'data-state': state ?? (isActive ? 'active' : null) },
+    stateLabel(desk, order));
 }
 
 /** By how many seconds an order is late, or was at its end; 0 if it is not.

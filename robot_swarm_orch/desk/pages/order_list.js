@@ -15,7 +15,8 @@ import { Table } from './table.js';
  * The table of orders, with one-click filters, bulk actions and export.
  *
  * @typedef {import('../orders.js').Order} Order
- * @typedef {{title: string, empty: string, test?: (order: Order, now: number) => boolean}} Filter
+ * @typedef {{title: string, empty: string,
+ *   test?: (order: Order, now: number, desk: import('../desk.js').Desk) => boolean}} Filter
  */
 
 /** By their name in the address. @type {Record<string, Filter>} */
@@ -25,7 +26,8 @@ const FILTERS = {
   late: { title: 'Late', empty: 'No open order is late.', test: (order, now) => lateness(order, now) > 0 },
   waiting: { title: 'Waiting', empty: 'No order is waiting.', test: (order) => order.state === 'accepted' },
   active: { title: 'In progress', empty: 'No order is in progress.', test: (order) => order.state !== 'accepted' },
-  attention: { title: 'Needs a person', empty: 'No order needs a person.', test: needsPerson },
+  attention: { title: 'Needs a person', empty: 'No order needs a person.',
+    test: (order, _, desk) => needsPerson(desk, order) },
   ended: { title: 'Ended', empty: 'No order has ended yet.' },
 };
 const ENDED_QUERY = '/orders?limit=500&order=newest&state=done&state=failed&state=cancelled';
@@ -55,7 +57,7 @@ export class OrderList {
     this.table = new Table({
       caption: 'orders', columns: this.columns(), key: (order) => order.order_id, sortBy: 'Submitted',
       isDescending: true, onSelect: (orders) => this.showSelection(orders),
-      state: (order) => (lateness(order, this.now) > 0 ? 'bad' : needsPerson(order) && 'warn'),
+      state: (order) => (lateness(order, this.now) > 0 ? 'bad' : needsPerson(desk, order) && 'warn'),
       tools: [this.bulk, el('div', { className: 'toolbar exports' },
         exporting('Export Excel', 'xlsx'), exporting('Export CSV', 'csv'))] });
     this.element = el('div', { className: 'order-list' }, this.filters, this.table.element, this.status);
@@ -63,14 +65,16 @@ export class OrderList {
 
   /** @returns {import('./table.js').Column<Order>[]} */
   columns() {
-    const { acts } = this.desk;
+    const { desk } = this;
+    const { acts, incidents } = desk;
     return [
       { title: 'Order', value: (order) => order.order_id, cell: (order) => orderLink(order.order_id) },
       { title: 'Task', value: taskOf, text: (order) => `${SHORT_KINDS[order.kind ?? ''] ?? ''} ${taskOf(order)}`,
         cell: (order) => el('span', {},
           el('span', { className: 'faint' }, SHORT_KINDS[order.kind ?? '']), ' ', routeOf(order)) },
       { title: 'Load', value: (order) => order.load_id, isMinor: true },
-      { title: 'State', value: stateLabel, cell: (order) => el('span', {}, statePill(order), ' ',
+      { title: 'State', value: (order) => stateLabel(desk, order), cell: (order) => el('span', {},
+        statePill(desk, order), ' ', incidents.button(incidents.ofOrder(order)),
         Boolean(order.wait) && button('Confirm', () => acts.confirm(order), { 'data-needs': 'operator' })) },
       { title: 'Robot', value: (order) => order.robot },
       { title: 'Priority', value: (order) => order.priority, isMinor: true,
@@ -125,7 +129,7 @@ export class OrderList {
     const open = [...orders.live.values()];
     let rows = open;
     refill(this.filters, Object.entries(FILTERS).map(([name, { title, test }]) => {
-      const passing = test && open.filter((order) => test(order, now));
+      const passing = test && open.filter((order) => test(order, now, this.desk));
       if (passing && name === this.filter) rows = passing;
       return el('a', { href: `#/orders/~${name}`, 'aria-current': name === this.filter ? 'true' : null,
         'data-state': passing?.length ? { late: 'bad', attention: 'warn' }[name] : null },

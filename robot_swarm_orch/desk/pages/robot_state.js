@@ -42,7 +42,9 @@ const live = (fact) => (desk, robot, isPast) => (isPast ? null : fact(desk, robo
 
 /** What a state may depend on, besides the facts in frames. @type {Record<string, Fact>} */
 const FACTS = {
-  is_offline: (_, { facts }) => !facts.is_heard || facts.mode === 'lost',
+  is_offline: (_, { facts }) => !facts.is_heard,
+  incident: live(({ incidents }, { name }) => incidents.of(name)?.kind ?? null),
+  needs_recovery: live(({ incidents }, { name }) => Boolean(incidents.of(name)?.needs_person)),
   is_moving: (_, { speed }) => Math.abs(speed) > MOVING_MPS,
   is_at_goal: (_, { facts }) => facts.goal === null || facts.held[0] === facts.goal,
   place_kind: ({ floor }, { facts }) => floor.placeAt.get(facts.held[0])?.kind ?? null,

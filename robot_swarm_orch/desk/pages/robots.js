@@ -42,7 +42,7 @@ export function mount(root, desk) {
       { title: 'Order', value: ({ order }) => order, cell: ({ order }) => order && orderLink(order) },
       { title: 'Near', value: ({ place }) => place, isMinor: true },
       { title: 'Service', value: ({ robot }) => Number(isOutOfService(desk, robot)), text: () => '',
-        cell: ({ robot }) => serviceButton(desk, robot.name) },
+        cell: ({ robot }) => desk.incidents.button(desk.incidents.of(robot.name)) || serviceButton(desk, robot.name) },
     ],
   });
   const tiles = el('div', { className: 'tiles choices', role: 'group', 'aria-label': 'Show robots by state' });

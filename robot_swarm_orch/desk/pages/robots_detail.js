@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { command, facts as factList, whyView } from '../card_parts.js';
+import { command, facts as factList, incidentView, reported, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { Poll } from '../poll.js';
@@ -31,16 +31,17 @@ export function statePill({ label, tone }) {
 }
 
 /** @param {Robot} robot */
-export function batteryOf({ facts: { battery } }) {
-  return battery === null ? 'unknown' : el(
+export function batteryOf(robot) {
+  const { battery } = robot.facts;
+  return battery === null ? 'unknown' : reported(robot, el(
     'span', { className: 'battery', 'data-low': battery < BATTERY_LOW || null },
-    el('meter', { value: battery, 'aria-hidden': true }), `${Math.round(100 * battery)} %`);
+    el('meter', { value: battery, 'aria-hidden': true }), `${Math.round(100 * battery)} %`));
 }
 
 /** The nearest place, '' if none is near. @param {Desk} desk @param {Robot} robot */
-export function placeOf({ floor }, { x, y, isPlaced }) {
+export function placeOf({ floor, incidents }, { name: robot, x, y, isPlaced }) {
   let [name, least] = ['', NEAR_M ** 2];
-  for (const { place, node } of isPlaced ? floor.plan.places : []) {
+  for (const { place, node } of isPlaced && !incidents.isAway(robot) ? floor.plan.places : []) {
     const square = (floor.nodes[node][0] - x) ** 2 + (floor.nodes[node][1] - y) ** 2;
     if (square < least) [name, least] = [place, square];
   }
@@ -124,7 +125,7 @@ export class RobotPage {
         `${name} is ${isPaused ? 'resumed' : 'paused'}`, `/robots/${name}/${isPaused ? 'resume' : 'pause'}`)),
       command('Charge', () => acts.charge(name)),
       command(isManual ? 'Automatic mode …' : 'Manual mode …', () => acts.drive(name, !isManual)),
-      serviceButton(desk, name, 'main'),
+      serviceButton(desk, name, desk.incidents.of(name) ? undefined : 'main'),
       command('Stop robot', () => acts.stop(name), { className: 'danger' })];
   }
 
@@ -134,21 +135,26 @@ export class RobotPage {
     const { facts } = robot;
     const { why } = this.known;
     const pause = pauseOf(desk, robot);
-    const goal = facts.goal === null ? null : desk.floor.placeAt.get(facts.goal)?.place;
+    const incident = desk.incidents.of(robot.name);
+    const goal = facts.goal === null || !facts.is_heard ? null : desk.floor.placeAt.get(facts.goal)?.place;
     /** @type {[string, Node | string | null | undefined | false][]} */
     const rows = [
       ['Out of service', isOutOfService(desk, robot) && (takenOut
         ? `${takenOut.reason || 'No reason given'} (${takenOut.who}, ${dateTime(takenOut.time)})` : 'yes')],
       ['Paused', pause && (pause === robot.name ? 'only this robot'
         : `with ${pause === '*' ? 'the whole fleet' : pause}`)],
-      ['Battery', batteryOf(robot)], ['Load', facts.carrying ? 'on board' : 'none'],
-      ['Near', placeOf(desk, robot)], ['Destination', goal],
-      ['Speed', facts.is_heard && `${Math.abs(robot.speed).toFixed(1)} m/s`], ['Errors', facts.errors.join('; ')]];
+      ['Battery', batteryOf(robot)],
+      ['Load', reported(robot, incident && !facts.is_heard ? incident.load_id ?? 'none'
+        : facts.carrying ? 'on board' : 'none')],
+      ['Near', reported(robot, placeOf(desk, robot))], ['Destination', goal],
+      ['Speed', facts.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown'],
+      ['Errors', reported(robot, facts.errors.join('; '))]];
     // Pausing and being out of service have their rows and buttons already.
     const causes = why?.causes.filter(({ kind }) => !['drained', 'paused'].includes(kind)) ?? [];
     const isExplained = why && causes.length === why.causes.length && why.person_needed;
     return el('section', { className: 'sheet' }, el('h3', {}, 'Status'),
-      isExplained && el('div', {}, ...whyView(desk, why)),
+      incident ? el('div', {}, ...incidentView(desk, incident, why))
+        : isExplained && el('div', {}, ...whyView(desk, why)),
       factList(rows));
   }
 
@@ -161,7 +167,7 @@ export class RobotPage {
     const isCurrent = (/** @type {Order} */ order) => Number(order.robot === name);
     const items = open.sort((a, b) => isCurrent(b) - isCurrent(a) || b.priority - a.priority).map(
       (order) => el('li', {},
-        el('span', {}, taskOf(order), el('small', {}, orderLink(order.order_id), ' · ', stateLabel(order))),
+        el('span', {}, taskOf(order), el('small', {}, orderLink(order.order_id), ' · ', stateLabel(desk, order))),
         Boolean(order.wait) && command('Confirm', () => desk.acts.confirm(order), { className: 'main' }),
         command('Cancel …', () => desk.acts.cancel(order.order_id))));
     if (open.some(isCurrent) && isOutOfService(desk, name)) {
@@ -178,7 +184,7 @@ export class RobotPage {
         record.operator_text || record.text,
         el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
       ...(ended ?? []).map((order) => ({ time: order.ended_at ?? '', content: [
-        `${stateLabel(order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
+        `${stateLabel(this.desk, order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
     ].filter(({ time }) => time).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, HISTORY_MAX);
     return el('section', { className: 'sheet history' }, el('h3', {}, 'History'),
       items.length ? el('ol', {}, ...items.map(({ time, content }) => el(

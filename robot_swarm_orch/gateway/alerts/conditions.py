@@ -62,8 +62,8 @@ def of_view(view: FleetView) -> Iterator[Condition]:
                         cause, source=source)
     for last in view.silent:
         yield Condition(ROBOT_OFFLINE, last.robot, WARNING, f'{last.robot} is offline',
-                        'Check its power and Wi-Fi. It blocks its lane until it is back or '
-                        'removed.', robot=last.robot, delay_s=_DELAY_S)
+                        'Check its power and Wi-Fi. If it stays offline, recover it and any load '
+                        'on it: it blocks its lane.', robot=last.robot, delay_s=_DELAY_S)
     if 0 < view.queue_bound <= view.orders_waiting:
         yield Condition(QUEUE_FULL, '', WARNING, 'The order queue is full',
                         'Find out why orders wait, or cancel some.', 'New orders are rejected',

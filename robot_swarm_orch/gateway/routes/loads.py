@@ -86,7 +86,7 @@ def add_load_routes(app: Api, gate: Gate, names: Names, clock: Callable[[], floa
         if not page.loads:
             raise Problem('not-found', f'unknown load {load_id!r}'
                           + did_you_mean(load_id, page.near))
-        return tell_load_page(page.loads[0], page.history, names.site)
+        return tell_load_page(page.loads[0], page.history, names.site, port.view())
 
     @app.serve('GET /stock', 'viewer', 'loads')
     async def get_stock() -> ToldStock:
@@ -98,7 +98,7 @@ def add_load_routes(app: Api, gate: Gate, names: Names, clock: Callable[[], floa
         """Find a load by any name, also one with `/` or `%`, or else similar names."""
         page = await port.ask(LoadSearch(composed(load_id)))
         return ToldLoadSearch(similar=list(page.near), load=tell_load_page(
-            page.loads[0], page.history, names.site) if page.loads else None)
+            page.loads[0], page.history, names.site, port.view()) if page.loads else None)
 
     @route(app, 'occupy', '/places/slots', response_model=ToldSlots, summary='Update stock')
     async def take_stock(request: Request, given: GivenSlots) -> ToldSlots:

@@ -8,6 +8,7 @@ from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadState
 from robot_swarm_orch.gateway.schemas.told import moment
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import FleetView
 
 LOAD_STATES = tuple(state.name.lower() for state in LoadState)
 
@@ -76,7 +77,9 @@ def tell_load(one: LoadPlace, site: Site) -> ToldLoad:
                     size_m=list(kind.size_m) or None if kind else None)
 
 
-def tell_load_page(one: LoadPlace, history: Iterable[LoadPlace], site: Site) -> ToldLoadPage:
+def tell_load_page(one: LoadPlace, history: Iterable[LoadPlace], site: Site,
+                   view: Optional[FleetView] = None) -> ToldLoadPage:
     """Return where a load is and was."""
-    return ToldLoadPage(**tell_load(one, site).model_dump(), text=in_words(one),
+    offline = [last.robot for last in view.silent] if view else []
+    return ToldLoadPage(**tell_load(one, site).model_dump(), text=in_words(one, offline),
                         history=[tell_load(past, site) for past in history])

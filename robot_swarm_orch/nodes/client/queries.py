@@ -10,10 +10,11 @@ from robot_swarm_orch.client.port import (
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
+from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages import audit_wire
+from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.wire import Wire
 
@@ -97,4 +98,6 @@ QUERIES: Mapping[type, Query] = {
         lambda wire, page: OrdersPage(wire.read_told(page.orders, page.facts), page.next,
                                       page.live)),
     LoadSearch: Query(topics.FIND_LOADS, Wire.write_load_search, _read_loads),
+    PlanRecovery: Query(topics.PLAN_RECOVERY, recovery_wire.write_question,
+                        recovery_wire.read_plan),
 }

@@ -26,8 +26,10 @@ from robot_swarm_orch.coordinator.event_log.wording import pending_line
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
+from robot_swarm_orch.domain.recovery import RecoveryPlan
 from robot_swarm_orch.nodes.coordinator.order_group_service import look_group
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
+from robot_swarm_orch.nodes.messages import recovery_wire
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.services import CallInbox
 from robot_swarm_orch.srv import FindOrders, GetLog, GetOrder, ListOrders
@@ -64,7 +66,7 @@ class ReadingDesk:
 
     def __init__(self, replica, scribe: Scribe, wire: Wire, order: CallInbox, orders: CallInbox,
                  log: CallInbox, group: Optional[CallInbox] = None,
-                 search: Optional[CallInbox] = None):
+                 search: Optional[CallInbox] = None, recovery: Optional[CallInbox] = None):
         """Serve these services for a replica, whose event log the scribe keeps."""
         self._replica, self._scribe, self._wire = replica, scribe, wire
         self._order, self._orders, self._log, self._search = order, orders, log, search
@@ -74,6 +76,8 @@ class ReadingDesk:
             self._looks += ((group, partial(look_group, replica, wire, group)),)
         if search is not None:
             self._looks += ((search, self._look_found),)
+        if recovery is not None:
+            self._looks += ((recovery, partial(self._look_recovery, recovery)),)
         self._calls = {}  # request number -> _Call
         self._number = 0
         self._open_to_all = []  # (index wanted, when the leader takes it [s], _Call)
@@ -121,6 +125,14 @@ class ReadingDesk:
             call = self._calls.pop(number, None)
             if call is not None:
                 call.look(call.ticket, call.request)
+
+    def _look_recovery(self, service, ticket, request):
+        wire = self._wire
+        asked = wire.hear(partial(recovery_wire.read_question, wire), request)
+        plan = (RecoveryPlan(problem=f'malformed: {wire.refused}') if asked is None
+                else self._replica.plan_recovery(asked))
+        if plan is not None:
+            service.answer(ticket, recovery_wire.write_plan(wire, plan))
 
     # One order
 

@@ -19,9 +19,10 @@ Waiting = Generator[None, None, _T]
 """Something that a person does over time: it yields whenever simulated time has to pass."""
 
 COMMANDS = tuple(sorted(
-    {'Together', *(one.type.__name__ for one in DESCRIPTORS.values() if one.type is not GroupAct),
+    {'Together', *(one.type.__name__ for one in DESCRIPTORS.values()
+                   if one.type is not GroupAct and one.name != 'recover'),
      *(f'GroupAct.{verb.name}' for verb in GroupVerb)}))
-"""The names of all operator commands."""
+"""The names of all operator commands but `recover`, which consists of others."""
 
 _RETRY_S = 0.5
 
