@@ -7,7 +7,7 @@ from typing import Callable, Iterable, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
-from robot_swarm_orch.coordinator.assignment.plugin_calls import Host
+from robot_swarm_orch.coordinator.plugin_host import Host
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import OtherSite
@@ -55,7 +55,7 @@ class Context:
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
         planner = planner or Planner(site, self.robot)
-        travel = TravelTimes(planner.for_estimates())
+        travel = TravelTimes(planner)
         return site, travel, Reachability(site), Units(site), planner
 
     def _use(self, worked: Worked) -> None:

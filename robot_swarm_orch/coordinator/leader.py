@@ -14,12 +14,14 @@ Orders that come in are facts, not decisions: they are proposed at once.
 from dataclasses import replace
 from math import inf
 
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.assignment.diversions import give_back_chargers
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
-from robot_swarm_orch.coordinator.confirmation_timeouts import timed_out
+from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.intake import (
     of_its_kind, place_groups_of, refusal, why_another, why_none, why_not_after, why_refused)
@@ -99,14 +101,12 @@ class Leader:
         self._lease_seq = 0
         self.changing = SiteChanges(state, parts.site, parts.workshop)
         self.batteries = BatteryMonitor(state, parts.site, parts.robot, now_s)
-        self.tasking = self._new_tasking()
+        self._begin_tasking()
         self.panels = FirePanels(state, self.node_id, term, now_s)
-        self.evacuation = Evacuation(state, self.reports, self.commanding.why_not_begin,
-                                     self.batteries.speed_mps)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
-        self._alarm_ms = 0  # log time at which an alarm was last active
+        self._timeouts = ConfirmationTimeouts(state)
         self._take_over()
 
     def _new_traffic(self):
@@ -115,9 +115,11 @@ class Leader:
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
                        obstacles=parts.floor)
 
-    def _new_tasking(self):
-        return Tasking(self._parts, self.state, self.reports, self.commanding.to_place,
-                       self.commanding.why_not_begin, self.term, self.batteries)
+    def _begin_tasking(self):
+        self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
+                                         self.commanding.why_not_begin)
+        self.tasking = Tasking(self.availability, self.commanding.to_place, self.term)
+        self.evacuation = Evacuation(self.availability)
 
     def _take_over(self):
         """Lay the site in an empty log, and tell what was decided last."""
@@ -148,7 +150,7 @@ class Leader:
         self.traffic = self._new_traffic()
         self.traffic.take_over(before)
         self.stall_monitor = StallMonitor(self, parts.planner)
-        self.tasking = self._new_tasking()
+        self._begin_tasking()
         self._lay_slots()
 
     # What comes in
@@ -344,6 +346,7 @@ class Leader:
             self._allocation_s = _next_due(
                 self._allocation_s, self._config.allocation_period_s, now_s)
             allocation_started = parts.perf()
+            self._look(now_s)
             decided += self.decide_tasks(now_s)
             parts.observe('allocation_s', parts.perf() - allocation_started)
         parts.observe('decide_s', parts.perf() - started)
@@ -352,28 +355,28 @@ class Leader:
     def decide_tasks(self, now_s):
         """Return who is lost or found, who gets which order, who parks, what is forgotten."""
         lost, found = self.reports.silence(now_s)
-        decided = [events.RobotLost(name) for name in lost]
+        decided = give_back_chargers(self.availability, (*lost, *self.availability.out_of_service))
+        decided += [events.RobotLost(name) for name in lost]
         decided += [events.RobotFound(name) for name in found]
         now_ms = self.log_time_ms(now_s)
-        self.tasking.charging.may_interrupt = self.is_upgraded
         if self.is_upgraded:
             decided += self.batteries.due(now_s)
         # A new leader would send orders to conveyors that are out of order.
         if not self.state.alarms and self.handovers.are_known(now_s):
-            decided += self.tasking.decide(
-                now_s, now_ms, self.tasking.idle(now_s, set(lost)), self.devices.closed,
-                self.handovers.out_of_order(now_s))
-        if self.state.alarms:
-            self._alarm_ms = now_ms
-        else:
-            decided += timed_out(self.state, now_ms, self._alarm_ms)
-        return decided + self.housekeeping(now_ms)
+            decided += self.tasking.decide(set(lost))
+        return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
+
+    def _look(self, now_s):
+        """Bring the view of what is usable up to date."""
+        self.availability.update(now_s, self.log_time_ms(now_s), self.devices.closed,
+                                 self.handovers.out_of_order(now_s), self.is_upgraded)
 
     def _evacuate(self, now_s):
         """Return the commands that send robots to refuges."""
         site = self._site
+        self._look(now_s)
         return [self.commanding.to_node(robot, kind, node, name_at(site, node))
-                for robot, kind, node in self.evacuation.decide(now_s, site, self.devices.closed)]
+                for robot, kind, node in self.evacuation.decide()]
 
     def _is_paused(self, name):
         return self.traffic.is_paused(self.keeper.numbers[name])
@@ -426,7 +429,7 @@ class Leader:
         outbox = self.outbox
         self.stall_monitor.step(now_s)
         statuses, ready, acts = self.questions.answers(
-            self._is_coming, lambda order: self.tasking.status_of(order, now_s))
+            self._is_coming, lambda order: self.tasking.status_of(order, now=True))
         outbox.statuses += statuses
         outbox.reads += ready
         for event, request_id in acts:

@@ -50,6 +50,7 @@ class Bar(ReasonTable):
     NOT_READY = _bar(WARNING, 'is not ready', 'are not ready')
     JUST_ENDED = _bar(INFO, 'has just ended a command', 'have just ended a command')
     CHARGING = _bar(INFO, 'charges', 'charge')
+    APPOINTMENT = _bar(INFO, 'stays for an appointment', 'stay for appointments')
     LOW_BATTERY = _bar(WARNING, 'has too little battery', 'have too little battery')
     NO_ROUTE = _bar(WARNING, 'has no open route there', 'have no open route there')
     NOT_ALLOWED = _bar(ERROR, 'is not allowed there', 'are not allowed there')
@@ -73,6 +74,7 @@ class Clause(ReasonTable):
 
 _AROUND: Dict[str, Any] = {'again': (_NONE, Clause.AGAIN), 'behind': (_NONE, Clause.BEHIND)}
 _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it is clear'
+_RECOVER_IT = 'see {swarm:why {robot}}, then restart or recover that robot', 'recover {robot}'
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
              'empty the place, or mark it as empty')
 
@@ -168,6 +170,7 @@ class OrderReason(Bar):
                          '{order:s} goes first')
     BUSY_IS_SOONER = Code(INFO, '{robot:s} will get there sooner than an idle robot, after order '
                           '{order:s}')
+    EARLY = Code(INFO, '{robot:s} is early for the appointment, and waits')
     HEAD_ON = Code(INFO, '{robot:s} would meet {other:s} head-on in a single lane; order '
                    '{order:s} goes first')
 
@@ -184,8 +187,11 @@ class OrderReason(Bar):
     CHARGER_YIELDED = Code(INFO, '{robot:s} needs the charger more urgently')
     HANDED_OVER = Code(WARNING, 'the battery of {robot:s}, at {percent:.0f} %, is too low to '
                        'reach {place} and a charger')
+    COULD_NOT_DELIVER = Code(WARNING, '{robot:s} could not bring the load to {place}')
 
     # Why it cannot use a place group
+    ORDER_IS_STUCK = Code(ERROR, '{why}, and its robot {robot:s} cannot move', '', *_RECOVER_IT,
+                          why=())
     OTHER_PLACE = Code(INFO, '{step:s} at {place} instead: {why}', why=())
     GROUP_UNUSABLE = Code(WARNING, 'no place of {group} is usable: {why}', why=())
     GROUP_RESERVED = Code(INFO, 'the usable places of {group} are reserved for other orders')
@@ -205,7 +211,10 @@ class OrderReason(Bar):
                          earlier=['{place} is blocked by people'])
     PLACE_CUT_OFF = Code(WARNING, '{place} is unreachable because the route is blocked', '',
                          *_OPEN_IT, earlier=['{place} is out of reach behind what is blocked'])
-    PLACE_OBSTRUCTED = Code(ERROR, '{place} is blocked by {robot:s}')
+    PLACE_OBSTRUCTED = Code(ERROR, '{place} is blocked by {robot:s}', '', *_RECOVER_IT)
+    ROBOT_IN_THE_WAY = Code(ERROR, '{place} is cut off by {robot:s}, which cannot move', '',
+                            *_RECOVER_IT)
+    PLACE_BUSY = Code(INFO, 'another robot waits for a person at {place}')
     PLACE_HOLDS_LOAD = Code(WARNING, '{place} holds the load {load}', '', *_EMPTY_IT)
     PLACE_OCCUPIED = Code(WARNING, '{place} holds a load', '', *_EMPTY_IT)
     PLACE_EMPTY = Code(WARNING, '{place} holds no load')
@@ -220,6 +229,8 @@ class OrderReason(Bar):
     PLACE_FORBIDDEN = Code(ERROR, '{robot:s} is not allowed at {place}')
     PLACE_UNUSABLE = Code(WARNING, '{robot} cannot use {place}')
     LOAD_CLAIMED = Code(INFO, 'order {order:s} picks up the load at {place}')
+    LOAD_TAKEN = Code(ERROR, 'order {order:s} has already taken the load from {place}', '',
+                      'cancel this order, and submit a new one if another load is there')
     LOAD_NOT_ACCEPTED = Code(ERROR, '{place} does not accept this kind of load')
     LOAD_NEEDS_MORE = Code(ERROR, '{place} holds a {kind}: give the order its load_mass_kg and '
                            'tools')
@@ -255,6 +266,9 @@ class OrderReason(Bar):
 
 STRANDED = OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED, OrderReason.LOAD_LEFT
 """The codes of an order whose load a person took off its robot."""
+
+NEEDS_RECOVERY = OrderReason.ROBOT_IN_THE_WAY, OrderReason.ORDER_IS_STUCK
+"""The codes of an order that waits until a person has recovered a robot."""
 
 
 def for_operator(text: str) -> str:

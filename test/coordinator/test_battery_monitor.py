@@ -88,7 +88,7 @@ def test_a_route_costs_what_it_takes_to_drive_and_not_the_straight_line():
     assert routes.to(a)[b] == pytest.approx(takes_s, rel=0.02)
     assert routes.from_node(b)[a] == pytest.approx(routes.to(a)[b])
     assert routes.route(b, a) == [c, d, a] and routes.at_most_s(b, a) >= routes.to(a)[b] - 1e-6
-    assert routes.without(frozenset([c]), frozenset()).to(a)[b] == inf
+    assert RouteCosts(planner, frozenset([(b, c)])).to(a)[b] == inf
 
 
 def test_a_coordinator_of_an_earlier_release_is_known_until_it_is_upgraded():

@@ -4,27 +4,21 @@
 
 from functools import lru_cache
 from math import nan
-from types import SimpleNamespace
 
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes
-from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.batteries.charging import low_below, plan_charging
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.coordinator.state.records import OpenCommand, RobotRecord
+from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
-from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import CommandKind, Mode, Pose, Report
-
-CONFIG = CoordinatorConfig(voters=('c1',))
+from robot_swarm_orch.types import CommandKind
+from view_rig import CONFIG, View
 
 
 @lru_cache
@@ -33,35 +27,22 @@ def hall(columns=4, **measures):
         'columns': columns, 'blocks': 1, 'charger_every': 2, **measures}})
 
 
-@lru_cache
-def travel_times(site, robot):
-    return TravelTimes(Planner(site, robot))
-
-
 def planned(site, batteries, nodes, parking=(), needed=0.0, wanted=(), robot=RobotConfig(),
             driving_off_s=0.0):
     """Return the plan for robots r0, r1, ... that have these charges and stand at these nodes."""
-    state = FleetState()
-    keeper, records = state.keeper, state.robots
-    keeper.lay_site(site.hash, site.node_count)
-    reports = []
-    for number, node in enumerate(nodes):
-        name = f'r{number}'
-        keeper.enrol(name, node)
-        records[name] = RobotRecord(parking=dict(parking).get(name, ''))
-        reports.append(Report(name, 1, 1, Mode.AUTOMATIC, site.hash, (node,), (),
-                              Pose(*site.xy[node], 0.0), battery=batteries[number]))
-    parts = SimpleNamespace(site=site, config=CONFIG, robot=robot, reach=Reachability(site),
-                            travel=travel_times(site, robot))
-    forecast = Forecast(parts, state, SimpleNamespace(report_of=reports.__getitem__),
-                        BatteryMonitor(state, site, robot, 0.0))
-    forecast.update(0.0, frozenset(), frozenset())
+    view = View(site, nodes, batteries, robot)
+    records, forecast = view.state.robots, Forecast(view)
+    for name, place in parking:
+        records[name].parking = place
+    forecast.update()
     idle = list(records)
     if driving_off_s:  # r0 has an order, and has been about to leave for so long
         records[idle.pop(0)].open = OpenCommand('c', 1, CommandKind.GO, 0, '', 'o', 0)
-        plan_charging(state, CONFIG, forecast, idle, {})
-        forecast.update(driving_off_s, frozenset(), frozenset())
-    return plan_charging(state, CONFIG, forecast, idle, {}, needed, wanted)
+        plan_charging(forecast, idle, {})
+        view.at(driving_off_s)
+        forecast.update()
+    return plan_charging(forecast, idle, {}, needed,
+                         [[name] if name else site.chargers for name in wanted])
 
 
 def test_a_robot_that_is_low_goes_to_the_nearest_charger_and_a_full_or_unknown_one_to_none():
@@ -126,22 +107,17 @@ def test_no_charger_is_given_twice_or_while_somebody_stands_there_and_the_lowest
 
 
 def test_robots_keep_what_traffic_has_cost_on_the_way_to_a_charger():
-    site, robot, state = hall(), RobotConfig(), FleetState()
+    site = hall()
     node = site.places[site.stations[0]].node
-    state.keeper.lay_site(site.hash, site.node_count)
-    state.keeper.enrol('r0', node)
-    state.robots['r0'] = RobotRecord(parking=site.chargers[0])
-    reports = {}
-    parts = SimpleNamespace(site=site, config=CONFIG, robot=robot, reach=Reachability(site),
-                            travel=travel_times(site, robot))
-    forecast = Forecast(parts, state, SimpleNamespace(report_of=reports.get),
-                        BatteryMonitor(state, site, robot, 0.0))
+    view = View(site, [node])
+    view.state.robots['r0'].parking = site.chargers[0]
+    forecast = Forecast(view)
     kept = []
     for now_s, (battery, at) in enumerate([
             (0.55, node), (0.45, node), (0.45, site.places[site.chargers[0]].node)]):
-        reports[0] = Report('r0', 1, 1, Mode.AUTOMATIC, site.hash, (at,), (),
-                            Pose(*site.xy[at], 0.0), battery=battery)
-        forecast.update(float(now_s), frozenset(), frozenset())
+        view.put(0, at, battery)
+        view.at(now_s)
+        forecast.update()
         kept.append(forecast.queueing('r0'))
     assert kept == pytest.approx([0.0, 0.1, 0.09], abs=0.005)
 

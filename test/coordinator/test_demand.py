@@ -3,18 +3,14 @@
 """Idle robots wait where the next loads are expected: where the latest ones were taken up."""
 
 from collections import Counter
-from types import SimpleNamespace
 
 import pytest
-from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.demand import ENOUGH, foreseen
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
-from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.records import OrderRecord, RobotRecord
-from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import load_site
+from view_rig import View
 
 WEST, EAST = 'storage_01_1_01', 'storage_12_1_01'
 
@@ -23,10 +19,7 @@ WEST, EAST = 'storage_01_1_01', 'storage_12_1_01'
 def hall():
     """Return what parking needs of a replica's parts, in a hall 44 m long."""
     site = load_site({'name': 'hall', 'warehouse': {'columns': 12, 'blocks': 1}})
-    return SimpleNamespace(
-        site=site, config=CoordinatorConfig(voters=('c1',)), reach=Reachability(site),
-        parking=tuple(site.places[name] for name in site.parking),
-        travel=TravelTimes(Planner(site, RobotConfig())))
+    return View(site, ()).parts
 
 
 def loads(*picks):
@@ -44,10 +37,9 @@ def idle_at(hall, place, count, parking=''):
 
 def parked_x_m(hall, place, count, latest):
     """Return where robots go from a place, as metres from the western wall, in their order."""
-    keeper = Keeper()
-    keeper.lay_site(hall.site.hash, hall.site.node_count)
-    robots, records = idle_at(hall, place, count)
-    sent = places_to_park(robots, records, hall, keeper, 10_000, latest=latest)
+    robots, _ = idle_at(hall, place, count)
+    view = View(hall.site, [robot.node for robot in robots], now_s=10.0)
+    sent = places_to_park(view, robots, latest=latest)
     assert len({name for _, name in sent}) == count, 'each has a place of its own'
     return sorted(float(hall.site.xy[hall.site.places[name].node][0]) for _, name in sent)
 

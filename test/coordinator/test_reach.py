@@ -4,7 +4,6 @@
 
 from coordinator_rig import Group, move, ring_site
 from hypothesis import given, strategies as st
-import numpy as np
 import pytest
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.reachability import Reachability
@@ -40,22 +39,14 @@ def is_trap(node, closed, ways):
        st.lists(nodes, min_size=1, max_size=5))
 def test_an_open_way_leads_where_a_walk_does(closed, starts, robots_at):
     ways = {(a, SITE.successors[a][0]) for a in starts}
-    reach = Reachability(SITE)
-    reach.close(closed, ways, robots_at)
+    reach = Reachability(SITE).without(closed, ways)
     walks = [walk(start, closed, ways) for start in robots_at]
     for goal in range(0, SITE.real_count, 7):
         assert [reach.leads(start, goal) for start in robots_at] == [
             goal in reached for reached in walks]
-        is_reached = any(goal in reached for reached in walks)
-        assert reach.is_cut_off(goal) == (not is_reached or is_trap(goal, closed, ways))
-    apart = reach.parts(robots_at, list(range(SITE.real_count)))
-    if closed or ways:
-        expected = np.array([[goal not in reached for goal in range(SITE.real_count)]
-                             for reached in walks])
-        cut_off = [reach.is_cut_off(goal) for goal in range(SITE.real_count)]
-        assert (apart == expected & ~np.array(cut_off)).all()
-    reach.close((), (), robots_at)
-    assert reach.parts(robots_at, [0]) is None and reach.leads(0, 1) and not reach.is_cut_off(0)
+        assert reach.leads_on[goal] != is_trap(goal, closed, ways)
+        assert reach.sources([goal])[robots_at].tolist() == [goal in reached for reached in walks]
+    assert reach.without((), ()).targets(0)[:SITE.real_count].all()
 
 
 @pytest.fixture

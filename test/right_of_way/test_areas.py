@@ -2,8 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Areas that only so many robots may enter: how they are written, kept, and left."""
 
-from dataclasses import dataclass
-from functools import cached_property
 import random
 from types import SimpleNamespace
 
@@ -11,14 +9,12 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
-from robot_swarm_orch.coordinator.state.keeper import Keeper
-from robot_swarm_orch.coordinator.state.records import RobotRecord
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
+from view_rig import View
 
 SIDE, PITCH_M = 6, 1.75
 BAD = NetworkOptions(delay_s_min=0.1, loss_ratio=0.3)
@@ -80,56 +76,30 @@ def test_an_area_never_holds_more_robots_than_it_takes_and_all_get_on(seed):
     assert {robot for _, robot, _ in errands.reached} == set(goals), 'somebody never got anywhere'
 
 
-@dataclass
-class _Parts:
-    """What parking needs of a replica's parts."""
-
-    site: object
-    config: object
-    parking: tuple
-
-    @cached_property
-    def reach(self):
-        return Reachability(self.site)
-
-
 def test_a_robot_without_work_leaves_an_area_at_once_and_parks_outside():
     places = {'in': ['parking', '1,1'], 'out': ['parking', '5,5']}
     site = floor(places=places, **area(3, polygon=[[-1, -1], [5, -1], [5, 5], [-1, 5]]))
-    parts = _Parts(site, CoordinatorConfig(voters=('c1',)),
-                   tuple(site.places[name] for name in site.parking))
-    keeper = Keeper()
-    keeper.lay_site(site.hash, site.node_count)
-    records = {name: RobotRecord(idle_ms=1000) for name in ('r0', 'r1')}
     idle = [Candidate('r0', site.places['in'].node, 0.0),
             Candidate('r1', site.node_names.index('0,5'), 0.0)]
-    assert places_to_park(idle, records, parts, keeper, 1000) == [('r0', 'out')]
+    assert places_to_park(View(site, [robot.node for robot in idle]), idle) == [('r0', 'out')]
 
 
 def test_without_parking_places_nobody_is_sent_to_park():
-    site = floor()
-    parts = _Parts(site, SimpleNamespace(park_after_s=0.0), ())
-    keeper = Keeper()
-    keeper.lay_site(site.hash, site.node_count)
     idle = [Candidate('r0', 3, 0.0)]
-    assert places_to_park(idle, {'r0': RobotRecord()}, parts, keeper, 10 ** 6) == []
+    assert places_to_park(View(floor(), [3], now_s=1000.0), idle) == []
 
 
 def test_who_stands_on_a_node_that_goes_leaves_it_though_no_parking_place_can_be_reached():
     site = load_site({'name': 'corner', 'places': {'p': ['parking', 'a']},
                       'nodes': {'a': [0, 0], 'b': [5, 0], 'c': [10, 0], 'd': [15, 0]},
                       'edges': [['a', 'b'], ['b', 'c'], ['c', 'd']]})
-    parts = _Parts(site, CoordinatorConfig(voters=('c1',)), (site.places['p'],))
     a, b, c = map(site.node_names.index, 'abc')
-    keeper = Keeper()
-    keeper.lay_site(site.hash, site.node_count)
-    keeper.shut((), [(b, a)])
-    parts.reach.close((), [(b, a)], [c])
-    idle, records = [Candidate('r0', c, 0.0)], {'r0': RobotRecord()}
-    assert places_to_park(idle, records, parts, keeper, 0) == []
-    assert places_to_park(idle, records, parts, keeper, 0, gone=frozenset({c})) == [('r0', 'b')]
-    records['r0'].parking = 'b'  # it waits there, and parks as soon as it can
-    keeper.reopen((), [(b, a)])
-    parts.reach.close((), (), [b])
-    assert places_to_park([Candidate('r0', b, 0.0)], records, parts, keeper, 10 ** 6) == [
-        ('r0', 'p')]
+    view, idle = View(site, [c]), [Candidate('r0', c, 0.0)]
+    view.state.keeper.shut((), [(b, a)])
+    assert places_to_park(view.at(0.0), idle) == []
+    view.state.versions = SimpleNamespace(leaves=frozenset({c}))
+    assert places_to_park(view, idle) == [('r0', 'b')]
+    view.state.robots['r0'].parking = 'b'  # it waits there, and parks as soon as it can
+    view.state.keeper.reopen((), [(b, a)])
+    view.put(0, b)
+    assert places_to_park(view.at(1000.0), [Candidate('r0', b, 0.0)]) == [('r0', 'p')]

@@ -82,7 +82,7 @@ def run(kind: str, robots: int, seed: int) -> Document:
     if kind == KINDS[2]:
         park: Any = tasking.places_to_park
         setattr(tasking, 'places_to_park',
-                lambda *known: park(*known[:7], stream.next_ones(), *known[8:]))
+                lambda *known: park(*known[:3], stream.next_ones(), *known[4:]))
     at_work = 0
     for _ in range(int(4 * QUARTER_S)):
         fleet.run(1.0)

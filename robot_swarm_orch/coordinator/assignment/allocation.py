@@ -12,6 +12,7 @@ made yet they are as the crow flies. Who may do what, and has the battery for it
 """
 
 from collections import Counter
+from functools import cache
 from math import hypot, isnan, nan
 from typing import NamedTuple, Tuple
 
@@ -60,6 +61,8 @@ class Candidate(NamedTuple):
         """Return what the robot lacks to do a lane's orders (Bar), None if nothing."""
         if lane.kinds is not None and self.kind not in lane.kinds:
             return Bar.NOT_ALLOWED
+        if self.name in lane.unable:
+            return Bar.NO_ROUTE
         if self.payload_max_kg and lane.mass_kg > self.payload_max_kg:
             return Bar.TOO_HEAVY
         if not set(lane.tools).issubset(self.tools):
@@ -85,7 +88,7 @@ class TravelTimes:
         """Use the tables of an edge.planning.Planner."""
         self._planner = planner
         self._x_m, self._y_m = planner.site.xy.T.tolist()
-        self.routes = RouteCosts(planner)
+        self.routes = RouteCosts(planner.for_estimates())
 
     def admit(self, goals):
         """Return the distinct goals whose tables are known, and learn one more."""
@@ -115,31 +118,11 @@ class TravelTimes:
                 result[row] = table[nodes]
         return result
 
-    def to_nearest(self, goals, robots, reach=None):
-        """
-        Return the travel times [s] of Candidates to the nearest goal at which their kind may be.
-
-        They are as the crow flies once the decision has searched enough. reach: see `allocate`.
-        """
-        site, nodes = self._planner.site, np.array([robot.node for robot in robots])
-        rows_of, result = {}, np.full(len(robots), np.inf)
-        for row, robot in enumerate(robots):
-            rows_of.setdefault(robot.kind if site.only else '', []).append(row)
-        for kind, rows in rows_of.items():
-            own = [goal for goal in goals if kind in site.only.get(goal, (kind,))]
-            if not own:
-                continue
-            table = self.routes.within_budget(*own)
-            result[rows] = table[nodes[rows]] if table is not None else cdist(
-                site.xy[nodes[rows]], site.xy[own]).min(axis=1) / self._planner.robot.speed_mps
-            apart = None if reach is None else reach.parts(nodes[rows].tolist(), own)
-            if apart is not None:
-                result[np.array(rows)[apart.all(axis=1)]] = np.inf
-        return result
-
-    def is_open_to_all(self, node):
-        """Return whether robots of every kind may be at a node."""
-        return node not in self._planner.site.only
+    def to_nearest(self, goals, nodes):
+        """Return the travel times [s] to the nearest goal; as flown, if the budget is used up."""
+        table, xy = self.routes.within_budget(*goals), self._planner.site.xy
+        return table[nodes] if table is not None else cdist(
+            xy[nodes], xy[list(goals)]).min(axis=1) / self._planner.robot.speed_mps
 
     def for_battery(self, costs_s):
         """Return route costs [s] cut to the longest drive: their penalties use no charge."""
@@ -162,8 +145,8 @@ def allocate(strategy, robots, queues, travel, has_time=None, reach=None):
     Return (robot name, order id, why that robot, for people) of each order given.
 
     strategy: one of ALLOCATORS. robots: idle Candidates. queues: the waiting orders
-    (`Backlog.look`). travel: TravelTimes. has_time: see `strategies.py`. reach: Reach, where
-    ways may be closed.
+    (`Backlog.look`). travel: TravelTimes. has_time: see `strategies.py`. reach: Availability,
+    where lanes may be closed.
     """
     if not robots or not queues.lanes:
         return []
@@ -186,15 +169,21 @@ class Problem:
         self.robots, self._queues = robots, queues
         self._chosen = _some(chosen, np.diff(queues.first), len(robots))
         self.lanes = [queues.lanes[lane] for lane in self._chosen.tolist()]
-        lanes, choices = _locate_picks(self.lanes, queues.pick_nodes, travel)
+        goals = [lane.goals(queues.pick_nodes) for lane in self.lanes]
+        lanes = [lane._replace(goal=nodes[0]) if lane.pick and len(nodes) == 1 else lane
+                 for lane, nodes in zip(self.lanes, goals)]
         travel.admit([lane.goal for lane in lanes if lane.goal >= 0])
-        costs_s = _route_costs(robots, lanes, travel)
-        for goals, columns in choices.items():
-            costs_s[:, columns] = travel.to_nearest(goals, robots, reach)[:, None]
+        costs_s, starts = _route_costs(robots, lanes, travel), [robot.node for robot in robots]
+        to_nearest = cache(lambda nodes: travel.to_nearest(nodes, starts))
+        for column, nodes in enumerate(goals):
+            if len(nodes) > 1:
+                costs_s[:, column] = to_nearest(nodes)
+        open_s = costs_s if reach is None else reach.on_open_lanes(robots, goals, costs_s)
+        is_apart = np.isinf(open_s)
+        costs_s = np.where(is_apart, costs_s, open_s)
         self.times_s = _own_times(robots, lanes, costs_s)
-        if not all(isnan(robot.range_s) for robot in robots):
-            costs_s = travel.for_battery(costs_s)
-        self.able_s = allowed(robots, lanes, self.times_s, reach, costs_s)
+        self.able_s = allowed(robots, lanes, self.times_s, costs_s=travel.for_battery(costs_s))
+        self.able_s[is_apart] = np.inf
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
 
@@ -234,22 +223,6 @@ def _some(lanes, lengths, robots):
     return lanes[:max(LANES_AT_ONCE, enough)]
 
 
-def _locate_picks(lanes, pick_nodes, travel):
-    """
-    Return (lanes, {nodes: columns}) with the places at which picks from groups could happen now.
-
-    A lane with one such place gets it as its goal, and the others are listed by their nodes.
-    """
-    lanes, choices = list(lanes), {}
-    for column, lane in enumerate(lanes):
-        goals = pick_nodes(lane.pick) if lane.pick else ()
-        if len(goals) == 1 and travel.is_open_to_all(goals[0]):
-            lanes[column] = lane._replace(goal=goals[0])
-        elif goals:
-            choices.setdefault(goals, []).append(column)
-    return lanes, choices
-
-
 def travel_times(robots, lanes, travel):
     """Return the travel times of Candidates to the first places of lanes, (robots, lanes) [s]."""
     return _own_times(robots, lanes, _route_costs(robots, lanes, travel))
@@ -283,7 +256,7 @@ def _route_costs(robots, lanes, travel):
     return result.T
 
 
-def allowed(robots, lanes, times_s, reach=None, costs_s=None):
+def allowed(robots, lanes, times_s, *, costs_s=None):
     """
     Return travel times (robots, lanes) with inf where a robot may not or can't do the work.
 
@@ -293,7 +266,7 @@ def allowed(robots, lanes, times_s, reach=None, costs_s=None):
     result = np.array(times_s)
     asks = [index for index, lane in enumerate(lanes)
             if lane.robot or lane.needs_payload or lane.mass_kg or lane.tools
-            or lane.kinds is not None]
+            or lane.kinds is not None or lane.unable]
     if asks:
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:
@@ -309,11 +282,6 @@ def allowed(robots, lanes, times_s, reach=None, costs_s=None):
         if not isnan(robot.range_s):
             needs_s = costs_s[row] + (steps_s if robot.is_full else tails_s)
             result[row, needs_s > robot.range_s] = np.inf
-    at = [index for index, lane in enumerate(lanes) if lane.goal >= 0]
-    apart = None if reach is None else reach.parts([robot.node for robot in robots],
-                                                   [lanes[index].goal for index in at])
-    if apart is not None:
-        result[:, at] = np.where(apart, np.inf, result[:, at])
     return result
 
 

@@ -16,7 +16,6 @@ missed, goes before all that have not waited for a day.
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
-from robot_swarm_orch.coordinator.place_groups import GroupPick
 
 AGE_WEIGHT = 0.5
 """Seconds of travel that one second of waiting is worth."""
@@ -53,6 +52,16 @@ def bonus_s(now_ms, now_s, placed_ms, priority, deadline_s, must_begin_s=np.inf)
     return AGE_WEIGHT * ((now_ms - placed_ms) / 1000.0 + PRIORITY_S * priority + hurry_s + meet_s)
 
 
+class GroupPick(NamedTuple):
+    """All that decides which places of a group suit a pick."""
+
+    group: str
+    load_id: str = ''
+    mass_kg: float = 0.0
+    tools: Tuple[str, ...] = ()
+    drop: str = ''
+
+
 class Lane(NamedTuple):
     """
     What orders ask of a robot.
@@ -64,6 +73,7 @@ class Lane(NamedTuple):
     at all of its places, None: any. step_s: the tail of the first of several legs, after which a
     robot could charge; inf for a single leg. dead_ends: those that its orders queue for.
     pick: set if they begin at a place of a group that is still to be chosen; `goal` is -1 then.
+    unable: robots that were found unable to use their places, although others can.
     """
 
     goal: int
@@ -76,6 +86,11 @@ class Lane(NamedTuple):
     step_s: float = np.inf
     dead_ends: Tuple[Tuple[int, ...], ...] = ()
     pick: Optional[GroupPick] = None
+    unable: FrozenSet[str] = frozenset()
+
+    def goals(self, pick_nodes):
+        """Return the nodes where its orders could begin; see `PlaceGroups.pick_nodes`."""
+        return pick_nodes(self.pick) if self.pick else (self.goal,) * (self.goal >= 0)
 
 
 class Backlog:
@@ -167,12 +182,9 @@ class Backlog:
         return [order_id for order_id in map(self._ids.__getitem__, rows)
                 if order_id not in without][:count]
 
-    def urgency_s(self, order, now_ms, now_s) -> float:
-        """Return the bonus of an OrderRecord, whether it waits or has a robot."""
-        row = self._rows.get(order.order_id)
-        return float(bonus_s(now_ms, now_s, *(
-            (order.placed_ms, order.priority, order.deadline_s) if row is None
-            else self._terms[:, row])))
+    def due_appointments(self, now_s) -> set:
+        """Return the ids of the orders that have to begin, or an appointment is missed."""
+        return {self._ids[row] for row in np.flatnonzero(now_s >= self._terms[3, :len(self._ids)])}
 
     def ahead_of(self, order_id, now_ms, now_s):
         """

@@ -14,43 +14,36 @@ finitely many of those, so none waits for ever.
 
 from collections import defaultdict
 from math import inf
-from typing import Callable, Dict, Iterable, List, Mapping, Tuple
+from typing import Callable, Dict, List, Tuple
 
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
-from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
-from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, OrderKind
 
 _CHANGE_LANES = 8.0
 """Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
 
-_PICKED = saga.CARRYING | {saga.State.DROPPING}
-
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
 
-def places_left(order: OrderRecord) -> List[str]:
-    """Return the places that the current leg of an order still has to visit, in turn."""
-    which = ('drop',) if order.state in _PICKED else ('pick', 'drop')
-    return list(filter(None, map(order.place, which)))
-
-
-def is_advancing(order: OrderRecord, now_ms: int, routes: RouteCosts) -> bool:
+def is_advancing(view: Availability, order: OrderRecord) -> bool:
     """Return whether an order has taken a step recently enough to hold back others."""
-    return now_ms - order.changed_ms < 1e3 * _STUCK_TRIPS * routes.longest_s
+    longest_ms = 1e3 * view.parts.travel.routes.longest_s
+    return (view.now_ms - order.changed_ms < _STUCK_TRIPS * longest_ms
+            and not order.held_ms and order.robot not in view.out_of_service)
 
 
 class DeadEndLimits:
     """The orders under way to each dead end."""
 
-    def __init__(self, site: Site, dead_ends: Mapping[int, Nodes], routes: RouteCosts,
-                 speed_mps: float):
-        """Take the dead ends of `SingleLanes`."""
-        self._site, self._routes, self._speed_mps = site, routes, speed_mps
+    def __init__(self, view: Availability):
+        """Find the places in dead ends."""
+        self._view, self._routes, site = view, view.parts.travel.routes, view.site
+        dead_ends = view.parts.units.single_lanes.dead_ends
         self._at = {name: dead_ends[place.node] for name, place in site.places.items()
                     if place.node in dead_ends}
         self._has_loads = not self._at.keys().isdisjoint((*site.storage, *site.stations))
@@ -63,13 +56,12 @@ class DeadEndLimits:
             return ()
         return tuple({self._at[name]: None for name in places_left(order) if name in self._at})
 
-    def count(self, now_ms: int, engaged: Iterable[OrderRecord],
-              urgency_s: Callable[[OrderRecord], float]) -> None:
+    def count(self, urgency_s: Callable[[OrderRecord], float]) -> None:
         """Begin a decision with the orders that have a robot; see `backlog.bonus_s`."""
         self._under_way.clear()
         self._floors_s.clear()
-        for order in engaged:
-            if self.of(order) and is_advancing(order, now_ms, self._routes):
+        for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
+            if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
@@ -100,8 +92,8 @@ class DeadEndLimits:
         return ''
 
     def _limit(self, dead_end: Nodes) -> int:
-        site = self._site
-        lanes_s = [site.edge_length_m(a, b) / min(self._speed_mps, site.speed_mps(a, b))
+        site, speed_mps = self._view.site, self._view.parts.robot.speed_mps
+        lanes_s = [site.edge_length_m(a, b) / min(speed_mps, site.speed_mps(a, b))
                    for a, b in zip(dead_end, dead_end[1:]) if site.is_street(a, b)]
         per_robot_s = 2.0 * sum(lanes_s) + _CHANGE_LANES * min(lanes_s, default=inf)
         return max(1, int(self._routes.longest_s / per_robot_s))

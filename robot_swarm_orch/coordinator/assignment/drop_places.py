@@ -1,81 +1,69 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Where orders can go: the leader's decisions about places that are taken, blocked or out of reach.
+Chooses the places of orders, and chooses again when one can no longer be used.
 
-No robot is sent to a place whose node people have shut, or a robot that was cleared away blocks:
-it would stand before the barrier. Nor is a load brought to or fetched from a conveyor that is out
-of order (`handovers.py`). A place can't be used for a drop either while it is a slot that is taken
-(`slots.py`), and for an order that is under way also when its robot has failed there several times
-in a row. Then:
+`availability.py` says which places a robot can use. For an order under way, a drop place is also
+unusable when its robot has failed there several times in a row. Then:
 
-1. the first of the order's alternates that can be used is taken instead;
-2. else the order waits, and its status says for what (OrderHeld). A robot that carries its load
-   goes on trying, if trying makes sense;
-3. after `drop_wait_s` of that it is given up: before the pick it fails; after it, the load is put
-   back first.
+1. the first usable alternate is taken instead, or another place of its group (`place_groups.py`);
+2. else the order waits, and its status says for what (OrderHeld);
+3. after `drop_wait_s` it is given up: before the pick it fails; after it, the load is put back
+   first. No order fails for what will pass: other orders, a charger in use, or a robot that a
+   person has to recover.
 
-An order that names a place group gets its place from `place_groups.py`, and another one when that
-can't be used. No time runs against it while the group's places are only reserved for others.
-
-A load that is to be set down and can't go back to where it was goes to the nearest slot that is
-free. A robot that is to charge anywhere goes to the nearest charger that nobody uses, aims at or
-is sent to (`charging.py`). An order to charge waits until there is such a one, however long.
+A load that is to be set down and cannot go back to where it was goes to the nearest free slot.
 """
 
 from collections import Counter
 
-from robot_swarm_orch.coordinator.place_groups import open_choices, PlaceGroups
+from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
+from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.types import OrderKind
 
 MISSES = 3
 """Failures in a row after which a place counts as out of reach."""
+
+_PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, *NEEDS_RECOVERY)
 
 
 class Round:
     """
     One decision on which orders begin.
 
-    claimed: places that orders which begin in it will use. drops: alternate drop by order id.
-    waiting: ids of orders that could have had a robot, but for their places. decided: events about
-    them. promises: how many of the orders that begin will choose from each place group.
+    claimed: places that orders which begin in it will use; loads: their claims on loads. drops:
+    alternate drop by order id. waiting: ids of orders that could have had a robot, but for their
+    places. decided: events about them. promises: how many of the orders that begin will choose
+    from each place group.
     """
 
-    __slots__ = ('now_ms', 'claimed', 'drops', 'waiting', 'decided', 'promises')
+    __slots__ = ('claimed', 'loads', 'drops', 'waiting', 'decided', 'promises')
 
-    def __init__(self, now_ms):
-        """Begin at a log time."""
-        self.now_ms, self.claimed, self.drops = now_ms, set(), {}
+    def __init__(self):
+        """Begin with nothing claimed."""
+        self.claimed, self.loads, self.drops = set(), {}, {}
         self.waiting, self.decided, self.promises = set(), [], Counter()
 
 
 class DropPlaces:
     """Decides on places for one leadership."""
 
-    def __init__(self, parts, state, node_of, chargers_of=None):
-        """
-        Take site, reach and settings from a parts.Parts; `state` is the FleetState.
-
-        node_of: function from a robot's name to the node where it stands, None if unknown.
-        chargers_of: function from a robot's name to the chargers that it may use; None: all.
-        """
-        self._chargers_of = chargers_of or (lambda robot: parts.site.chargers)
-        self._site, self._reach, self._state = parts.site, parts.reach, state
-        self._node_of, self._travel = node_of, parts.travel
-        self.out_of_order = {}
-        """Places whose conveyor or dispenser does not work, and what is wrong with it."""
-        self.no_charging = {}
-        """Chargers at which no order may charge now, and the Code of why not."""
-        self._wait_ms = int(parts.config.drop_wait_s * 1000.0)
-        self.groups = PlaceGroups(parts, state, self._why_closed)
+    def __init__(self, view, rules, groups, loads, charging):
+        """Take the Availability, Eligibility, PlaceGroups, LoadClaims and EnergyManager."""
+        self._view, self._state, self._rules = view, view.state, rules
+        self._groups, self._loads, self._charging = groups, loads, charging
+        self._wait_ms = int(view.config.drop_wait_s * 1000.0)
         self._failures = {}  # order id -> (misses, cause) of its last failure after the pick
+        self._left = {}      # order id -> {drop place that its load was sent away from: log time}
 
     def applied(self, order_id):
         """Note why an order has just failed at its drop place; its next step erases the reason."""
         order = self._state.live.get(order_id)
+        if order is None or order.state not in (State.TO_DROP, State.AT_DROP, State.DROPPING):
+            self._left.pop(order_id, None)
         if order is None or not order.misses:
             self._failures.pop(order_id, None)
         elif order.misses != self._failures.get(order_id, (0,))[0]:
@@ -87,226 +75,207 @@ class DropPlaces:
 
     def begin(self, order, round_):
         """
-        Return whether a waiting order (OrderRecord) can begin, with a robot that it would get.
+        Return whether a waiting order (OrderRecord) can begin.
 
         Its places are claimed in the Round; one that can't begin waits, and is told for what.
         """
-        drop, why_not = self._drop_for(order, round_.claimed, round_.promises)
+        drop, why_not = self._drop_for(order, round_)
         if why_not:
             round_.waiting.add(order.order_id)
-            round_.decided += self._wait(order, why_not, round_.now_ms)
+            round_.decided += self._wait(order, why_not)
             return False
-        if drop and drop != order.place('drop'):
+        if order.leg_kind == OrderKind.MOVE and drop != order.place('drop'):
             round_.drops[order.order_id] = drop
-        if drop in self._state.slots.places:
+        if drop in self._state.slots.places and order.leg_kind == OrderKind.MOVE or (
+                order.leg_kind == OrderKind.CHARGE):
             round_.claimed.add(drop)
+        round_.loads.update(dict.fromkeys(self._loads.claims_of(order), order.order_id))
         round_.promises.update(open_choices(order))
         return True
 
     def why_not(self, order) -> str:
         """Return why a waiting order (OrderRecord) could not begin now, whoever took it, or ''."""
-        return self._drop_for(order, set(), {})[1]
+        return self._with_cause(self._drop_for(order, Round())[1])
 
-    def look_again(self, orders, now_ms):
-        """
-        Return (those that could begin now, events about the others) of orders that are held.
+    def unable(self, order, round_) -> frozenset:
+        """Return the robots that cannot use the places of a waiting order, although others can."""
+        if self._view.is_uniform:
+            return frozenset()
+        drop, why_not = self._drop_for(order, round_)
+        return frozenset(name for names in self._view.regions() if not why_not
+                         and self._why_not_with(order, names[0], drop, round_) for name in names)
 
-        now_ms: log time.
-        """
-        free, decided, promises = [], [], Counter()
+    def look_again(self, orders):
+        """Return (those that could begin now, events about the others) of orders that are held."""
+        free, round_ = [], Round()
         # Only as many are let go as a place group has places, so the most urgent come first.
         for order in sorted(orders, key=lambda order: -order.priority * bool(order.place_groups)):
-            why_not = self._drop_for(order, set(), promises)[1]
+            why_not = self._drop_for(order, round_)[1]
             if why_not:
-                decided += self._wait(order, why_not, now_ms)
+                round_.decided += self._wait(order, why_not)
             else:
                 free.append(order)
-                promises.update(open_choices(order))
-        return free, decided
+                round_.promises.update(open_choices(order))
+        return free, round_.decided
 
-    def _drop_for(self, order, aimed, promises):
-        """Return (where a waiting order's load can go, why nowhere); ('', '') if it has none."""
+    def _drop_for(self, order, round_):
+        """Return (the first last place of a waiting order that a robot can use, why none)."""
+        robots = not self._view.is_uniform and self._rules.equipped(order) or ['']
+        reasons = []
+        for place in self._drops(order):
+            for robot in robots:
+                reasons.append(self._why_not_with(order, robot, place, round_))
+                if not reasons[-1]:
+                    return place, ''
+        if order.leg_kind == OrderKind.CHARGE and not order.place('drop'):
+            return '', OrderReason.NO_CHARGER()
+        return '', reasons[0]
+
+    def _drops(self, order):
+        """Return where the present leg could end, by preference; '' stands for a place group."""
         if order.leg_kind == OrderKind.CHARGE:
-            return '', self._why_no_charger(order, aimed)
-        if order.leg_kind != OrderKind.MOVE:
-            return '', self._why_blocked(order.place('drop'))
-        begin = order.place('pick')
-        why_not = begin and self._why_closed(begin) or (
-            self.groups.why_not_begin(order, promises) if order.place_groups else '')
-        if why_not or order.place_group('drop'):
-            return '', why_not or self._state.why_not_ready(order)
-        first, begin = '', self._site.places[begin].node if begin else None
+            return self._charging.chargers_for(order)
         leg = order if order.kind == OrderKind.MOVE else order.present
-        for place in (leg.drop, *leg.alternates):
-            why_not = (self._state.why_not_ready(order, place) or self._why_closed(place, begin)
-                       or place in aimed and OrderReason.PLACE_CLAIMED(place=place))
-            if not why_not:
-                return place, ''
-            first = first or why_not
-        return '', first
+        return ('',) if order.place_group('drop') else (leg.drop, *leg.alternates)
 
-    def _why_no_charger(self, order, aimed):
-        """Return why a waiting order to charge can't begin, '' if it can; claim its charger."""
-        place = order.place('drop')
-        chargers = self._chargers_of(order.only_robot) if order.only_robot else self._site.chargers
-        for name in (place,) if place else chargers:
-            if name not in aimed and self._can_charge(name, order):
-                aimed.add(name)
-                return ''
-        return (self.no_charging.get(place, OrderReason.CHARGER_IN_USE)(place=place) if place
-                else OrderReason.NO_CHARGER())
+    def _why_not_with(self, order, robot, drop, round_):
+        """Return why a robot cannot begin an order that is to end at a place."""
+        view, pick = self._view, order.place('pick')
+        if order.leg_kind != OrderKind.MOVE:
+            return view.why_unreachable(robot, drop) or (
+                self._charging.why_no_charging(order, drop, round_.claimed)
+                if order.leg_kind == OrderKind.CHARGE else '')
+        return (pick and view.why_closed(robot, pick)
+                or order.place_groups and self._groups.why_not_begin(order, robot, round_.promises)
+                or self._state.why_not_ready(order, drop)
+                or self._loads.why_not(order, round_.loads)
+                or drop and view.why_closed(robot, drop, pick)
+                or (OrderReason.PLACE_CLAIMED(place=drop) if drop in round_.claimed else ''))
 
-    def _can_charge(self, name, order):
-        """Return whether a waiting order could charge here; who stands here idle could do it."""
-        node, state, keeper = self._site.places[name].node, self._state, self._state.keeper
-        if (state.slots.aims_at(name, order.order_id) or self._is_sent_to(name, order.only_robot)
-                or self._why_blocked(name) or name in self.no_charging):
-            return False
-        owner = keeper.owner.get(node)
-        return owner is None or (
-            keeper.names[owner] == order.only_robot if order.only_robot
-            else state.is_idle(keeper.names[owner]))
+    def _with_cause(self, why_not):
+        """Return a reason, with the robot to recover if it is about that robot's order."""
+        robot = self._view.failed_robot_of(why_not)
+        return OrderReason.ORDER_IS_STUCK(why=why_not, robot=robot) if robot else why_not
 
-    def _is_sent_to(self, place, robot):
-        """Return whether a robot other than this one is on its way to a place to park there."""
-        return any(record.parking == place and record.open is not None
-                   for name, record in self._state.robots.items() if name != robot)
-
-    def chargers_wanted(self, orders):
-        """Return for each order (OrderRecord) to charge where it wants to, '' for anywhere."""
-        return tuple(order.place('drop') for order in orders
-                     if order.leg_kind == OrderKind.CHARGE)
-
-    def _why_closed(self, place, begin=None):
-        """Return why no load can be handled at a place; `begin`: see `_why_blocked`."""
-        return self._why_blocked(place, begin) or self.out_of_order.get(place, '')
-
-    def _why_blocked(self, place, begin=None):
-        """Return why nobody can drive to a place, from the node `begin` if it is given, or ''."""
-        node, keeper = self._site.places[place].node, self._state.keeper
-        if node in keeper.shut_nodes:
-            return OrderReason.PLACE_BLOCKED(place=place)
-        if node in keeper.blocked:
-            return OrderReason.PLACE_OBSTRUCTED(place=place,
-                                                robot=keeper.names[keeper.blocked[node]])
-        cut_off = self._reach.is_cut_off(node) or (
-            begin is not None and not self._reach.leads(begin, node))
-        return OrderReason.PLACE_CUT_OFF(place=place) if cut_off else ''
-
-    def _wait(self, order, why_not, now_ms):
+    def _wait(self, order, why_not):
         """Return the events of an order that waits for its place."""
-        reason = OrderReason.NO_PLACE(why=why_not)
+        reason = OrderReason.NO_PLACE(why=self._with_cause(why_not))
         if not order.held_ms:
             return [events.OrderHeld(order.order_id, reason)]
-        is_passing = reason.part(OrderReason.GROUP_RESERVED)
-        was_passing = OrderReason.read(order.reason).part(OrderReason.GROUP_RESERVED)
-        if was_passing and not is_passing:  # the time runs from now
+        is_passing = reason.part(*_PASSING) or order.leg_kind == OrderKind.CHARGE
+        if not is_passing and OrderReason.read(order.reason).part(*_PASSING):  # time runs from now
             return [events.OrderHeld(order.order_id, ''), events.OrderHeld(order.order_id, reason)]
-        if (now_ms - order.held_ms >= self._wait_ms and order.leg_kind != OrderKind.CHARGE
-                and not is_passing):
+        if not is_passing and self._view.now_ms - order.held_ms >= self._wait_ms:
             return [events.OrderGivenUp(order.order_id, why_not)]
         return [] if order.reason == reason else [events.OrderHeld(order.order_id, reason)]
 
     # Under way
 
-    def decide(self, now_ms):
-        """
-        Return events about the orders under way whose place can't be used, or is still open.
+    def why_cut_off(self, order, robot):
+        """Return what keeps a robot from finishing the leg of an order until somebody acts."""
+        pick, view = order.place('pick'), self._view
+        if view.is_uniform:
+            return ''
+        if order.state in saga.CARRYING or order.leg_kind != OrderKind.MOVE:
+            pick, drops = '', places_left(order)
+        else:
+            drops = view.site.place_groups.get(order.place_group('drop')) or self._drops(order)
+        reasons = (drop and view.why_unreachable(robot, drop, pick, False) for drop in drops)
+        first = next(reasons, '')
+        return pick and view.why_unreachable(robot, pick, sightings=False) or (
+            first if first and all(reasons) else '')
 
-        now_ms: log time.
-        """
+    def decide(self):
+        """Return events about the orders under way whose place can't be used, or is still open."""
         decided, chosen = [], set()
-        if self._site.place_groups:
-            self.groups.refresh()
-        for record in self._state.robots.values():
+        if self._view.site.place_groups:
+            self._groups.refresh()
+        for name, record in self._state.robots.items():
             order = self._state.live.get(record.order_id)
-            if order is None:
+            if order is None or not self._view.is_working(name):
                 continue
             if order.state in (State.TO_DROP, State.AT_DROP):
-                decided += self._detour(order, chosen, now_ms)
-            elif order.state == State.TO_PICK and order.place_group('pick'):
-                decided += self._pick_place(order, self._node_of(order.robot), chosen)
+                decided += self._drop_place(order, chosen)
+            elif order.state == State.TO_PICK:
+                decided += self._pick_place(order, chosen)
             elif order.state in saga.CARRYING:
-                decided += self._refuge(order, self._node_of(order.robot), chosen)
+                decided += self._refuge(order, chosen)
             elif order.state == State.TO_WORK and not order.place('drop'):
-                decided += self._charger(order, self._node_of(order.robot), chosen)
+                free = [place for place in self._drops(order)
+                        if not self._charging.why_no_charging(order, place, chosen)]
+                decided += self._redirect(order, free, chosen, '')
         return decided
 
-    def _pick_place(self, order, node, chosen):
+    def _pick_place(self, order, chosen):
         """Return the events that give an order a pick place of its group, or let it wait again."""
-        place = order.place('pick')
-        reason = place and self.groups.why_unusable(order, 'pick', place, node)
-        if node is None or place and not reason:
-            return []
-        choice, why_not = self.groups.choose(order, 'pick', node, chosen, reason)
-        return [choice or events.OrderReleased(order.order_id, order.robot, why_not)]
+        place, choice = order.place('pick'), None
+        if not order.place_group('pick'):  # a later leg begins without being asked
+            why_not = order.leg and self._view.may_interrupt and self._loads.why_not(order, {})
+        else:
+            why_not = place and self._groups.why_unusable(order, order.robot, 'pick', place)
+            if not place or why_not:
+                choice, why_not = self._groups.choose(order, 'pick', chosen, why_not)
+            else:
+                return self._avoid_wait(order, 'pick', chosen)
+        return [choice] if choice else (
+            [events.OrderReleased(order.order_id, order.robot, why_not)] if why_not else [])
 
-    def _drop_place(self, order, reason, chosen, now_ms):
-        """Return the events that give an order a drop place of its group, or let it wait."""
-        node = self._node_of(order.robot)
-        if node is None:
+    def _avoid_wait(self, order, step, chosen):
+        """Return the choice of another place of a group, if a robot waits for a person at ours."""
+        place, trial = order.place(step), set(chosen)
+        if not self._view.awaits_person(place, order.robot):
             return []
-        choice, why_not = self.groups.choose(order, 'drop', node, chosen, reason)
-        return [choice] if choice else self._wait(order, why_not, now_ms)
+        choice, _ = self._groups.choose(order, step, trial, OrderReason.PLACE_BUSY(place=place))
+        if not choice or self._view.soonest(order.robot, [place, choice.place])[0] == place or (
+                self._view.awaits_person(choice.place, order.robot)):
+            return []
+        chosen.add(choice.place)
+        return [choice]
 
-    def _detour(self, order, chosen, now_ms):
+    def _drop_place(self, order, chosen):
         """Return what becomes of an order whose load is on its way."""
-        place = order.place('drop')
-        if not place:
-            return self._drop_place(order, '', chosen, now_ms)
-        why_not = self.why_unusable(order, place)
-        if not why_not and order.misses >= MISSES:
-            cause = self._failures.get(order.order_id, (0, ''))[1]
-            code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
-                    if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
-            why_not = code(robot=order.robot, misses=order.misses, place=place, why=cause)
-        if not why_not:
-            return [events.OrderHeld(order.order_id, '')] if order.held_ms else []
+        view, place = self._view, order.place('drop')
+        why_not = place and (view.why_no_drop(order, place) or self._why_failed(order, place))
+        if place and not why_not:
+            return [events.OrderHeld(order.order_id, '')] if order.held_ms else (
+                self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
         if order.place_group('drop'):
-            return self._drop_place(order, why_not, chosen, now_ms)
-        leg = order.present
-        for other in (leg.drop, *leg.alternates):
-            if other != place and other not in chosen and not self.why_unusable(order, other):
-                chosen.add(other)
-                return [events.OrderRedirected(order.order_id, other, why_not)]
-        return self._wait(order, why_not, now_ms)
+            choice, why_none = self._groups.choose(order, 'drop', chosen, why_not)
+        else:
+            choice, why_none = next((
+                events.OrderRedirected(order.order_id, other, why_not)
+                for other in self._drops(order) if other != place and other not in chosen
+                and not view.why_no_drop(order, other)), None), why_not
+        if choice is None:
+            return self._wait(order, why_none)
+        if order.misses >= MISSES:  # going back and forth does not start the time-out again
+            left = self._left.setdefault(order.order_id, {})
+            left.setdefault(place, order.held_ms or view.now_ms)
+            if choice.place in left and view.now_ms - min(left.values()) >= self._wait_ms:
+                return [events.OrderGivenUp(order.order_id, why_not)]
+        chosen.add(choice.place)
+        return [choice]
 
-    def why_unusable(self, order, place):
-        """Return why an order's load can't be set down at a place, '' if it can."""
-        if self._site.places[place].node in self._site.barred_to(order.robot):
-            return OrderReason.PLACE_FORBIDDEN(robot=order.robot, place=place)
-        return (self._state.slots.why_taken(place, order.order_id)
-                or self._why_closed(place, self._node_of(order.robot))
-                or ('' if self._site.takes_load(place, order.load_of_leg) else
-                    OrderReason.LOAD_NOT_ACCEPTED(place=place)))
+    def _why_failed(self, order, place):
+        """Return how a robot has failed at a place, if it has too often."""
+        if order.misses < MISSES:
+            return ''
+        cause = self._failures.get(order.order_id, (0, ''))[1]
+        code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
+                if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
+        return code(robot=order.robot, misses=order.misses, place=place, why=cause)
 
-    def _refuge(self, order, node, chosen):
+    def _refuge(self, order, chosen):
         """Return where a load is set down that is to be, if its place can't be used."""
         place = order.refuge
-        if place and order.misses < MISSES and not self.why_unusable(order, place):
+        if place and order.misses < MISSES and not self._view.why_no_drop(order, place):
             return []
-        free = [name for name in sorted(self._state.slots.places)
-                if name not in (place, *chosen) and not self.why_unusable(order, name)]
-        return self._redirect(order, node, free, chosen, OrderReason.NEAREST_FREE())
+        free = [name for name in sorted(self._state.slots.places - {place, *chosen})
+                if not self._view.why_no_drop(order, name)]
+        return self._redirect(order, free, chosen, OrderReason.NEAREST_FREE())
 
-    def _charger(self, order, node, chosen):
-        """Return where a robot charges that may do so anywhere."""
-        keeper, slots = self._state.keeper, self._state.slots
-        free = [name for name in self._chargers_of(order.robot)
-                if name not in chosen and not slots.aims_at(name, order.order_id)
-                and self._site.places[name].node not in self._site.barred_to(order.robot)
-                and not self._is_sent_to(name, order.robot) and name not in self.no_charging
-                and (keeper.is_free(self._site.places[name].node)
-                     or self._site.places[name].node == node)]
-        return self._redirect(order, node, free, chosen, '')
-
-    def _redirect(self, order, node, places, chosen, reason):
-        """Return the event that sends an order to the place nearest to a node."""
-        places = [name for name in places if node is not None
-                  and self._reach.leads(node, self._site.places[name].node)]
-        if not places:
-            return []
-        ways_s = self._travel.routes.from_node(node)
-        best = min(places, key=lambda name: (ways_s[self._site.places[name].node], name))
-        chosen.add(best)
-        return [events.OrderRedirected(order.order_id, best, reason)]
+    def _redirect(self, order, places, chosen, reason):
+        """Return the event that sends an order to the place that its robot can use soonest."""
+        best = self._view.soonest(order.robot, places)[:1]
+        chosen.update(best)
+        return [events.OrderRedirected(order.order_id, place, reason) for place in best]

@@ -1,53 +1,80 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Loaded robots whose battery will not reach the drop: another robot brings the load there.
+Loaded robots that cannot deliver set the load down, and the order waits for one that can.
 
-A robot that can still reach a charger takes its load along (`energy_manager.py`). So this is for
-what nobody foresaw, such as a failing battery. The robot sets its load down in the free slot that
-costs it least, if that costs less than to go on. The order then waits for a robot that can finish
-it (`saga.Event.HAND_OVER`).
+That happens in three cases (`saga.Event.HAND_OVER`):
+
+- The battery reaches neither the drop nor a charger. A robot that can still reach a charger takes
+  its load along (`energy_manager.py`), so this is for what nobody foresaw.
+- The robot is cut off from the drop, and another one, such as a smaller one, is not.
+- It has waited `drop_wait_s` for the recovery of another robot, and could do other work.
 """
 
-from typing import Callable, List, Set
+from typing import Iterable, List, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
+from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.state import commands, events
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
 
 
-def hand_overs(state: FleetState, site: Site, forecast: Forecast, may_divert: bool,
-               why_unusable: Callable[[OrderRecord, str], str]) -> List[events.LoadHandedOver]:
-    """
-    Return the events that have loads set down for another robot.
-
-    may_divert: whether a loaded robot can be sent to a charger. why_unusable(order, place): why no
-    load of an order can be set down at a slot, '' if it can.
-    """
-    decided = []
+def hand_overs(forecast: Forecast, rules: Eligibility) -> List[events.LoadHandedOver]:
+    """Return the events that have loads set down for another robot."""
+    view, decided = forecast.view, []
     chosen: Set[str] = set()
-    for name, record in state.robots.items() if forecast.chargers else ():
-        order = state.live.get(record.order_id)
-        if (order is None or order.state != State.TO_DROP or record.lost or forecast.node(name) < 0
-                or forecast.is_carefree(name) or commands.is_diverted(state, name)
-                or not order.place('drop')):
+    for name, record in view.state.robots.items():
+        order = view.state.live.get(record.order_id)
+        if order is None or order.state not in (State.TO_DROP, State.AT_DROP) or (
+                not order.held_ms and forecast.is_carefree(name)) or not view.is_working(name):
             continue
-        battery, drop = forecast.battery(name), order.place('drop')
-        if may_divert and battery > forecast.to_charger(name) or (
-                battery >= forecast.for_leg(order)):
-            continue
-        routes = forecast.routes(name)
-        costs_s = routes.from_node(forecast.node(name)) + routes.to(*forecast.node_at.values())
-        nearer = sorted((costs_s[site.places[place].node], place)
-                        for place in state.slots.places - chosen
-                        if costs_s[site.places[place].node] < costs_s[site.places[drop].node])
-        place = next((place for _, place in nearer if not why_unusable(order, place)), '')
+        places, reason = _for_route(forecast, rules, order) if order.held_ms else ((), '')
+        if not reason:
+            places, reason = _for_battery(forecast, order)
+        place = next((place for place in places
+                      if place not in chosen and not view.why_no_drop(order, place)), '')
         if place:
             chosen.add(place)
-            decided.append(events.LoadHandedOver(order.order_id, place, OrderReason.HANDED_OVER(
-                robot=name, percent=100.0 * battery, place=drop)))
+            decided.append(events.LoadHandedOver(order.order_id, place, reason))
     return decided
+
+
+def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str], str]:
+    """Return the slots that cost a failing battery less than the drop, the cheapest first."""
+    view, name, drop = forecast.view, order.robot, order.place('drop')
+    battery, places = view.battery(name), view.site.places
+    if (not drop or not forecast.chargers or order.state != State.TO_DROP
+            or commands.is_diverted(view.state, name)
+            or view.may_interrupt and battery > forecast.to_charger(name)
+            or not battery < forecast.for_leg(order)):
+        return (), ''
+    routes = view.routes(name)
+    costs_s = routes.from_node(view.node(name)) + routes.to(*forecast.node_at.values())
+    nearer = sorted((costs_s[places[place].node], place) for place in view.state.slots.places
+                    if costs_s[places[place].node] < costs_s[places[drop].node])
+    return [place for _, place in nearer], OrderReason.HANDED_OVER(
+        robot=name, percent=100.0 * battery, place=drop)
+
+
+def _for_route(forecast: Forecast, rules: Eligibility,
+               order: OrderRecord) -> Tuple[Iterable[str], str]:
+    """Return where a held order's load can wait for another robot; its pick place comes first."""
+    view, leg = forecast.view, order.present
+    if view.is_uniform:
+        return (), ''
+    drops = view.site.place_groups.get(order.place_group('drop'), (leg.drop, *leg.alternates))
+    others = [name for name in rules.equipped(order)
+              if view.region(name) != view.region(order.robot) and any(
+                  view.why_unreachable(order.robot, drop, sightings=False)
+                  and not view.why_closed(name, drop)
+                  and not view.state.slots.why_taken(drop, order.order_id) for drop in drops)]
+    is_overdue = (view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
+                  and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
+    if not others and not is_overdue:
+        return (), ''
+    places = order.place('pick'), *view.soonest(order.robot, sorted(view.state.slots.places))
+    return (place for place in places if is_overdue or any(
+        not view.why_closed(name, place) for name in others)), OrderReason.COULD_NOT_DELIVER(
+            robot=order.robot, place=leg.drop)

@@ -7,13 +7,12 @@ from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Queues
 from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.look_ahead import LookAhead
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungarian
-from robot_swarm_orch.coordinator.context import Context
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.order_reasons import OrderReason
 
 _REPLAN_S = 1.0  # how often plans are revised while no order or idle robot comes or goes
@@ -22,33 +21,32 @@ _REPLAN_S = 1.0  # how often plans are revised while no order or idle robot come
 class Matching:
     """The allocator of one leadership."""
 
-    def __init__(self, parts: Context, state: FleetState, backlog: Backlog, busy: BusyRobots,
+    def __init__(self, view: Availability, backlog: Backlog, busy: BusyRobots,
                  plugins: PluginCalls):
         """Start without plans."""
-        self._parts, self._backlog, self._busy, self._plugins = parts, backlog, busy, plugins
-        self._strategy = ALLOCATORS.get(parts.config.allocator, hungarian)
-        self._ahead = LookAhead(state, backlog, parts.config.look_ahead_s)
+        self._view, self._backlog, self._busy, self._plugins = view, backlog, busy, plugins
+        self._strategy = ALLOCATORS.get(view.config.allocator, hungarian)
+        self._ahead = LookAhead(view.state, backlog, view.config.look_ahead_s)
         self._unchanged: Hashable = None
         self._unchanged_until_s = -inf
         self._is_by_plugin = False
         self.planned: List[str] = []  # ids of the orders that the last `match` left to busy robots
 
-    def match(self, now_s: float, now_ms: int, idle: Sequence[Candidate], queues: Queues,
-              topping_up: Collection[str],
+    def match(self, idle: Sequence[Candidate], queues: Queues, topping_up: Collection[str],
               has_time: Callable[[], bool]) -> Dict[str, Tuple[str, str]]:
         """Return (idle robot, why that one) by the id of each order that should start now."""
-        parts, ahead, self.planned = self._parts, self._ahead, []
+        parts, now_s, ahead, self.planned = self._view.parts, self._view.now_s, self._ahead, []
         names = dict.fromkeys(robot.name for robot in idle)
         situation = self._backlog.version, len(queues.bonus_s), tuple(names)
         if (not idle or not queues.lanes or self._plugins.must_wait('allocator')
                 or situation == self._unchanged and now_s < self._unchanged_until_s):
             return {}
         ending = [robot for name in ahead.plans if name not in names
-                  for robot in self._busy.between_orders(now_s, name)]
+                  for robot in self._busy.between_orders(name)]
         # Beyond AT_ONCE robots, an allocation without Numba would no longer be optimal.
-        busy = self._busy.free_soon(now_s, now_ms, AT_ONCE - len(idle) - len(ending))
-        problem = Problem([*idle, *ending, *busy], queues, parts.travel, parts.reach)
-        pairs = self._plugins.allocate(problem, now_ms)
+        busy = self._busy.free_soon(AT_ONCE - len(idle) - len(ending))
+        problem = Problem([*idle, *ending, *busy], queues, parts.travel, self._view)
+        pairs = self._plugins.allocate(problem)
         self._is_by_plugin = pairs is not None
         if pairs is None:
             pairs = problem.solve(self._strategy, ahead.costs_s(
@@ -72,5 +70,5 @@ class Matching:
     def why_waits(self, order_id: str) -> str:
         """Return why an order did not get an idle robot that could do it, '' if unknown."""
         return self._ahead.why(order_id) or (
-            OrderReason.PLUGIN_DECLINED(plugin=self._parts.config.allocator)
+            OrderReason.PLUGIN_DECLINED(plugin=self._view.config.allocator)
             if self._is_by_plugin else '')

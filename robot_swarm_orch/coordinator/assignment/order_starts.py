@@ -4,12 +4,12 @@
 
 from itertools import takewhile
 from math import inf
-from typing import Callable, FrozenSet, Iterable, List, Optional
+from typing import Callable, Dict, FrozenSet, Iterable, List, Optional, Sequence
 
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
-from robot_swarm_orch.coordinator.place_groups import group_pick
+from robot_swarm_orch.coordinator.assignment.place_groups import group_pick
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -25,6 +25,13 @@ class OrderStarts:
         """Take command(robot, kind, place, order_id), which makes the event of a command."""
         self._site, self._energy, self._dead_ends = site, energy, dead_ends
         self._command = command
+        self.unable: Dict[str, FrozenSet[str]] = {}  # by order id; see `Lane.unable`
+
+    def exclude(self, order_id: str, robots: FrozenSet[str]) -> None:
+        """Set the robots that cannot use the places of a waiting order."""
+        self.unable.pop(order_id, None)
+        if robots:
+            self.unable[order_id] = robots
 
     def begin(self, name: str, order: OrderRecord, why: str, drop: str) -> List[object]:
         """Return the events that give an order to a robot and send it on its way."""
@@ -48,10 +55,11 @@ class OrderStarts:
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
                     self._energy.tail_s((start, *nodes[1:])) if once else -inf,
-                    self._kinds(order, goal, legs),
+                    self._kinds(order, legs) if self._site.only else None,
                     self._energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
-                    () if order.only_robot else self._dead_ends.of(order), pick)
+                    () if order.only_robot else self._dead_ends.of(order), pick,
+                    self.unable.get(order.order_id, frozenset()))
 
     def nodes_of(self, order: OrderRecord) -> List[int]:
         """Return the nodes to which the remaining legs of an order lead, in turn."""
@@ -67,14 +75,12 @@ class OrderStarts:
         return [places[one].node for one in self._site.place_groups.get(name, (name,))
                 if one in places]
 
-    def _kinds(self, order: OrderRecord, goal: int, legs: Iterable[Leg]
-               ) -> Optional[FrozenSet[str]]:
-        """Return the kinds of robots that may be at each place, and at one of each group."""
+    def _kinds(self, order: OrderRecord, legs: Sequence[Leg]) -> Optional[FrozenSet[str]]:
+        """Return the kinds of robots that may be at one of the places of each stop."""
         site = self._site
-        if not order.place_groups or not site.only:
-            return site.kinds_at(goal, *self._nodes_along(legs))
-        stops = [[goal], *(self._nodes_named(name) for leg in legs
-                           for name in (leg.pick, leg.drop) if name)]
+        names = [stop for leg in legs for stop in ((leg.pick,), (leg.drop, *leg.alternates))]
+        names[0] = (order.source or legs[0].pick,)
+        stops = [[node for name in stop for node in self._nodes_named(name)] for stop in names]
         allowed = [frozenset().union(*(site.only[node] for node in nodes)) for nodes in stops
                    if nodes and all(node in site.only for node in nodes)]
         return frozenset.intersection(*allowed) if allowed else None

@@ -6,9 +6,12 @@ Where robots go that have nothing to do: out of others' way, and near where they
 A robot for which nothing is foreseen (`demand.py`) parks at the nearest place.
 """
 
+from functools import cache
+
 import numpy as np
+from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR
 from robot_swarm_orch.coordinator.assignment.demand import foreseen
-from robot_swarm_orch.coordinator.assignment.evacuation import Floor, name_at, way_to_refuge
+from robot_swarm_orch.coordinator.assignment.evacuation import floor_of, name_at, way_to_refuge
 from robot_swarm_orch.site import PlaceKind
 
 AT_ONCE = 8
@@ -21,8 +24,8 @@ _THERE_WHEN_BUSY = 1.0
 """How much more it counts in a fully loaded fleet, where a robot seldom gets to a far place."""
 
 
-def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), gone=frozenset(),
-                   latest=(), chargers=(), load=0.0, plugins=None):
+def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load=0.0,
+                   plugins=None, taken=()):
     """
     Return (robot, name of a free parking place) of robots that have idled for a while.
 
@@ -30,43 +33,40 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
     escape route, too. Who stands where the site changes goes at once, and at least so far that it
     stands on what stays: to a node, by its name, where no place can be reached.
 
-    idle: Candidates, robots that could drive. records: RobotRecords by name. parts: parts.Parts.
-    now_ms: log time. leaving: names of robots that make room at once. gone: nodes that go.
+    view: Availability. idle: Candidates, robots that could drive. leaving: names of robots that go
+    at once, and not to a charger. taken: places that others get in this decision.
     latest: OrderRecords that ended, the newest last, by which demand is foreseen. chargers: names
     of those at which a robot may park if there is no parking place for it. load: share of the
     fleet that works. plugins: PluginCalls.
     """
-    site = parts.site
-    due_ms = now_ms - int(parts.config.park_after_s * 1000.0)
+    site, records, gone = view.site, view.state.robots, view.state.versions.leaves
+    due_ms = view.now_ms - int(view.config.park_after_s * 1000.0)
     moving = [(robot.name, robot.node) for robot in idle
               if robot.name in leaving or robot.node in gone
               or not _has_place(site, records[robot.name])
               and (records[robot.name].idle_ms <= due_ms or site.is_in_area(robot.node)
                    or robot.node in site.escape)
-              and not _is_out_of_the_way(site, robot.node, robot.name)][:AT_ONCE]
+              and not _is_out_of_the_way(site, robot.node, robot.name)]
     if not moving:
         return []
-    taken = {record.parking for record in records.values()}
-    free = [place for place in (*parts.parking, *map(site.places.get, chargers))
-            if place.name not in taken and keeper.is_free(place.node)]
-    goals = foreseen(latest, idle, records, site, parts.travel) if latest else {}
-    chosen = []
+    free, chosen = _free(view, (*site.parking, *chargers), taken), []
+    goals = cache(lambda: foreseen(latest, idle, records, site, view.parts.travel))
     for name, node in moving:
-        barred = site.barred_to(name)
-        able = [place for place in free if parts.reach.leads(node, place.node)
-                and place.node not in barred and site.may_rest_at(place.name, name)
+        if len(chosen) == AT_ONCE:
+            break
+        able = [place for place in free if _suits(view, name, place)
                 and not (site.is_in_area(place.node) and site.is_in_area(node))]
         able = [place for place in able if place.kind == PlaceKind.PARKING] or (
             [] if name in leaving else able)
         if not able:
-            if node in gone:
-                chosen += _off(name, node, site, keeper, gone)
+            if node in gone and (off := aside(view, name, avoided=gone, is_urgent=True)):
+                chosen.append((name, off))
             continue
-        costs = _costs(able, node, goals.get(name), parts, load)
+        costs = _costs(view, name, able, goals().get(name), load)
         ranked = [choice[-1] for choice in sorted(
             (not site.is_assigned(place.name, name), site.is_in_area(place.node), cost, place.name)
             for place, cost in zip(able, costs))]
-        best = plugins.choose('parking_chooser', name, node, ranked) if plugins else ranked[0]
+        best = plugins.choose('parking_chooser', name, ranked) if plugins else ranked[0]
         if not best:
             break
         free.remove(site.places[best])
@@ -74,27 +74,60 @@ def places_to_park(idle, records, parts, keeper, now_ms, leaving=frozenset(), go
     return chosen
 
 
-def _off(name, node, site, keeper, gone):
-    """Return [(robot, nearest node where it may stand that stays)], [] if there is none."""
-    way = way_to_refuge(
-        Floor(site, gone.union(keeper.shut_nodes, keeper.blocked), frozenset(keeper.shut_edges),
-              gone.union(keeper.owner), is_urgent=True), node, site.barred_to(name))
-    return [] if way is None else [(name, name_at(site, way[-1]))]
+def place_to_wait(view, name, wait, taken):
+    """Return the parking place nearest to the goal of an `appointments.Wait`, '' for no move."""
+    node, on_s = view.node(name), view.routes(name).to(wait.goal)
+    own = view.site.places.get(view.state.robots[name].parking) or (
+        _is_out_of_the_way(view.site, node, name) and view.site.place_at(node))
+    nearer = [place for place in _free(view, view.site.parking, taken)
+              if _suits(view, name, place) and (not own or on_s[place.node] < on_s[own.node])]
+    most_s = on_s[node] + wait.spare_s / DETOUR / view.consumption(name).pace
+    return min(((on_s[place.node], place.name) for place in nearer
+                if view.routes(name).from_node(node)[place.node] + on_s[place.node] < most_s),
+               default=(0.0, ''))[1]
 
 
-def _costs(places, node, goal, parts, load):
+def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=False):
+    """Return where a robot without a parking place stands, off its successor's route, or ''."""
+    site, keeper, start = view.site, view.state.keeper, view.node(name)
+    kept = (*taken, *site.chargers, *(record.parking for record in view.state.robots.values()))
+    nodes = frozenset(keeper.owner.keys() - keeper.owned[keeper.numbers[name]]).union(
+        avoided, map(site.node_named, filter(None, kept)))
+    route = view.routes(successor).route(view.node(successor), start) if successor else []
+    traps = frozenset(np.flatnonzero(~view.lanes(name).usable_from(start)).tolist())
+    for others in (nodes.union(route), nodes):
+        floor = floor_of(view, name, closed=traps | avoided, taken=others, is_urgent=is_urgent)
+        way = way_to_refuge(floor, start)
+        if way is not None:
+            return name_at(site, way[-1])
+    return next((name_at(site, node) for node in site.successors[start]
+                 if node not in nodes | traps and node not in site.guards), '')
+
+
+def _free(view, names, taken):
+    """Return those of some places that nobody has, or is sent to."""
+    kept = {*taken, *(record.parking for record in view.state.robots.values())}
+    return [place for place in map(view.site.places.get, names)
+            if place.name not in kept and view.state.keeper.is_free(place.node)]
+
+
+def _suits(view, name, place):
+    return view.can_rest_at(name, place.node) and view.site.may_rest_at(place.name, name)
+
+
+def _costs(view, name, places, goal, load):
     """
-    Return what parking at each place costs a robot at a node: the route there [s].
+    Return what parking at each place costs a robot: the route there [s].
 
     goal: where it will be needed, or None; then the way on to it counts, and much more so.
     """
     if len(places) == 1:
         return [0.0]
     nodes = np.array([place.node for place in places])
-    there_s = parts.travel.routes.from_node(node)[nodes]
+    there_s = view.routes(name).from_node(view.node(name))[nodes]
     if goal is None:
         return there_s.tolist()
-    on_s, = parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))
+    on_s, = view.parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))
     weight = _THERE + _THERE_WHEN_BUSY * np.interp(load, (0.6, 0.85), (0.0, 1.0))
     return (on_s + weight * there_s).tolist()
 

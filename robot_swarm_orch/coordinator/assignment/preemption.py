@@ -5,7 +5,8 @@ Which robots a more urgent order may take away from others before anything was t
 
 Only robots on the way to a pick, to work or to a place, with an order of one leg or in its first
 leg, and only for an order whose priority is higher by the configured gap. Since a priority must be
-higher, no two orders take a robot from each other for ever.
+higher, no two orders take a robot from each other for ever. It must also be more urgent, with the
+waiting of both counted, so a stream of high priorities starves no order.
 
 Orders are shared out by more than priority: age and deadlines count, and the way. So an idle robot
 may fall to an order from which a more urgent one would take it at once. Who has just been given a
@@ -50,22 +51,25 @@ def _weaker(order, most, losers) -> list:
             if other.priority <= most and order.only_robot in ('', name)]
 
 
-def takeovers(state, orders, gap: int, cost_s, given=_NOBODY, may_begin=lambda order: True):
+def takeovers(state, orders, gap: int, cost_s, given=_NOBODY, may_begin=lambda order: True,
+              urgency_s=lambda order: order.priority):
     """
     Return (robot name, order that it loses, order that it gets), each robot and order once.
 
     orders: waiting OrderRecords that no idle robot got. cost_s: function from a robot's name and
     an order to what the way costs it [s], None if it can't go now. given: see `candidates`.
     may_begin: asked of each order that could have a robot; who may not leaves it to others.
+    urgency_s: see `backlog.bonus_s`.
     """
-    orders = sorted(orders, key=lambda order: (-order.priority, order.order_id))
+    orders = sorted(orders, key=lambda order: (-order.priority, order.placed_ms, order.order_id))
     if gap <= 0 or not orders:
         return []
     losers, taken, result = _losers(state, orders[0].priority - gap, given), set(), []
     for order in orders:
         weaker = _weaker(order, order.priority - gap, losers)
         costs = [(cost, name, other) for name, other in weaker
-                 if name not in taken and (cost := cost_s(name, order)) is not None]
+                 if name not in taken and urgency_s(other) < urgency_s(order)
+                 and (cost := cost_s(name, order)) is not None]
         if costs and may_begin(order):
             _, name, other = min(costs, key=lambda found: found[:2])
             taken.add(name)

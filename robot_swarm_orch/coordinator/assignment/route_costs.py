@@ -20,9 +20,20 @@ from scipy.sparse.csgraph import dijkstra
 Lanes = FrozenSet[Tuple[int, int]]
 
 _TABLES = 256
-_VARIANTS = 8
 _ARCS_PER_DECISION = 20_000  # a few milliseconds of searching
 _NO_TIME_S = 1e-9            # a sparse matrix cannot hold a cost of zero
+
+
+class Budget:
+    """The searches that are `left` to a decision, however many orders to new places arrive."""
+
+    def __init__(self, arcs: int):
+        """Allow the first decision's searches on a graph of this size."""
+        self.left = self._searches = max(2, _ARCS_PER_DECISION // arcs)
+
+    def renew(self) -> None:
+        """Allow the searches of one more decision."""
+        self.left = self._searches
 
 
 class RouteCosts:
@@ -33,25 +44,14 @@ class RouteCosts:
     each node.
     """
 
-    def __init__(self, planner: Planner, closed_nodes: FrozenSet[int] = frozenset(),
-                 closed_lanes: Lanes = frozenset()):
-        """Use a planner's site and robot; no route enters a closed node or lane."""
-        self._planner, self._closed = planner, (closed_nodes, closed_lanes)
+    def __init__(self, planner: Planner, closed: Lanes = frozenset(),
+                 budget: Optional[Budget] = None):
+        """Use a planner's site and robot; no route takes a closed lane."""
+        self._planner, self._closed, self.graph = planner, closed, planner.graph
+        self.budget = budget or Budget(planner.graph.count)
         self._departure = planner.graph.count
         self._arrival = self._departure + planner.site.node_count
         self._tables: BoundedDict[Tuple[bool, Tuple[int, ...]], np.ndarray] = BoundedDict(_TABLES)
-        self._variants: BoundedDict[Tuple[FrozenSet[int], Lanes], RouteCosts] = BoundedDict(
-            _VARIANTS)
-        self._searches_left = 0
-        self.renew_budget()
-
-    def without(self, nodes: FrozenSet[int], lanes: Lanes) -> 'RouteCosts':
-        """Return the costs when these nodes and lanes are closed."""
-        if not nodes and not lanes:
-            return self
-        if (nodes, lanes) not in self._variants:
-            self._variants[nodes, lanes] = RouteCosts(self._planner, nodes, lanes)
-        return self._variants[nodes, lanes]
 
     def to(self, *goals: int) -> np.ndarray:
         """Return the time from each node to the nearest of some goals."""
@@ -72,20 +72,12 @@ class RouteCosts:
             arc = int(before[arc])
         return nodes[::-1]
 
-    # A decision must stay short, however many orders to new places arrive.
-
-    def renew_budget(self) -> None:
-        """Allow the searches of one more decision."""
-        self._searches_left = max(2, _ARCS_PER_DECISION // self._departure)
-        for variant in self._variants.values():
-            variant.renew_budget()
-
     def within_budget(self, *goals: int) -> Optional[np.ndarray]:
         """Return the same as `to`, or None if this decision has searched enough."""
         if (True, goals) not in self._tables:
-            if self._searches_left <= 0:
+            if self.budget.left <= 0:
                 return None
-            self._searches_left -= 1
+            self.budget.left -= 1
         return self.to(*goals)
 
     def at_most_s(self, start: int, goal: int) -> float:
@@ -125,7 +117,8 @@ class RouteCosts:
         graph, robot = self._planner.graph, self._planner.robot
         arcs = np.arange(graph.count)
         following = np.repeat(arcs, np.diff(graph.row))
-        drive_s = self._drive_s()
+        drive_s = graph.plain_s.copy()
+        drive_s[[graph.arc(*lane) for lane in self._closed]] = inf
         start_s = stop_cost_s(robot) + turn_time_s(0.5 * pi, robot)
         costs = np.concatenate([graph.turn_s + drive_s[following], start_s + drive_s,
                                 np.full(graph.count, _NO_TIME_S)])
@@ -133,15 +126,6 @@ class RouteCosts:
         heads = np.concatenate([following, arcs, self._arrival + graph.end])
         is_open, size = costs < inf, self._arrival + self._planner.site.node_count
         return csr_matrix((costs[is_open], (tails[is_open], heads[is_open])), shape=(size, size))
-
-    def _drive_s(self) -> np.ndarray:
-        """Return the time of each arc, inf for a closed one."""
-        graph, (nodes, lanes) = self._planner.graph, self._closed
-        drive_s = np.where(np.isin(graph.end, list(nodes)), inf, graph.plain_s)
-        for start, end in lanes:
-            if self._planner.site.is_edge(start, end):
-                drive_s[graph.arc(start, end)] = inf
-        return drive_s
 
 
 def longest(table: np.ndarray) -> float:

@@ -16,11 +16,10 @@ urgency, since it is not expected to delay the order.
 from math import inf
 from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
-from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing, places_left
-from robot_swarm_orch.coordinator.context import Context
-from robot_swarm_orch.coordinator.state import saga
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing
+from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
+from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -37,9 +36,6 @@ _MARGIN_S = 4.0
 
 _ORDERS_MAX = 32
 """With more orders under way nothing is predicted, which bounds the time of a decision."""
-
-_DRIVING = frozenset((saga.State.TO_PICK, saga.State.TO_DROP, saga.State.GOING,
-                      saga.State.TO_WORK, saga.State.TO_SET_DOWN))
 
 
 class _Trip(NamedTuple):
@@ -69,41 +65,30 @@ class _Trip(NamedTuple):
 class TripSchedule:
     """The trips of the orders under way; `reasons` says why orders were held back, by their id."""
 
-    def __init__(self, parts: Context, state: FleetState, forecast: Forecast,
-                 is_ready: Callable[[float, str], bool],
-                 urgency_s: Callable[[OrderRecord, int], float],
-                 could_do: Callable[[float, str, OrderRecord, float], bool]):
-        """
-        Start without trips.
-
-        is_ready(now_s, robot): whether it would drive. urgency_s(order, now_ms): see
-        `backlog.bonus_s`. could_do(now_s, robot, order, way_s): whether it is able to, after a way
-        of that route cost.
-        """
-        self._parts, self._state, self._forecast = parts, state, forecast
-        self._lanes = parts.units.single_lanes
-        self._is_ready, self._urgency_s, self._could_do = is_ready, urgency_s, could_do
-        self._now_s, self._now_ms = 0.0, 0
+    def __init__(self, view: Availability, rules: Eligibility,
+                 urgency_s: Callable[[OrderRecord], float]):
+        """Start without trips; urgency_s: see `backlog.bonus_s`."""
+        self._view, self._parts, self._state = view, view.parts, view.state
+        self._lanes, self._rules, self._urgency_s = view.parts.units.single_lanes, rules, urgency_s
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
         self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
         self.reasons: Dict[str, str] = {}
 
-    def begin(self, now_s: float, now_ms: int) -> None:
+    def begin(self) -> None:
         """Begin a decision."""
-        self._now_s, self._now_ms, self._known = now_s, now_ms, None
-        self._next, self.reasons = {}, {}
+        self._known, self._next, self.reasons = None, {}, {}
 
     def holds_back(self, robot: str, order: OrderRecord) -> bool:
         """Return whether an order should wait rather than start now with an idle robot."""
         own = None if order.only_robot else self._trip_for(robot, order)
         if own is None or not own.has_long_passage:
             return False
-        floor_s = self._urgency_s(order, self._now_ms) - self._parts.travel.routes.longest_s
+        floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
             if self._comes_sooner(name, order, own):
                 self.reasons[order.order_id] = OrderReason.BUSY_IS_SOONER(
                     robot=name, order=other.order_id)
-            elif self._urgency_s(other, self._now_ms) >= floor_s and own.meets(trip):
+            elif self._urgency_s(other) >= floor_s and own.meets(trip):
                 self.reasons[order.order_id] = OrderReason.HEAD_ON(
                     robot=robot, other=name, order=other.order_id)
             else:
@@ -119,7 +104,7 @@ class TripSchedule:
 
     def should_stay(self, robot: str, goal: int) -> bool:
         """Return whether an idle robot is in nobody's way, but would be on its trip to a goal."""
-        node = self._forecast.node(robot)
+        node = self._view.node(robot)
         if self._lanes.dead_ends.get(node, (-1,))[-1] != node:
             return False
         own = self._trip(robot, node, 0.0, [goal], leaves=False)
@@ -134,36 +119,35 @@ class TripSchedule:
             self._known, state = {}, self._state
             engaged = sorted(state.engaged) if len(state.engaged) <= _ORDERS_MAX else []
             for order in map(state.live.__getitem__, engaged):
-                if (is_advancing(order, self._now_ms, self._parts.travel.routes)
-                        and self._is_ready(self._now_s, order.robot)
+                if (is_advancing(self._view, order) and self._view.gets_on(order.robot)
                         and (trip := self._trip_for(order.robot, order)) is not None):
                     self._known[order.robot] = order, trip
         return self._known
 
     def _comes_sooner(self, robot: str, order: OrderRecord, rival: _Trip) -> bool:
         """Return whether a busy robot could start an order no later; if so, leave it to that."""
-        (current, trip), forecast = self._under_way()[robot], self._forecast
+        (current, trip), view = self._under_way()[robot], self._view
         if (current.leg + 1 < leg_count(current)
                 or current.leg_kind not in (OrderKind.MOVE, OrderKind.GO)):
             return False
-        last, use = self._next.get(robot, trip), forecast.consumption(robot)
+        last, use = self._next.get(robot, trip), view.consumption(robot)
         following = self._trip(robot, last.stops[-1], last.end_s, rival.stops)
         if (following is None or following.first_s >= rival.first_s + _MARGIN_S
-                or forecast.battery(robot) - last.end_s * use.drive
+                or view.battery(robot) - last.end_s * use.drive
                 < self._parts.config.charge_below
-                or not self._could_do(self._now_s, robot, order, following.first_s / use.pace)):
+                or not self._rules.could_do(robot, order, following.first_s / use.pace)):
             return False
         self._next[robot] = following
         return True
 
     def _trip_for(self, robot: str, order: OrderRecord) -> Optional[_Trip]:
         """Return the trip of a robot for the rest of an order's leg."""
-        node, places = self._forecast.node(robot), self._parts.site.places
+        node, places = self._view.node(robot), self._parts.site.places
         if node < 0 or len(self._state.engaged) > _ORDERS_MAX:
             return None
-        start_s = self._forecast.to_node_s(robot) * self._forecast.consumption(robot).pace
-        if order.robot and order.state not in _DRIVING:
-            start_s += max(0.0, 1e-3 * (self._now_ms - order.changed_ms) - _STOP_S)
+        start_s = self._view.to_node_s(robot) * self._view.consumption(robot).pace
+        if order.robot and order.state not in DRIVING:
+            start_s += max(0.0, 1e-3 * (self._view.now_ms - order.changed_ms) - _STOP_S)
         return self._trip(robot, node, start_s, [places[name].node for name in places_left(order)])
 
     def _trip(self, robot: str, node: int, start_s: float, stops: Sequence[int],
@@ -171,7 +155,7 @@ class TripSchedule:
         """Return a trip, None if unknown; leaves: whether it drives out of a final dead end."""
         if not stops:
             return None
-        routes, pace = self._forecast.routes(robot), self._forecast.consumption(robot).pace
+        routes, pace = self._view.routes(robot), self._view.consumption(robot).pace
         way_out = self._lanes.dead_ends.get(stops[-1], ())[:1] if leaves else ()
         passages: List[_Passage] = []
         arrivals_s = [start_s]

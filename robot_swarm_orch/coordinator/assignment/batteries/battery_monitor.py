@@ -49,7 +49,12 @@ class BatteryMonitor:
             charger = self._charger_at.get(report.held[0], '')
         if name not in self._meters:
             self._meters[name] = ConsumptionMeter(self._recorded(name), self._speed_mps)
-        self._meters[name].receive(now_s, report, self._site, bool(charger))
+        meter, pace = self._meters[name], self._meters[name].consumption.pace
+        meter.receive(now_s, report, self._site, bool(charger))
+        if meter.consumption.pace != pace and (kind := self._site.kind_of_robot(name)):
+            for other, theirs in self._meters.items():
+                if self._site.kind_of_robot(other) is kind:
+                    theirs.assume_pace(meter.consumption.pace)
         self.chargers.receive(now_s, name, charger if report.goal < 0 else '', report.battery)
         if charger and DOCK_FAILED in report.errors:
             self.chargers.note_docking_failure(now_s, name)

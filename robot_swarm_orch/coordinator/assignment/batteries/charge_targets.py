@@ -6,10 +6,10 @@ Has one robot charge beyond the usual level for an urgent order that no idle rob
 Without that, robots would leave their chargers at `charge_enough` and the order would never start.
 """
 
-from typing import Callable, Dict, Sequence
+from typing import Dict, Sequence
 
 import numpy as np
-from robot_swarm_orch.coordinator.assignment.allocation import Candidate, TravelTimes
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 
@@ -17,23 +17,24 @@ _SPARE = 0.02
 _TRIED = 12  # robots for each order, the fullest first
 
 
-def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast: Forecast,
-                   travel: TravelTimes, can_go: Callable[[int, Lane], bool],
-                   has_charger: Callable[[str], bool]) -> Dict[str, float]:
+def charge_targets(forecast: Forecast, lanes: Sequence[Lane],
+                   robots: Sequence[Candidate]) -> Dict[str, float]:
     """
     Return the charge that some robots should reach; above 1 means full.
 
     lanes: of the most urgent orders that found no robot. robots: those that are still idle.
     """
+    view, travel = forecast.view, forecast.view.parts.travel
     targets: Dict[str, float] = {}
     for lane in lanes:
-        able = [robot for robot in robots if robot.may(lane) and can_go(robot.node, lane)]
+        able = [robot for robot in robots if robot.may(lane)
+                and view.lanes(robot.name).usable_from(robot.node)[lane.goal]]
         if not able or lane.goal < 0 or any(
                 robot.lasts(travel.routes.longest_s, lane) for robot in able):
             continue
-        ways_s = travel.for_battery(travel.to_each(
-            [lane.goal], np.array([robot.node for robot in able]),
-            np.array([robot.yaw_rad for robot in able]))[0]).tolist()
+        plain_s = travel.to_each([lane.goal], np.array([robot.node for robot in able]),
+                                 np.array([robot.yaw_rad for robot in able])).T
+        ways_s = travel.for_battery(view.on_open_lanes(able, [(lane.goal,)], plain_s)[:, 0])
         if any(robot.lasts(way_s, lane) for robot, way_s in zip(able, ways_s)):
             continue
         to_goal_s = travel.routes.within_budget(lane.goal)
@@ -41,11 +42,12 @@ def charge_targets(lanes: Sequence[Lane], robots: Sequence[Candidate], forecast:
             break
         from_charger_s = float(to_goal_s[list(forecast.node_at.values())].min())
         for robot, way_s in sorted(zip(able, ways_s), reverse=True, key=lambda pair: (
-                has_charger(pair[0].name), pair[0].range_s, pair[0].name))[:_TRIED]:
+                view.state.robots[pair[0].name].parking in forecast.node_at,
+                pair[0].range_s, pair[0].name))[:_TRIED]:
             full = robot._replace(range_s=forecast.range_s(robot.name, 1.0), is_full=True)
             if full.lasts(from_charger_s, lane):
                 missing_s = way_s + lane.tail_s - robot.range_s
-                targets.setdefault(robot.name, forecast.battery(robot.name) + _SPARE
-                                   + missing_s * forecast.consumption(robot.name).route)
+                targets.setdefault(robot.name, view.battery(robot.name) + _SPARE
+                                   + missing_s * view.consumption(robot.name).route)
                 break
     return targets

@@ -7,6 +7,10 @@ A charger is a parking place at which a robot charges, so the fleet state keeps 
 Robots that need charge are served in the order in which they would run empty. A robot that has
 enough leaves for any of them, and for an order to charge. One that has not leaves only if a
 waiting robot would otherwise run empty and has clearly less, so that they take turns.
+
+Opportunity charging: while demand is low, idle robots top up at the chargers that nobody needs.
+They stay available for orders. The emptiest goes first and robots take turns, so that the whole
+fleet is nearly full when the next peak comes.
 """
 
 from dataclasses import dataclass, field
@@ -15,9 +19,7 @@ from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
-from robot_swarm_orch.coordinator.assignment.batteries.top_up import should_yield
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import OrderKind
 
 AT_ONCE = 4
@@ -26,6 +28,7 @@ AT_ONCE = 4
 _CONSIDERED = 24  # robots at the head of the queue for which a charger is sought
 # What a robot gains on a waiting one before it gives up its charger: usually, and at least.
 _USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
+_SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
 @dataclass
@@ -60,22 +63,21 @@ def low_below(config: CoordinatorConfig, needed: float) -> float:
     return max(config.charge_below, min(needed, middle))
 
 
-def plan_charging(state: FleetState, config: CoordinatorConfig, forecast: Forecast,
-                  robots: Sequence[str], targets: Mapping[str, float], needed: float = 0.0,
-                  wanted: Sequence[str] = (), may_top_up: Sequence[str] = (),
-                  topping_up: Collection[str] = (),
+def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[str, float],
+                  needed: float = 0.0, wanted: Sequence[Collection[str]] = (),
+                  may_top_up: Sequence[str] = (), topping_up: Collection[str] = (),
                   plugins: Optional[PluginCalls] = None) -> ChargingPlan:
     """
     Return who charges where.
 
     robots: those that may be sent somewhere. targets: the charge that some of them must reach,
-    whether they are low or not. needed: see `low_below`. wanted: the charger of each waiting order
-    to charge, '' for any. may_top_up: see `top_up.py`. topping_up: of the last plan.
+    whether they are low or not. needed: see `low_below`. wanted: the chargers that would do for
+    each waiting order to charge. may_top_up: robots with time. topping_up: of the last plan.
     """
     if not forecast.chargers:
         return ChargingPlan()
-    return _Round(state, config, forecast, targets, topping_up, plugins).plan(
-        robots, low_below(config, needed), wanted, may_top_up)
+    return _Round(forecast, targets, topping_up, plugins).plan(
+        robots, low_below(forecast.view.config, needed), wanted, may_top_up)
 
 
 class _Queue:
@@ -83,13 +85,13 @@ class _Queue:
 
     def __init__(self, forecast: Forecast, config: CoordinatorConfig, needy: Sequence[str],
                  holders: Sequence[str]):
-        self._forecast = forecast
-        self._chargers = len(forecast.health.usable(forecast.chargers))
+        self._forecast, view = forecast, forecast.view
+        self._chargers = len(forecast.in_service()) if needy else 1
         keeps = 0.5 * config.battery_reserve
-        self._lasts_s = {name: (forecast.battery(name) - forecast.to_charger(name) - keeps)
-                         / forecast.consumption(name).rest for name in needy}
+        self._lasts_s = {name: (view.battery(name) - forecast.to_charger(name) - keeps)
+                         / view.consumption(name).rest for name in needy}
         self.robots = sorted(needy, key=lambda name: (self._lasts_s[name], name))
-        self._resting = sum(forecast.consumption(name).rest for name in needy) / self._chargers
+        self._resting = sum(view.consumption(name).rest for name in needy) / self._chargers
         self._turns_s = {name: forecast.turn_s(name) / self._chargers for name in needy}
         self._wait_s = (sum(self._turns_s.values())
                         + max(map(forecast.turn_s, holders), default=0.0))
@@ -116,10 +118,10 @@ class _Queue:
 class _Round:
     """One decision on charging."""
 
-    def __init__(self, state: FleetState, config: CoordinatorConfig, forecast: Forecast,
-                 targets: Mapping[str, float], topping_up: Collection[str],
-                 plugins: Optional[PluginCalls]):
-        self._state, self._config, self._forecast = state, config, forecast
+    def __init__(self, forecast: Forecast, targets: Mapping[str, float],
+                 topping_up: Collection[str], plugins: Optional[PluginCalls]):
+        self._forecast, self._view = forecast, forecast.view
+        self._state, self._config = self._view.state, self._view.config
         self._targets, self._was_topping_up, self._plugins = targets, topping_up, plugins
         self._charger_at = {node: name for name, node in forecast.node_at.items()}
         self._plan = ChargingPlan()
@@ -128,9 +130,10 @@ class _Round:
         self._clearing: List[str] = []      # chargers that a robot is driving off
         self._jammed: List[str] = []        # those where traffic holds it up
 
-    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[str],
+    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[Collection[str]],
              may_top_up: Sequence[str]) -> ChargingPlan:
-        needy = [name for name in robots if not self._hold(name, low) and self._is_low(name, low)]
+        needy = [name for name in robots if not self._hold(name, low) and self._is_low(name, low)
+                 and self._forecast.chargers_of(name)]
         self._find_free()
         queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
         for name in queue.robots:
@@ -155,9 +158,11 @@ class _Round:
         """Send the emptiest robots to spare chargers, or have one vacated for them."""
         forecast, plan = self._forecast, self._plan
         settled = {*self._holders.values(), *plan.to_charge, *plan.leaving}
-        low = [name for name in robots if forecast.battery(name) < self._config.top_up_below
-               and name not in settled and not forecast.is_full(name)]
-        for name in sorted(low, key=lambda name: (forecast.battery(name), name))[:AT_ONCE]:
+        low = [name for name in robots if self._view.battery(name) < self._config.top_up_below
+               and name not in settled and not forecast.is_full(name)
+               and all(self._view.can_rest_at(name, forecast.node_at[charger])
+                       for charger in forecast.chargers_of(name))]
+        for name in sorted(low, key=lambda name: (self._view.battery(name), name))[:AT_ONCE]:
             if len(plan.to_charge) + len(plan.leaving) >= AT_ONCE:
                 return
             if self._send(name, plan.spare):
@@ -168,16 +173,23 @@ class _Round:
             elif charger := forecast.best(name, [
                     charger for charger, holder in self._holders.items()
                     if holder not in plan.busy and charger not in forecast.health.failed
-                    and forecast.node(holder) == forecast.node_at[charger]
-                    and should_yield(forecast, holder, name)]):
+                    and self._view.node(holder) == forecast.node_at[charger]
+                    and self._should_yield(holder, name)]):
                 self._vacate(charger, self._holders[charger], name)
+
+    def _should_yield(self, holder: str, robot: str) -> bool:
+        """Return whether a robot that tops up has so much more than another that a swap pays."""
+        forecast, battery = self._forecast, self._view.battery
+        lead = _SWAPS_PER_TURN * forecast.swap_s(robot) * forecast.charge_rate(robot)
+        return forecast.is_full(holder) or (
+            battery(holder) >= battery(robot) + max(_USUAL_LEAD, lead))
 
     def _hold(self, robot: str, low: float) -> bool:
         """Note a robot that has a charger; return whether it can charge there."""
         forecast, record = self._forecast, self._state.robots[robot]
         charger = record.parking if record.parking in forecast.node_at else ''
         if not charger and record.open is None and not record.order_id:
-            charger = self._charger_at.get(forecast.node(robot), '')
+            charger = self._charger_at.get(self._view.node(robot), '')
             if charger and self._is_kept(charger):  # it was pushed onto another robot's charger
                 self._plan.leaving[robot] = ''
                 return False
@@ -191,7 +203,7 @@ class _Round:
             self._plan.topping_up.add(robot)
         elif not self._has_enough(robot):
             self._plan.busy.add(robot)
-            if record.open is None and forecast.node(robot) != forecast.node_at[charger]:
+            if record.open is None and self._view.node(robot) != forecast.node_at[charger]:
                 self._plan.to_charge[robot] = charger  # traffic moved it away
         return True
 
@@ -200,11 +212,11 @@ class _Round:
 
     def _has_enough(self, robot: str) -> bool:
         enough = max(self._config.charge_enough, self._targets.get(robot, 0.0))
-        return not self._forecast.battery(robot) < enough or self._forecast.is_full(robot)
+        return not self._view.battery(robot) < enough or self._forecast.is_full(robot)
 
     def _is_low(self, robot: str, low: float) -> bool:
         forecast = self._forecast
-        battery = forecast.battery(robot)
+        battery = self._view.battery(robot)
         if robot in self._targets or battery < low:
             return not forecast.is_full(robot)
         return not (forecast.is_carefree(robot) or forecast.is_full(robot)) and battery < (
@@ -224,15 +236,14 @@ class _Round:
         self._clearing = [name for name in self._clearing if name not in self._jammed]
 
     def _is_driving(self, robot: str) -> bool:
-        record = self._state.robots[robot]
-        return record.open is not None and not record.lost
+        return self._state.robots[robot].open is not None and self._view.is_working(robot)
 
     def _send(self, robot: str, chargers: List[str]) -> bool:
         ranked = self._forecast.ranked(robot, chargers)
         if not ranked:
             return False
         charger = ranked[0] if self._plugins is None else self._plugins.choose(
-            'charger_chooser', robot, self._forecast.node(robot), ranked)
+            'charger_chooser', robot, ranked)
         if charger:  # otherwise the plugin decides in the next round
             chargers.remove(charger)
             self._plan.to_charge[robot] = charger
@@ -254,9 +265,9 @@ class _Round:
                 charger, robot))])
         if not charger and is_endangered and (others or self._charging_by_order):
             others.update(self._charging_by_order)
-            least = forecast.battery(robot) + queue.lead(robot)
+            least = self._view.battery(robot) + queue.lead(robot)
             charger = forecast.best(robot, [charger for charger, holder in others.items()
-                                            if forecast.battery(holder) >= min(least, 0.9)])
+                                            if self._view.battery(holder) >= min(least, 0.9)])
         if charger:
             self._vacate(charger, others[charger], robot)
         return bool(charger)
@@ -274,14 +285,16 @@ class _Round:
         self._plan.topping_up.discard(holder)
         self._plan.leaving[holder] = successor
 
-    def _make_room_for_orders(self, wanted: Sequence[str]) -> None:
-        missing = wanted.count('') - len(self._free) - len(self._clearing)
-        for charger, holder in sorted(self._holders.items(), key=lambda held: (
-                self._forecast.turn_s(held[1]), held[1])):
-            if holder in self._plan.busy or holder in self._plan.waiting:
-                continue
-            if charger in wanted or self._state.slots.aims_at(charger):
-                self._vacate(charger, holder)
-            elif missing > 0:
-                self._vacate(charger, holder)
-                missing -= 1
+    def _make_room_for_orders(self, wanted: Sequence[Collection[str]]) -> None:
+        """Have chargers vacated that orders are heading for, or are waiting for."""
+        plan, free = self._plan, self._free + self._clearing
+        done = [charger for charger, holder in sorted(self._holders.items(), key=lambda held: (
+            self._forecast.turn_s(held[1]), held[1]))
+            if holder not in plan.busy and holder not in plan.waiting]
+        for chargers in (*([name] for name in done if self._state.slots.aims_at(name)), *wanted):
+            charger = next((name for name in free + done if name in chargers), '')
+            if charger in free:
+                free.remove(charger)
+            elif charger:
+                done.remove(charger)
+                self._vacate(charger, self._holders[charger])

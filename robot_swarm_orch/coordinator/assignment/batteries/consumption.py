@@ -113,6 +113,11 @@ class ConsumptionMeter:
             self._add_sample(self._start - report.battery)
             self._restart(report.battery, True)
 
+    def assume_pace(self, pace: float) -> None:
+        """Use the pace of another robot of the same type, until this one has been measured."""
+        if self._cruise_s < _CRUISE_S:
+            self.consumption = self.consumption._replace(pace=pace)
+
     def _restart(self, battery: float, is_aligned: bool = False) -> None:
         self._start, self._is_aligned = battery, is_aligned
         self._moving_s = self._resting_s = 0.0

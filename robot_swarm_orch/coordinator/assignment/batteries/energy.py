@@ -43,16 +43,16 @@ class Energy:
         self._known: Dict[Tuple[int, ...], float] = {}
         self.rough = 0
 
-    def adapt(self, chargers: Sequence[str], full_s: float) -> bool:
+    def adapt(self, chargers: Sequence[str], full_s: float, routes: RouteCosts) -> bool:
         """
-        Use the working chargers and the fleet's shortest range [s]; return whether costs changed.
+        Use the working chargers, shortest range [s] and open lanes; return whether costs changed.
 
         The step of rounding changes only when it is far off, since all orders are regrouped then.
         """
         nodes, step_s = self._nodes(chargers), full_s / _STEPS
-        if nodes == self._chargers and 0.5 < step_s / self._step_s < 2.0:
+        if (nodes, routes) == (self._chargers, self._routes) and 0.5 < step_s / self._step_s < 2.0:
             return False
-        self._chargers, self._step_s, self._known = nodes, step_s, {}
+        self._chargers, self._step_s, self._routes, self._known = nodes, step_s, routes, {}
         return True
 
     def range_s(self, battery: float) -> float:

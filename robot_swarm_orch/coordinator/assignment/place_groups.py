@@ -6,16 +6,17 @@ Chooses the places of orders that pick from or drop at a place group.
 A waiting order reserves nothing. It gets a robot only while the group has more suitable places
 than orders under way have yet to choose, so that a load is seldom picked with nowhere to go. The
 pick place is chosen once the order has its robot, and the drop place once the load is picked: the
-nearest suitable one. The fleet state checks each choice again, and reserves it (`state/slots.py`).
+one that it can use soonest. The fleet state checks each choice and reserves it (`state/slots.py`).
 """
 
 from collections import Counter
 from itertools import islice
-from typing import Callable, Dict, Iterable, List, NamedTuple, Optional, Set, Tuple
+from typing import Dict, Iterable, List, Optional, Set, Tuple
 
-from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.backlog import GroupPick
+from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.state import events, saga
-from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import Leg
@@ -29,16 +30,6 @@ _STEPS = ('pick', 'drop')
 _SEARCHES, _SAMPLE = 4, 200
 
 
-class GroupPick(NamedTuple):
-    """All that decides which places of a group suit a pick."""
-
-    group: str
-    load_id: str = ''
-    mass_kg: float = 0.0
-    tools: Tuple[str, ...] = ()
-    drop: str = ''
-
-
 def group_pick(order: OrderRecord, site: Site) -> GroupPick:
     """Return what the present leg of an order picks, without the fields that do not matter."""
     leg = order.present
@@ -50,11 +41,9 @@ def group_pick(order: OrderRecord, site: Site) -> GroupPick:
 class PlaceGroups:
     """The choices of one leadership."""
 
-    def __init__(self, parts: Context, state: FleetState,
-                 why_closed: Callable[[str, Optional[int]], str]):
-        """Begin. why_closed(place, node): why no robot, or none at that node, can use a place."""
-        self._site, self._routes = parts.site, parts.travel.routes
-        self._state, self._why_closed = state, why_closed
+    def __init__(self, view: Availability, loads: LoadClaims):
+        """Start without choices."""
+        self._view, self._site, self._state, self._loads = view, view.site, view.state, loads
         self._tried: Dict[str, Set[str]] = {}            # order id -> places that it had before
         self._index = -1                                 # of the state that the rest is for
         self._found: Dict[tuple, Tuple[str, ...]] = {}
@@ -70,18 +59,19 @@ class PlaceGroups:
         self._promised = Counter(
             key for order in map(state.live.__getitem__, state.engaged)
             if order.place_groups and order.state not in saga.SETTING_DOWN
+            and order.robot not in self._view.out_of_service
             for key in open_choices(order))
 
     # Orders that wait for a robot
 
-    def why_not_begin(self, order: OrderRecord, promises: Promises) -> str:
+    def why_not_begin(self, order: OrderRecord, robot: str, promises: Promises) -> str:
         """Return why a place group has no place for an order; promises: of this decision."""
         for step, group in open_choices(order):
-            count = len(set(self._suitable(order, order.present, step)) - set(_own(order)))
+            count = len(set(self._suitable(order, robot, step)) - set(_own(order)))
             has_own_slot = step == 'pick' and self._slot_with(order.present.load_id)
             if count <= (0 if has_own_slot else
                          self._promised[step, group] + promises.get((step, group), 0)):
-                return self._why_none(order, step, count > 0)
+                return self._why_none(order, robot, step, count > 0)
         return ''
 
     def pick_nodes(self, pick: GroupPick) -> Tuple[int, ...]:
@@ -101,13 +91,12 @@ class PlaceGroups:
             key = rough
         if key not in self._nodes:
             places = self._pick_candidates(pick.group, pick.load_id)
-            if not self._site.only:  # a sample could miss all places that one kind may use
+            if self._view.is_uniform:  # a sample could miss all places that one robot can use
                 places = places[::1 + len(places) // (_SAMPLE + 1)]
             if key is pick or pick.load_id:
                 places = [place for place in places if not (
-                    self._why_closed(place, None) or self._why_no_pick(pick, place)
-                    or self._why_claimed('pick', place) or self._state.slots.why_reserved(place))
-                    ] or places
+                    self._view.why_closed('', place) or self._why_no_pick(pick, place)
+                    or self._why_claimed('pick', place))] or places
             self._nodes[key] = tuple(self._site.places[place].node for place in places)
         return self._nodes[key]
 
@@ -119,42 +108,35 @@ class PlaceGroups:
             self._slot_of = {load: slot for slot, load in self._state.slots.loads.items()}
         return self._slot_of.get(load_id, '')
 
-    def _suitable(self, order: OrderRecord, leg: Leg, step: str) -> Tuple[str, ...]:
-        """
-        Return places that suit a step of a leg now: at most two more than there are robots.
-
-        A station that is reserved counts for a drop, since it takes the next load soon.
-        """
+    def _suitable(self, order: OrderRecord, robot: str, step: str) -> Tuple[str, ...]:
+        """Return places that suit a step of a leg now: at most two more than there are robots."""
         if self._index != self._state.index:
             self.refresh()
-        load = leg.load_id or order.found_load
-        key = ((step, group_pick(order, self._site)) if step == 'pick'
-               else (step, leg.drop, self._site.kind_of_load(load)))
+        leg = order.present
+        key = robot, step, group_pick(order, self._site) if step == 'pick' else (
+            leg.drop, self._site.kind_of_load(order.load_of_leg))
         if key not in self._found:
-            slots = self._state.slots
             self._found[key] = tuple(islice((
                 place for place in self._candidates(leg, step)
-                if not (self._why_unsuitable(order, leg, step, place)
-                        or self._why_claimed(step, place)
-                        or step == 'pick' and slots.why_reserved(place))),
-                len(self._state.robots) + 2))
+                if not (self.why_unusable(order, robot, step, place)
+                        or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
 
-    def _why_none(self, order: OrderRecord, step: str, is_promised: bool = False) -> str:
+    def _why_none(self, order: OrderRecord, robot: str, step: str, is_promised: bool) -> str:
         """Return why an order finds no place in its group."""
-        group, leg, slots = order.place_group(step), order.present, self._state.slots
+        group, leg = order.place_group(step), order.present
         if group not in self._site.place_groups:
             return OrderReason.GROUP_REMOVED(group=group)
-        key = 'why', step, leg, _own(order), order.robot, order.load_mass_kg, order.tools
+        key = 'why', step, leg, _own(order), robot, order.load_mass_kg, order.tools
         if not is_promised and key not in self._found:
-            places = list(islice(self._candidates(leg, step), 4 * len(self._state.robots) + 1))
+            places = islice(self._candidates(leg, step), 4 * len(self._state.robots) + 1)
             self._found[key] = tuple(
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
-                else self._why_unsuitable(order, leg, step, place)
-                or ('' if slots.why_reserved(place, order.order_id) else
+                else self.why_unusable(order, robot, step, place)
+                or ('' if self._is_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
-                    or OrderReason.PLACE_UNUSABLE(robot=order.robot, place=place))
+                    or OrderReason.PLACE_UNUSABLE(robot=robot, place=place))
                 for place in places)
         reasons = ('',) if is_promised else self._found[key]
         if not all(reasons):
@@ -167,38 +149,40 @@ class PlaceGroups:
 
     # Orders under way
 
-    def choose(self, order: OrderRecord, step: str, node: int, chosen: Set[str],
-               reason: str = '') -> Tuple[Optional[events.PlaceChosen], str]:
+    def choose(self, order: OrderRecord, step: str, chosen: Set[str],
+               reason: str = '') -> Tuple[Optional[object], str]:
         """
-        Return (the choice for a robot at a node, ''), or (None, why there is no place).
+        Return (the event of the choice, ''), or (None, why there is no place).
 
         chosen: places given out in this decision; it grows. reason: why the order cannot keep the
         place that it has. After a failure, places that it has had before come last.
         """
-        site, slots, leg = self._site, self._state.slots, order.present
-        own = _own(order)
-        places = [place for place in self._candidates(leg, step) if place not in own]
-        tried = self._tried.setdefault(order.order_id, set())
-        avoided = tried if order.attempts or reason else ()
+        own, tried = _own(order), self._tried.setdefault(order.order_id, set())
+        places = [place for place in self._candidates(order.present, step) if place not in own]
 
         def is_free(place: str) -> bool:
-            return not (self.why_unusable(order, step, place, node) or slots.why_reserved(place)
+            return not (self.why_unusable(order, order.robot, step, place)
+                        or self._is_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
         if not any(place not in chosen for place in filter(is_free, places)):
-            return None, self._why_none(order, step, any(map(is_free, chosen & set(places))))
-        ways_s = self._routes.from_node(node)
-        places.sort(key=lambda place: (place in avoided, len(slots.aims_at(place)),
-                                       ways_s[site.places[place].node]))
+            return None, self._why_none(order, order.robot, step,
+                                        any(map(is_free, chosen & set(places))))
+        places = self._view.soonest(order.robot, places)
+        if order.attempts or reason:
+            places.sort(key=tried.__contains__)
         best = next(place for place in places if place not in chosen and is_free(place))
         chosen.add(best)
         tried.add(best)
+        if self._state.slots.why_reserved(best):  # a station, for a robot that will not come
+            return events.OrderRedirected(order.order_id, best, reason), ''
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
 
-    def why_unusable(self, order: OrderRecord, step: str, place: str, node: int) -> str:
-        """Return why an order's robot, which is at a node, cannot use a place; '' if it can."""
-        if self._site.places[place].node in self._site.barred_to(order.robot):
-            return OrderReason.PLACE_FORBIDDEN(robot=order.robot, place=place)
-        return self._why_unsuitable(order, order.present, step, place, node)
+    def why_unusable(self, order: OrderRecord, robot: str, step: str, place: str) -> str:
+        """Return why a robot cannot use a place for an order; '' if it can."""
+        return self._view.why_closed(robot, place) or (
+            self._why_no_pick(group_pick(order, self._site), place) if step == 'pick'
+            else '' if self._site.takes_load(place, order.load_of_leg)
+            else OrderReason.LOAD_NOT_ACCEPTED(place=place))
 
     # Places
 
@@ -223,27 +207,30 @@ class PlaceGroups:
             return [place for place in members if loads.get(place) == load_id]
         return [place for place in members if place not in slots or place in loads and not load_id]
 
+    def _is_reserved(self, place: str, order_id: str = '') -> bool:
+        """Return whether a place was chosen for another order, whose robot works."""
+        reason = self._state.slots.why_reserved(place, order_id)
+        return bool(reason) and not self._view.failed_robot_of(reason)
+
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
-        """Return why using a slot would take its load, or its space, from another order."""
+        """
+        Return why using a place would take its load, or its space, from another order.
+
+        A station that is reserved counts as free for a drop, since it takes the next load soon.
+        """
         slots = self._state.slots
         if slots.is_named(place, 'pick') or step == 'drop' and slots.is_named(place, 'drop'):
             return OrderReason.PLACE_NAMED(place=place)
-        return (slots.why_no_load if step == 'pick' else slots.why_taken)(place, order_id)
-
-    def _why_unsuitable(self, order: OrderRecord, leg: Leg, step: str, place: str,
-                        node: Optional[int] = None) -> str:
-        why_not = self._why_closed(place, node)
-        if why_not:
-            return why_not
-        if step == 'pick':
-            return self._why_no_pick(group_pick(order, self._site), place)
-        return '' if self._site.takes_load(place, leg.load_id or order.found_load) else (
-            OrderReason.LOAD_NOT_ACCEPTED(place=place))
+        if step == 'drop':
+            return slots.why_taken(place, order_id)
+        return slots.why_no_load(place, order_id) or slots.why_reserved(place, order_id)
 
     def _why_no_pick(self, pick: GroupPick, place: str) -> str:
         site, slots = self._site, self._state.slots
         if place in slots.places and place not in slots.loads:
             return OrderReason.PLACE_EMPTY(place=place)
+        if not pick.load_id and slots.loads.get(place) in self._loads.named:
+            return OrderReason.PLACE_NAMED(place=slots.loads[place])
         kind = None if pick.load_id or place not in slots.loads else site.kind_of_load(
             slots.loads[place])
         if kind is None:

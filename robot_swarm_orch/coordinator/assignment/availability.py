@@ -1,0 +1,265 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+One view of what is usable: how long until this robot, as it is loaded, can use this place.
+
+The answer is a reason (`why_unreachable`, with a device `why_closed`, with a load `why_no_drop`)
+or else a time (`times_s`). Every choice of a robot, pick, drop, charger, parking place or refuge
+asks here, and is made again when its answer turns into a reason.
+"""
+
+from collections import defaultdict
+from math import inf
+from typing import (
+    Any, Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Sequence, Tuple)
+
+import numpy as np
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.open_lanes import lanes_barred, OpenLanes
+from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
+from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
+from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import Nodes
+
+SWAP_S = 15.0
+"""Time that a change of robots at a place takes, besides their trips."""
+
+_EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
+
+Region = Tuple[OpenLanes, int]
+"""Shared by the robots that can reach the same places."""
+
+
+class Availability(RobotFacts):
+    """
+    The floor as of the last `update`. The robot '' stands for any working robot.
+
+    out_of_order: places whose conveyor or dispenser has failed, and how. may_interrupt: whether
+    all coordinators can read the events that take a robot off its order or its drive.
+    """
+
+    def __init__(self, *facts: Any):
+        """Take the arguments of RobotFacts, and start with nothing closed."""
+        super().__init__(*facts)
+        self.stays = Stays(self.state)
+        self.out_of_order: Mapping[str, str] = {}
+        self.may_interrupt = False
+        self._has_types = bool(self.site.only or self.site.driving)
+        self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
+        self._shut: Lanes = frozenset()            # closed by operators
+        self._sighted: Lanes = frozenset()         # where robots have seen obstacles
+        self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
+        self._lanes: Dict[Tuple[Optional[str], bool, bool], OpenLanes] = {}
+        self._culprits: Dict[Tuple[OpenLanes, int, int], str] = {}
+        self._regions: Optional[Dict[Region, List[str]]] = None
+
+    def update(self, now_s: float, now_ms: int, closed: Iterable[int],
+               out_of_order: Mapping[str, str], may_interrupt: bool) -> None:
+        """Begin a decision; closed: nodes in doorways and lifts that are out of order."""
+        self._observe(now_s, now_ms)
+        self.out_of_order, self.may_interrupt, self._regions = out_of_order, may_interrupt, None
+        keeper = self.state.keeper
+        floor = (frozenset(closed).union(keeper.shut_nodes, keeper.blocked),
+                 frozenset(keeper.shut_edges), self.parts.floor.barred(now_s, self.site),
+                 self._obstacles())
+        if floor != (self._nodes, self._shut, self._sighted, self._robot_at):
+            self._nodes, self._shut, self._sighted, self._robot_at = floor
+            self._lanes, self._culprits = {}, {}
+
+    def _obstacles(self) -> Dict[int, str]:
+        """Return the robot out of service at each node; none if the whole fleet has stopped."""
+        keeper = self.state.keeper
+        if len(self.out_of_service) == len(self.state.robots):
+            return {}
+        robot_at = {node: name for name in self.out_of_service
+                    for node in keeper.owned[keeper.numbers[name]]}
+        filled: Dict[int, str] = {}  # areas that admit no further robot
+        for area in self.site.areas if robot_at else ():
+            inside = {name for node, name in robot_at.items() if node in area.nodes}
+            if 0 < area.robots_max <= len(inside):
+                filled.update(dict.fromkeys(area.nodes, min(inside)))
+        return {**filled, **robot_at}
+
+    # Lanes
+
+    @property
+    def is_uniform(self) -> bool:
+        """Return whether every robot can drive every lane."""
+        return not (self._has_types or self._nodes or self._shut or self._sighted
+                    or self._robot_at)
+
+    def lanes(self, robot: str, sightings: bool = True, robots: bool = True) -> OpenLanes:
+        """Return the lanes that are open to a robot, optionally ignoring one kind of obstacle."""
+        kind = self.kind(robot) if robot and self._has_types else None
+        key = kind, sightings and bool(self._sighted), robots and bool(self._robot_at)
+        if key not in self._lanes:
+            parts, closed = self.parts, self._shut.union(self._sighted if sightings else ())
+            if kind is None:
+                planner = parts.planner.for_estimates()
+            else:
+                planner = parts.planner.for_robot(robot)
+                closed |= lanes_barred(planner, self.site.barred_to(robot))
+            reach = parts.reach.without(self._nodes.union(self._robot_at if robots else ()),
+                                        closed)
+            self._lanes[key] = OpenLanes(planner, reach, parts.travel.routes)
+        return self._lanes[key]
+
+    def routes(self, robot: str) -> RouteCosts:
+        """Return the route costs that hold for a robot now."""
+        return self.lanes(robot).routes
+
+    def region(self, robot: str) -> Region:
+        """Return the Region of a robot."""
+        lanes = self.lanes(robot)
+        return lanes, lanes.reach.component(self.node(robot))
+
+    def regions(self) -> Collection[List[str]]:
+        """Return the working robots of each Region."""
+        if self._regions is None:
+            self._regions = defaultdict(list)
+            for name in filter(self.is_working, self.state.robots):
+                self._regions[self.region(name)].append(name)
+        return self._regions.values()
+
+    # Reasons
+
+    def why_unreachable(self, robot: str, place: str, after: str = '',
+                        sightings: bool = True) -> str:
+        """
+        Return why a robot cannot drive to a place, from where it is or `after` another place.
+
+        sightings: whether obstacles that robots have seen count. They may be gone at any moment.
+        """
+        if self.is_uniform:
+            return ''
+        node, keeper = self.site.places[place].node, self.state.keeper
+        if robot and node in self.site.barred_to(robot):
+            return OrderReason.PLACE_FORBIDDEN(robot=robot, place=place)
+        if node in keeper.shut_nodes:
+            return OrderReason.PLACE_BLOCKED(place=place)
+        if node in keeper.blocked:
+            return OrderReason.PLACE_OBSTRUCTED(place=place,
+                                                robot=keeper.names[keeper.blocked[node]])
+        if not robot:
+            reasons = [self.why_unreachable(names[0], place, after) for names in self.regions()
+                       if node not in self.site.barred_to(names[0])]
+            return reasons[0] if reasons and all(reasons) else ''
+        start = self.site.places[after].node if after else self.node(robot)
+        if self.lanes(robot, sightings).usable_from(start)[node]:
+            return ''
+        culprit = self._robot_at.get(node) or self._culprit(robot, start, node)
+        return (OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit) if culprit
+                else OrderReason.PLACE_CUT_OFF(place=place))
+
+    def _culprit(self, robot: str, start: int, goal: int) -> str:
+        """Return a robot out of service that blocks the route to a goal, or the route back."""
+        lanes, cleared = self.lanes(robot), self.lanes(robot, robots=False)
+        if not cleared.usable_from(start)[goal]:
+            return ''
+        key = lanes, lanes.reach.component(start), lanes.reach.component(goal)
+        if key not in self._culprits:
+            first, last = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
+            route = [first, *cleared.routes.route(first, last)]
+            self._culprits[key] = next((
+                self._robot_at[node] for a, b in zip(route, route[1:])
+                for node in self.site.lock_set(a, b) if node in self._robot_at
+                and not lanes.reach.leads(first, b)), min(self._robot_at.values()))
+        return self._culprits[key]
+
+    def why_closed(self, robot: str, place: str, after: str = '') -> str:
+        """Return why a robot can handle no load at a place."""
+        return self.why_unreachable(robot, place, after) or self.out_of_order.get(place, '')
+
+    def why_no_drop(self, order: OrderRecord, place: str) -> str:
+        """Return why an order's robot cannot set its load down at a place."""
+        return (self.state.slots.why_taken(place, order.order_id)
+                or self.why_closed(order.robot, place)
+                or ('' if self.site.takes_load(place, order.load_of_leg) else
+                    OrderReason.LOAD_NOT_ACCEPTED(place=place)))
+
+    def can_rest_at(self, robot: str, node: int) -> bool:
+        """Return whether a robot can park or charge at a node, and go back to work from there."""
+        return self.is_uniform or self.lanes(robot).can_rest_at(self.node(robot), node)
+
+    def awaits_person(self, place: str, robot: str) -> bool:
+        """Return whether another robot waits for a confirmation at a place."""
+        state = self.state
+        owner = state.keeper.owner.get(self.site.places[place].node)
+        order = None if owner is None else state.live.get(
+            state.robots[state.keeper.names[owner]].order_id)
+        return order is not None and order.robot != robot and bool(order.wait_ms)
+
+    def failed_robot_of(self, reason: str) -> str:
+        """Return the robot of the order that a reason names, if that is out of service."""
+        orders = (self.state.live.get(part.args.get('order'))
+                  for part in OrderReason.read(reason).parts()) if self._robot_at else ()
+        return next((order.robot for order in orders
+                     if order is not None and order.robot in self.out_of_service), '')
+
+    # Times
+
+    def times_s(self, robot: str, places: Iterable[str]) -> Dict[str, float]:
+        """Return how long it takes a robot to drive to each place, and to wait for its turn."""
+        ways_s, pace = self.routes(robot).from_node(self.node(robot)), self.consumption(robot).pace
+        times_s = {name: pace * ways_s.item(self.site.places[name].node) for name in places}
+        for order in map(self.state.live.__getitem__, sorted(self.state.engaged)):
+            if order.robot != robot and order.robot not in self.out_of_service:
+                for place in times_s.keys() & places_left(order):
+                    times_s[place] += SWAP_S + self.stays.expected_s(order, place, self.now_ms)
+        return times_s
+
+    def soonest(self, robot: str, places: Collection[str]) -> List[str]:
+        """Return places, the one first that a robot can use soonest."""
+        if len(places) < 2:
+            return list(places)
+        times_s = self.times_s(robot, places)
+        return sorted(places, key=times_s.__getitem__)
+
+    def way_s(self, robot: str, start: int, *goals: int) -> float:
+        """Return the route cost to the nearest goal; if all are cut off, the cost once open."""
+        plain = self.parts.travel.routes
+        for routes in (self.routes(robot), plain):
+            table = routes.within_budget(*goals)
+            way_s = (min(plain.at_most_s(start, goal) for goal in goals) if table is None
+                     else table.item(start))
+            if way_s < inf:
+                return way_s
+        return 0.0
+
+    def trip_s(self, robot: str, stops: Sequence[int]) -> float:
+        """Return the route cost from a robot along some nodes."""
+        return self.to_node_s(robot) + sum(
+            self.way_s(robot, *leg) for leg in zip((self.node(robot), *stops), stops))
+
+    def on_open_lanes(self, robots: Sequence[Candidate], goals: Sequence[Nodes],
+                      costs_s: np.ndarray) -> np.ndarray:
+        """
+        Return the route costs of robots (rows) to the nearest of some nodes (columns), corrected.
+
+        costs_s: with all lanes open. They become inf where only other robots can get there. Goals
+        that nobody reaches keep their costs, so that their orders are offered and then held.
+        """
+        columns = [column for column, nodes in enumerate(goals) if nodes]
+        if self.is_uniform or not columns:
+            return costs_s
+        flat = np.array([node for nodes in goals for node in nodes])
+        first = np.cumsum([0, *(len(goals[column]) for column in columns[:-1])])
+
+        def reaches(robot: str, node: int) -> np.ndarray:
+            return np.logical_or.reduceat(self.lanes(robot).usable_from(node)[flat], first)
+        anybody = np.any([reaches(names[0], self.node(names[0])) for names in self.regions()], 0)
+        result, rows_of = costs_s.copy(), defaultdict(list)
+        for row, robot in enumerate(robots):
+            lanes = self.lanes(robot.name)
+            rows_of[lanes, lanes.reach.component(robot.node)].append(row)
+        for (lanes, _), rows in rows_of.items():
+            starts = np.array([robots[row].node for row in rows])
+            able, own_s = reaches(robots[rows[0]].name, starts[0]), result[np.ix_(rows, columns)]
+            for index in np.flatnonzero(able)[:_EXACT_GOALS].tolist():
+                table = lanes.routes.within_budget(*goals[columns[index]])
+                if table is not None:
+                    own_s[:, index] = np.maximum(own_s[:, index], table[starts])
+            result[np.ix_(rows, columns)] = np.where(anybody & ~able, inf, own_s)
+        return result

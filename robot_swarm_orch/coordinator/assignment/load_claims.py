@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Keeps two orders from picking the same load.
+
+An order means a certain load if it has a `load_id`, or picks from a slot that is known to hold
+one. A second order for it waits while the first is under way. If the first delivers it, the second
+finds it gone. Nothing is known of other loads: whoever orders a pick says that there is one.
+"""
+
+from collections import Counter
+from typing import Dict, Mapping, Set, Tuple
+
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.legs import legs_of
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import OrderKind
+from robot_swarm_orch.util.bounded_dict import BoundedDict
+
+Claim = Tuple[str, str]
+"""('load', its id), or ('slot', the place of a known load)."""
+
+_REMEMBERED = 20_000
+
+
+class LoadClaims:
+    """The claims during one leadership; `named` counts the open orders for each load id."""
+
+    def __init__(self, state: FleetState):
+        """Derive them from the orders under way, and those that ended last."""
+        self._state = state
+        self.named: Counter[str] = Counter()
+        self._names: Dict[str, Set[str]] = {}  # order id -> the load ids that it has yet to pick
+        self._claims: Dict[Claim, Tuple[str, int, str]] = {}  # -> order id, its leg and its pick
+        # Claim -> the order that delivered that load last, from which place, and when.
+        self._taken: BoundedDict[Claim, Tuple[str, str, int]] = BoundedDict(_REMEMBERED)
+        for order in state.ended.newest():
+            if order.state == saga.State.DONE and order.load_of_leg:
+                self._taken['load', order.load_of_leg] = (
+                    order.order_id, order.place('pick'), order.changed_ms)
+        for order_id in state.live:
+            self.applied(order_id)
+
+    def applied(self, order_id: str) -> None:
+        """Follow a change of an order."""
+        order = self._state.order(order_id)
+        assert order is not None
+        self._count_names(order)
+        is_engaged = order_id in self._state.engaged
+        for claim in [key for key, (owner, _, _) in self._claims.items() if owner == order_id]:
+            _, leg, pick = self._claims[claim]
+            if order.state == saga.State.DONE or order.leg > leg:
+                self._taken[claim] = order_id, pick, order.changed_ms
+            if not is_engaged or order.leg > leg or order.place('pick') != pick:
+                del self._claims[claim]
+        for claim in self.claims_of(order) if is_engaged else ():
+            self._claims.setdefault(claim, (order_id, order.leg, order.place('pick')))
+
+    def _count_names(self, order: OrderRecord) -> None:
+        for name in self._names.pop(order.order_id, ()):
+            self.named[name] -= 1
+            if not self.named[name]:
+                del self.named[name]
+        if order.state not in saga.ENDED and (order.load_id or order.legs):
+            names = {leg.load_id for leg in legs_of(order)[order.leg:] if leg.load_id}
+            self._names[order.order_id] = names
+            self.named.update(names)
+
+    def claims_of(self, order: OrderRecord) -> Set[Claim]:
+        """Return what the present leg of an order claims."""
+        if order.leg_kind != OrderKind.MOVE:
+            return set()
+        pick, loads = order.place('pick'), self._state.slots.loads
+        claims = {('load', order.load_of_leg)} if order.load_of_leg else set()
+        if pick in loads and order.state not in saga.CARRYING:
+            claims.add(('slot', pick))
+        return claims
+
+    def why_not(self, order: OrderRecord, beginning: Mapping[Claim, str]) -> str:
+        """Return why an order must not pick now; beginning: claims made in this decision."""
+        pick = order.place('pick')
+        for claim in (('load', order.load_of_leg), ('slot', pick)):
+            owner = beginning.get(claim) or self._claims.get(claim, ('',))[0]
+            if owner not in ('', order.order_id):
+                return OrderReason.LOAD_CLAIMED(place=pick or order.present.pick, order=owner)
+            owner, place, taken_ms = self._taken.get(claim, ('', '', -1))
+            # An order that came afterwards, or is meant for later, is for the next load there.
+            if (place == pick and taken_ms >= order.placed_ms and owner != order.order_id
+                    and pick not in self._state.slots.loads
+                    and not (order.after or order.not_before_s or order.appointment_s)):
+                return OrderReason.LOAD_TAKEN(place=pick, order=owner)
+        return ''

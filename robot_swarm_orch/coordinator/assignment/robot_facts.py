@@ -1,0 +1,100 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""What a decision knows of each robot: its position, battery and speed, and whether it works."""
+
+from math import dist, inf, nan
+from typing import Callable, Dict, Optional, Tuple
+
+from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.reports import ReportBook
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.reasons import Code
+from robot_swarm_orch.types import Report
+
+OUT_OF_SERVICE_S = 30.0
+"""A robot that takes no commands and stays at one node for this long is an obstacle."""
+
+
+class RobotFacts:
+    """
+    The robots during one leadership.
+
+    out_of_service: robots that will not move until a person acts, and why.
+    """
+
+    def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
+                 batteries: BatteryMonitor, why_not_begin: Callable[[float, str], Optional[Code]]):
+        """Take why_not_begin(now_s, robot): what keeps a robot from a new command."""
+        self.parts, self.site, self.config, self.state = parts, parts.site, parts.config, state
+        self.batteries, self.consumption = batteries, batteries.consumption
+        self.now_s, self.now_ms = 0.0, 0
+        self.out_of_service: Dict[str, Code] = {}
+        self._reports, self._why_not_begin = reports, why_not_begin
+        self._halted_s: Dict[Tuple[str, int], float] = {}  # (robot, node) -> since when
+        self._kinds: Dict[str, str] = {}
+        self._lane_m = max(self.site.edge_length_m(start, end) for start in self.site.points
+                           for end in self.site.successors[start]) if self.site.rides else inf
+
+    def _observe(self, now_s: float, now_ms: int) -> None:
+        self.now_s, self.now_ms = now_s, now_ms
+        before, self._halted_s, self.out_of_service = self._halted_s, {}, {}
+        for name, record in self.state.robots.items():
+            order = self.state.live.get(record.order_id)
+            bar = (Bar.LOST if record.lost else Bar.AT_DEVICE
+                   if order is not None and order.state in saga.IN_DOUBT
+                   else self.why_not_begin(name))
+            if bar is not None and bar is not Bar.JUST_ENDED:
+                key = name, self.node(name)
+                since_s = self._halted_s[key] = before.get(key, now_s)
+                if record.lost or now_s - since_s >= OUT_OF_SERVICE_S:
+                    self.out_of_service[name] = bar
+
+    def why_not_begin(self, robot: str) -> Optional[Code]:
+        """Return what keeps a robot from a new command."""
+        return self._why_not_begin(self.now_s, robot)
+
+    def gets_on(self, robot: str) -> bool:
+        """Return whether a robot follows commands, or is between two of them."""
+        return self.why_not_begin(robot) in (None, Bar.JUST_ENDED)
+
+    def is_working(self, robot: str) -> bool:
+        """Return whether a robot is in service, at a known node."""
+        keeper = self.state.keeper
+        return bool(robot not in self.out_of_service and self.node(robot) >= 0
+                    and keeper.enrolled[keeper.numbers[robot]])
+
+    def report(self, robot: str) -> Optional[Report]:
+        """Return a robot's newest report."""
+        return self._reports.report_of(self.state.keeper.numbers[robot])
+
+    def battery(self, robot: str) -> float:
+        """Return a robot's charge; NaN if unknown."""
+        report = self.report(robot)
+        return nan if report is None else report.battery
+
+    def node(self, robot: str) -> int:
+        """Return the last node that a robot has reserved; -1 if unknown."""
+        report = self.report(robot)
+        return report.held[-1] if report is not None and report.held else -1
+
+    def to_node_s(self, robot: str) -> float:
+        """Return the route cost from a robot to that node."""
+        report = self.report(robot)
+        assert report is not None
+        way_m = dist((report.pose.x_m, report.pose.y_m), self.site.xy[report.held[-1]])
+        return min(way_m, self._lane_m) / self.parts.robot.speed_mps
+
+    def finds_no_route(self, robot: str, goal: int) -> bool:
+        """Return whether a robot itself reports that it has no route to a node."""
+        report = self.report(robot)
+        return report is not None and report.goal == goal and 'no_way' in report.errors
+
+    def kind(self, robot: str) -> str:
+        """Return the name of a robot's type, '' if it has none."""
+        if robot not in self._kinds:
+            kind = self.site.kind_of_robot(robot)
+            self._kinds[robot] = kind.name if kind else ''
+        return self._kinds[robot]
