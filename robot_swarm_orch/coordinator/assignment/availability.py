@@ -74,7 +74,8 @@ class Availability(RobotFacts):
         if len(self.out_of_service) == len(self.state.robots):
             return {}
         robot_at = {node: name for name in self.out_of_service
-                    for node in keeper.owned[keeper.numbers[name]]}
+                    for number in [keeper.numbers[name]]
+                    for node in (*keeper.owned[number], *keeper.awaited.get(number, ()))}
         filled: Dict[int, str] = {}  # areas that admit no further robot
         for area in self.site.areas if robot_at else ():
             inside = {name for node, name in robot_at.items() if node in area.nodes}

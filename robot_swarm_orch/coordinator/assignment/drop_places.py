@@ -147,8 +147,8 @@ class DropPlaces:
                 if order.leg_kind == OrderKind.CHARGE else '')
         return (pick and view.why_closed(robot, pick)
                 or order.place_groups and self._groups.why_not_begin(order, robot, round_.promises)
-                or self._state.why_not_ready(order, drop)
                 or self._loads.why_not(order, round_.loads)
+                or self._state.why_not_ready(order, drop)
                 or drop and view.why_closed(robot, drop, pick)
                 or (OrderReason.PLACE_CLAIMED(place=drop) if drop in round_.claimed else ''))
 
