@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a leader can tell people about robots that stand: who waits for what, who is silent."""
 
-from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING
+from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
 from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
 from robot_swarm_orch.types import Reason
@@ -39,7 +39,9 @@ def waits(leader, now_s):
             rows.append((name, at, 'device', device,
                          round(leader.handovers.asked_for_s(now_s, device), 1)))
             continue
-        if name in charging and report.goal < 0 and report.held:
+        if name in leader.tasking.detained and report.goal < 0:
+            rows.append((name, at, DETAINED, str(leader.tasking.detained[name]), 0.0))
+        elif name in charging and report.goal < 0 and report.held:
             rows.append((name, at, CHARGING if charging[name] else CHARGER_QUEUE,
                          charging[name], 0.0))
         if report.safety != Reason.AUTHORITY:

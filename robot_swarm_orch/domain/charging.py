@@ -5,5 +5,8 @@
 NO_CURRENT = 'gives no current'
 """The state of a charger on which a robot's battery did not charge."""
 
+DETAINED = 'detained'
+"""The kind of wait of a loaded robot that is not to deliver now; its holder is the reason."""
+
 CHARGING, CHARGER_QUEUE = 'charging', 'charger_queue'
 """Kinds of waits: a robot charges at the charger named as holder, or waits for a free one."""

@@ -74,7 +74,8 @@ class Clause(ReasonTable):
 
 _AROUND: Dict[str, Any] = {'again': (_NONE, Clause.AGAIN), 'behind': (_NONE, Clause.BEHIND)}
 _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it is clear'
-_RECOVER_IT = 'see {swarm:why {robot}}, then restart or recover that robot', 'recover {robot}'
+_RECOVER_IT = ('see {swarm:why {robot}}; if it has failed, run {swarm:recover {robot}}',
+               'get {robot} moving, or recover it')
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
              'empty the place, or mark it as empty')
 
@@ -190,6 +191,7 @@ class OrderReason(Bar):
     COULD_NOT_DELIVER = Code(WARNING, '{robot:s} could not bring the load to {place}')
 
     # Why it cannot use a place group
+    BESIDES = Code(WARNING, '{why}; besides, {other}', why=(), other=())
     ORDER_IS_STUCK = Code(ERROR, '{why}, and its robot {robot:s} cannot move', '', *_RECOVER_IT,
                           why=())
     OTHER_PLACE = Code(INFO, '{step:s} at {place} instead: {why}', why=())

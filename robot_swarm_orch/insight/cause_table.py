@@ -311,6 +311,7 @@ class Why(ReasonTable):
     STARTING = Row(INFO, 'is turning, or about to start, on its route to {goal}',
                    link='is about to drive to {goal}')
     BETWEEN_STEPS = Row(INFO, 'is between two steps of order {order}')
+    DETAINED = Row(WARNING, 'is parked with its load: {why}')
     CHARGER_QUEUE = Row(WARNING, 'is waiting for a working charger: its battery is at '
                         '{percent:.0f} %', '',
                         'check that a charger is free and reachable if this lasts')

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain import confirmations, reasons
-from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, NO_CURRENT
+from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.insight.cause import Cause, CauseCode
@@ -15,7 +15,7 @@ from robot_swarm_orch.insight.locations import location, location_named
 from robot_swarm_orch.insight.picture import Picture, some, Wait
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
-    no_lease, no_position, OWN_RULES, vehicle_trouble)
+    no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.insight.route_causes import at_device, authority, drive, ride
 from robot_swarm_orch.insight.subject import Subject
 from robot_swarm_orch.moved import old_names
@@ -154,6 +154,12 @@ def _without_order(subject: Subject, wait: Wait) -> Cause:
         return subject.cause(kept if wait.holder else Why.STRAY_LOAD, recorded=wait.holder)
     if subject.report.battery < EMPTY:  # it needs a person, even in the queue for a charger
         return subject.cause(Why.BATTERY)
+    if wait.kind == DETAINED:
+        why = OrderReason.read(wait.holder)
+        why = why.args.get('why', why)
+        place = why.args['place'] if why.code is OrderReason.PLACE_BLOCKED else 'NODE'
+        return subject.cause(Why.DETAINED, why=why, advice=why,
+                             command=picture.command('unblock', place))
     if wait.kind == CHARGER_QUEUE:
         return subject.cause(Why.CHARGER_QUEUE)
     return (*_held_back(subject, Why.PAUSED, Why.DRAINED), subject.cause(Why.IDLE))[0]

@@ -17,7 +17,8 @@ def test_an_appointment_and_what_it_comes_after_go_before_all_that_have_waited_f
     group.run(seconds=1.0)
     group.submit(move('first', priority=0))
     group.submit(move('met', priority=0, after=('first',), appointment_s=group.now_s + 100.0))
-    group.run(until=lambda: group.status('met') and group.status('met').state == OrderState.DONE)
+    group.run(until=lambda: group.status('met') and group.status('met').state == OrderState.DONE,
+              limit_s=100.0)
     done = {status.order_id for status in group.statuses if status.state == OrderState.DONE}
     assert {'first', 'met'} < done and len(done) <= 5, sorted(done)
 

@@ -50,13 +50,20 @@ def on_its_way(fleet):
                   != (node('e'),))
 
 
+def follows_a_robot_that_dies(fleet):
+    """Return (the robot that died at node e, the one that had already set out behind it)."""
+    dead, other = on_its_way(fleet)
+    fleet.order('o2', pick='', drop='desk')
+    fleet.kill_robot(dead)
+    return dead, other
+
+
 def test_idle(fleet):
     assert fleet.why('r001') == 'r001 is idle at park_1: it has no order'
 
 
 def test_a_dead_robot_and_the_one_behind_it(fleet):
-    dead, other = on_its_way(fleet)
-    fleet.kill_robot(dead)
+    dead, other = follows_a_robot_that_dies(fleet)
     start = f'{other} is waiting for {dead} to clear '
     fleet.until(lambda: fleet.why(other).startswith(start) and 'lost' in fleet.why(other))
     assert f'; {dead} has been offline for ' in fleet.why(other)
@@ -66,8 +73,7 @@ def test_a_dead_robot_and_the_one_behind_it(fleet):
 
 def test_a_blocked_lane(fleet):
     """A dead robot is cleared away but its body still blocks the only way."""
-    dead, other = on_its_way(fleet)
-    fleet.kill_robot(dead)
+    dead, other = follows_a_robot_that_dies(fleet)
     fleet.run(8.0)
     assert fleet.operate(Clearance(dead, (node('e'),), 'kim')) == ''
     fleet.until(lambda: fleet.why(other).startswith(

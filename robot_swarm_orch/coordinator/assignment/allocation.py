@@ -182,7 +182,9 @@ class Problem:
         is_apart = np.isinf(open_s)
         costs_s = np.where(is_apart, costs_s, open_s)
         self.times_s = _own_times(robots, lanes, costs_s)
-        self.able_s = allowed(robots, lanes, self.times_s, costs_s=travel.for_battery(costs_s))
+        if not all(isnan(robot.range_s) for robot in robots):
+            costs_s = travel.for_battery(costs_s)
+        self.able_s = allowed(robots, lanes, self.times_s, costs_s=costs_s)
         self.able_s[is_apart] = np.inf
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())

@@ -20,16 +20,33 @@ from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.types import Nodes
 
 SWAP_S = 15.0
 """Time that a change of robots at a place takes, besides their trips."""
 
 _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
+_SUMMARY_MAX = 170  # characters, so that it fits into a status with what is said around it
 
 Region = Tuple[OpenLanes, int]
 """Shared by the robots that can reach the same places."""
+
+
+def summary(reasons: Sequence[str]) -> str:
+    """Return the first of the reasons against all options, and a further robot to recover."""
+    if len(reasons) == 1:
+        return reasons[0]
+    read = [OrderReason.read(reason) for reason in reasons]
+    first = next((one for one in read if not one.part(OrderReason.PLACE_FORBIDDEN)), read[0])
+    named = {part.args.get('robot') for part in first.parts()}
+    other = next((part for one in read for part in one.parts()
+                  if part.code in NEEDS_RECOVERY and part.args['robot'] not in named), None)
+    if other is None and first.part(*NEEDS_RECOVERY) and not first.part(OrderReason.PLACE_BLOCKED):
+        other = next(filter(None, (one.part(OrderReason.PLACE_BLOCKED) for one in read)), None)
+    if other is None or len(first) + len(other) > _SUMMARY_MAX:
+        return first
+    return OrderReason.BESIDES(why=first, other=other)
 
 
 class Availability(RobotFacts):
@@ -52,7 +69,7 @@ class Availability(RobotFacts):
         self._sighted: Lanes = frozenset()         # where robots have seen obstacles
         self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
         self._lanes: Dict[Tuple[Optional[str], bool, bool], OpenLanes] = {}
-        self._culprits: Dict[Tuple[OpenLanes, int, int], str] = {}
+        self._culprits: Dict[Tuple[OpenLanes, int, int], List[str]] = {}
         self._regions: Optional[Dict[Region, List[str]]] = None
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],
@@ -146,28 +163,26 @@ class Availability(RobotFacts):
         if not robot:
             reasons = [self.why_unreachable(names[0], place, after) for names in self.regions()
                        if node not in self.site.barred_to(names[0])]
-            return reasons[0] if reasons and all(reasons) else ''
+            return summary(reasons) if reasons and all(reasons) else ''
         start = self.site.places[after].node if after else self.node(robot)
         if self.lanes(robot, sightings).usable_from(start)[node]:
             return ''
-        culprit = self._robot_at.get(node) or self._culprit(robot, start, node)
-        return (OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit) if culprit
-                else OrderReason.PLACE_CUT_OFF(place=place))
+        return summary([OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit)
+                        for culprit in self._in_the_way(robot, start, node)]
+                       or [OrderReason.PLACE_CUT_OFF(place=place)])
 
-    def _culprit(self, robot: str, start: int, goal: int) -> str:
-        """Return a robot out of service that blocks the route to a goal, or the route back."""
+    def _in_the_way(self, robot: str, start: int, goal: int) -> List[str]:
+        """Return the robots out of service that block the route to a goal, or the route back."""
         lanes, cleared = self.lanes(robot), self.lanes(robot, robots=False)
-        if not cleared.usable_from(start)[goal]:
-            return ''
         key = lanes, lanes.reach.component(start), lanes.reach.component(goal)
-        if key not in self._culprits:
+        if key not in self._culprits and cleared.usable_from(start)[goal]:
             first, last = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
             route = [first, *cleared.routes.route(first, last)]
-            self._culprits[key] = next((
-                self._robot_at[node] for a, b in zip(route, route[1:])
+            self._culprits[key] = list({
+                self._robot_at[node]: None for a, b in reversed(list(zip(route, route[1:])))
                 for node in self.site.lock_set(a, b) if node in self._robot_at
-                and not lanes.reach.leads(first, b)), min(self._robot_at.values()))
-        return self._culprits[key]
+            }) or sorted(set(self._robot_at.values()))
+        return self._culprits.get(key, [])
 
     def why_closed(self, robot: str, place: str, after: str = '') -> str:
         """Return why a robot can handle no load at a place."""

@@ -10,7 +10,7 @@ appointment. It continues when none of these holds any more.
 from typing import Callable, Collection, Dict, Iterable, List, Mapping
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
-from robot_swarm_orch.coordinator.assignment.evacuation import name_at
+from robot_swarm_orch.coordinator.assignment.parking import aside
 from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
@@ -57,10 +57,9 @@ def has_lost_its_place(view: Availability, name: str) -> bool:
 def give_back_chargers(view: Availability, failed: Iterable[str]) -> List[object]:
     """Return the events that free the chargers kept for robots that will not get there."""
     state, site = view.state, view.site
-    return [events.RobotDiverted(name, name_at(site, view.node(name))) for name in failed
+    return [events.RobotDiverted(name, place) for name in failed
             if view.may_interrupt and not state.alarms and state.can_leave(name)
             and (charger := state.robots[name].parking) in site.chargers
             and view.node(name) not in (-1, site.places[charger].node)
             and (not state.robots[name].order_id or commands.is_loaded(state, name))
-            and name_at(site, view.node(name)) not in (
-                record.parking for record in state.robots.values())]
+            and (place := aside(view, name, is_urgent=True))]

@@ -17,6 +17,7 @@ A load that is to be set down and cannot go back to where it was goes to the nea
 
 from collections import Counter
 
+from robot_swarm_orch.coordinator.assignment.availability import summary
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state import events, saga
@@ -129,7 +130,7 @@ class DropPlaces:
                     return place, ''
         if order.leg_kind == OrderKind.CHARGE and not order.place('drop'):
             return '', OrderReason.NO_CHARGER()
-        return '', reasons[0]
+        return '', summary(reasons)
 
     def _drops(self, order):
         """Return where the present leg could end, by preference; '' stands for a place group."""
@@ -242,10 +243,11 @@ class DropPlaces:
         if order.place_group('drop'):
             choice, why_none = self._groups.choose(order, 'drop', chosen, why_not)
         else:
-            choice, why_none = next((
-                events.OrderRedirected(order.order_id, other, why_not)
-                for other in self._drops(order) if other != place and other not in chosen
-                and not view.why_no_drop(order, other)), None), why_not
+            others = {other: view.why_no_drop(order, other) for other in self._drops(order)
+                      if other != place and other not in chosen}
+            choice = next((events.OrderRedirected(order.order_id, other, why_not)
+                           for other, reason in others.items() if not reason), None)
+            why_none = summary([why_not, *filter(None, others.values())])
         if choice is None:
             return self._wait(order, why_none)
         if order.misses >= MISSES:  # going back and forth does not start the time-out again

@@ -4,9 +4,9 @@
 Takes an order from a robot that cannot start on it, before anything was touched.
 
 If the robot has no route, or is out of service, the order moves to an idle robot that can do it,
-and does not return for a while. Without such a robot it is released only if a person has to open
-the route, so that its robot does not wait in a lane. An order whose conveyor or dispenser is out
-of order frees its robot when other work is waiting.
+and does not return for a while. Without such a robot it is released if a person has to open the
+route, so that its robot works on, or parks. An order whose conveyor or dispenser is out of order
+frees its robot when other work is waiting.
 """
 
 from math import inf
@@ -19,12 +19,15 @@ from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
+from robot_swarm_orch.domain.reasons import Reason
+from robot_swarm_orch.types import OrderKind
 
 Move = Tuple[events.OrderReleased, OrderRecord, str]
 """The event that releases an order, the order, and the robot that gets it or ''."""
 
 _LOOK_S = 0.5
 _NO_ROUTE_S = 5.0        # so that a brief closure changes nothing
+_OUTAGE_S = 120.0        # a robot without other work waits this long for a door or a robot
 _TRY_AGAIN_S = 120.0     # a robot that gave an order up may get it again after this long
 _OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY)  # paused and manual robots keep their orders
 
@@ -63,14 +66,30 @@ class Reassignment:
             why = self._why_unable(order) or cut_off
             if not why:
                 continue
-            since_s = self._since_s[key] = before.get(key, now_s)
-            if now_s - since_s < _NO_ROUTE_S and self._view.is_working(order.robot):
+            self._since_s[key] = before.get(key, now_s)
+            waited_s = now_s - self._since_s[key]
+            is_in_vain = cut_off and self._drives_on(order)
+            if waited_s < _NO_ROUTE_S and self._view.is_working(order.robot) and not is_in_vain:
                 continue
             other = self._nearest(order, set(idle).difference(name for _, _, name in moves))
-            if other or cut_off:
+            if other or is_in_vain or cut_off and (
+                    waited_s >= _OUTAGE_S or self._is_by_operator(cut_off)
+                    or has_other_work(order.robot)):
                 self._gave_up_s[key] = now_s
                 moves.append((events.OrderReleased(*key, why), order, other))
         return moves
+
+    def _is_by_operator(self, cut_off: Reason) -> bool:
+        keeper = self._state.keeper
+        return bool(cut_off.part(OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF)
+                    and (keeper.shut_nodes or keeper.shut_edges))
+
+    def _drives_on(self, order: OrderRecord) -> bool:
+        """Return whether nothing would stop a robot on its way to the next place."""
+        view, pick = self._view, order.leg_kind == OrderKind.MOVE
+        place = view.site.places.get(order.place('pick' if pick else 'drop'))
+        return place is None or view.lanes(order.robot).reach.leads(
+            view.node(order.robot), place.node)
 
     def _why_unable(self, order: OrderRecord) -> str:
         """Return what keeps a robot from the next place of its order, or ''."""

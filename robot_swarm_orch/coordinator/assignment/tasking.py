@@ -91,6 +91,7 @@ class Tasking:
         self._stations = frozenset(parts.site.stations)
         self._held = set()  # waiting orders whose drop place can't be used
         self._call = None
+        self.detained = {}  # loaded robot -> why it is parked instead of delivering
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
@@ -215,7 +216,7 @@ class Tasking:
         changing = {event.order_id for event in decided}
         decided += [event for event in hand_overs(self._forecast, self.rules)
                     if event.order_id not in changing]
-        detained = self._detained()
+        detained = self.detained = self._detained()
         settled = [robot for robot in idle if robot.name not in state.pauses.newcomers]
         decided += self._plan_charging(settled, detained)
         given, about = self._reassign(idle)
