@@ -109,7 +109,8 @@ def slots(value):
 
 def test_a_value_of_the_wrong_type_anywhere_is_a_config_error(monkeypatch):
     tour = load_scenario(TOUR)
-    monkeypatch.setattr('robot_swarm_orch.sim.scenarios.loading.load_site', lambda _: tour.site)
+    monkeypatch.setattr('robot_swarm_orch.sim.scenarios.parse_sites.load_site',
+                        lambda _: tour.site)
     given = {**tour.to_dict(), 'robot': {'horizon': 8, 'tools': ['scan']}}
     for container, key in list(slots(given)):
         before = container[key]
