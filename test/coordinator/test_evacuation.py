@@ -34,6 +34,11 @@ def test_a_robot_goes_to_the_nearest_refuge_by_the_streets():
     assert a_floor()('c4') == ['c4', 'c5', 'c6', 'b6']
 
 
+def test_the_refuge_is_chosen_by_time_and_not_by_distance():
+    slow = [[*edge, 'twoway', 0.1] if edge == ['c1', 'b1'] else edge for edge in EDGES]
+    assert a_floor(edges=slow)('c2')[-1] == 'b6'
+
+
 def test_who_is_in_a_refuge_stays_there():
     assert a_floor()('b1') == ['b1']
 
