@@ -35,7 +35,7 @@ def test_a_robot_goes_to_the_nearest_refuge_by_the_streets():
 
 
 def test_the_refuge_is_chosen_by_time_and_not_by_distance():
-    slow = [[*edge, 'twoway', 0.1] if edge == ['c1', 'b1'] else edge for edge in EDGES]
+    slow = [[*edge, 'both', 0.1] if edge == ['c1', 'b1'] else edge for edge in EDGES]
     assert a_floor(edges=slow)('c2')[-1] == 'b6'
 
 

@@ -109,6 +109,8 @@ class DropPlaces:
     def look_again(self, orders):
         """Return (those that could begin now, events about the others) of orders that are held."""
         free, round_ = [], Round()
+        if orders and not self._view.is_uniform and not self._view.regions():
+            return [], []  # nothing is known of what robots can reach
         # Only as many are let go as a place group has places, so the most urgent come first.
         for order in sorted(orders, key=lambda order: -order.priority * bool(order.place_groups)):
             why_not = self._drop_for(order, round_)[1]
@@ -121,6 +123,8 @@ class DropPlaces:
 
     def _drop_for(self, order, round_):
         """Return (the first last place of a waiting order that a robot can use, why none)."""
+        if order.only_robot in self._view.out_of_service:  # it waits for that robot first
+            return '', ''
         robots = not self._view.is_uniform and self._rules.equipped(order) or ['']
         reasons = []
         for place in self._drops(order):

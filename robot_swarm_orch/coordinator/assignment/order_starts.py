@@ -2,10 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a waiting order asks of a robot, and the events that start it."""
 
+from dataclasses import replace
 from itertools import takewhile
 from math import inf
-from typing import Callable, Dict, FrozenSet, Iterable, List, Optional, Sequence
+from typing import Callable, Dict, FrozenSet, Iterable, Iterator, List, Optional, Sequence
 
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
@@ -13,18 +15,17 @@ from robot_swarm_orch.coordinator.assignment.place_groups import group_pick
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Leg, OrderKind
 
 
 class OrderStarts:
     """Translates orders for the allocator, and its choices into events."""
 
-    def __init__(self, site: Site, energy: Energy, dead_ends: DeadEndLimits,
+    def __init__(self, view: Availability, energy: Energy, dead_ends: DeadEndLimits,
                  command: Callable[[str, int, str, str], events.CommandSent]):
         """Take command(robot, kind, place, order_id), which makes the event of a command."""
-        self._site, self._energy, self._dead_ends = site, energy, dead_ends
-        self._command = command
+        self._site, self._energy, self._dead_ends = view.site, energy, dead_ends
+        self._view, self._command = view, command
         self.unable: Dict[str, FrozenSet[str]] = {}  # by order id; see `Lane.unable`
 
     def exclude(self, order_id: str, robots: FrozenSet[str]) -> None:
@@ -66,21 +67,24 @@ class OrderStarts:
         return self._nodes_along(legs_of(order)[order.leg:])
 
     def _nodes_along(self, legs: Iterable[Leg]) -> List[int]:
-        """Return the nodes of some legs; the middle place of a place group stands for it."""
-        found = (self._nodes_named(name) for leg in legs for name in (leg.pick, leg.drop) if name)
-        return [nodes[len(nodes) // 2] for nodes in found if nodes]
+        """Return the nodes of some legs; of each stop, its first place that can be reached."""
+        return [self._site.places[next((
+            name for name in names if not self._view.why_unreachable('', name)), names[0])].node
+            for leg in legs for names in self._stops(leg) if names]
 
-    def _nodes_named(self, name: str) -> List[int]:
-        places = self._site.places
-        return [places[one].node for one in self._site.place_groups.get(name, (name,))
-                if one in places]
+    def _stops(self, leg: Leg) -> Iterator[List[str]]:
+        """Yield the places of a leg's pick and drop; those of a group begin at its middle."""
+        for names in ((leg.pick,), (leg.drop, *leg.alternates)):
+            if group := self._site.place_groups.get(names[0]):
+                names = (*group[len(group) // 2:], *group[:len(group) // 2])
+            yield [name for name in names if name in self._site.places]
 
     def _kinds(self, order: OrderRecord, legs: Sequence[Leg]) -> Optional[FrozenSet[str]]:
         """Return the kinds of robots that may be at one of the places of each stop."""
         site = self._site
-        names = [stop for leg in legs for stop in ((leg.pick,), (leg.drop, *leg.alternates))]
-        names[0] = (order.source or legs[0].pick,)
-        stops = [[node for name in stop for node in self._nodes_named(name)] for stop in names]
+        stops = [[site.places[name].node for name in names]
+                 for leg in (replace(legs[0], pick=order.source or legs[0].pick), *legs[1:])
+                 for names in self._stops(leg)]
         allowed = [frozenset().union(*(site.only[node] for node in nodes)) for nodes in stops
                    if nodes and all(node in site.only for node in nodes)]
         return frozenset.intersection(*allowed) if allowed else None

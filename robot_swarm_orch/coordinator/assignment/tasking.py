@@ -72,7 +72,7 @@ class Tasking:
         self.bids = BidBook(term, parts.config.bid_period_s)
         self._loads, self._dead_ends = LoadClaims(state), DeadEndLimits(view)
         self._groups = PlaceGroups(view, self._loads)
-        self._starts = OrderStarts(parts.site, self._energy, self._dead_ends, command)
+        self._starts = OrderStarts(view, self._energy, self._dead_ends, command)
         self._backlog = Backlog(self._starts.lane_of, pick_nodes=self._groups.pick_nodes)
         self._appointments = Appointments(view, self._starts, self._backlog)
         self.rules = Eligibility(self._forecast, self.charging, self.bids, self._starts,

@@ -139,12 +139,15 @@ class ConsumptionMeter:
 
     def _measure_pace(self, last: Report, report: Report, gap_s: float, site: Site) -> None:
         speed_mps = abs(report.speed_mps)
-        if speed_mps <= STILL_MPS or abs(speed_mps - abs(last.speed_mps)) > _STEADY * speed_mps:
+        if speed_mps <= STILL_MPS:
             return
-        limits = [site.speed_mps(*lane) for lane in zip(report.held, report.held[1:])]
-        self._slowness = min(self._slowness, min([self._speed_mps, *limits]) / speed_mps
-                             if speed_mps < self._speed_mps else self._speed_mps / speed_mps)
-        self._cruise_s += gap_s
+        # On short lanes only a crawl is steady, but a robot is no slower than it was seen to be.
+        self._slowness = min(self._slowness, max(1.0, self._speed_mps / speed_mps))
+        if abs(speed_mps - abs(last.speed_mps)) <= _STEADY * speed_mps:
+            limits = [site.speed_mps(*lane) for lane in zip(report.held, report.held[1:])]
+            self._slowness = min(self._slowness, min([self._speed_mps, *limits]) / speed_mps
+                                 if speed_mps < self._speed_mps else self._speed_mps / speed_mps)
+            self._cruise_s += gap_s
         if self._cruise_s >= _CRUISE_S:
             self.consumption = self.consumption._replace(pace=_pace(self._slowness))
 

@@ -77,6 +77,8 @@ class Forecast:
         if not self.chargers:
             return nan
         use, spare = self.view.consumption(robot), battery - self._config.battery_reserve
+        if not self.chargers_of(robot):  # there is no queue to keep charge for
+            return (spare + 0.5 * self._config.battery_reserve) / use.route
         if not self.health.is_full(robot, battery):
             return (spare - self.queueing(robot)) / use.route
         return spare / use.route * (1.0 if use.is_measured else UNMEASURED)
