@@ -7,8 +7,9 @@ from dataclasses import replace
 import pytest
 from recovery_rig import DEAD, FailingFleet, OTHER, SITE
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.types import Cancellation, Drain, Pause, SlotWord
+from robot_swarm_orch.types import Cancellation, Drain, Order, OrderKind, Pause, SlotWord
 
 BACK, AWAY, STAYS = ('moved', 'park_3'), ('removed', ''), ('unmoved', '')
 AT_BIN = 'moved', 'bin'
@@ -67,6 +68,28 @@ def test_the_answers_decide_the_order_and_the_stock(state, answers, steps, resul
         STAYS: nodes, AWAY: set(), BACK: {SITE.node_named('park_3')}}[answers[:2]]
     if 'gone' in answers:
         assert OrderReason.read(fleet.state.order('a').reason).code is OrderReason.LOAD_MISSING
+
+
+@pytest.mark.parametrize('answer, result', [('done', State.DONE), ('not_done', State.WAITING)])
+def test_an_interrupted_action_is_repeated_only_if_it_was_not_done(answer, result):
+    fleet = FailingFleet()
+    fleet.leader.submit(fleet.clock(), Order('a', 't', OrderKind.ACT, '', 'shelf', robot=DEAD,
+                                             work=Work('label')))
+    fleet.cluster.until(lambda: fleet.state_of('a') == State.ACTING)
+    fleet.cluster.kill_robot(DEAD)
+    fleet.until_incident('offline')
+    assert fleet.recover(*STAYS, answer) == 'clear settle'
+    assert fleet.state_of('a') == result
+
+
+def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet):
+    fleet.push(None)
+    fleet.recover(*AWAY, 'on_robot')
+    assert fleet.plan().incidents[0].needs_person
+    fleet.push('park_3')
+    fleet.cluster.restart_robot(DEAD)
+    assert fleet.recover(*BACK, 'on_robot') == 'settle enrol resume'
+    fleet.until_done('a')
 
 
 def test_a_robot_that_was_pushed_and_switched_on_delivers_its_load(fleet):

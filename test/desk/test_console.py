@@ -184,8 +184,8 @@ def test_a_page_opens_at_its_top_and_a_small_fleet_is_named_on_the_map(desk):
 
 
 def test_the_dialogs_fit_and_are_accessible(desk):
-    for call in ('alarm()', "close('aisle_03', 'aisle_03')", "settle('r001')", "strand('r001')",
-                 "enrol('r009')", "unload('r001')", "occupy('storage_03_1_01')"):
+    for call in ('alarm()', "close('aisle_03', 'aisle_03')", "enrol('r009')",
+                 "occupy('storage_03_1_01')"):
         desk.evaluate(f'void desk.acts.{call}')
         assert_usable(desk)
         press(desk.get_by_role('dialog'), 'Back')

@@ -68,7 +68,7 @@ def test_a_robot_behind_a_silent_one_says_so_and_what_to_do():
                 waits=(waits('r1', 4, 'r2'),), silent_s={'r2': 12.1})
     assert text.startswith('r1 is waiting for r2 to clear n4; r2 has been offline for 12 s and '
                            'is marked as lost; its nodes stay reserved; check its power')
-    assert '`swarm clear r2 --site row`' in text
+    assert '`swarm recover r2 --site row`' in text
 
 
 @pytest.mark.parametrize('kind, words', [
