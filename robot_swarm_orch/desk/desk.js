@@ -345,7 +345,8 @@ export class Desk {
     const place = choice?.place ?? (load?.state === 'gone' ? null : load?.place);
     const marked = this.side?.marked ?? -1;
     return {
-      chosen: marked < 0 ? chosen : null, place: marked < 0 && place ? floor.find(place) : marked,
+      chosen: marked < 0 && chosen && !this.incidents.isAway(chosen.name) ? chosen : null,
+      place: marked < 0 && place ? floor.find(place) : marked,
       way: this.wayOf(chosen), chain: this.chain(),
       overlay: { key: `${closures.changes} ${past.isPast || stock.changes}`, blocks: closures.blocks,
         paused: closures.paused, occupied: past.isPast ? null : stock.occupied },

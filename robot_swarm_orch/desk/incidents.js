@@ -14,6 +14,8 @@ import { Poll } from './poll.js';
  */
 
 const PERIOD_MS = 1500;
+/** The reasons of an order that another robot holds up. */
+const HELD_UP = ['place_obstructed', 'robot_in_the_way', 'order_is_stuck'];
 
 export class Incidents {
   /** @param {import('./desk.js').Desk} desk */
@@ -46,6 +48,12 @@ export class Incidents {
   ofOrder({ order_id: id, robot }) {
     const incident = this.of(robot);
     return id && incident?.order_id === id ? incident : undefined;
+  }
+
+  /** The incident that a reason blames, or one nested in it. @param {any} reason @returns {Incident | undefined} */
+  behind(reason) {
+    return (HELD_UP.includes(reason?.code) && this.of(reason.arguments?.robot))
+      || Object.values(reason?.arguments ?? {}).map((part) => this.behind(part)).find(Boolean);
   }
 
   /** Whether a robot has left the floor. @param {string} robot */

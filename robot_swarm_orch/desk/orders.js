@@ -8,7 +8,7 @@ import { retrying } from './order_ids.js';
  * The orders that live, and the last that ended: read once, then followed by their events.
  *
  * @typedef {{order_id: string, state: string, robot: string | null, reason: string, priority: number,
- *   reason_code: string, operator_reason: string,
+ *   reason_code: string, reason_arguments?: object, operator_reason: string,
  *   deadline: string | null, missed_deadline: boolean, leg: number, legs: number, index: number,
  *   wait?: number | null, kind?: string | null, load_id?: string | null, pick?: string | null,
  *   drop?: string | null, client?: string | null, group?: string | null, accepted_at?: string | null,

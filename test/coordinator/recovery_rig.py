@@ -23,7 +23,8 @@ DEAD, OTHER = 'r001', 'r002'
 class FailingFleet(VirtualFleet):
     """Two robots and three coordinators, with all invariant checkers of the simulator."""
 
-    site, options = SITE, {'robot': RobotConfig(scan_required=False), 'scans': False}
+    site = SITE
+    options = {'robot': RobotConfig(scan_required=False, tools=('label',)), 'scans': False}
 
     @property
     def leader(self):

@@ -272,6 +272,24 @@ def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, m
     served.until(lambda: (Mode.AUTOMATIC, Reason.NONE) in reported)
 
 
+def test_an_order_that_a_dead_robot_holds_up_leads_to_its_recovery(page, fresh):
+    open_desk(page, fresh)
+    shelf = HALL.storage[3]
+    order(page, kind='go', drop=shelf, robot=DEAD)
+
+    def die_there():
+        if HALL.places[shelf].node in robot(fresh, DEAD).report.held:
+            fresh.fleet.cluster.kill_robot(DEAD)
+        return fresh.state().robots[DEAD].lost
+    fresh.until(die_there)
+    held = order(page, kind='move', pick=shelf, drop=HALL.stations[0])
+    page.evaluate("desk.router.go('orders', '~attention')")
+    expect(page.get_by_role('link', name=held)).to_be_visible()
+    choose(page, held)
+    press(page, f'Recover {DEAD}')
+    expect(page.locator('#recovery')).to_contain_text(f'Where is {DEAD} now?')
+
+
 def test_an_uncertain_pose_is_not_shown_as_offline_and_an_operator_learns_who_may_act(page):
     with ServedFleet(1, local_role='operator') as served:
         world = served.fleet.cluster.world

@@ -67,7 +67,8 @@ export function stateLabel(desk, order) {
 
 /** @param {Desk} desk @param {Order} order */
 export function needsPerson(desk, order) {
-  return !ENDED.has(order.state) && Boolean(order.wait || order.state === 'in_doubt' || desk.incidents.ofOrder(order));
+  return !ENDED.has(order.state) && Boolean(order.wait || order.state === 'in_doubt' || desk.incidents.ofOrder(order)
+    || desk.incidents.behind({ code: order.reason_code, arguments: order.reason_arguments }));
 }
 
 /** @param {Desk} desk @param {Order} order */
