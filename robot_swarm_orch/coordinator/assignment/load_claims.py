@@ -4,8 +4,8 @@
 Keeps two orders from picking the same load.
 
 An order means a certain load if it has a `load_id`, or picks from a slot that is known to hold
-one. A second order for it waits while the first is under way. If the first delivers it, the second
-finds it gone. Nothing is known of other loads: whoever orders a pick says that there is one.
+one. A second order for it waits while the first is under way. Unless the first puts it back, the
+second finds it gone. Nothing is known of other loads: whoever orders a pick says there is one.
 """
 
 from collections import Counter
@@ -14,7 +14,8 @@ from typing import Dict, Mapping, Set, Tuple
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.legs import legs_of
-from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.loads import LoadState
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import OrderKind
 from robot_swarm_orch.util.bounded_dict import BoundedDict
@@ -34,29 +35,36 @@ class LoadClaims:
         self.named: Counter[str] = Counter()
         self._names: Dict[str, Set[str]] = {}  # order id -> the load ids that it has yet to pick
         self._claims: Dict[Claim, Tuple[str, int, str]] = {}  # -> order id, its leg and its pick
-        # Claim -> the order that delivered that load last, from which place, and when.
-        self._taken: BoundedDict[Claim, Tuple[str, str, int]] = BoundedDict(_REMEMBERED)
+        # (claim, place) -> the order that took that load away from there, and when.
+        self._taken: BoundedDict[Tuple[Claim, str], Tuple[str, int]] = BoundedDict(_REMEMBERED)
         for order in state.ended.newest():
             if order.state == saga.State.DONE and order.load_of_leg:
-                self._taken['load', order.load_of_leg] = (
-                    order.order_id, order.place('pick'), order.changed_ms)
-        for order_id in state.live:
-            self.applied(order_id)
+                claim = 'load', order.load_of_leg
+                self._taken[claim, order.place('pick')] = order.order_id, order.changed_ms
+                self._taken.pop((claim, order.place('drop')), None)
+        self.applied(Effects(orders=list(state.live)))
 
-    def applied(self, order_id: str) -> None:
-        """Follow a change of an order."""
-        order = self._state.order(order_id)
-        assert order is not None
-        self._count_names(order)
-        is_engaged = order_id in self._state.engaged
-        for claim in [key for key, (owner, _, _) in self._claims.items() if owner == order_id]:
-            _, leg, pick = self._claims[claim]
-            if order.state == saga.State.DONE or order.leg > leg:
-                self._taken[claim] = order_id, pick, order.changed_ms
-            if not is_engaged or order.leg > leg or order.place('pick') != pick:
-                del self._claims[claim]
+    def applied(self, effects: Effects) -> None:
+        """Follow an entry of the log."""
+        for order in filter(None, map(self._state.order, effects.orders)):
+            self._count_names(order)
+            self._follow(order)
+        for move in effects.moves:
+            if move.robot and move.state in (LoadState.STANDS, LoadState.STRANDED):
+                self._taken.pop((('load', move.load_id), move.place), None)
+
+    def _follow(self, order: OrderRecord) -> None:
+        order_id, pick = order.order_id, order.place('pick')
+        is_engaged, step = order_id in self._state.engaged, (order_id, order.leg, pick)
         for claim in self.claims_of(order) if is_engaged else ():
-            self._claims.setdefault(claim, (order_id, order.leg, order.place('pick')))
+            if self._claims.get(claim, step)[0] == order_id:
+                self._claims[claim] = step
+        for claim in [key for key, (owner, _, _) in self._claims.items() if owner == order_id]:
+            if not is_engaged or self._claims[claim] != step:
+                del self._claims[claim]
+            elif order.state in saga.CARRYING and (
+                    claim[0] == 'load' or self._taken.get((claim, pick), ('',))[0] != order_id):
+                self._taken[claim, pick] = order_id, order.changed_ms
 
     def _count_names(self, order: OrderRecord) -> None:
         for name in self._names.pop(order.order_id, ()):
@@ -85,9 +93,9 @@ class LoadClaims:
             owner = beginning.get(claim) or self._claims.get(claim, ('',))[0]
             if owner not in ('', order.order_id):
                 return OrderReason.LOAD_CLAIMED(place=pick or order.present.pick, order=owner)
-            owner, place, taken_ms = self._taken.get(claim, ('', '', -1))
+            owner, taken_ms = self._taken.get((claim, pick), ('', -1))
             # An order that came afterwards, or is meant for later, is for the next load there.
-            if (place == pick and taken_ms >= order.placed_ms and owner != order.order_id
+            if (taken_ms >= order.placed_ms and owner != order.order_id
                     and pick not in self._state.slots.loads
                     and not (order.after or order.not_before_s or order.appointment_s)):
                 return OrderReason.LOAD_TAKEN(place=pick, order=owner)

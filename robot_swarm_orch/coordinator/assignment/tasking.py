@@ -98,9 +98,9 @@ class Tasking:
 
     def applied(self, effects) -> None:
         """Follow what an entry of the log did to orders (records.Effects)."""
+        self._loads.applied(effects)
         for order_id in effects.orders:
             self._view.stays.applied(order_id)
-            self._loads.applied(order_id)
             self._drop_places.applied(order_id)
             if order_id in self._state.waiting:
                 self._put(self._state.live[order_id])
