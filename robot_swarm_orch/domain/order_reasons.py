@@ -269,7 +269,8 @@ class OrderReason(Bar):
 STRANDED = OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED, OrderReason.LOAD_LEFT
 """The codes of an order whose load a person took off its robot."""
 
-NEEDS_RECOVERY = OrderReason.ROBOT_IN_THE_WAY, OrderReason.ORDER_IS_STUCK
+NEEDS_RECOVERY = (OrderReason.ROBOT_IN_THE_WAY, OrderReason.PLACE_OBSTRUCTED,
+                  OrderReason.ORDER_IS_STUCK)
 """The codes of an order that waits until a person has recovered a robot."""
 
 

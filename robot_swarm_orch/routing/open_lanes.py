@@ -8,7 +8,7 @@ from which no large component can be reached, such as a one-way aisle before a b
 """
 
 from functools import cached_property
-from typing import Dict, FrozenSet, Iterator
+from typing import Dict, FrozenSet, Iterable, Iterator
 
 import numpy as np
 from robot_swarm_orch.routing.move_graph import Lane
@@ -22,8 +22,11 @@ _LARGE_NODES, _LARGE_OF_SITE, _LARGE_OF_LARGEST = 5, 0.2, 0.5
 class OpenLanes:
     """One set of open lanes; answers are computed when first needed."""
 
-    def __init__(self, node_count: int, lanes: np.ndarray):
-        """Take the open lanes, as rows (from, to)."""
+    def __init__(self, node_count: int, lanes: np.ndarray,
+                 closed_ways: FrozenSet[Lane] = frozenset()):
+        """Take the open lanes, as rows (from, to), and optionally the others."""
+        self.closed_ways = closed_ways
+        self._targets: Dict[int, np.ndarray] = {}
         self._back = csr_matrix((np.ones(len(lanes)), (lanes[:, 1], lanes[:, 0])),
                                 shape=(node_count, node_count))
         self._used = len(np.unique(lanes))
@@ -33,22 +36,47 @@ class OpenLanes:
     def _component(self) -> np.ndarray:
         return connected_components(self._back, connection='strong')[1]
 
+    @cached_property
+    def sizes(self) -> np.ndarray:
+        """Return the size of each node's component."""
+        return np.bincount(self._component)[self._component]
+
+    def component(self, node: int) -> int:
+        """Return the number of a node's component."""
+        return int(self._component.item(node))
+
+    def targets(self, start: int) -> np.ndarray:
+        """Return for each node whether a route leads there from a start."""
+        component = self.component(start)
+        if component not in self._targets:
+            self._targets[component] = _reached(self._back.T, [start])
+        return self._targets[component]
+
+    def leads(self, start: int, goal: int) -> bool:
+        """Return whether a route leads from one node to another."""
+        return bool(self.targets(start)[goal])
+
+    def sources(self, goals: Iterable[int]) -> np.ndarray:
+        """Return for each node whether a route leads from there to one of some goals."""
+        return _reached(self._back, goals)
+
+    def leads_on(self, least: float) -> np.ndarray:
+        """Return for each node whether a route leads to a component of at least some size."""
+        return self.sources(np.flatnonzero(self.sizes >= least).tolist())
+
     def cut_off_from(self, goal: int) -> FrozenSet[int]:
         """Return the nodes from which no route leads to a goal."""
-        component = self._component.item(goal)
+        component = self.component(goal)
         if component not in self._cut_off:
-            is_cut_off = np.ones(len(self._component), dtype=bool)
-            is_cut_off[breadth_first_order(self._back, goal, return_predecessors=False)] = False
-            self._cut_off[component] = frozenset(np.flatnonzero(is_cut_off).tolist())
+            self._cut_off[component] = frozenset(np.flatnonzero(~self.sources([goal])).tolist())
         return self._cut_off[component]
 
     @cached_property
     def traps(self) -> FrozenSet[int]:
         """Return the traps; there are none if no large component is left."""
-        _, firsts, sizes = np.unique(self._component, return_index=True, return_counts=True)
-        least = max(_LARGE_NODES, _LARGE_OF_SITE * self._used, _LARGE_OF_LARGEST * sizes.max())
-        cut_off = [self.cut_off_from(node) for node in firsts[sizes >= least].tolist()]
-        return cut_off[0].intersection(*cut_off[1:]) if cut_off else frozenset()
+        safe = self.leads_on(max(_LARGE_NODES, _LARGE_OF_SITE * self._used,
+                                 _LARGE_OF_LARGEST * self.sizes.max()))
+        return frozenset(np.flatnonzero(~safe).tolist() if safe.any() else ())
 
     def route(self, node: int, goal: int) -> Iterator[Lane]:
         """Yield the fewest lanes that lead from a node to a goal; none if it is cut off."""
@@ -56,3 +84,11 @@ class OpenLanes:
         while (after := following.item(node)) >= 0:
             yield node, after
             node = after
+
+
+def _reached(graph: csr_matrix, starts: Iterable[int]) -> np.ndarray:
+    reached = np.zeros(graph.shape[0], dtype=bool)
+    for start in starts:
+        if not reached[start]:
+            reached[breadth_first_order(graph, start, return_predecessors=False)] = True
+    return reached

@@ -94,6 +94,34 @@ def test_the_nearest_robot_is_that_by_open_lanes():
             for events in ([], [{'block': 'b2-b1'}])] == ['r1', 'r2']
 
 
+@pytest.mark.parametrize('event', [
+    {'clear': {'robot': 'r2', 'occupied': ['T_n']}}, {'pause': 'fleet'},
+    {'kill': 'leader', 'for_s': 1}], ids=['cleared', 'fleet_paused', 'new_leader'])
+def test_an_order_goes_on_waiting_for_a_recovery(event):
+    orders = run(
+        hall('T@t3 R2@t4 P3@b4'), 61, {'r1': 'P3', 'r2': 'T'}, [move('a', 'R2', 'T', at_s=10)],
+        [{'at_s': 1, 'kill': 'r2'}, {'at_s': 15, **event}],
+        [{'order': 'a', 'state': 'accepted', 'from_s': 60}], coordinator={'drop_wait_s': 5})
+    assert not any(robot for _, _, robot in orders['a'].history)
+
+
+def test_an_outage_of_all_robots_sends_no_load_to_its_alternate():
+    run(hall('S@t3 T@b1 R2@t4 P1@b0'), 90, {'r1': 'R2', 'r2': 'T'},
+        [move('a', 'R2', 'T', alternates=['S'])],
+        [{'at_s': 2, 'disconnect': 'r2', 'for_s': 14},
+         {'at_s': 5, 'disconnect': 'r1', 'for_s': 9}],
+        [{'robot': 'r1', 'at': 'T'}])
+
+
+def test_many_orders_that_are_cut_off_do_not_delay_one_that_is_possible():
+    cut_off = [move(f'a{number}', 'S', 'T', at_s=8) for number in range(100)]
+    run(hall('S@t1 T@t3 P3@b4'), 10, {'r1': 'P3', 'r2': 'T'},
+        [*cut_off, {'order_id': 'b', 'kind': 'go', 'drop': 'S', 'at_s': 8.5}],
+        [{'at_s': 1, 'kill': 'r2'}],
+        [{'order': 'b', 'state': 'assigned'},
+         *({'order': order['order_id'], 'state': 'accepted'} for order in cut_off)])
+
+
 # Chargers, parking places and place groups
 
 def test_a_robot_whose_own_charger_is_blocked_uses_that_of_another():
@@ -126,6 +154,7 @@ def test_a_load_avoids_the_station_of_a_group_where_a_robot_waits_for_a_person(s
 
 # Starvation, appointments and time-outs
 
+@pytest.mark.extended
 def test_a_stream_of_high_priorities_starves_no_order():
     high = [move(f'h{number}', *('TS', 'ST')[number % 2], priority=200, at_s=20 * number)
             for number in range(30)]
@@ -151,6 +180,22 @@ def test_one_robot_keeps_two_close_appointments_by_being_early():
         expect=[{'state': 'done', 'by_s': 200}])
 
 
+@pytest.mark.extended
+def test_a_loaded_robot_does_not_wait_while_the_next_appointment_needs_it():
+    run(loop('S@t1 T@t3 R@b1 P1@b0 P2@t2'), 321, {'r1': 'P1'},
+        [move('a', 'R', 'S', appointment=300), {'kind': 'go', 'drop': 'T', 'appointment': 320}],
+        expect=[{'state': 'done', 'by_s': 320}])
+
+
+def test_the_appointment_of_a_paused_robot_does_not_hurry_another_robot():
+    run(loop('S@t1 T@t3 P1@b0 P2@b1'), 151, {'r1': 'P1', 'r2': 'P2'},
+        [{'kind': 'go', 'drop': 'S', 'appointment': 150},
+         {'order_id': 'b', 'kind': 'go', 'drop': 'T', 'appointment': 9, 'robot': 'r2', 'at_s': 2}],
+        [{'pause': 'r2'}],
+        [{'order': 'b', 'state': 'any'}, {'robot': 'r1', 'at': 'S', 'from_s': 149}])
+
+
+@pytest.mark.extended
 def test_a_trip_to_the_charger_does_not_start_a_confirmation_time_out_again():
     orders = run(
         hall('S@b0 C@b1'), 330, {'r1': ('S', 0.6)},
@@ -173,6 +218,13 @@ def test_two_orders_do_not_pick_the_same_load(pick, load):
         coordinator={'drop_wait_s': 5})
     assert not any(robot for _, _, robot in orders['b'].history)
     assert 'order a has already taken the load' in orders['b'].why
+
+
+def test_a_new_leader_knows_that_the_load_of_a_held_order_is_gone():
+    run(hall('R@b1 S@t1 T@t3 P1@b0 P2@b3'), 90, {'r1': 'P1', 'r2': 'P2'},
+        [move('a', 'R', 'S', at_s=2), move('b', 'R', 'T', at_s=3)],
+        [{'occupy': 'R'}, {'at_s': 22, 'kill': 'leader', 'for_s': 1}],
+        [{'order': 'b', 'state': 'failed'}], coordinator={'drop_wait_s': 5})
 
 
 def test_the_second_order_for_a_load_gets_it_if_the_first_is_cancelled():

@@ -40,13 +40,14 @@ def is_trap(node, closed, ways):
 def test_an_open_way_leads_where_a_walk_does(closed, starts, robots_at):
     ways = {(a, SITE.successors[a][0]) for a in starts}
     reach = Reachability(SITE).without(closed, ways)
+    leads_on = reach.leads_on(int(0.05 * SITE.real_count) + 1)
     walks = [walk(start, closed, ways) for start in robots_at]
     for goal in range(0, SITE.real_count, 7):
         assert [reach.leads(start, goal) for start in robots_at] == [
             goal in reached for reached in walks]
-        assert reach.leads_on[goal] != is_trap(goal, closed, ways)
+        assert leads_on[goal] != is_trap(goal, closed, ways)
         assert reach.sources([goal])[robots_at].tolist() == [goal in reached for reached in walks]
-    assert reach.without((), ()).targets(0)[:SITE.real_count].all()
+    assert Reachability(SITE).without((), ()).targets(0)[:SITE.real_count].all()
 
 
 @pytest.fixture

@@ -9,16 +9,17 @@ asks here, and is made again when its answer turns into a reason.
 """
 
 from collections import defaultdict
+from functools import lru_cache
 from math import inf
 from typing import (
     Any, Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Sequence, Tuple)
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
-from robot_swarm_orch.coordinator.assignment.open_lanes import lanes_barred, OpenLanes
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
+from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.types import Nodes
@@ -29,14 +30,23 @@ SWAP_S = 15.0
 _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
 _SUMMARY_MAX = 170  # characters, so that it fits into a status with what is said around it
 
-Region = Tuple[OpenLanes, int]
+Region = Tuple[TypeLanes, int]
 """Shared by the robots that can reach the same places."""
 
 
-def summary(reasons: Sequence[str]) -> str:
-    """Return the first of the reasons against all options, and a further robot to recover."""
-    if len(reasons) == 1:
-        return reasons[0]
+def why_none(reasons: Iterable[str]) -> str:
+    """Return why none of some options will do, given the reason against each; '' if one will."""
+    found = []
+    for reason in reasons:
+        if not reason:
+            return ''
+        found.append(reason)
+    return _summary(*dict.fromkeys(found)) if len(found) > 1 else next(iter(found), '')
+
+
+@lru_cache(maxsize=1024)
+def _summary(*reasons: str) -> str:
+    """Return the first reason, and a further robot to recover or place to open."""
     read = [OrderReason.read(reason) for reason in reasons]
     first = next((one for one in read if not one.part(OrderReason.PLACE_FORBIDDEN)), read[0])
     named = {part.args.get('robot') for part in first.parts()}
@@ -68,9 +78,10 @@ class Availability(RobotFacts):
         self._shut: Lanes = frozenset()            # closed by operators
         self._sighted: Lanes = frozenset()         # where robots have seen obstacles
         self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
-        self._lanes: Dict[Tuple[Optional[str], bool, bool], OpenLanes] = {}
-        self._culprits: Dict[Tuple[OpenLanes, int, int], List[str]] = {}
-        self._regions: Optional[Dict[Region, List[str]]] = None
+        self._lanes: Dict[Tuple[Optional[str], bool, bool], TypeLanes] = {}
+        self._reasons: Dict[Tuple[TypeLanes, int, str], str] = {}
+        self._rests: Dict[Region, FrozenSet[int]] = {}
+        self._regions: Optional[List[List[str]]] = None
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],
                out_of_order: Mapping[str, str], may_interrupt: bool) -> None:
@@ -78,18 +89,16 @@ class Availability(RobotFacts):
         self._observe(now_s, now_ms)
         self.out_of_order, self.may_interrupt, self._regions = out_of_order, may_interrupt, None
         keeper = self.state.keeper
-        floor = (frozenset(closed).union(keeper.shut_nodes, keeper.blocked),
+        floor = (frozenset(closed).union(keeper.shut_nodes),
                  frozenset(keeper.shut_edges), self.parts.floor.barred(now_s, self.site),
                  self._obstacles())
         if floor != (self._nodes, self._shut, self._sighted, self._robot_at):
             self._nodes, self._shut, self._sighted, self._robot_at = floor
-            self._lanes, self._culprits = {}, {}
+            self._lanes, self._reasons, self._rests = {}, {}, {}
 
     def _obstacles(self) -> Dict[int, str]:
-        """Return the robot out of service at each node; none if the whole fleet has stopped."""
+        """Return the robot out of service at each node, also one that was cleared."""
         keeper = self.state.keeper
-        if len(self.out_of_service) == len(self.state.robots):
-            return {}
         robot_at = {node: name for name in self.out_of_service
                     for number in [keeper.numbers[name]]
                     for node in (*keeper.owned[number], *keeper.awaited.get(number, ()))}
@@ -98,7 +107,8 @@ class Availability(RobotFacts):
             inside = {name for node, name in robot_at.items() if node in area.nodes}
             if 0 < area.robots_max <= len(inside):
                 filled.update(dict.fromkeys(area.nodes, min(inside)))
-        return {**filled, **robot_at}
+        return {**filled, **robot_at,
+                **{node: keeper.names[number] for node, number in keeper.blocked.items()}}
 
     # Lanes
 
@@ -108,7 +118,7 @@ class Availability(RobotFacts):
         return not (self._has_types or self._nodes or self._shut or self._sighted
                     or self._robot_at)
 
-    def lanes(self, robot: str, sightings: bool = True, robots: bool = True) -> OpenLanes:
+    def lanes(self, robot: str, sightings: bool = True, robots: bool = True) -> TypeLanes:
         """Return the lanes that are open to a robot, optionally ignoring one kind of obstacle."""
         kind = self.kind(robot) if robot and self._has_types else None
         key = kind, sightings and bool(self._sighted), robots and bool(self._robot_at)
@@ -121,7 +131,7 @@ class Availability(RobotFacts):
                 closed |= lanes_barred(planner, self.site.barred_to(robot))
             reach = parts.reach.without(self._nodes.union(self._robot_at if robots else ()),
                                         closed)
-            self._lanes[key] = OpenLanes(planner, reach, parts.travel.routes)
+            self._lanes[key] = TypeLanes(planner, reach, parts.travel.routes)
         return self._lanes[key]
 
     def routes(self, robot: str) -> RouteCosts:
@@ -134,12 +144,13 @@ class Availability(RobotFacts):
         return lanes, lanes.reach.component(self.node(robot))
 
     def regions(self) -> Collection[List[str]]:
-        """Return the working robots of each Region."""
+        """Return the working robots of each Region, the most numerous first."""
         if self._regions is None:
-            self._regions = defaultdict(list)
+            found = defaultdict(list)
             for name in filter(self.is_working, self.state.robots):
-                self._regions[self.region(name)].append(name)
-        return self._regions.values()
+                found[self.region(name)].append(name)
+            self._regions = sorted(found.values(), key=len, reverse=True)
+        return self._regions
 
     # Reasons
 
@@ -161,28 +172,30 @@ class Availability(RobotFacts):
             return OrderReason.PLACE_OBSTRUCTED(place=place,
                                                 robot=keeper.names[keeper.blocked[node]])
         if not robot:
-            reasons = [self.why_unreachable(names[0], place, after) for names in self.regions()
-                       if node not in self.site.barred_to(names[0])]
-            return summary(reasons) if reasons and all(reasons) else ''
+            return why_none(self.why_unreachable(names[0], place, after)
+                            for names in self.regions()
+                            if node not in self.site.barred_to(names[0]))
         start = self.site.places[after].node if after else self.node(robot)
-        if self.lanes(robot, sightings).usable_from(start)[node]:
+        lanes = self.lanes(robot, sightings)
+        if lanes.usable_from(start)[node]:
             return ''
-        return summary([OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit)
-                        for culprit in self._in_the_way(robot, start, node)]
-                       or [OrderReason.PLACE_CUT_OFF(place=place)])
+        key = lanes, lanes.reach.component(start), place
+        if key not in self._reasons:
+            self._reasons[key] = why_none(
+                OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit)
+                for culprit in self._in_the_way(robot, start, node)
+            ) or OrderReason.PLACE_CUT_OFF(place=place)
+        return self._reasons[key]
 
     def _in_the_way(self, robot: str, start: int, goal: int) -> List[str]:
         """Return the robots out of service that block the route to a goal, or the route back."""
         lanes, cleared = self.lanes(robot), self.lanes(robot, robots=False)
-        key = lanes, lanes.reach.component(start), lanes.reach.component(goal)
-        if key not in self._culprits and cleared.usable_from(start)[goal]:
-            first, last = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
-            route = [first, *cleared.routes.route(first, last)]
-            self._culprits[key] = list({
-                self._robot_at[node]: None for a, b in reversed(list(zip(route, route[1:])))
-                for node in self.site.lock_set(a, b) if node in self._robot_at
-            }) or sorted(set(self._robot_at.values()))
-        return self._culprits.get(key, [])
+        if not cleared.usable_from(start)[goal]:
+            return []
+        ends = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
+        return [self._robot_at[node] for lane in reversed(list(cleared.reach.route(*ends)))
+                for node in self.site.lock_set(*lane) if node in self._robot_at
+                ] or sorted(self._robot_at.values())
 
     def why_closed(self, robot: str, place: str, after: str = '') -> str:
         """Return why a robot can handle no load at a place."""
@@ -195,9 +208,14 @@ class Availability(RobotFacts):
                 or ('' if self.site.takes_load(place, order.load_of_leg) else
                     OrderReason.LOAD_NOT_ACCEPTED(place=place)))
 
-    def can_rest_at(self, robot: str, node: int) -> bool:
-        """Return whether a robot can park or charge at a node, and go back to work from there."""
-        return self.is_uniform or self.lanes(robot).can_rest_at(self.node(robot), node)
+    def rests(self, robot: str) -> FrozenSet[int]:
+        """Return the nodes where a robot can park or charge, and go back to work from."""
+        region, site = self.region(robot), self.site
+        if region not in self._rests:
+            is_able = region[0].rests_from(self.node(robot))
+            nodes = (site.places[name].node for name in (*site.parking, *site.chargers))
+            self._rests[region] = frozenset(filter(is_able.item, nodes))
+        return self._rests[region]
 
     def awaits_person(self, place: str, robot: str) -> bool:
         """Return whether another robot waits for a confirmation at a place."""
@@ -210,7 +228,7 @@ class Availability(RobotFacts):
     def failed_robot_of(self, reason: str) -> str:
         """Return the robot of the order that a reason names, if that is out of service."""
         orders = (self.state.live.get(part.args.get('order'))
-                  for part in OrderReason.read(reason).parts()) if self._robot_at else ()
+                  for part in OrderReason.read(reason).parts()) if self.out_of_service else ()
         return next((order.robot for order in orders
                      if order is not None and order.robot in self.out_of_service), '')
 

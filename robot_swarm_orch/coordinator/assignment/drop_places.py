@@ -17,7 +17,7 @@ A load that is to be set down and cannot go back to where it was goes to the nea
 
 from collections import Counter
 
-from robot_swarm_orch.coordinator.assignment.availability import summary
+from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state import events, saga
@@ -134,7 +134,7 @@ class DropPlaces:
                     return place, ''
         if order.leg_kind == OrderKind.CHARGE and not order.place('drop'):
             return '', OrderReason.NO_CHARGER()
-        return '', summary(reasons)
+        return '', why_none(reasons)
 
     def _drops(self, order):
         """Return where the present leg could end, by preference; '' stands for a place group."""
@@ -185,10 +185,8 @@ class DropPlaces:
             pick, drops = '', places_left(order)
         else:
             drops = view.site.place_groups.get(order.place_group('drop')) or self._drops(order)
-        reasons = (drop and view.why_unreachable(robot, drop, pick, False) for drop in drops)
-        first = next(reasons, '')
-        return pick and view.why_unreachable(robot, pick, sightings=False) or (
-            first if first and all(reasons) else '')
+        return pick and view.why_unreachable(robot, pick, sightings=False) or why_none(
+            drop and view.why_unreachable(robot, drop, pick, sightings=False) for drop in drops)
 
     def decide(self):
         """Return events about the orders under way whose place can't be used, or is still open."""
@@ -245,15 +243,15 @@ class DropPlaces:
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else (
                 self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
         if order.place_group('drop'):
-            choice, why_none = self._groups.choose(order, 'drop', chosen, why_not)
+            choice, why_no_other = self._groups.choose(order, 'drop', chosen, why_not)
         else:
             others = {other: view.why_no_drop(order, other) for other in self._drops(order)
                       if other != place and other not in chosen}
             choice = next((events.OrderRedirected(order.order_id, other, why_not)
                            for other, reason in others.items() if not reason), None)
-            why_none = summary([why_not, *filter(None, others.values())])
+            why_no_other = why_none([why_not, *filter(None, others.values())])
         if choice is None:
-            return self._wait(order, why_none)
+            return self._wait(order, why_no_other)
         if order.misses >= MISSES:  # going back and forth does not start the time-out again
             left = self._left.setdefault(order.order_id, {})
             left.setdefault(place, order.held_ms or view.now_ms)

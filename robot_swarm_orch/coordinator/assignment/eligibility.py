@@ -30,7 +30,7 @@ class Eligibility:
         """Start with all payload devices working."""
         self._forecast, self._view, self._state = forecast, forecast.view, forecast.view.state
         self._charging, self._bids, self._appointments = charging, bids, appointments
-        self._lane_of, self._pick_nodes = starts.lane_of, groups.pick_nodes
+        self._starts, self._pick_nodes = starts, groups.pick_nodes
         self._no_device_until_s: Dict[str, float] = {}
 
     def lacks_payload(self, now_s: float, name: str) -> None:
@@ -114,23 +114,28 @@ class Eligibility:
 
     def equipped(self, order: OrderRecord) -> List[str]:
         """Return a working robot of each region that has one with what an order asks for."""
-        lane = self._lane_of(order)._replace(unable=frozenset())
-        drained = self._state.pauses.drained
+        lane, drained = self._starts.demands_of(order), self._state.pauses.drained
+        if not (drained or lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):
+            return [names[0] for names in self._view.regions()]
         return list(filter(None, (next((
             name for name in names if lane.robot in ('', name) and name not in drained
             and self._why_never(name, lane) is None), '') for names in self._view.regions())))
 
     def way_s(self, name: str, order: OrderRecord) -> Optional[float]:
         """Return how far a robot is from an order's first place [s], None if it cannot do it."""
-        lane = self._lane_of(order)
-        if self._view.why_not_begin(name) or self._why_no_route(name, lane):
+        first = order.place('pick') or not order.place_groups and order.place('drop')
+        if self._view.why_not_begin(name) or first and not self._view.lanes(name).usable_from(
+                self._view.node(name))[self._view.site.places[first].node]:
+            return None
+        lane = self._starts.lane_of(order)
+        if self._why_no_route(name, lane):
             return None
         way_s = self.to_goal_s(name, lane)
         return way_s if self.could_do(name, order, way_s) else None
 
     def could_do(self, name: str, order: OrderRecord, way_s: float) -> bool:
         """Return whether a robot could do an order after some route cost [s]."""
-        robot, lane = self.candidate(name), self._lane_of(order)
+        robot, lane = self.candidate(name), self._starts.lane_of(order)
         return (name not in self._state.pauses.drained and robot.may(lane)
                 and robot.lasts(way_s, lane))
 

@@ -61,20 +61,25 @@ def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str],
 def _for_route(forecast: Forecast, rules: Eligibility,
                order: OrderRecord) -> Tuple[Iterable[str], str]:
     """Return where a held order's load can wait for another robot; its pick place comes first."""
-    view, leg = forecast.view, order.present
+    view, leg, slots = forecast.view, order.present, forecast.view.state.slots
     if view.is_uniform:
         return (), ''
     drops = view.site.place_groups.get(order.place_group('drop'), (leg.drop, *leg.alternates))
-    others = [name for name in rules.equipped(order)
-              if view.region(name) != view.region(order.robot) and any(
-                  view.why_unreachable(order.robot, drop, sightings=False)
-                  and not view.why_closed(name, drop)
-                  and not view.state.slots.why_taken(drop, order.order_id) for drop in drops)]
-    is_overdue = (view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
-                  and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
-    if not others and not is_overdue:
+    drops = tuple(drop for drop in drops if drop in view.site.places)
+    nodes = [view.site.places[drop].node for drop in drops]
+    own = view.lanes(order.robot, sightings=False).usable_from(view.node(order.robot))
+    is_overdue = bool(view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
+                      and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
+    suits = own & is_overdue
+    for name in rules.equipped(order):
+        theirs = view.lanes(name).usable_from(view.node(name))
+        if any(theirs[node] and not own[node] and not slots.why_taken(drop, order.order_id)
+               for drop, node in zip(drops, nodes)):
+            suits |= own & theirs
+    if not suits.any():
         return (), ''
-    places = order.place('pick'), *view.soonest(order.robot, sorted(view.state.slots.places))
-    return (place for place in places if is_overdue or any(
-        not view.why_closed(name, place) for name in others)), OrderReason.COULD_NOT_DELIVER(
-            robot=order.robot, place=leg.drop)
+    pick, places = order.place('pick'), view.site.places
+    free = [name for name in (pick, *view.site.storage)
+            if name in places and suits[places[name].node] and name not in slots.loads]
+    return (sorted(view.soonest(order.robot, free), key=pick.__ne__),
+            OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=leg.drop))

@@ -30,7 +30,7 @@ class LoadClaims:
     """The claims during one leadership; `named` counts the open orders for each load id."""
 
     def __init__(self, state: FleetState):
-        """Derive them from the orders under way, and those that ended last."""
+        """Derive them from the open orders, and those that ended last."""
         self._state = state
         self.named: Counter[str] = Counter()
         self._names: Dict[str, Set[str]] = {}  # order id -> the load ids that it has yet to pick
@@ -42,6 +42,12 @@ class LoadClaims:
                 claim = 'load', order.load_of_leg
                 self._taken[claim, order.place('pick')] = order.order_id, order.changed_ms
                 self._taken.pop((claim, order.place('drop')), None)
+        for order in state.live.values():
+            found = order.held_ms and OrderReason.read(order.reason).part(
+                OrderReason.LOAD_TAKEN, OrderReason.LOAD_CLAIMED)
+            if found and (pick := order.place('pick')) in state.slots.places and (
+                    pick not in state.slots.loads):
+                self._taken[('slot', pick), pick] = found.args['order'], state.time_ms
         self.applied(Effects(orders=list(state.live)))
 
     def applied(self, effects: Effects) -> None:

@@ -5,7 +5,7 @@
 from dataclasses import replace
 from itertools import takewhile
 from math import inf
-from typing import Callable, Dict, FrozenSet, Iterable, Iterator, List, Optional, Sequence
+from typing import Callable, Dict, FrozenSet, Iterable, Iterator, List, Optional
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -16,6 +16,8 @@ from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.types import Leg, OrderKind
+
+_TRIED = 4  # places of a stop among which one is sought for an estimate
 
 
 class OrderStarts:
@@ -56,11 +58,16 @@ class OrderStarts:
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
                     self._energy.tail_s((start, *nodes[1:])) if once else -inf,
-                    self._kinds(order, legs) if self._site.only else None,
+                    self._kinds(order),
                     self._energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
                     () if order.only_robot else self._dead_ends.of(order), pick,
                     self.unable.get(order.order_id, frozenset()))
+
+    def demands_of(self, order: OrderRecord) -> Lane:
+        """Return the part of an order's Lane that says which robots may ever do it."""
+        return Lane(-1, False, order.load_mass_kg, order.tools, order.only_robot,
+                    kinds=self._kinds(order))
 
     def nodes_of(self, order: OrderRecord) -> List[int]:
         """Return the nodes to which the remaining legs of an order lead, in turn."""
@@ -69,7 +76,8 @@ class OrderStarts:
     def _nodes_along(self, legs: Iterable[Leg]) -> List[int]:
         """Return the nodes of some legs; of each stop, its first place that can be reached."""
         return [self._site.places[next((
-            name for name in names if not self._view.why_unreachable('', name)), names[0])].node
+            name for name in names[:_TRIED] if len(names) > 1
+            and not self._view.why_unreachable('', name)), names[0])].node
             for leg in legs for names in self._stops(leg) if names]
 
     def _stops(self, leg: Leg) -> Iterator[List[str]]:
@@ -79,9 +87,11 @@ class OrderStarts:
                 names = (*group[len(group) // 2:], *group[:len(group) // 2])
             yield [name for name in names if name in self._site.places]
 
-    def _kinds(self, order: OrderRecord, legs: Sequence[Leg]) -> Optional[FrozenSet[str]]:
+    def _kinds(self, order: OrderRecord) -> Optional[FrozenSet[str]]:
         """Return the kinds of robots that may be at one of the places of each stop."""
-        site = self._site
+        if not self._site.only:
+            return None
+        site, legs = self._site, legs_of(order)[order.leg:]
         stops = [[site.places[name].node for name in names]
                  for leg in (replace(legs[0], pick=order.source or legs[0].pick), *legs[1:])
                  for names in self._stops(leg)]

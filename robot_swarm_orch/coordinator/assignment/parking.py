@@ -54,8 +54,8 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
     for name, node in moving:
         if len(chosen) == AT_ONCE:
             break
-        able = [place for place in free if _suits(view, name, place)
-                and not (site.is_in_area(place.node) and site.is_in_area(node))]
+        able = [place for place in _suiting(view, name, free)
+                if not (site.is_in_area(place.node) and site.is_in_area(node))]
         able = [place for place in able if place.kind == PlaceKind.PARKING] or (
             [] if name in leaving else able)
         if not able:
@@ -79,8 +79,8 @@ def place_to_wait(view, name, wait, taken):
     node, on_s = view.node(name), view.routes(name).to(wait.goal)
     own = view.site.places.get(view.state.robots[name].parking) or (
         _is_out_of_the_way(view.site, node, name) and view.site.place_at(node))
-    nearer = [place for place in _free(view, view.site.parking, taken)
-              if _suits(view, name, place) and (not own or on_s[place.node] < on_s[own.node])]
+    nearer = [place for place in _suiting(view, name, _free(view, view.site.parking, taken))
+              if not own or on_s[place.node] < on_s[own.node]]
     most_s = on_s[node] + wait.spare_s / DETOUR / view.consumption(name).pace
     return min(((on_s[place.node], place.name) for place in nearer
                 if view.routes(name).from_node(node)[place.node] + on_s[place.node] < most_s),
@@ -111,8 +111,10 @@ def _free(view, names, taken):
             if place.name not in kept and view.state.keeper.is_free(place.node)]
 
 
-def _suits(view, name, place):
-    return view.can_rest_at(name, place.node) and view.site.may_rest_at(place.name, name)
+def _suiting(view, name, places):
+    rests = view.rests(name)
+    return [place for place in places
+            if place.node in rests and view.site.may_rest_at(place.name, name)]
 
 
 def _costs(view, name, places, goal, load):

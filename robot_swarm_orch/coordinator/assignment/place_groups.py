@@ -13,7 +13,7 @@ from collections import Counter
 from itertools import islice
 from typing import Dict, Iterable, List, Optional, Set, Tuple
 
-from robot_swarm_orch.coordinator.assignment.availability import Availability, summary
+from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
 from robot_swarm_orch.coordinator.assignment.backlog import GroupPick
 from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.state import events, saga
@@ -142,7 +142,7 @@ class PlaceGroups:
         if not all(reasons):
             return OrderReason.GROUP_RESERVED(group=group)
         if reasons:
-            return OrderReason.GROUP_UNUSABLE(group=group, why=summary(reasons))
+            return OrderReason.GROUP_UNUSABLE(group=group, why=why_none(reasons))
         if step == 'pick' and leg.load_id:
             return OrderReason.GROUP_LACKS_LOAD(group=group, load=leg.load_id)
         return (OrderReason.GROUP_EMPTY if step == 'pick' else OrderReason.GROUP_FULL)(group=group)

@@ -3,19 +3,29 @@
 """What a decision knows of each robot: its position, battery and speed, and whether it works."""
 
 from math import dist, inf, nan
-from typing import Callable, Dict, Optional, Tuple
+from typing import Callable, Dict, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.types import Report
 
 OUT_OF_SERVICE_S = 30.0
 """A robot that takes no commands and stays at one node for this long is an obstacle."""
+
+_RESUMING_S = 4.0
+
+
+def _known_failures(state: FleetState) -> Set[str]:
+    """Return the robots that the log shows to be out of service, for a new leader."""
+    lost = {name for name, record in state.robots.items() if record.lost}
+    reasons = {order.reason for order in state.live.values() if order.held_ms}
+    return {part.args['robot'] for reason in reasons for part in OrderReason.read(reason).parts()
+            if part.code in NEEDS_RECOVERY}.union(lost if len(lost) < len(state.robots) else ())
 
 
 class RobotFacts:
@@ -31,7 +41,8 @@ class RobotFacts:
         self.parts, self.site, self.config, self.state = parts, parts.site, parts.config, state
         self.batteries, self.consumption = batteries, batteries.consumption
         self.now_s, self.now_ms = 0.0, 0
-        self.out_of_service: Dict[str, Code] = {}
+        self.out_of_service = dict.fromkeys(_known_failures(state), Bar.LOST)
+        self._standstill_s = -inf  # when no robot at all followed commands last
         self._reports, self._why_not_begin = reports, why_not_begin
         self._halted_s: Dict[Tuple[str, int], float] = {}  # (robot, node) -> since when
         self._kinds: Dict[str, str] = {}
@@ -40,17 +51,24 @@ class RobotFacts:
 
     def _observe(self, now_s: float, now_ms: int) -> None:
         self.now_s, self.now_ms = now_s, now_ms
-        before, self._halted_s, self.out_of_service = self._halted_s, {}, {}
-        for name, record in self.state.robots.items():
-            order = self.state.live.get(record.order_id)
-            bar = (Bar.LOST if record.lost else Bar.AT_DEVICE
-                   if order is not None and order.state in saga.IN_DOUBT
-                   else self.why_not_begin(name))
-            if bar is not None and bar is not Bar.JUST_ENDED:
-                key = name, self.node(name)
-                since_s = self._halted_s[key] = before.get(key, now_s)
-                if record.lost or now_s - since_s >= OUT_OF_SERVICE_S:
-                    self.out_of_service[name] = bar
+        bars = {name: bar for name in self.state.robots if (bar := self._why_halted(name))}
+        if len(bars) == len(self.state.robots):
+            self._standstill_s = now_s
+        # A fleet that stops as a whole, as in a network outage, gets time to resume as a whole.
+        is_settled = now_s - self._standstill_s >= _RESUMING_S
+        self._halted_s = {key: self._halted_s.get(key, now_s)
+                          for key in zip(bars, map(self.node, bars))}
+        self.out_of_service = {
+            name: bars[name] for (name, _), since_s in self._halted_s.items()
+            if name in self.out_of_service or is_settled and (
+                bars[name] is Bar.LOST or now_s - since_s >= OUT_OF_SERVICE_S)}
+
+    def _why_halted(self, robot: str) -> Optional[Code]:
+        record = self.state.robots[robot]
+        order = self.state.live.get(record.order_id)
+        if record.lost or order is not None and order.state in saga.IN_DOUBT:
+            return Bar.LOST if record.lost else Bar.AT_DEVICE
+        return None if self.gets_on(robot) else self.why_not_begin(robot)
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from a new command."""
@@ -64,6 +82,7 @@ class RobotFacts:
         """Return whether a robot is in service, at a known node."""
         keeper = self.state.keeper
         return bool(robot not in self.out_of_service and self.node(robot) >= 0
+                    and not self.state.robots[robot].lost
                     and keeper.enrolled[keeper.numbers[robot]])
 
     def report(self, robot: str) -> Optional[Report]:

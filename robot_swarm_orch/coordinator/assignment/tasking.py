@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
+from robot_swarm_orch.coordinator.assignment.held_orders import HeldOrders
 from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
@@ -39,7 +40,6 @@ from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOr
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
 from robot_swarm_orch.coordinator.state import bars, commands, events, saga
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.types import OrderKind
 
 # Orders that may take a robot from a less urgent one in one decision: those that matter most.
 _TAKERS = 32
@@ -74,7 +74,7 @@ class Tasking:
         self._groups = PlaceGroups(view, self._loads)
         self._starts = OrderStarts(view, self._energy, self._dead_ends, command)
         self._backlog = Backlog(self._starts.lane_of, pick_nodes=self._groups.pick_nodes)
-        self._appointments = Appointments(view, self._starts, self._backlog)
+        self._appointments = Appointments(view, self._starts)
         self.rules = Eligibility(self._forecast, self.charging, self.bids, self._starts,
                                  self._groups, self._appointments)
         self._drop_places = DropPlaces(view, self.rules, self._groups, self._loads, self.charging)
@@ -89,7 +89,7 @@ class Tasking:
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
         self._adapt_s = -inf
         self._stations = frozenset(parts.site.stations)
-        self._held = set()  # waiting orders whose drop place can't be used
+        self._held = HeldOrders(state)
         self._call = None
         self.detained = {}  # loaded robot -> why it is parked instead of delivering
         for order_id in state.waiting:
@@ -106,7 +106,7 @@ class Tasking:
                 self._put(self._state.live[order_id])
             else:
                 self._backlog.drop(order_id)
-                self._held.discard(order_id)
+                self._held.note(self._state.order(order_id))
                 self._starts.exclude(order_id, frozenset())
                 if order_id not in self._state.live:
                     self._appointments.ended(self._state.order(order_id))
@@ -131,7 +131,7 @@ class Tasking:
             self._backlog.drop(order.order_id)
             return
         self._queue(order)
-        (self._held.add if order.held_ms else self._held.discard)(order.order_id)
+        self._held.note(order)
 
     def _queue(self, order):
         """Let an order wait for a robot, as urgent as it is now."""
@@ -225,6 +225,7 @@ class Tasking:
         if len(self._backlog):
             more, about = self._allocate([robot for robot in idle if robot.name not in given])
             given, decided = given.union(more), decided + about
+        self._appointments.hurry(self._early, lambda name: self._is_needed(name, decided))
         places = self._resting_places(settled, given, detained)
         decided += diversions.send(self._view, self._command, places, detained)
         decided += diversions.resume(self._view, {*places, *detained, *self.charging.loaded})
@@ -248,6 +249,15 @@ class Tasking:
                 self._early[name] = order.order_id, wait
         return reasons
 
+    def _is_needed(self, name, decided):
+        """Return whether a robot could keep a due appointment that has no other robot."""
+        unserved = self._backlog.due_appointments(self._parts.ros_time()).difference(
+            self._held.ids, (order_id for order_id, _ in self._early.values()),
+            (event.order_id for event in decided if isinstance(event, events.TaskAssigned)))
+        return self._view.is_working(name) and any(
+            self.rules.could_do(name, self._state.live[order_id], 0.0)
+            for order_id in sorted(unserved)[:_DEMANDING])
+
     def _plan_charging(self, idle, detained):
         """Decide who charges; return the events that take robots off their orders for it."""
         config, names = self._parts.config, [robot.name for robot in idle]
@@ -257,8 +267,8 @@ class Tasking:
                       ] if self._busy.load < _LOW_LOAD and config.top_up_below else []
         return self.charging.decide(
             names, self._targets, self._energy.charge_for(self._backlog.least_tail_s()),
-            [self.charging.chargers_for(order) for order in self._in_turn(self._held)
-             if order.leg_kind == OrderKind.CHARGE], may_top_up, detained.keys() - self._early)
+            [self.charging.chargers_for(order) for order in self._in_turn(self._held.to_charge)],
+            may_top_up, detained.keys() - self._early)
 
     def _reassign(self, idle):
         """Return (robots that take over an order, the events) where another robot cannot go on."""
@@ -278,7 +288,8 @@ class Tasking:
 
     def _has_other_work(self, name, idle):
         """Return whether an urgent order waits that this robot could do, and no idle one."""
-        orders = map(self._state.live.get, self._backlog.of_highest_priority(_TAKERS, self._held))
+        orders = map(self._state.live.get,
+                     self._backlog.of_highest_priority(_TAKERS, self._held.ids))
         return any(self.rules.way_s(name, order) is not None
                    and not self._drop_places.why_not(order)
                    and all(self.rules.way_s(other, order) is None for other in idle)
@@ -319,8 +330,8 @@ class Tasking:
         parts, rules = self._parts, self.rules
         free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
         able = [robot for robot in free if robot.name not in self.charging.plan.busy]
-        again, decided = self._drop_places.look_again(self._in_turn(self._held))
-        held = self._held.difference(order.order_id for order in again)
+        again, decided = self._drop_places.look_again(self._in_turn(self._held.due()))
+        held = self._held.ids.difference(order.order_id for order in again)
         self._dead_ends.count(self._urgency_s)
         queues = self._queues(held)
         self._call = self._call or self.bids.call(
@@ -330,6 +341,11 @@ class Tasking:
         if parts.config.preempt_priority_gap:
             left = [robot.name for robot in able if robot.name not in given]
             decided += self._take_over(given, whys, asked, left, round_)
+        if round_.waiting and not self._view.is_uniform:  # a closure seldom cuts off only one
+            for order in self._in_turn(self._backlog.of_highest_priority(
+                    _TAKERS, asked | round_.waiting)):
+                if self._drop_places.why_cut_off(order, '') and self._drop_places.why_not(order):
+                    self._drop_places.begin(order, round_)
         decided += round_.decided
         for name, order in given.items():
             why = OrderReason.NAMED_ROBOT() if order.only_robot else whys[order.order_id]
@@ -360,15 +376,13 @@ class Tasking:
                                             self.charging.plan.topping_up, has_time)
             asked.update(robot_of)
             is_held_back = False
-            # No robot waits for its appointment while another one lacks a robot.
-            may_wait = robot_of and self._backlog.due_appointments(self._parts.ros_time()) <= asked
             for order in self._in_turn(self._matching.planned):
                 if self._drop_places.why_not(order):  # it waits for a place, not for that robot
                     self._drop_places.begin(order, round_)
                     asked.add(order.order_id)
             for order in self._cheapest_first(robot_of):
                 name, why = robot_of[order.order_id]
-                wait = may_wait and self._appointments.wait(name, order)
+                wait = self._appointments.wait(name, order)
                 if self._is_unable(name, order, round_):
                     is_held_back = True
                 elif wait and not self._drop_places.why_not(order):

@@ -160,8 +160,8 @@ class _Round:
         settled = {*self._holders.values(), *plan.to_charge, *plan.leaving}
         low = [name for name in robots if self._view.battery(name) < self._config.top_up_below
                and name not in settled and not forecast.is_full(name)
-               and all(self._view.can_rest_at(name, forecast.node_at[charger])
-                       for charger in forecast.chargers_of(name))]
+               and self._view.rests(name).issuperset(
+                   map(forecast.node_at.get, forecast.chargers_of(name)))]
         for name in sorted(low, key=lambda name: (self._view.battery(name), name))[:AT_ONCE]:
             if len(plan.to_charge) + len(plan.leaving) >= AT_ONCE:
                 return

@@ -77,7 +77,8 @@ class Forecast:
         if not self.chargers:
             return nan
         use, spare = self.view.consumption(robot), battery - self._config.battery_reserve
-        if not self.chargers_of(robot):  # there is no queue to keep charge for
+        if not self.view.is_uniform and not self.is_carefree(robot) and (
+                not self.chargers_of(robot)):  # there is no queue to keep charge for
             return (spare + 0.5 * self._config.battery_reserve) / use.route
         if not self.health.is_full(robot, battery):
             return (spare - self.queueing(robot)) / use.route
@@ -131,9 +132,9 @@ class Forecast:
         if view.is_uniform and not self._site.assigned:
             return self.chargers
         if robot not in self._chargers_of:
-            targets = view.lanes(robot).reach.targets(view.node(robot))
+            targets, rests = view.lanes(robot).reach.targets(view.node(robot)), view.rests(robot)
             reachable = [name for name, node in self.node_at.items() if targets[node]]
-            safe = [name for name in reachable if view.can_rest_at(robot, self.node_at[name])]
+            safe = [name for name in reachable if self.node_at[name] in rests]
             own = [name for name in safe if self._site.may_rest_at(name, robot)]
             self._chargers_of[robot] = next((
                 some for some in (own, safe) if some == reachable or self._lasts(robot, some)),
@@ -154,7 +155,7 @@ class Forecast:
             return (self._state.robots[robot].parking == charger
                     and charger not in self.health.failed
                     and view.lanes(robot).reach.leads(view.node(robot), node)
-                    and (view.can_rest_at(robot, node) or not self._lasts(robot, chargers)))
+                    and (node in view.rests(robot) or not self._lasts(robot, chargers)))
         return not view.finds_no_route(robot, node) and (
             charger in self.health.usable(chargers, robot)
             or self.health.is_due(view.now_s, charger) and not self.health.is_failing(robot))
@@ -183,8 +184,9 @@ class Forecast:
             name for name in allowed if ways_s[name] < inf and ways_s[name] <= limit_s and (
                 name in working or battery - _TRIAL - 0.5 * self._config.battery_reserve
                 > self._trip(robot, [self.node_at[name]]))]
+        rests = self.view.rests(robot)
         return sorted(able, key=lambda name: (
-            name in working, not self.view.can_rest_at(robot, self.node_at[name]),
+            name in working, self.node_at[name] not in rests,
             not self._site.is_assigned(name, robot), not self._site.may_rest_at(name, robot),
             ways_s[name], name))
 

@@ -7,14 +7,16 @@ from typing import Dict, FrozenSet, List
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
+from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.routing.reachability import Reachability
+
+_POCKET = 0.05  # a part of the site with at most this share of its nodes is too small to work in
 
 
-class OpenLanes:
+class TypeLanes:
     """Where robots of one type can go (`reach`), and how long it takes them (`routes`)."""
 
-    def __init__(self, planner: Planner, reach: Reachability, plain: RouteCosts):
+    def __init__(self, planner: Planner, reach: OpenLanes, plain: RouteCosts):
         """Take the type's planner; `plain` is shared if it has the same costs."""
         self._planner, self._plain, self.reach = planner, plain, reach
         self._usable: Dict[int, np.ndarray] = {}
@@ -39,15 +41,15 @@ class OpenLanes:
                 self.reach.targets(start), *(safe for safe in self._safe if safe[start])])
         return self._usable[component]
 
-    def can_rest_at(self, start: int, goal: int) -> bool:
-        """Return whether a robot can drive to a node, and has as much room to work from there."""
-        return bool(self.usable_from(start)[goal]) and (
-            self.reach.component_size(goal) >= self.reach.component_size(start))
+    def rests_from(self, start: int) -> np.ndarray:
+        """Return for each node whether it is usable, and leaves a robot as much room to work."""
+        sizes = self.reach.sizes
+        return np.asarray(self.usable_from(start) & (sizes >= sizes[start]))
 
     @cached_property
     def _safe(self) -> List[np.ndarray]:
         site = self._planner.site
-        return [self.reach.leads_on,
+        return [self.reach.leads_on(int(_POCKET * site.real_count) + 1),
                 self.reach.sources(site.places[name].node for name in site.chargers)]
 
 
