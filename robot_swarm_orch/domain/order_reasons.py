@@ -167,6 +167,8 @@ class OrderReason(Bar):
     PLANNED_FOR = Code(INFO, 'it is planned for {robot:s}, which finishes order {order:s} in '
                        '{free_in_s:.0f} s and is then {away_s:.0f} s away')
     PLUGIN_DECLINED = Code(INFO, 'the allocator plugin {plugin:s} gave it no robot')
+    SITE_CROWDED = Code(INFO, 'the site has room for only one robot to drive at a time; order '
+                        '{order:s} goes first')
     DEAD_END_BUSY = Code(INFO, '{place} is in a dead end that serves one robot at a time; order '
                          '{order:s} goes first')
     BUSY_IS_SOONER = Code(INFO, '{robot:s} will get there sooner than an idle robot, after order '

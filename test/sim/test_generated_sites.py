@@ -15,6 +15,7 @@ from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.verification import generated_trial
@@ -55,6 +56,14 @@ def test_a_sample_of_seeds_passes(seed):
     assert not outcome.record.failure, f'{outcome.explanation}\n{outcome.scenario_yaml}'
     assert (outcome.record.solo_ratio is None) == outcome.record.has_faults
     assert outcome.record.leader_step_ms > 0.0
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize('seed', [507, 665, 904])
+def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
+    run = Run(load_scenario(generate(seed).scenario), checkers=generated_trial.LivenessCheckers)
+    result = run.finish()
+    assert result.passed, result.summary()
 
 
 def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):

@@ -6,7 +6,7 @@ Limits how many orders are under way to each dead end.
 A dead end serves one robot at a time. By Little's law it is fully used when the orders under way
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
-very robot.
+very robot. A crowded site counts as a single dead end, since each trip needs all its free nodes.
 
 An order waits only for orders that are about as urgent or more, and that still advance. There are
 finitely many of those, so none waits for ever.
@@ -20,11 +20,14 @@ from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Nodes, OrderKind
 
 _CHANGE_LANES = 8.0
 """Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
+
+_WHOLE_SITE: Nodes = ()
 
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
@@ -33,6 +36,8 @@ _STUCK_TRIPS = 3.0
 def is_advancing(view: Availability, order: OrderRecord) -> bool:
     """Return whether an order has taken a step recently enough to hold back others."""
     longest_ms = 1e3 * view.parts.travel.routes.longest_s
+    if view.is_crowded:
+        longest_ms *= len(view.state.robots)
     return (view.now_ms - order.changed_ms < _STUCK_TRIPS * longest_ms
             and not order.held_ms and order.robot not in view.out_of_service)
 
@@ -52,6 +57,8 @@ class DeadEndLimits:
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
+        if self._view.is_crowded:
+            return () if order.wait_ms or order.state == State.WORKING else (_WHOLE_SITE,)
         if order.kind == OrderKind.MOVE and not self._has_loads:
             return ()
         return tuple({self._at[name]: None for name in places_left(order) if name in self._at})
@@ -86,9 +93,11 @@ class DeadEndLimits:
     def why_not(self, order: OrderRecord, lane: Lane, urgency_s: float) -> str:
         """Return why a waiting order is held back, '' if it is not."""
         for name in map(order.place, ('pick', 'drop')):
-            dead_end = self._at.get(name, ())
+            dead_end = self._at.get(name)
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
                 return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
+        if urgency_s <= self._floors_s.get(_WHOLE_SITE, -inf):
+            return OrderReason.SITE_CROWDED(order=self._under_way[_WHOLE_SITE][0][1])
         return ''
 
     def _limit(self, dead_end: Nodes) -> int:

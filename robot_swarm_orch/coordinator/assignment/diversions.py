@@ -22,7 +22,7 @@ Command = Callable[[str, int, str], events.CommandSent]
 def send(view: Availability, command: Command, places: Dict[str, str],
          reasons: Mapping[str, str]) -> List[object]:
     """Return the events that send robots to places, whatever they are driving to."""
-    decided: List[object] = []
+    decided = _displace(view, command, places) if places and view.is_crowded else []
     for name, place in places.items():
         record = view.state.robots[name]
         if record.open is not None or record.order_id:
@@ -33,6 +33,22 @@ def send(view: Availability, command: Command, places: Dict[str, str],
             decided.append(events.RobotDiverted(name, place, reasons.get(name) or code(
                 robot=name, place=place, percent=100 * view.battery(name))))
         decided.append(command(name, CommandKind.PARK, place))
+    return decided
+
+
+def _displace(view: Availability, command: Command, places: Dict[str, str]) -> List[object]:
+    """Return the events by which robots give up places that others get, for the nearest node."""
+    site, records = view.site, view.state.robots
+    kept = {*site.chargers, *places.values(), *(record.parking for record in records.values())}
+    decided: List[object] = []
+    for name, record in records.items():
+        if record.parking in places.values() and record.parking != places.get(name):
+            nodes = sorted(site.points, key=view.routes(name).from_node(view.node(name)).item)
+            place = next((one for node in nodes if (one := site.node_names[node]) not in kept), '')
+            kept.add(place)
+            decided.append(events.RobotDiverted(name, place))
+            if record.open is not None and name not in places:
+                decided.append(command(name, CommandKind.PARK, place))
     return decided
 
 

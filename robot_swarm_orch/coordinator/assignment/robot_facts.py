@@ -18,6 +18,7 @@ OUT_OF_SERVICE_S = 30.0
 """A robot that takes no commands and stays at one node for this long is an obstacle."""
 
 _RESUMING_S = 4.0
+_NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 
 
 def _known_failures(state: FleetState) -> Set[str]:
@@ -69,6 +70,13 @@ class RobotFacts:
         if record.lost or order is not None and order.state in saga.IN_DOUBT:
             return Bar.LOST if record.lost else Bar.AT_DEVICE
         return None if self.gets_on(robot) else self.why_not_begin(robot)
+
+    @property
+    def is_crowded(self) -> bool:
+        """Return whether so few nodes are free that one trip needs them all to pass the others."""
+        site, robots = self.site, sum(self.state.keeper.enrolled)
+        return (len(site.points) - robots <= min(_NODES_TO_PASS, robots // 2)
+                and robots > len(site.parking) + len(site.chargers))
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from a new command."""

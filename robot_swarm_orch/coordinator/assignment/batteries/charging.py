@@ -28,6 +28,7 @@ AT_ONCE = 4
 _CONSIDERED = 24  # robots at the head of the queue for which a charger is sought
 # What a robot gains on a waiting one before it gives up its charger: usually, and at least.
 _USUAL_LEAD, _LEAST_LEAD = 0.1, 0.02
+_CHEAP_WAIT = 0.05  # on a crowded site, a wait that uses less charge beats a further charger
 _SWAPS_PER_TURN = 8.0  # a turn of topping up lasts this many times as long as a change of robots
 
 
@@ -76,7 +77,8 @@ def plan_charging(forecast: Forecast, robots: Sequence[str], targets: Mapping[st
     """
     if not forecast.chargers:
         return ChargingPlan()
-    return _Round(forecast, targets, topping_up, plugins).plan(
+    kind = _CrowdedRound if forecast.view.is_crowded and forecast.view.may_interrupt else _Round
+    return kind(forecast, targets, topping_up, plugins).plan(
         robots, low_below(forecast.view.config, needed), wanted, may_top_up)
 
 
@@ -298,3 +300,72 @@ class _Round:
             elif charger:
                 done.remove(charger)
                 self._vacate(charger, self._holders[charger])
+
+
+class _CrowdedRound(_Round):
+    """
+    One decision on a crowded site, where a trip drains every robot that has to make way.
+
+    One robot at a time goes to charge, at its nearest charger, or at any that it is pushed onto.
+    Traffic control moves the robot that stands there. Nobody tops up.
+    """
+
+    def plan(self, robots: Sequence[str], low: float, wanted: Sequence[Collection[str]],
+             may_top_up: Sequence[str]) -> ChargingPlan:
+        view, records = self._view, self._state.robots
+        kept = {record.parking: name for name, record in records.items()
+                if name not in robots and record.parking in self._forecast.node_at}
+        # A robot that has just arrived is not among `robots`; nobody goes further because of that.
+        is_unsettled = any(view.is_working(one) and view.why_not_begin(one)
+                           for one in kept.values())
+        self._free = [name for name in self._forecast.chargers
+                      if name not in kept and not self._state.slots.aims_at(name)]
+        needy = [name for name in sorted(robots, key=lambda name: records[name].open is None)
+                 if not self._hold(name, low) and self._is_low(name, low)
+                 and self._forecast.chargers_of(name)]
+        queue = _Queue(self._forecast, self._config, needy, list(self._holders.values()))
+        self._plan.is_urgent = any(map(queue.is_endangered, needy))
+        self._plan.waiting = [name for name in queue.robots
+                              if is_unsettled or not self._send(name, self._choices(name, queue))]
+        for name in robots:
+            if view.node(name) in self._charger_at and records[name].open is None:
+                self._holders.setdefault(self._charger_at[view.node(name)], name)
+        self._free = [name for name in self._free if name not in self._holders]
+        self._make_room_for_orders(wanted)
+        return self._plan
+
+    def _hold(self, robot: str, low: float) -> bool:
+        forecast, record = self._forecast, self._state.robots[robot]
+        for charger in (self._charger_at.get(self._view.node(robot), ''),
+                        '' if record.open is None else record.parking):
+            if (charger in self._free and charger not in self._holders
+                    and forecast.may_use(robot, charger) and not forecast.health.is_failing(robot)
+                    and (charger == record.parking or self._is_low(robot, low))):
+                self._holders[charger] = robot
+                if not self._has_enough(robot):
+                    self._plan.busy.add(robot)
+                if charger != record.parking:
+                    self._plan.to_charge[robot] = charger
+                return True
+        return False
+
+    def _choices(self, robot: str, queue: _Queue) -> List[str]:
+        """Return where a robot may go now; it overtakes only robots that have clearly more."""
+        forecast, battery = self._forecast, self._view.battery
+        driving = list(filter(self._is_driving, self._holders.values()))
+        if self._plan.to_charge or any(
+                battery(other) <= battery(robot) + _USUAL_LEAD for other in driving):
+            return []
+        dead = self._view.node(robot) if forecast.health.is_failing(robot) else -1
+        ranked = forecast.ranked(robot, [
+            name for name in self._free if forecast.node_at[name] != dead])
+        for charger in ranked:
+            holder = self._holders.get(charger, '')
+            if holder not in self._plan.busy or holder in driving:
+                return [charger]
+            if forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT:
+                break
+            if queue.is_endangered(robot) and (
+                    battery(holder) >= battery(robot) + queue.lead(robot)):
+                return [charger]
+        return []

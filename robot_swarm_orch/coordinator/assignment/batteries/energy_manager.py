@@ -149,6 +149,8 @@ class EnergyManager:
         if report.battery >= _NEARLY_FULL and not self._view.consumption(name).is_measured:
             needs /= UNMEASURED
         keeps = self._reserve + forecast.queueing(name) * (report.battery < _NEARLY_FULL)
+        if self._view.is_crowded:  # every trip has waits, and a recall wastes all robots' moves
+            return report.battery < needs + keeps * 0.3
         is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
         return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)
 
@@ -194,7 +196,7 @@ class EnergyManager:
 
     def _may_go(self, name: str, charger: str) -> bool:
         """Return whether a robot sets out; one that was moved off its charger lets others pass."""
-        if self._state.robots[name].parking != charger:
+        if self._state.robots[name].parking != charger or self._view.is_crowded:
             return True
         if not self._state.keeper.is_free(self._forecast.node_at[charger]):
             self._free_s.pop(name, None)

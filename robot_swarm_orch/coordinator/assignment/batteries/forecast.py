@@ -217,4 +217,5 @@ class Forecast:
         """
         config = self._config
         most = 0.5 * (config.charge_below + config.charge_enough) - config.battery_reserve
-        return min(self._queue_s * self.view.consumption(robot).rest + self._overrun, 0.75 * most)
+        traffic = inf if self.view.is_crowded else self._overrun
+        return min(self._queue_s * self.view.consumption(robot).rest + traffic, 0.75 * most)
