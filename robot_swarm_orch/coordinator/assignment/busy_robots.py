@@ -7,6 +7,7 @@ Only a robot on the last leg of its order is predicted, and only while it gets o
 """
 
 from math import atan2, exp, inf
+from operator import itemgetter
 from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -26,6 +27,7 @@ _PREDICTABLE = HANDLING | {State.TO_PICK, State.AT_PICK, State.TO_DROP, State.AT
 _FRESH_S = 1.0       # how long a prediction is reused
 _STALLED_S = 8.0     # a robot that gets no nearer to its end for this long is not predicted
 _ADVANCE_S = 0.25    # a smaller gain may be noise of the pose
+_AT_ONCE = 20        # predictions in one decision
 _SOONEST_S = 0.1
 _LOAD_S = 60.0       # time constant of the fleet's load
 
@@ -48,7 +50,7 @@ class BusyRobots:
         self._predictions: Dict[str, _Prediction] = {}
         self._before = {after: node for node, following in enumerate(self._view.site.successors)
                         for after in following}  # a guess of where a robot arrives from
-        self.load, self._load_s = 1.0, inf
+        self.load, self._load_s, self._renewed_s = 1.0, inf, -inf
 
     def count(self, idle: int) -> None:
         """Update `load`; a new leader assumes a busy fleet."""
@@ -61,12 +63,32 @@ class BusyRobots:
         """Return busy robots as they will be when they are free, the soonest first."""
         if most <= 0 or not self._view.config.look_ahead_s:
             return []
-        self._predictions = {
-            order.robot: self._predict(order)
-            for order in map(self._state.live.__getitem__, sorted(self._state.engaged))
-            if order.state in _PREDICTABLE and self._view.gets_on(order.robot)}
+        self._renew(_AT_ONCE if len(self._state.engaged) <= _AT_ONCE else _AT_ONCE // 4)
         robots = [one.robot for one in self._predictions.values() if one.robot is not None]
         return sorted(robots, key=lambda robot: (robot.free_in_s, robot.name))[:most]
+
+    def keep_fresh(self) -> None:
+        """Spread the predictions of a large fleet over the decisions that needed none."""
+        if (len(self._state.engaged) > _AT_ONCE and self._view.config.look_ahead_s
+                and self._renewed_s < self._view.now_s):
+            self._renew(_AT_ONCE)
+
+    def _renew(self, most: int) -> None:
+        """Predict some robots anew: first those at a new step, then the oldest predictions."""
+        now_s, known = self._view.now_s, self._predictions
+        orders = [order for order in map(self._state.live.__getitem__, sorted(self._state.engaged))
+                  if order.state in _PREDICTABLE and self._view.gets_on(order.robot)]
+        self._renewed_s, self._predictions, due = now_s, {}, []
+        for order in orders:
+            last = known.get(order.robot)
+            if last is not None and last.step == (order.order_id, order.state):
+                self._predictions[order.robot] = last
+                if now_s - last.made_s >= _FRESH_S:
+                    due.append((last.made_s, order))
+            else:
+                due.append((-inf, order))
+        for _, order in sorted(due, key=itemgetter(0))[:most]:
+            self._predictions[order.robot] = self._predict(order)
 
     def between_orders(self, name: str) -> List[Candidate]:
         """Return a robot that is not idle, if it has just ended its order and soon will be."""
@@ -77,11 +99,9 @@ class BusyRobots:
     def _predict(self, order: OrderRecord) -> _Prediction:
         now_s = self._view.now_s
         step, last = (order.order_id, order.state), self._predictions.get(order.robot)
-        if last is not None and last.step == step and now_s - last.made_s < _FRESH_S:
-            return last
         left_s, node = self._rest_of(order)
         mark_s, advanced_s = left_s, now_s
-        if last is not None and last.step == step and left_s > last.mark_s - _ADVANCE_S:
+        if last is not None and left_s > last.mark_s - _ADVANCE_S:
             mark_s, advanced_s = max(left_s, last.mark_s), last.advanced_s
         free_in_s = max(_SOONEST_S, left_s + now_s - advanced_s)
         is_soon = free_in_s <= self._view.config.look_ahead_s and now_s - advanced_s < _STALLED_S

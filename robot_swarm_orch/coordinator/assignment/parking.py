@@ -90,9 +90,9 @@ def place_to_wait(view, name, wait, taken):
 def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=False):
     """Return where a robot without a parking place stands, off its successor's route, or ''."""
     site, keeper, start = view.site, view.state.keeper, view.node(name)
-    kept = (*taken, *site.chargers, *(record.parking for record in view.state.robots.values()))
+    kept = (*taken, *(record.parking for record in view.state.robots.values()))
     nodes = frozenset(keeper.owner.keys() - keeper.owned[keeper.numbers[name]]).union(
-        avoided, map(site.node_named, filter(None, kept)))
+        avoided, map(site.node_named, filter(None, (*kept, *site.chargers))))
     route = view.routes(successor).route(view.node(successor), start) if successor else []
     traps = frozenset(np.flatnonzero(~view.lanes(name).usable_from(start)).tolist())
     for others in (nodes.union(route), nodes):
@@ -100,8 +100,10 @@ def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=Fal
         way = way_to_refuge(floor, start)
         if way is not None:
             return name_at(site, way[-1])
+    here = name_at(site, start)  # for a robot that is boxed in, and has to give up its place
     return next((name_at(site, node) for node in site.successors[start]
-                 if node not in nodes | traps and node not in site.guards), '')
+                 if node not in nodes | traps and node not in site.guards),
+                here if view.state.robots[name].parking and here not in kept else '')
 
 
 def _free(view, names, taken):

@@ -20,7 +20,7 @@ from scipy.sparse.csgraph import dijkstra
 Lanes = FrozenSet[Tuple[int, int]]
 
 _TABLES = 256
-_ARCS_PER_DECISION = 20_000  # a few milliseconds of searching
+_ARCS_PER_DECISION = 10_000  # about two milliseconds of searching
 _NO_TIME_S = 1e-9            # a sparse matrix cannot hold a cost of zero
 
 

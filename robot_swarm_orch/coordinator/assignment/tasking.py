@@ -229,6 +229,7 @@ class Tasking:
         places = self._resting_places(settled, given, detained)
         decided += diversions.send(self._view, self._command, places, detained)
         decided += diversions.resume(self._view, {*places, *detained, *self.charging.loaded})
+        self._busy.keep_fresh()
         self._parts.travel.routes.budget.renew()
         self._regroup()
         return decided
