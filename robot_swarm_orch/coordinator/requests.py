@@ -150,7 +150,8 @@ class Requests:
 
     def plan(self, now_s: float, asked: PlanRecovery) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
         """Return the plan of a recovery and its commands, by the state as it is now."""
-        return plan_recovery(asked, self._state, self._reports, self._parts.site, now_s)
+        return plan_recovery(asked, self._state, self._reports, self._parts.site,
+                             self._parts.reach, now_s)
 
     def _take_recovery(self, now_s: float) -> None:
         """Plan one recovery again and put it first, so that it meets the state that it saw."""

@@ -82,6 +82,13 @@ def test_an_interrupted_action_is_repeated_only_if_it_was_not_done(answer, resul
     assert fleet.state_of('a') == result
 
 
+def test_the_plan_warns_if_the_robot_cuts_the_load_off_from_its_destination(fleet):
+    for robot, is_cut_off in (STAYS, True), (('moved', 'e'), True), (BACK, False), (AWAY, False):
+        plan = fleet.plan(*robot, *AT_BIN)
+        assert not plan.problem
+        assert ('blocks the route between bin and desk' in ' '.join(plan.warnings)) == is_cut_off
+
+
 def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet):
     fleet.push(None)
     fleet.recover(*AWAY, 'on_robot')

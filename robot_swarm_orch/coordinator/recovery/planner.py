@@ -29,6 +29,7 @@ from robot_swarm_orch.domain import recovery
 from robot_swarm_orch.domain.operator_commands import Enrolment, make_command, Unloading
 from robot_swarm_orch.domain.order_reasons import for_operator, OrderReason, UNKNOWN_PLACE
 from robot_swarm_orch.domain.recovery import Choices, Incident, PlanRecovery, RecoveryPlan
+from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import describe_node, with_node_names
 from robot_swarm_orch.types import Mode
@@ -42,7 +43,7 @@ class _NoPlan(Exception):
 
 
 def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, site: Site,
-                  now_s: float) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
+                  reach: Reachability, now_s: float) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
     """Return the answer to a question, and the commands that carry its plan out."""
     if not asked.robot:
         return RecoveryPlan(tuple(filter(None, (
@@ -57,7 +58,7 @@ def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, s
         return RecoveryPlan(problem=f'{asked.robot} needs no recovery. To recover a robot that '
                             'is online, switch it off first.'), ()
     try:
-        plan = _Plan(now, incident, asked)
+        plan = _Plan(now, incident, asked, reach)
     except _NoPlan as problem:
         return RecoveryPlan((incident,), problem=str(problem)), ()
     basis = (plan.commands, state.keeper.incarnations[now.number], now.is_enrolled,
@@ -81,11 +82,13 @@ def _check_answer(subject: str, answer: str, place: str, choices: Choices) -> No
 class _Plan:
     """The commands for one set of answers, their names, and the sentences for the person."""
 
-    def __init__(self, now: Situation, incident: Incident, asked: PlanRecovery):
+    def __init__(self, now: Situation, incident: Incident, asked: PlanRecovery,
+                 reach: Reachability):
         """Make the plan; raise _NoPlan."""
         _check_answer('robot', asked.robot_is, asked.robot_at, incident.robot_choices)
         _check_answer('load', asked.load_is, asked.load_at, incident.load_choices)
         self._now, self._asked, self._robot, self._order = now, asked, now.robot, now.order
+        self._reach = reach
         self.commands: List[Any] = []
         self.steps: List[str] = []
         self.effects: List[str] = []
@@ -233,9 +236,21 @@ class _Plan:
             return
         else:
             self._strand(place)
+        if now.report is None:
+            self._warn_if_cut_off(place)
+
+    def _warn_if_cut_off(self, place: str) -> None:
+        """Warn if the offline robot blocks the place, or every route between it and the drop."""
+        now, robot, drop = self._now, self._robot, self._order.place('drop')
+        blocked = (self._node,) if self._node is not None else () if self._is_moved else now.nodes
         node = now.site.places[place].node
-        if now.report is None and (node == self._node if self._is_moved else node in now.nodes):
-            self.warnings.append(f'No other robot can reach {place} while {self._robot} is there.')
+        if node in blocked:
+            self.warnings.append(f'No other robot can reach {place} while {robot} is there.')
+        elif blocked and drop in now.site.places and is_to_go_on(self._order):
+            reach = self._reach.without(blocked, ())
+            if reach.component(node) != reach.component(now.site.places[drop].node):
+                self.warnings.append(f'{robot} blocks the route between {place} and {drop}, so '
+                                     f'{now.load} may have to wait until {robot} has left.')
 
     def _strand(self, place: Optional[str]) -> None:
         """End the order, and have its load fetched from a place; None: the load is gone."""
