@@ -24,6 +24,7 @@ export class SensorPanel {
   /** @param {import('../desk.js').Desk} desk */
   constructor(desk) {
     useStyle(new URL('sensors.css', import.meta.url));
+    this.desk = desk;
     this.link = desk.link;
     this.name = '';
     /** @type {import('./status.js').Sensors} */
@@ -98,6 +99,9 @@ export class SensorPanel {
       ...notes.map((text) => el('p', {}, text))]);
     picture.canvas.hidden = !view;
     picture.canvas.setAttribute('aria-label', `The surroundings of ${this.name}, from above`);
-    if (view && picture.canvas.clientWidth) picture.draw(view, old, floor?.plan ?? null, SPANS_M[this.zoom]);
+    if (!view || !picture.canvas.clientWidth) return;
+    const others = this.desk.present.robots.filter(
+      ({ name, isPlaced, facts }) => name !== this.name && isPlaced && facts.is_heard);
+    picture.draw(view, old, floor?.plan ?? null, SPANS_M[this.zoom], others);
   }
 }

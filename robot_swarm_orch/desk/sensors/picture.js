@@ -14,6 +14,7 @@ import { beside, shape } from '../shape.js';
  * @typedef {import('./status.js').View} View
  * @typedef {import('./status.js').Old} Old
  * @typedef {import('../palette.js').Palette} Palette
+ * @typedef {import('../fleet.js').Robot} Robot
  */
 
 const POINT_PX = 2.2;
@@ -30,8 +31,8 @@ export class Picture {
   }
 
   /** @param {View} view @param {Old} old @param {import('../floor_plan.js').Plan | null} plan
-   * @param {number} span meters across the shorter side */
-  draw(view, old, plan, span) {
+   * @param {number} span meters across the shorter side @param {Robot[]} others the other online robots */
+  draw(view, old, plan, span, others) {
     const { canvas, camera, pen } = this;
     const { clientWidth: width, clientHeight: height } = canvas;
     const { x_m: x, y_m: y, yaw_rad: yaw } = view.pose ?? { x_m: 0, y_m: 0, yaw_rad: Math.PI / 2 };
@@ -47,6 +48,7 @@ export class Picture {
     shape(pen).lines(area).fill(old.area ? colors.unheard : colors.station, 0.3);
     this.drawRobot(view, old, colors, ([ahead, left]) => beside([x, y], [Math.cos(yaw), Math.sin(yaw)], ahead, left));
     pen.setTransform(ratio, 0, 0, ratio, 0, 0);
+    if (view.pose && !old.pose) this.drawNames(others, colors);
     this.drawScale(span / 5, colors);
   }
 
@@ -82,6 +84,17 @@ export class Picture {
     const points = shape(pen).circles(view.points.map(toMap), POINT_PX * pixel);
     if (old.points) points.fill(colors.floor).stroke(colors.faint, pixel);
     else points.fill(colors.severe);
+  }
+
+  /** Without a name, the points on another robot look like an obstacle.
+   * @param {Robot[]} robots @param {Palette} colors */
+  drawNames(robots, colors) {
+    const { pen, camera: { x, y, width, height, scale } } = this;
+    Object.assign(pen, { fillStyle: colors.ink, font: 'bold 12px system-ui', textAlign: 'center',
+      textBaseline: 'middle' });
+    for (const robot of robots) {
+      pen.fillText(robot.name, width / 2 + (robot.x - x) * scale, height / 2 - (robot.y - y) * scale);
+    }
   }
 
   /** @param {number} meters @param {Palette} colors */

@@ -50,7 +50,7 @@ function nearest(points) {
   if (!points.length) return 'The laser detects nothing within its range.';
   const [ahead, left] = points.reduce((one, two) => (Math.hypot(...two) < Math.hypot(...one) ? two : one));
   const side = ['ahead of', 'left of', 'behind', 'right of'].at(Math.round(Math.atan2(left, ahead) / (Math.PI / 2)));
-  return `Nearest point: ${Math.hypot(ahead, left).toFixed(1)} m ${side} the robot's center.`;
+  return `Nearest object: ${Math.hypot(ahead, left).toFixed(1)} m ${side} the robot's center.`;
 }
 
 /** @param {Sensors} sensors @param {number} since seconds since that response
