@@ -12,6 +12,11 @@ from robot_swarm_orch.types import Order, OrderKind, OrderState
 
 pytestmark = pytest.mark.dds
 LOAD_AT, ROBOT_AT = 'storage_02_1_02', 'storage_03_1_03'
+_TAP_WHEN_THE_PLAN_APPEARS = """(form) => new MutationObserver((_, observer) => {
+  if (!form.textContent.includes('What will follow')) return;
+  observer.disconnect();
+  form.querySelector('.main').click();
+}).observe(form, { childList: true, characterData: true, subtree: true })"""
 
 
 @pytest.mark.extended
@@ -67,6 +72,7 @@ def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet, wid
     form.get_by_role('button', name='Next').click()
     answer('Taken off', LOAD_AT)
     check('6_load_picked')
+    form.evaluate(_TAP_WHEN_THE_PLAN_APPEARS)  # a repeated tap on Next must not confirm
     form.get_by_role('button', name='Next').click()
     expect(form).to_contain_text(f'takes it to {DROP}, as order {ORDER}.r1')
     check('7_plan')

@@ -16,6 +16,7 @@ import { Poll } from '../poll.js';
  */
 
 const PREVIEW_PERIOD_MS = 1500;
+const CONFIRM_DELAY_MS = 1000;  // so that a repeated tap on Next cannot confirm a plan unread
 const SCALE = 14;  // pixels to a metre, at which a finger can hit a point
 
 /** One question with its answers, and the field for a place. */
@@ -84,6 +85,7 @@ class RecoveryForm {
     this.step = 0;
     /** @type {Plan | null} */
     this.plan = null;
+    this.planShownMs = 0;
     /** @type {'asking' | 'sending' | 'done'} */
     this.phase = 'asking';
     this.message = '';
@@ -172,8 +174,9 @@ class RecoveryForm {
     const plan = await this.desk.link.call('POST', `/robots/${this.robot}/recover/preview`, this.answers).catch(
       (error) => ({ steps: [], effects: [], warnings: [], problem: refusal(error).message, confirmation: null }));
     if (!isCurrent() || this.phase !== 'asking') return;
-    if (plan.confirmation && this.plan?.confirmation && plan.confirmation !== this.plan.confirmation) {
-      this.message = 'The situation has changed. Read the plan again.';
+    if (plan.confirmation && plan.confirmation !== this.plan?.confirmation) {
+      if (this.plan?.confirmation) this.message = 'The situation has changed. Read the plan again.';
+      this.planShownMs = performance.now();
     }
     this.plan = plan;
     this.draw();
@@ -210,9 +213,9 @@ class RecoveryForm {
         : [line(`${this.robot} needs no recovery any more.`)]);
     } else if (question) {
       const incident = incidents.byRobot.get(this.robot);
-      refill(this.texts, step ? [] : [line(incident?.text),
+      refill(this.texts, step ? [] : [line(incident?.text, 'incident'),
         incident?.kind === 'offline' && line('If it does not restart, switch it off and push it out of the way.'
-          + (incident.load_id ? ' Put the load at a free place for another robot.' : ''), 'faint'),
+          + (incident.load_id ? ' Put the load at a free storage place or station.' : ''), 'faint'),
         question.subject === 'robot' && line(incidents.restriction, 'warning')]);
     } else {
       refill(this.texts, !plan ? [line('Checking …')] : [line(plan.problem, 'problem'),
@@ -224,13 +227,15 @@ class RecoveryForm {
         event.preventDefault();
         if (event.detail < 2) act();
       } }, text);
+    const mayConfirm = plan?.confirmation && phase === 'asking'
+      && performance.now() - this.planShownMs > CONFIRM_DELAY_MS;
     refill(this.foot, [
       el('p', { className: 'problem', role: 'alert' }, this.message || null),
       !isOver && step > 0 && button('Back', () => this.go(step - 1), { disabled: phase === 'sending' }),
       isOver ? main('Done', () => this.close())
         : question ? main('Next', () => this.next(), { type: 'submit' })
           : plan?.confirmation && !plan.steps.length ? main('Leave it as it is', () => this.close())
-            : main('Confirm recovery', () => this.confirm(), { disabled: !plan?.confirmation || phase !== 'asking' })]);
+            : main('Confirm recovery', () => this.confirm(), { disabled: !mayConfirm })]);
   }
 }
 
