@@ -152,6 +152,14 @@ def test_a_load_avoids_the_station_of_a_group_where_a_robot_waits_for_a_person(s
         coordinator={'park_after_s': 100})
 
 
+def test_a_failed_robot_gives_up_the_station_of_a_group_and_gets_one_again_later():
+    orders = run(hall('S@b0 T@t0 R@b4 P@b1', place_groups={'docks': ['S']}), 120,
+                 {'r1': 'R', 'r2': 'P'},
+                 [move('a', 'R', 'docks'), move('b', 'docks', 'T', at_s=8)],
+                 [{'at_s': 7, 'disconnect': 'r1', 'for_s': 50}])
+    assert orders['b'].ended_s < 57
+
+
 # Starvation, appointments and time-outs
 
 @pytest.mark.extended

@@ -195,9 +195,11 @@ class DropPlaces:
             self._groups.refresh()
         for name, record in self._state.robots.items():
             order = self._state.live.get(record.order_id)
-            if order is None or not self._view.is_working(name):
+            if order is None:
                 continue
-            if order.state in (State.TO_DROP, State.AT_DROP):
+            if not self._view.is_working(name):
+                decided += self._give_back(order)
+            elif order.state in (State.TO_DROP, State.AT_DROP):
                 decided += self._drop_place(order, chosen)
             elif order.state == State.TO_PICK:
                 decided += self._pick_place(order, chosen)
@@ -208,6 +210,12 @@ class DropPlaces:
                         if not self._charging.why_no_charging(order, place, chosen)]
                 decided += self._redirect(order, free, chosen, '')
         return decided
+
+    def _give_back(self, order):
+        """Return the event that frees a group's place which a failed robot keeps from others."""
+        is_due = (order.robot in self._view.out_of_service and order.state == State.TO_DROP
+                  and order.place_group('drop') and self._groups.is_wanted(order.target))
+        return [events.OrderRedirected(order.order_id, '', '')] if is_due else []
 
     def _pick_place(self, order, chosen):
         """Return the events that give an order a pick place of its group, or let it wait again."""

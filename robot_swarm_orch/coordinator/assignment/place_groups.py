@@ -28,6 +28,7 @@ Promises = Dict[Tuple[str, str], int]
 _STEPS = ('pick', 'drop')
 # Limits of `pick_nodes`, which keep an allocation short: searches per decision, places per search.
 _SEARCHES, _SAMPLE = 4, 200
+_WANTED_S = 5.0
 
 
 def group_pick(order: OrderRecord, site: Site) -> GroupPick:
@@ -45,6 +46,7 @@ class PlaceGroups:
         """Start without choices."""
         self._view, self._site, self._state, self._loads = view, view.site, view.state, loads
         self._tried: Dict[str, Set[str]] = {}            # order id -> places that it had before
+        self._scarce_s: Dict[str, float] = {}            # group -> when it was all reserved
         self._index = -1                                 # of the state that the rest is for
         self._found: Dict[tuple, Tuple[str, ...]] = {}
         self._promised: Promises = Counter()
@@ -134,12 +136,13 @@ class PlaceGroups:
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
                 else self.why_unusable(order, robot, step, place)
-                or ('' if self._is_reserved(place, order.order_id) else
+                or ('' if self._state.slots.why_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
                     or OrderReason.PLACE_UNUSABLE(robot=robot, place=place))
                 for place in places)
         reasons = ('',) if is_promised else self._found[key]
         if not all(reasons):
+            self._scarce_s[group] = self._view.now_s
             return OrderReason.GROUP_RESERVED(group=group)
         if reasons:
             return OrderReason.GROUP_UNUSABLE(group=group, why=why_none(reasons))
@@ -150,7 +153,7 @@ class PlaceGroups:
     # Orders under way
 
     def choose(self, order: OrderRecord, step: str, chosen: Set[str],
-               reason: str = '') -> Tuple[Optional[object], str]:
+               reason: str = '') -> Tuple[Optional[events.PlaceChosen], str]:
         """
         Return (the event of the choice, ''), or (None, why there is no place).
 
@@ -162,7 +165,7 @@ class PlaceGroups:
 
         def is_free(place: str) -> bool:
             return not (self.why_unusable(order, order.robot, step, place)
-                        or self._is_reserved(place)
+                        or self._state.slots.why_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
         if not any(place not in chosen for place in filter(is_free, places)):
             return None, self._why_none(order, order.robot, step,
@@ -173,9 +176,12 @@ class PlaceGroups:
         best = next(place for place in places if place not in chosen and is_free(place))
         chosen.add(best)
         tried.add(best)
-        if self._state.slots.why_reserved(best):  # a station, for a robot that will not come
-            return events.OrderRedirected(order.order_id, best, reason), ''
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
+
+    def is_wanted(self, place: str) -> bool:
+        """Return whether an order has just waited for a reserved place of a group with it."""
+        return any(self._view.now_s - at_s < _WANTED_S and place in self._site.place_groups[group]
+                   for group, at_s in self._scarce_s.items())
 
     def why_unusable(self, order: OrderRecord, robot: str, step: str, place: str) -> str:
         """Return why a robot cannot use a place for an order; '' if it can."""
@@ -206,11 +212,6 @@ class PlaceGroups:
         if load_id and load_id in loads.values():  # then it is at no station
             return [place for place in members if loads.get(place) == load_id]
         return [place for place in members if place not in slots or place in loads and not load_id]
-
-    def _is_reserved(self, place: str, order_id: str = '') -> bool:
-        """Return whether a place was chosen for another order, whose robot works."""
-        reason = self._state.slots.why_reserved(place, order_id)
-        return bool(reason) and not self._view.failed_robot_of(reason)
 
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
         """

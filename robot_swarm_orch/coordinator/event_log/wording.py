@@ -247,7 +247,8 @@ _WORDS = {
         f'occupancy is tracked for {counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
     events.OrderRedirected: lambda e: (
-        f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}'),
+        f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}' if e.place
+        else f'order {e.order_id} gives up the place that was chosen for its drop'),
     events.PlaceChosen: lambda e: (
         f'{e.place} is chosen for the {e.step} of order {e.order_id}{_because(e.reason)}'),
     events.WaitConfirmed: lambda e: f'wait {e.wait} of order {e.order_id} is confirmed',

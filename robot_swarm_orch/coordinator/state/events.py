@@ -255,7 +255,7 @@ class SlotSet:
 
 @stored(45)
 class OrderRedirected:
-    """An order under way has its drop, set-down or work at another place from now on."""
+    """An order under way has its drop, set-down or work at another place; '': none chosen."""
 
     order_id: str
     place: str
