@@ -22,6 +22,7 @@ def waits(leader, now_s):
     """
     names, rows = leader.keeper.names, []
     charging = dict(leader.tasking.charging.waits())
+    detained = {} if leader.state.alarms else leader.tasking.resting.detained
     for number, name in enumerate(names):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):
@@ -39,8 +40,8 @@ def waits(leader, now_s):
             rows.append((name, at, 'device', device,
                          round(leader.handovers.asked_for_s(now_s, device), 1)))
             continue
-        if name in leader.tasking.detained and report.goal < 0:
-            rows.append((name, at, DETAINED, str(leader.tasking.detained[name]), 0.0))
+        if name in detained and report.goal < 0:
+            rows.append((name, at, DETAINED, str(detained[name]), 0.0))
         elif name in charging and report.goal < 0 and report.held:
             rows.append((name, at, CHARGING if charging[name] else CHARGER_QUEUE,
                          charging[name], 0.0))

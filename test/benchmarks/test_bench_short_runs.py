@@ -14,7 +14,7 @@ from robot_swarm_orch.benchmarks.driving import dispatch
 from robot_swarm_orch.benchmarks.figures import quantile
 from robot_swarm_orch.benchmarks.other_python import in_checkout
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.coordinator.assignment import tasking
+from robot_swarm_orch.coordinator.assignment import parking
 from robot_swarm_orch.errors import ConfigError
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -35,7 +35,7 @@ def test_in_virtual_time(command, module, smaller, key, monkeypatch, capsys):
         monkeypatch.setattr(module, name, value)
     monkeypatch.setattr(module, 'side_by_side', lambda run, jobs: [run(*job) for job in jobs],
                         raising=False)
-    monkeypatch.setattr(tasking, 'places_to_park', tasking.places_to_park)  # `parking` replaces it
+    monkeypatch.setattr(parking, 'places_to_park', parking.places_to_park)  # `parking` replaces it
     assert main(['bench', *command.split(), '--json']) == 0
     assert key in json.loads(capsys.readouterr().out)
 

@@ -15,7 +15,7 @@ from robot_swarm_orch.benchmarks.catalog import ParkingOptions
 from robot_swarm_orch.benchmarks.figures import quantile
 from robot_swarm_orch.benchmarks.harness import require_no_violation, side_by_side
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.coordinator.assignment import tasking
+from robot_swarm_orch.coordinator.assignment import parking
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site, Site
@@ -80,8 +80,8 @@ def run(kind: str, robots: int, seed: int) -> Document:
                 picked_s.setdefault(status.order_id, fleet.now_s)
     fleet.overhear = overhear
     if kind == KINDS[2]:
-        park: Any = tasking.places_to_park
-        setattr(tasking, 'places_to_park',
+        park: Any = parking.places_to_park
+        setattr(parking, 'places_to_park',
                 lambda *known: park(*known[:3], stream.next_ones(), *known[4:]))
     at_work = 0
     for _ in range(int(4 * QUARTER_S)):

@@ -17,7 +17,6 @@ from robot_swarm_orch.coordinator.assignment import diversions
 from robot_swarm_orch.coordinator.assignment.appointments import Appointments
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
-from robot_swarm_orch.coordinator.assignment.batteries.charging import AT_ONCE
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
@@ -31,14 +30,14 @@ from robot_swarm_orch.coordinator.assignment.held_orders import HeldOrders
 from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
-from robot_swarm_orch.coordinator.assignment.parking import aside, place_to_wait, places_to_park
 from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
 from robot_swarm_orch.coordinator.assignment.reassignment import Reassignment
+from robot_swarm_orch.coordinator.assignment.resting import Resting
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.assignment.trip_schedule import TripSchedule
-from robot_swarm_orch.coordinator.state import bars, commands, events, saga
+from robot_swarm_orch.coordinator.state import bars, events, saga
 from robot_swarm_orch.domain.order_reasons import OrderReason
 
 # Orders that may take a robot from a less urgent one in one decision: those that matter most.
@@ -82,16 +81,16 @@ class Tasking:
         self._schedule = TripSchedule(view, self.rules, self._urgency_s)
         self._reassignment = Reassignment(view, self.rules, self._drop_places)
         self._matching = Matching(view, self._backlog, self._busy, self._plugins)
+        self.resting = Resting(view, self.rules, self.charging, self._appointments, self._schedule,
+                               self._plugins)
         self.later = ScheduledOrders(state, routes, view.batteries.slowest_pace, parts.ros_time,
                                      self._starts.nodes_of)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
-        self._early = {}  # robot -> (id of the order for whose appointment it is early, Wait)
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
         self._adapt_s = -inf
         self._stations = frozenset(parts.site.stations)
         self._held = HeldOrders(state)
         self._call = None
-        self.detained = {}  # loaded robot -> why it is parked instead of delivering
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
@@ -178,8 +177,7 @@ class Tasking:
         if why_not:
             return replace(status, reason=OrderReason.NO_PLACE(why=why_not))
         why_not = now and (self._why_crowded(order) or self._schedule.reasons.get(order.order_id)
-                           or next((OrderReason.EARLY(robot=name) for name, (order_id, _)
-                                    in self._early.items() if order_id == order.order_id), ''))
+                           or self.resting.why_waits(order.order_id))
         lane = self._starts.lane_of(order)
         if why_not and not self.rules.who_could(lane, False):
             return replace(status, reason=OrderReason.HELD_BACK(why=why_not))
@@ -216,7 +214,8 @@ class Tasking:
         changing = {event.order_id for event in decided}
         decided += [event for event in hand_overs(self._forecast, self.rules)
                     if event.order_id not in changing]
-        detained = self.detained = self._detained()
+        self.resting.begin(self._drop_places)
+        detained = self.resting.detained
         settled = [robot for robot in idle if robot.name not in state.pauses.newcomers]
         decided += self._plan_charging(settled, detained)
         given, about = self._reassign(idle)
@@ -225,8 +224,8 @@ class Tasking:
         if len(self._backlog):
             more, about = self._allocate([robot for robot in idle if robot.name not in given])
             given, decided = given.union(more), decided + about
-        self._appointments.hurry(self._early, lambda name: self._is_needed(name, decided))
-        places = self._resting_places(settled, given, detained)
+        self._appointments.hurry(self.resting.early, lambda name: self._is_needed(name, decided))
+        places = self.resting.places(settled, given, self._busy.load)
         decided += diversions.send(self._view, self._command, places, detained)
         decided += diversions.resume(self._view, {*places, *detained, *self.charging.loaded})
         self._busy.keep_fresh()
@@ -234,26 +233,10 @@ class Tasking:
         self._regroup()
         return decided
 
-    def _detained(self):
-        """Return why each loaded robot that should not drive to its place now should not."""
-        view, reasons, self._early = self._view, {}, {}
-        for name, record in self._state.robots.items() if view.may_interrupt else ():
-            order = self._state.live.get(record.order_id)
-            if order is None or not view.is_working(name):
-                continue
-            if order.state == saga.State.TO_SET_DOWN or (
-                    order.held_ms and order.state == saga.State.TO_DROP):
-                if why_not := self._drop_places.why_cut_off(order, name):
-                    reasons[name] = OrderReason.NO_PLACE(why=why_not)
-            elif wait := self._appointments.wait(name, order):
-                reasons[name] = OrderReason.EARLY(robot=name)
-                self._early[name] = order.order_id, wait
-        return reasons
-
     def _is_needed(self, name, decided):
         """Return whether a robot could keep a due appointment that has no other robot."""
         unserved = self._backlog.due_appointments(self._parts.ros_time()).difference(
-            self._held.ids, (order_id for order_id, _ in self._early.values()),
+            self._held.ids, (order_id for order_id, _ in self.resting.early.values()),
             (event.order_id for event in decided if isinstance(event, events.TaskAssigned)))
         return self._view.is_working(name) and any(
             self.rules.could_do(name, self._state.live[order_id], 0.0)
@@ -269,7 +252,7 @@ class Tasking:
         return self.charging.decide(
             names, self._targets, self._energy.charge_for(self._backlog.least_tail_s()),
             [self.charging.chargers_for(order) for order in self._in_turn(self._held.to_charge)],
-            may_top_up, detained.keys() - self._early)
+            may_top_up, detained.keys() - self.resting.early)
 
     def _reassign(self, idle):
         """Return (robots that take over an order, the events) where another robot cannot go on."""
@@ -295,36 +278,6 @@ class Tasking:
                    and not self._drop_places.why_not(order)
                    and all(self.rules.way_s(other, order) is None for other in idle)
                    for order in orders)
-
-    def _resting_places(self, idle, given, detained):
-        """Return where robots are sent to charge, park or wait; also while orders wait."""
-        view, state, plan = self._view, self._state, self.charging.plan
-        places = {name: charger for name, charger in self.charging.departures().items()
-                  if name not in given}
-        for name, (_, wait) in self._early.items():
-            if name not in places and name not in plan.busy and not view.why_not_begin(name):
-                places[name] = place_to_wait(view, name, wait, places.values())
-        loaded = [name for name in dict.fromkeys((*detained, *plan.waiting, *plan.leaving))
-                  if commands.is_loaded(state, name) and not view.why_not_begin(name)]
-        robots = [robot for robot in (*idle, *map(self.rules.candidate, loaded))
-                  if robot.name not in given and not places.get(robot.name)]
-        leaving = [robot.name for robot in robots if robot.name in plan.leaving
-                   or diversions.has_lost_its_place(view, robot.name)
-                   or robot.name in loaded and robot.name not in places
-                   and not state.robots[robot.name].parking]
-        robots = [robot for robot in robots if robot.name in leaving or not (
-            robot.name in places or state.robots[robot.name].open is not None
-            or robot.name in plan.busy and robot.name not in plan.waiting
-            or self._appointments.stays(robot.name))]
-        latest = state.ended.newest() if view.config.park_near_demand else ()
-        for name, place in places_to_park(view, robots, leaving, latest, plan.spare,
-                                          self._busy.load, self._plugins, places.values()):
-            if name in leaving or state.versions.leaves or not self._schedule.should_stay(
-                    name, view.site.node_named(place)):
-                places[name] = place
-        for name in [name for name in leaving if not places.get(name)][:AT_ONCE]:
-            places[name] = aside(view, name, places.values(), plan.leaving.get(name, ''))
-        return {name: place for name, place in places.items() if place}
 
     def _allocate(self, idle):
         """Return (names of robots that get an order, the events that give it and others)."""
@@ -387,7 +340,7 @@ class Tasking:
                 if self._is_unable(name, order, round_):
                     is_held_back = True
                 elif wait and not self._drop_places.why_not(order):
-                    self._early[name] = order.order_id, wait
+                    self.resting.let_wait(name, order.order_id, wait)
                 elif self._why_crowded(order) or self._schedule.holds_back(name, order):
                     is_held_back = True
                 elif self._drop_places.begin(order, round_):
@@ -397,7 +350,7 @@ class Tasking:
             if not is_held_back:
                 break
             robots = [robot for robot in robots
-                      if robot.name not in given and robot.name not in self._early]
+                      if robot.name not in given and robot.name not in self.resting.early]
             queues = self._queues(asked)
         return given, whys
 
