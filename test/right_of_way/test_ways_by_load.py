@@ -6,6 +6,7 @@ from grid_fleet import Fleet, street
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
+from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.routing.planning import Planner
@@ -45,12 +46,18 @@ def test_robots_plan_by_the_loads_that_their_leader_tells(monkeypatch):
     assert heard[0] == b'' and any(heard[1])
 
 
-def leavers(is_dead=False, **more):
-    """Return how many of 14 robots that start in a queue take to the street beside it."""
+def queue(is_dead=False, **more):
+    """Return 14 robots that start in a queue, with a free street beside it."""
     fleet = Fleet(street(40) + street(40, 1), [((13 - n, 0), (39 - n, 0)) for n in range(14)],
                   **more)
     if is_dead:
         fleet.kill_robot('r0')
+    return fleet
+
+
+def leavers(**options):
+    """Return how many robots of a queue take to the street beside it."""
+    fleet = queue(**options)
     left = set()
     fleet.run(20.0, lambda: left.update((fleet.world.y > 0.5).nonzero()[0]))
     return len(left)
@@ -66,5 +73,16 @@ def test_nor_do_robots_that_look_ahead():
     assert leavers(against_cost_s=20) == 0
 
 
-def test_robots_leave_a_queue_whose_head_has_broken_down():
+def test_robots_leave_a_queue_whose_head_has_broken_down_even_if_nobody_tells_them(monkeypatch):
+    monkeypatch.setattr(Obstructions, 'update', lambda self, now_s: None)
     assert leavers(is_dead=True) >= 5
+
+
+def test_a_queue_gets_further_when_the_leader_says_that_its_head_has_broken_down(monkeypatch):
+    def progress_m():
+        fleet = queue(is_dead=True)
+        fleet.run(20.0)
+        return fleet.world.x.mean()
+    told_m = progress_m()
+    monkeypatch.setattr(Obstructions, 'update', lambda self, now_s: None)
+    assert told_m > progress_m() + 0.5

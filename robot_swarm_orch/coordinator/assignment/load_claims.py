@@ -3,9 +3,9 @@
 """
 Keeps two orders from picking the same load.
 
-An order means a certain load if it has a `load_id`, or picks from a slot that is known to hold
-one. A second order for it waits while the first is under way. Unless the first puts it back, the
-second finds it gone. Nothing is known of other loads: whoever orders a pick says there is one.
+An order means a certain load if it has a `load_id`, or picks from a slot that was known to hold
+one when it was placed. A second order for that load waits while the first is under way, and finds
+it gone unless the first puts it back. Otherwise, whoever orders a pick says that there is a load.
 """
 
 from collections import Counter
@@ -37,6 +37,7 @@ class LoadClaims:
         self._claims: Dict[Claim, Tuple[str, int, str]] = {}  # -> order id, its leg and its pick
         # (claim, place) -> the order that took that load away from there, and when.
         self._taken: BoundedDict[Tuple[Claim, str], Tuple[str, int]] = BoundedDict(_REMEMBERED)
+        self._filled_ms: Dict[str, int] = {}  # place -> when a robot last brought a load
         for order in state.ended.newest():
             if order.state == saga.State.DONE and order.load_of_leg:
                 claim = 'load', order.load_of_leg
@@ -58,6 +59,7 @@ class LoadClaims:
         for move in effects.moves:
             if move.robot and move.state in (LoadState.STANDS, LoadState.STRANDED):
                 self._taken.pop((('load', move.load_id), move.place), None)
+                self._filled_ms[move.place] = self._state.time_ms
 
     def _follow(self, order: OrderRecord) -> None:
         order_id, pick = order.order_id, order.place('pick')
@@ -101,7 +103,8 @@ class LoadClaims:
                 return OrderReason.LOAD_CLAIMED(place=pick or order.present.pick, order=owner)
             owner, taken_ms = self._taken.get((claim, pick), ('', -1))
             # An order that came afterwards, or is meant for later, is for the next load there.
-            if (taken_ms >= order.placed_ms and owner != order.order_id
+            since_ms = self._filled_ms.get(pick, 0) if claim[0] == 'slot' else 0
+            if (since_ms <= order.placed_ms <= taken_ms and owner != order.order_id
                     and pick not in self._state.slots.loads
                     and not (order.after or order.not_before_s or order.appointment_s)):
                 return OrderReason.LOAD_TAKEN(place=pick, order=owner)
