@@ -46,14 +46,16 @@ def why_none(reasons: Iterable[str]) -> str:
 
 @lru_cache(maxsize=1024)
 def _summary(*reasons: str) -> str:
-    """Return the first reason, and a further robot to recover or place to open."""
+    """Return the first reason, and a further robot to recover or kind of closure."""
     read = [OrderReason.read(reason) for reason in reasons]
     first = next((one for one in read if not one.part(OrderReason.PLACE_FORBIDDEN)), read[0])
     named = {part.args.get('robot') for part in first.parts()}
     other = next((part for one in read for part in one.parts()
                   if part.code in NEEDS_RECOVERY and part.args['robot'] not in named), None)
-    if other is None and first.part(*NEEDS_RECOVERY) and not first.part(OrderReason.PLACE_BLOCKED):
-        other = next(filter(None, (one.part(OrderReason.PLACE_BLOCKED) for one in read)), None)
+    closures = OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF
+    if other is None and first.part(*NEEDS_RECOVERY, *closures):
+        other = next(filter(None, (one.part(code) for code in closures if not first.part(code)
+                                   for one in read)), None)
     if other is None or len(first) + len(other) > _SUMMARY_MAX:
         return first
     return OrderReason.BESIDES(why=first, other=other)
