@@ -4,7 +4,7 @@
 Who finds whom, and how soon.
 
 Who joins a fleet on one machine is heard, and hears, within a second or so. With a discovery
-server a robot sees who else drives it only as docs/how_to/network.md says.
+server a robot sees who else drives it only as docs/how_to/middleware.md says.
 """
 
 import os

@@ -391,7 +391,7 @@ def test_a_standing_robot_tells_its_neighbours_less_often_and_a_starting_one_at_
 
 
 def test_a_process_of_robots_says_when_it_cannot_see_who_else_drives_them(monkeypatch):
-    """Behind a discovery server; docs/how_to/network.md."""
+    """Behind a discovery server; docs/how_to/middleware.md."""
     host = SimpleNamespace(_hosted=(), clock=SimpleNamespace(now_s=lambda: 0.0))
     monkeypatch.setenv('ROS_DISCOVERY_SERVER', '10.0.0.11:11811')
     monkeypatch.setenv('ROS_SUPER_CLIENT', 'TRUE')
