@@ -34,8 +34,10 @@ BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'descri
         'simtime', 'stops')
 # What each other unit may import, besides those.
 ALLOWED = {
-    **dict.fromkeys(('bringup', 'client', 'devices', 'insight', 'raft', 'routing',
-                     'security', 'sheets', 'telemetry', 'viz'), set()),
+    **dict.fromkeys(('bringup', 'client', 'devices', 'raft', 'routing', 'security', 'sheets',
+                     'telemetry', 'viz'), set()),
+    'link': {'security'},
+    'insight': {'link'},
     'edge': {'routing'},
     'maps': {'routing'},
     'perception': {'routing'},
@@ -48,8 +50,8 @@ ALLOWED = {
     'sizing': {'client', 'maps', 'sheets', 'sim'},
     'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
-    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight', 'maps',
-              'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
+    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight', 'link',
+              'maps', 'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
               'vda5050', 'viz'},
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
@@ -88,6 +90,7 @@ SIBLINGS = {
     'nodes.action': {'messages', 'process'},
     'nodes.client': {'messages', 'process'},
     'nodes.coordinator': {'messages', 'process'},
+    'nodes.link': {'messages', 'process'},
     'nodes.process': {'messages'},
     'nodes.robot': {'messages', 'process'},
     'nodes.simulation': {'messages', 'process'},

@@ -1,0 +1,223 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+A robot's side of the link: it keeps a session with every relay, and uses the best one.
+
+Each robot ranks the relays in an order of its own, which spreads the fleet over them. It uses the
+first that answers and has a leader. The others are on standby.
+"""
+
+from collections import Counter, deque
+from hashlib import blake2b
+from math import inf
+from random import Random
+from typing import Deque, Dict, List, Optional, Sequence, Tuple
+
+from robot_swarm_orch.link import channels
+from robot_swarm_orch.link.channels import Channel, decode_message, Message
+from robot_swarm_orch.link.connection import Connection
+from robot_swarm_orch.link.datagram import (
+    Datagram, Interest, Kind, LinkKeys, NO_KEY, parse, Service, SESSION_S, TOKEN_SIZE)
+from robot_swarm_orch.link.quality import Gap, GAP_S, LinkState, RobotLinkStatus
+
+FAILOVER_S = 0.2
+"""A relay that owes an answer for this long is passed over [s]."""
+
+# The longest pause between datagrams: to the relay in use, to the others, and to any while a
+# better one is sought [s].
+_ACTIVE_S, _STANDBY_S, _SEARCH_S = 0.11, 1.0, 0.2
+# A relay that is silent for this long is tried only at random intervals, so that a fleet does not
+# come back all at once [s].
+_LOST_S, _RETRY_S = 2.5, (0.5, 1.5)
+# Latched topics move to a relay after it has been in use for this long [s].
+_SETTLE_S = 2.0
+_BURST, _GAPS_KEPT, _MESSAGES_KEPT = 32, 16, 1024
+_HELLO_BYTES = 32  # no answer is longer, so a forged sender address amplifies nothing
+_REFUSALS = {state.value.encode(): state
+             for state in (LinkState.WRONG_KEY, LinkState.WRONG_SITE, LinkState.FULL)}
+_LATCHED = [one for one in channels.UPLINK.values() if one.is_history]
+_VOLATILE = [one for one in channels.UPLINK.values() if not one.is_history]
+
+
+class _Relay:
+    """What a robot knows of one relay."""
+
+    def __init__(self, name: str, token: bytes):
+        self.name, self.token, self.key_id = name, token, NO_KEY
+        self.connection: Optional[Connection] = None
+        self.service: int = Service.NO_LEADER
+        self.fault = LinkState.SILENT
+        self.heard_s = self.sent_s = self.retry_s = -inf
+        self.awaited_s = inf  # since when it owes a datagram
+
+    def rank(self, now_s: float) -> Tuple[bool, bool, int]:
+        return (self.connection is None or now_s - self.heard_s > _LOST_S,
+                now_s - self.awaited_s > FAILOVER_S, self.service)
+
+    def state(self, now_s: float) -> LinkState:
+        if self.rank(now_s)[0]:
+            return self.fault
+        return LinkState.NO_LEADER if self.service == Service.NO_LEADER else LinkState.CONNECTED
+
+
+class LinkClient:
+    """Turns a robot's messages into datagrams for its relays, and back."""
+
+    def __init__(self, site_id: str, robot: str, relays: Sequence[str], keys: LinkKeys,
+                 rng: Random, now_s: float):
+        """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
+        self._robot, self._keys, self._rng = robot, keys, rng
+        self._hello = f'{site_id}\0{robot}\0'.encode().ljust(_HELLO_BYTES, b'\0')
+        ranked = sorted(relays, key=lambda name: blake2b(f'{robot} {name}'.encode()).digest())
+        self._relays = {name: _Relay(name, rng.randbytes(TOKEN_SIZE)) for name in ranked}
+        self._active, self._active_s = self._relays[ranked[0]], now_s
+        self._home: Optional[Connection] = None
+        self._latched: Dict[Channel, bytes] = {}
+        self._site, self._area = 0, Interest().area
+        self._arrivals: Dict[Channel, Dict[int, Counter[str]]] = {}
+        self._heard_s, self._was_connected = now_s, False
+        self._place: Optional[Tuple[float, float]] = None
+        self._heard_at = self._place
+        self._gaps: Deque[Tuple[float, float, float, float]] = deque(maxlen=_GAPS_KEPT)
+        self._gap_count = 0
+
+    def move(self, places: Sequence[Tuple[float, float]], radius_m: float) -> None:
+        """Ask for the robots near some points, of which the first is this robot's position."""
+        if places:
+            self._place, (xs, ys) = places[0], zip(*places)
+            self._area = min(xs), min(ys), max(xs), max(ys), radius_m
+
+    def send(self, channel: Channel, message: Message) -> None:
+        """Queue a message; without a session it is lost, unless its topic is latched."""
+        encoded, connection = message.encode(), self._active.connection
+        if channel.is_history:
+            self._latched[channel], connection = encoded, self._home
+        if connection is not None:
+            connection.send(channel, encoded)
+
+    def datagrams(self, now_s: float) -> List[Tuple[str, bytes]]:
+        """Return (relay, datagram) of all that is to be sent now."""
+        self._choose(now_s)
+        return [(relay.name, data) for relay in self._relays.values()
+                if self._is_due(relay, now_s) for data in self._write(relay, now_s)]
+
+    def _choose(self, now_s: float) -> None:
+        for relay in self._relays.values():
+            if relay.connection is not None and now_s - relay.heard_s > SESSION_S:
+                self._end_session(relay)
+        best = min(self._relays.values(), key=lambda relay: relay.rank(now_s))
+        if best is not self._active:
+            if self._active.connection is not None:
+                self._active.connection.cancel(_VOLATILE)
+            best.sent_s = self._active.sent_s = -inf
+            self._active, self._active_s = best, now_s
+        if (best.connection is not None and best.connection is not self._home
+                and now_s - self._active_s >= _SETTLE_S):
+            if self._home is not None:
+                self._home.cancel(_LATCHED)
+            self._home = best.connection
+            for channel, encoded in self._latched.items():
+                self._home.send(channel, encoded)
+
+    def _is_due(self, relay: _Relay, now_s: float) -> bool:
+        connection, pause_s = relay.connection, now_s - relay.sent_s
+        if now_s - relay.heard_s > _LOST_S:
+            return now_s >= relay.retry_s
+        if connection is None:
+            return pause_s >= _SEARCH_S
+        if relay is self._active:
+            return connection.is_urgent or pause_s >= _ACTIVE_S
+        is_searching = relay.awaited_s < inf or any(self._active.rank(now_s))
+        return pause_s >= (_ACTIVE_S if connection.owes_ack
+                           else _SEARCH_S if is_searching else _STANDBY_S)
+
+    def _write(self, relay: _Relay, now_s: float) -> List[bytes]:
+        relay.sent_s, relay.awaited_s = now_s, min(relay.awaited_s, now_s)
+        if now_s >= relay.retry_s:
+            relay.retry_s = now_s + self._rng.uniform(*_RETRY_S)
+        if relay.connection is None:
+            return [self._keys.write(Kind.HELLO, relay.token, self._hello, NO_KEY)]
+        interest = Interest(relay is self._active, relay.connection is self._home, self._site,
+                            self._area).encode()
+        return [self._keys.write(Kind.DATA, relay.token, interest + packet, relay.key_id)
+                for packet in relay.connection.packets(now_s, _BURST)]
+
+    def _end_session(self, relay: _Relay) -> None:
+        relay.connection, relay.token = None, self._rng.randbytes(TOKEN_SIZE)
+        relay.service = Service.NO_LEADER
+
+    def note_fault(self, name: str, fault: LinkState) -> None:
+        """Note what the operating system says about a relay."""
+        self._relays[name].fault = fault
+
+    def receive(self, name: str, raw: bytes, now_s: float) -> List[Tuple[Channel, Message]]:
+        """Return the new messages in a datagram from a relay; raises WireError."""
+        relay, datagram = self._relays[name], parse(raw)
+        if datagram.token != relay.token:
+            return []
+        if not self._keys.is_authentic(datagram):
+            is_foreign = _REFUSALS.get(datagram.body) == LinkState.WRONG_SITE
+            relay.fault = LinkState.WRONG_SITE if is_foreign else LinkState.WRONG_KEY
+            return []
+        relay.key_id = datagram.key_id
+        if datagram.kind == Kind.REFUSAL:
+            relay.fault = _REFUSALS.get(datagram.body, LinkState.SILENT)
+        elif datagram.kind == Kind.RESET:
+            self._end_session(relay)
+            relay.sent_s = relay.retry_s = -inf
+        elif datagram.kind == Kind.WELCOME and relay.connection is None:
+            relay.token, relay.connection = datagram.body, Connection(channels.DOWNLINK)
+            relay.heard_s, relay.sent_s = now_s, -inf
+        elif datagram.kind == Kind.DATA and relay.connection is not None:
+            return self._read(relay, relay.connection, datagram, now_s)
+        return []
+
+    def _read(self, relay: _Relay, connection: Connection, datagram: Datagram,
+              now_s: float) -> List[Tuple[Channel, Message]]:
+        newest = connection.newest
+        received = connection.receive(now_s, datagram.body[1:])
+        if connection.newest > newest:
+            relay.heard_s, relay.service, relay.fault = now_s, datagram.body[0], LinkState.SILENT
+            relay.awaited_s = now_s if relay is self._active else inf
+            self._note_contact(now_s)
+        messages = [(channel, decode_message(encoded)) for channel, encoded in received
+                    if channel.is_verified or self._is_new(channel, encoded, relay.name)]
+        for channel, message in messages:
+            if channel is channels.SITE:
+                self._site = message.label
+        return messages
+
+    def _is_new(self, channel: Channel, encoded: bytes, relay: str) -> bool:
+        """
+        Return whether no other relay has delivered a message already.
+
+        Equal bytes from the same relay count again: a panel without a clock repeats its stops.
+        """
+        known = self._arrivals.setdefault(channel, {})
+        counts = known.setdefault(hash(encoded), Counter())
+        if len(known) > _MESSAGES_KEPT:
+            del known[next(iter(known))]
+        delivered = max(counts.values(), default=0)
+        counts[relay] += 1
+        return not delivered if channel.is_history else counts[relay] > delivered
+
+    def _note_contact(self, now_s: float) -> None:
+        if self._was_connected and now_s - self._heard_s >= GAP_S:
+            self._gap_count += 1
+            if self._heard_at is not None:
+                self._gaps.append((*self._heard_at, now_s - self._heard_s, now_s))
+        self._heard_s, self._heard_at, self._was_connected = now_s, self._place, True
+
+    def silent_s(self, name: str, now_s: float) -> float:
+        """Return for how long a relay has not been heard [s]."""
+        return now_s - self._relays[name].heard_s
+
+    def status(self, now_s: float) -> RobotLinkStatus:
+        """Return the quality of the link."""
+        connection = self._active.connection or Connection(())
+        return RobotLinkStatus(
+            self._robot, self._active.name,
+            {name: relay.state(now_s) for name, relay in sorted(self._relays.items())},
+            connection.loss, connection.round_trip_s, now_s - self._heard_s, self._gap_count,
+            tuple(Gap(*(round(value, 1) for value in (x_m, y_m, duration_s, now_s - ended_s)))
+                  for x_m, y_m, duration_s, ended_s in self._gaps))

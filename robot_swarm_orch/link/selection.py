@@ -1,0 +1,78 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Selects what each robot needs of the fleet's messages."""
+
+from dataclasses import replace
+from itertools import accumulate, chain
+from typing import Dict, List, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.stops.relay import PERIOD_S, StopState
+from robot_swarm_orch.stops.stop_set import stop_id
+from robot_swarm_orch.types import FleetView, Ways
+
+ROUTES_MAX = 32
+"""A robot gets the planned routes of this many robots, the nearest ones."""
+
+
+def neighbors(areas: Sequence[Sequence[float]],
+              places: Sequence[Tuple[float, float]]) -> List[List[int]]:
+    """Return the pairs of indices for which an area (`Interest.area`) contains a place."""
+    if not (areas and places):
+        return []
+    boxes, points = np.array(areas)[:, None, :], np.array(places)
+    outside = np.maximum(0.0, np.maximum(boxes[..., :2] - points, points - boxes[..., 2:4]))
+    return np.argwhere(np.hypot(outside[..., 0], outside[..., 1]) <= boxes[..., 4]).tolist()
+
+
+class StatusExcerpts:
+    """Cuts one fleet status down for each robot."""
+
+    def __init__(self, view: FleetView, node_xy: np.ndarray):
+        """Take a status, and the position of each node of its site."""
+        self._view = replace(view, silent=(), drained=(), in_escape_routes=())
+        self._index = {robot: index for index, robot in enumerate(view.robots)}
+        self._in_zones = [robot for robot, _ in view.in_zones]
+        counts = view.ways.counts
+        self._routes = [view.ways.nodes[end - count:end]
+                        for count, end in zip(counts, accumulate(counts))]
+        self._routed = np.flatnonzero([len(route) and route[len(route) // 2] < len(node_xy)
+                                       for route in self._routes])
+        self._middles = node_xy[[self._routes[index][counts[index] // 2]
+                                 for index in self._routed]]
+
+    def for_robot(self, robot: str, area: Sequence[float]) -> FleetView:
+        """
+        Return the status with the robot itself, those in free zones, and the nearest routes.
+
+        Routes are compared by their middles, which favors the robots that it is heading for.
+        """
+        view, own = self._view, self._routed == self._index.get(robot, -1)
+        center = self._middles[own][0] if own.any() else area[:2]
+        distances = np.hypot(*(self._middles - center).T)
+        near = set(self._routed[np.argsort(distances, kind='stable')[:ROUTES_MAX]].tolist())
+        kept = sorted(near.union(self._index[name] for name in (robot, *self._in_zones)
+                                 if name in self._index))
+        routes = [self._routes[index] if index in near else () for index in kept]
+        return replace(
+            view, robots=tuple(view.robots[index] for index in kept),
+            modes=tuple(view.modes[index] for index in kept),
+            ways=Ways(tuple(chain(*routes)), bytes(map(len, routes)),
+                      tuple(view.ways.starts_s[index] for index in kept))
+            if self._routes else view.ways)
+
+
+class StopFilter:
+    """Every stopped robot repeats a fleet stop. The others need it from one of them."""
+
+    def __init__(self) -> None:
+        """Start with no stop known."""
+        self._passed_s: Dict[str, float] = {}
+
+    def passes(self, state: StopState, now_s: float) -> bool:
+        """Return whether a robot's state has a fleet stop that was not passed on lately."""
+        self._passed_s = {stop: passed_s for stop, passed_s in self._passed_s.items()
+                          if now_s - passed_s < PERIOD_S}
+        fresh = {stop_id(stop) for stop in state.stops if stop.is_fleet} - self._passed_s.keys()
+        self._passed_s.update(dict.fromkeys(fresh, now_s))
+        return bool(fresh)

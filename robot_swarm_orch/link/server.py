@@ -1,0 +1,181 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+A relay's side of the link: the sessions of its robots.
+
+A relay sends only to robots that it has just heard, so one that is switched off costs nothing. It
+admits new sessions at a limited rate, because each may open DDS endpoints.
+"""
+
+from math import inf
+from random import Random
+from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Tuple
+
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.link import channels
+from robot_swarm_orch.link.channels import Channel, decode_message, Message
+from robot_swarm_orch.link.connection import Connection
+from robot_swarm_orch.link.datagram import (
+    Datagram, Interest, Kind, LinkKeys, parse, Service, SESSION_S, split_interest, TOKEN_SIZE)
+from robot_swarm_orch.link.quality import LinkState, PeerStatus
+from robot_swarm_orch.util.spelling import is_ros_name
+
+SESSIONS_MAX = 512
+ADMISSIONS_PER_S = 40.0
+
+# A robot gets the fleet's messages for this long after its last datagram, and emergency stops for
+# that long [s].
+_STREAM_S, _REACH_S = 0.6, 2.5
+# The longest pause between datagrams to a robot that uses this relay [s].
+_PERIOD_S = 0.07
+_BURST, _OFFERS_MAX = 4, 4096
+# These would be stale by the time that a robot comes back.
+_STREAMED = [one for one in channels.DOWNLINK if one.is_verified or not one.is_reliable]
+
+Address = Tuple[Any, ...]
+
+
+class Session:
+    """One robot process at one address. `site` is the checksum of the site queued for it."""
+
+    def __init__(self, token: bytes, robot: str, address: Address, key_id: bytes, now_s: float):
+        """Start on standby."""
+        self.token, self.robot, self.address, self.key_id = token, robot, address, key_id
+        self.connection = Connection(channels.UPLINK.values())
+        self.interest = Interest()
+        self.heard_s, self.sent_s = now_s, -inf
+        self.is_streaming = self.is_port_closed = self.owes_answer = False
+        self.site = 0
+
+    def is_due(self, now_s: float) -> bool:
+        """Return whether to send to it now."""
+        connection = self.connection
+        return self.owes_answer or now_s - self.heard_s <= _REACH_S and (
+            connection.is_urgent
+            or now_s - self.sent_s >= _PERIOD_S and (self.is_streaming or connection.has_backlog))
+
+    def status(self, now_s: float) -> PeerStatus:
+        """Return the quality of its link."""
+        silent_s = now_s - self.heard_s
+        state = (LinkState.PORT_CLOSED if self.is_port_closed
+                 else LinkState.SILENT if silent_s > _REACH_S else LinkState.CONNECTED)
+        return PeerStatus(self.address[0], state, self.interest.is_active, self.connection.loss,
+                          self.connection.round_trip_s, silent_s)
+
+
+class Received(NamedTuple):
+    """What came of a datagram: a reply for its sender, or the messages of a session."""
+
+    reply: bytes = b''
+    session: Optional[Session] = None
+    messages: Sequence[Tuple[Channel, Message]] = ()
+
+
+class LinkServer:
+    """Turns the datagrams of robots into sessions and messages, and back."""
+
+    def __init__(self, site_id: str, keys: LinkKeys, rng: Random):
+        """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
+        self.sessions: Dict[bytes, Session] = {}
+        self._site_id, self._keys, self._rng = site_id, keys, rng
+        self._offers: Dict[bytes, Tuple[Address, str]] = {}  # by token
+        self._latest: Dict[str, Session] = {}  # by robot; it may have ended
+        self._refused: Dict[str, Tuple[Address, LinkState, float]] = {}
+        self._admitted_s = -inf
+
+    def receive(self, address: Address, raw: bytes, now_s: float) -> Received:
+        """Take a datagram; raises WireError."""
+        datagram = parse(raw)
+        if datagram.kind == Kind.HELLO:
+            reply = self._greet(address, datagram, now_s)
+            return Received(reply if len(reply) <= len(raw) else b'')
+        if datagram.kind != Kind.DATA:
+            return Received()
+        interest, packet = split_interest(datagram.body)
+        session = self.sessions.get(datagram.token)
+        known_address, robot = ((session.address, session.robot) if session is not None
+                                else self._offers.get(datagram.token, ((), '')))
+        if address != known_address:
+            return Received(self._reply(datagram, Kind.RESET, b''))
+        if not self._keys.is_authentic(datagram, robot):
+            return Received(self._refuse(address, datagram, robot, LinkState.WRONG_KEY, now_s))
+        session = session or self._admit(datagram, now_s)
+        if session is None:
+            return Received()
+        newest = session.connection.newest
+        received = session.connection.receive(now_s, packet)
+        if session.connection.newest > newest:
+            session.owes_answer = not (session.is_streaming and interest.is_active)
+            session.interest, session.key_id, session.heard_s = interest, datagram.key_id, now_s
+            session.is_port_closed = False
+            _remember(self._latest, robot, session)
+        return Received(b'', session, [(channel, decode_message(encoded))
+                                       for channel, encoded in received])
+
+    def _greet(self, address: Address, hello: Datagram, now_s: float) -> bytes:
+        """Offer a token. Only a robot that returns it, from this address, gets a session."""
+        site_id, robot, *_ = *hello.body.decode(errors='replace').split('\0'), ''
+        if not is_ros_name(robot):
+            raise WireError(f'Datagram.robot: {robot[:80]!r} from {address[0]} is no robot id')
+        for state, applies in ((LinkState.WRONG_SITE, site_id != self._site_id),
+                               (LinkState.WRONG_KEY, not self._keys.knows(hello.key_id, robot)),
+                               (LinkState.FULL, len(self.sessions) >= SESSIONS_MAX)):
+            if applies:
+                return self._refuse(address, hello, robot, state, now_s)
+        token = self._rng.randbytes(TOKEN_SIZE)
+        _remember(self._offers, token, (address, robot), _OFFERS_MAX)
+        return self._reply(hello, Kind.WELCOME, token)
+
+    def _admit(self, datagram: Datagram, now_s: float) -> Optional[Session]:
+        if now_s < self._admitted_s or len(self.sessions) >= SESSIONS_MAX:
+            return None
+        self._admitted_s = max(self._admitted_s, now_s - 0.1) + 1.0 / ADMISSIONS_PER_S
+        address, robot = self._offers.pop(datagram.token)
+        session = Session(datagram.token, robot, address, datagram.key_id, now_s)
+        self.sessions[session.token] = session
+        return session
+
+    def _refuse(self, address: Address, datagram: Datagram, robot: str, state: LinkState,
+                now_s: float) -> bytes:
+        _remember(self._refused, robot, (address, state, now_s))
+        return self._reply(datagram, Kind.REFUSAL, state.value.encode())
+
+    def _reply(self, to: Datagram, kind: Kind, body: bytes) -> bytes:
+        return self._keys.write(kind, to.token, body, to.key_id)
+
+    def expire(self, now_s: float) -> List[Session]:
+        """Update which sessions get the fleet's messages; end and return those long silent."""
+        ended = []
+        for session in self.sessions.values():
+            silent_s = now_s - session.heard_s
+            is_streaming = session.interest.is_active and silent_s <= _STREAM_S
+            if session.is_streaming and not is_streaming:
+                session.connection.cancel(_STREAMED)
+                session.site = 0
+            session.is_streaming = is_streaming
+            if silent_s > SESSION_S:
+                ended.append(session)
+        return [self.sessions.pop(session.token) for session in ended]
+
+    def datagrams(self, session: Session, service: Service, now_s: float) -> List[bytes]:
+        """Return what to send to a session that is due."""
+        session.sent_s, session.owes_answer = now_s, False
+        return [self._keys.write(Kind.DATA, session.token, bytes((service,)) + packet,
+                                 session.key_id)
+                for packet in session.connection.packets(now_s, _BURST)]
+
+    def status(self, now_s: float) -> Dict[str, PeerStatus]:
+        """Return the link of each robot that has had a session, or is being refused one."""
+        peers = {robot: session.status(now_s) for robot, session in self._latest.items()}
+        for robot, (address, state, refused_s) in self._refused.items():
+            is_connected = robot in peers and peers[robot].state == LinkState.CONNECTED
+            if now_s - refused_s <= _REACH_S and not is_connected:
+                peers[robot] = PeerStatus(address[0], state, False, 0.0, 0.0, now_s - refused_s)
+        return peers
+
+
+def _remember(table: Dict[Any, Any], key: object, value: object, most: int = SESSIONS_MAX) -> None:
+    """Enter a value into a bounded table, which forgets its oldest key."""
+    table[key] = value
+    if len(table) > most:
+        del table[next(iter(table))]
