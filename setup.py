@@ -60,6 +60,7 @@ setup(
             f'edge_node = {NAME}.nodes.edge_node:main',
             f'gateway_node = {NAME}.nodes.gateway_node:main',
             f'perception_node = {NAME}.nodes.perception_node:main',
+            f'relay_node = {NAME}.nodes.relay_node:main',
             f'sim_node = {NAME}.nodes.sim_node:main',
             f'swarm = {NAME}.cli.start:main',
             f'vda5050_node = {NAME}.nodes.vda5050_node:main',

@@ -60,6 +60,8 @@
     camera_model: ''  # ONNX model that checks the lane ahead for obstacles; empty: the bundled model
     docking: 'payload'  # what docks the robot: payload (its payload device) or nav2 (Nav2's docking server, with its cmd_vel remapped to cmd_vel_dock)
     confirmed_defaults: []  # parameters whose default you have verified for this robot, such as brake_mps2; a real robot warns about all others that safety relies on
+    # How a robot reaches the fleet.
+    relays: []  # the relays through which a robot on Wi-Fi reaches the fleet, each as HOST or HOST:PORT; empty: use DDS directly (docs/how_to/network.md)
     # Camera mounting and third-party detector models.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane

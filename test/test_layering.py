@@ -90,7 +90,7 @@ SIBLINGS = {
     'nodes.action': {'messages', 'process'},
     'nodes.client': {'messages', 'process'},
     'nodes.coordinator': {'messages', 'process'},
-    'nodes.link': {'messages', 'process'},
+    'nodes.link': {'messages', 'process', 'robot'},
     'nodes.process': {'messages'},
     'nodes.robot': {'messages', 'process'},
     'nodes.simulation': {'messages', 'process'},
@@ -218,7 +218,7 @@ def test_the_package_names_none_of_its_old_paths():
 
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
-                                  'security', 'routing', 'stops'))
+                                  'security', 'routing', 'stops', 'link'))
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'

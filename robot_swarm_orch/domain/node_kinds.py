@@ -49,10 +49,13 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
     # robots' hardware, which is never late. So simulated robots' computers step back.
     'edge': NodeKind(
         'robot.yaml', 'edge node, on a robot or hosting simulated robots',
-        (('nodes.robot.settings:EdgeParams', ''),
+        (('nodes.robot.settings:EdgeParams', ''), ('link.settings:LinkParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
          ('perception.onboard.options:EffortOptions', ''), ('config:RobotConfig', ''),
          ('edge.free_zones.neighbours:AvoidanceConfig', 'avoidance.')), 5, LEAN),
+    'relay': NodeKind(
+        'relay.yaml', 'relay node, which connects robots on Wi-Fi; docs/how_to/network.md',
+        (('link.settings:RelayParams', ''),)),
     'sim': NodeKind(
         'sim.yaml', 'simulation node',
         (('nodes.simulation.settings:SimParams', ''), ('config:RobotConfig', ''))),

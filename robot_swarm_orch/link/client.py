@@ -31,10 +31,13 @@ _ACTIVE_S, _STANDBY_S, _SEARCH_S = 0.11, 1.0, 0.2
 _LOST_S, _RETRY_S = 2.5, (0.5, 1.5)
 # Latched topics move to a relay after it has been in use for this long [s].
 _SETTLE_S = 2.0
+# An error explains a relay's silence for this long [s].
+_FAULT_S = 4.0
 _BURST, _GAPS_KEPT, _MESSAGES_KEPT = 32, 16, 1024
 _HELLO_BYTES = 32  # no answer is longer, so a forged sender address amplifies nothing
 _REFUSALS = {state.value.encode(): state
              for state in (LinkState.WRONG_KEY, LinkState.WRONG_SITE, LinkState.FULL)}
+_LIVE_STOPS = channels.FLEET_STOP, channels.ROBOT_STOP
 _LATCHED = [one for one in channels.UPLINK.values() if one.is_history]
 _VOLATILE = [one for one in channels.UPLINK.values() if not one.is_history]
 
@@ -46,8 +49,8 @@ class _Relay:
         self.name, self.token, self.key_id = name, token, NO_KEY
         self.connection: Optional[Connection] = None
         self.service: int = Service.NO_LEADER
-        self.fault = LinkState.SILENT
-        self.heard_s = self.sent_s = self.retry_s = -inf
+        self.fault, self.fault_s = LinkState.SILENT, -inf
+        self.heard_s = self.led_s = self.sent_s = self.retry_s = -inf
         self.awaited_s = inf  # since when it owes a datagram
 
     def rank(self, now_s: float) -> Tuple[bool, bool, int]:
@@ -56,8 +59,8 @@ class _Relay:
 
     def state(self, now_s: float) -> LinkState:
         if self.rank(now_s)[0]:
-            return self.fault
-        return LinkState.NO_LEADER if self.service == Service.NO_LEADER else LinkState.CONNECTED
+            return self.fault if now_s - self.fault_s <= _FAULT_S else LinkState.SILENT
+        return LinkState.NO_LEADER if self.heard_s - self.led_s > _LOST_S else LinkState.CONNECTED
 
 
 class LinkClient:
@@ -146,9 +149,9 @@ class LinkClient:
         relay.connection, relay.token = None, self._rng.randbytes(TOKEN_SIZE)
         relay.service = Service.NO_LEADER
 
-    def note_fault(self, name: str, fault: LinkState) -> None:
-        """Note what the operating system says about a relay."""
-        self._relays[name].fault = fault
+    def note_fault(self, name: str, fault: LinkState, now_s: float) -> None:
+        """Note why a relay cannot be used."""
+        self._relays[name].fault, self._relays[name].fault_s = fault, now_s
 
     def receive(self, name: str, raw: bytes, now_s: float) -> List[Tuple[Channel, Message]]:
         """Return the new messages in a datagram from a relay; raises WireError."""
@@ -157,11 +160,12 @@ class LinkClient:
             return []
         if not self._keys.is_authentic(datagram):
             is_foreign = _REFUSALS.get(datagram.body) == LinkState.WRONG_SITE
-            relay.fault = LinkState.WRONG_SITE if is_foreign else LinkState.WRONG_KEY
+            self.note_fault(name, LinkState.WRONG_SITE if is_foreign else LinkState.WRONG_KEY,
+                            now_s)
             return []
         relay.key_id = datagram.key_id
         if datagram.kind == Kind.REFUSAL:
-            relay.fault = _REFUSALS.get(datagram.body, LinkState.SILENT)
+            self.note_fault(name, _REFUSALS.get(datagram.body, LinkState.SILENT), now_s)
         elif datagram.kind == Kind.RESET:
             self._end_session(relay)
             relay.sent_s = relay.retry_s = -inf
@@ -177,11 +181,13 @@ class LinkClient:
         newest = connection.newest
         received = connection.receive(now_s, datagram.body[1:])
         if connection.newest > newest:
-            relay.heard_s, relay.service, relay.fault = now_s, datagram.body[0], LinkState.SILENT
+            relay.heard_s, relay.service = now_s, datagram.body[0]
+            if relay.service != Service.NO_LEADER:
+                relay.led_s = now_s
             relay.awaited_s = now_s if relay is self._active else inf
             self._note_contact(now_s)
         messages = [(channel, decode_message(encoded)) for channel, encoded in received
-                    if channel.is_verified or self._is_new(channel, encoded, relay.name)]
+                    if self._is_new(channel, encoded, relay.name)]
         for channel, message in messages:
             if channel is channels.SITE:
                 self._site = message.label
@@ -189,17 +195,19 @@ class LinkClient:
 
     def _is_new(self, channel: Channel, encoded: bytes, relay: str) -> bool:
         """
-        Return whether no other relay has delivered a message already.
+        Return whether a message is no copy of one that was delivered.
 
-        Equal bytes from the same relay count again: a panel without a clock repeats its stops.
+        An equal stop from the same relay is no copy: a panel without a clock repeats its bytes.
         """
+        if channel.is_verified and channel is not channels.LEASE:
+            return True  # its receiver does not mind a copy
         known = self._arrivals.setdefault(channel, {})
         counts = known.setdefault(hash(encoded), Counter())
         if len(known) > _MESSAGES_KEPT:
             del known[next(iter(known))]
         delivered = max(counts.values(), default=0)
         counts[relay] += 1
-        return not delivered if channel.is_history else counts[relay] > delivered
+        return counts[relay] > delivered if channel in _LIVE_STOPS else not delivered
 
     def _note_contact(self, now_s: float) -> None:
         if self._was_connected and now_s - self._heard_s >= GAP_S:

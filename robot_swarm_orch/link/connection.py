@@ -102,6 +102,10 @@ class Connection:
         """Return whether anything may have to be sent, or sent again."""
         return bool(self._queues)
 
+    def is_sending(self, channel: Channel) -> bool:
+        """Return whether that is so for one channel."""
+        return channel in self._queues
+
     def send(self, channel: Channel, encoded: bytes) -> None:
         """Queue a message."""
         number = self._numbers[channel.number] = self._numbers.get(channel.number, -1) + 1

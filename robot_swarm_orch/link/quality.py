@@ -5,7 +5,7 @@
 from enum import Enum
 import json
 from math import isfinite
-from typing import Any, Dict, Mapping, NamedTuple, Optional, Tuple
+from typing import Any, Dict, List, Mapping, NamedTuple, Optional, Tuple
 
 ROBOT_KEY, RELAY_KEY = 'link', 'links'
 """The keys in the diagnostic status of an edge node, and of a relay."""
@@ -73,6 +73,15 @@ class RobotLinkStatus(NamedTuple):
     silent_s: float
     gap_count: int
     gaps: Tuple[Gap, ...]
+
+    def troubles(self) -> List[Tuple[int, str]]:
+        """Return (level, sentence) for the relays that cannot be used, grouped by cause."""
+        is_cut_off = LinkState.CONNECTED not in self.relays.values()
+        return [(2, f'cannot reach the fleet through {names}: {advice}') if is_cut_off
+                else (1, f'cannot use the relay {names}: {advice}')
+                for fault, advice in RELAY_FAULTS.items()
+                if (names := ', '.join(name for name, state in self.relays.items()
+                                       if state == fault))]
 
     def to_json(self) -> str:
         """Return the value of `ROBOT_KEY`."""

@@ -4,7 +4,8 @@
 
 from dataclasses import replace
 from itertools import accumulate, chain
-from typing import Dict, List, Sequence, Tuple
+from math import inf
+from typing import Dict, List, Mapping, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.stops.relay import PERIOD_S, StopState
@@ -28,28 +29,22 @@ def neighbors(areas: Sequence[Sequence[float]],
 class StatusExcerpts:
     """Cuts one fleet status down for each robot."""
 
-    def __init__(self, view: FleetView, node_xy: np.ndarray):
-        """Take a status, and the position of each node of its site."""
+    def __init__(self, view: FleetView, places: Mapping[str, Tuple[float, float]]):
+        """Take a status, and the positions of robots as far as they are known."""
         self._view = replace(view, silent=(), drained=(), in_escape_routes=())
         self._index = {robot: index for index, robot in enumerate(view.robots)}
         self._in_zones = [robot for robot, _ in view.in_zones]
         counts = view.ways.counts
         self._routes = [view.ways.nodes[end - count:end]
                         for count, end in zip(counts, accumulate(counts))]
-        self._routed = np.flatnonzero([len(route) and route[len(route) // 2] < len(node_xy)
-                                       for route in self._routes])
-        self._middles = node_xy[[self._routes[index][counts[index] // 2]
-                                 for index in self._routed]]
+        self._routed = np.flatnonzero(list(counts))
+        self._places = np.array([complex(*places.get(view.robots[index], (inf, inf)))
+                                 for index in self._routed])
 
     def for_robot(self, robot: str, area: Sequence[float]) -> FleetView:
-        """
-        Return the status with the robot itself, those in free zones, and the nearest routes.
-
-        Routes are compared by their middles, which favors the robots that it is heading for.
-        """
-        view, own = self._view, self._routed == self._index.get(robot, -1)
-        center = self._middles[own][0] if own.any() else area[:2]
-        distances = np.hypot(*(self._middles - center).T)
+        """Return the status with the robot itself, those in free zones, and the nearest routes."""
+        view = self._view
+        distances = abs(self._places - 0.5 * complex(area[0] + area[2], area[1] + area[3]))
         near = set(self._routed[np.argsort(distances, kind='stable')[:ROUTES_MAX]].tolist())
         kept = sorted(near.union(self._index[name] for name in (robot, *self._in_zones)
                                  if name in self._index))

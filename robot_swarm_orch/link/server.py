@@ -36,7 +36,7 @@ Address = Tuple[Any, ...]
 
 
 class Session:
-    """One robot process at one address. `site` is the checksum of the site queued for it."""
+    """One robot process at one address. `status_count` numbers the last status queued."""
 
     def __init__(self, token: bytes, robot: str, address: Address, key_id: bytes, now_s: float):
         """Start on standby."""
@@ -45,7 +45,7 @@ class Session:
         self.interest = Interest()
         self.heard_s, self.sent_s = now_s, -inf
         self.is_streaming = self.is_port_closed = self.owes_answer = False
-        self.site = 0
+        self.status_count = 0
 
     def is_due(self, now_s: float) -> bool:
         """Return whether to send to it now."""
@@ -64,10 +64,10 @@ class Session:
 
 
 class Received(NamedTuple):
-    """What came of a datagram: a reply for its sender, or the messages of a session."""
+    """What came of a datagram: a reply for its sender, or the messages of a robot."""
 
     reply: bytes = b''
-    session: Optional[Session] = None
+    robot: str = ''
     messages: Sequence[Tuple[Channel, Message]] = ()
 
 
@@ -77,6 +77,7 @@ class LinkServer:
     def __init__(self, site_id: str, keys: LinkKeys, rng: Random):
         """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
         self.sessions: Dict[bytes, Session] = {}
+        self.admitted: List[Session] = []  # new ones, for the caller to take
         self._site_id, self._keys, self._rng = site_id, keys, rng
         self._offers: Dict[bytes, Tuple[Address, str]] = {}  # by token
         self._latest: Dict[str, Session] = {}  # by robot; it may have ended
@@ -109,8 +110,8 @@ class LinkServer:
             session.interest, session.key_id, session.heard_s = interest, datagram.key_id, now_s
             session.is_port_closed = False
             _remember(self._latest, robot, session)
-        return Received(b'', session, [(channel, decode_message(encoded))
-                                       for channel, encoded in received])
+        return Received(b'', robot, [(channel, decode_message(encoded))
+                                     for channel, encoded in received])
 
     def _greet(self, address: Address, hello: Datagram, now_s: float) -> bytes:
         """Offer a token. Only a robot that returns it, from this address, gets a session."""
@@ -133,6 +134,7 @@ class LinkServer:
         address, robot = self._offers.pop(datagram.token)
         session = Session(datagram.token, robot, address, datagram.key_id, now_s)
         self.sessions[session.token] = session
+        self.admitted.append(session)
         return session
 
     def _refuse(self, address: Address, datagram: Datagram, robot: str, state: LinkState,
@@ -151,7 +153,7 @@ class LinkServer:
             is_streaming = session.interest.is_active and silent_s <= _STREAM_S
             if session.is_streaming and not is_streaming:
                 session.connection.cancel(_STREAMED)
-                session.site = 0
+                session.status_count = 0
             session.is_streaming = is_streaming
             if silent_s > SESSION_S:
                 ended.append(session)

@@ -15,6 +15,7 @@ from typing import Tuple
 from robot_swarm_orch.config import check
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.moved import old_names
+from robot_swarm_orch.nodes.link.linked_host import LinkedHost
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.rclpy_internals import SubscriptionTrigger
@@ -23,14 +24,13 @@ from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.body_host import REAL_ROBOTS
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker, make_driver
-from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX, RELAY_WAKEUPS_MAX
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
 
-class EdgeNode(RosBases, RobotHost):
+class EdgeNode(RosBases, LinkedHost):
     """The lifecycle host of one or several robots whose bases speak ROS."""
 
     uses_frames = follows_simulation = True
@@ -51,11 +51,13 @@ class EdgeNode(RosBases, RobotHost):
         self._robots = self._options.robots or (namespace,)
         check(bool(self._options.robots) or not self.shared.simulation_time, REAL_ROBOTS)
         self._check_size()
+        self._declare_link()
         driver_maker(self._options.driver)
         self._drivers = {}  # robot -> its motion driver: outlives a cleanup
 
     def build(self) -> None:
         """Make the robots; in real time, an emergency stop does not wait for their tick."""
+        self._open_link(self._stop_from_link)
         super().build()
         link = self._ears.stop_link
         direct, relays = link.direct_inboxes(self._hosted), link.relay_inboxes()
@@ -75,6 +77,7 @@ class EdgeNode(RosBases, RobotHost):
     def _tick(self) -> None:
         """Run one control period of all robots."""
         super()._tick()
+        self._flush_link()
         self._stop_wakeups = 0
         self._arm_triggers()
 
@@ -88,6 +91,10 @@ class EdgeNode(RosBases, RobotHost):
         for trigger, may_wake in zip(self._stop_triggers, self._may_wake()):
             trigger.is_armed = may_wake
 
+    def _stop_from_link(self) -> None:
+        if self._hosted and self._may_wake()[0]:
+            self._stop_between_ticks()
+
     def _stop_between_ticks(self) -> None:
         """Obey, confirm and relay an emergency stop that has just arrived."""
         if not self._hosted:
@@ -97,6 +104,7 @@ class EdgeNode(RosBases, RobotHost):
         self._ears.stop_link.stop_between_ticks(self.clock.now_s(), self._hosted)
         if self.endpoints.frames is not None:
             self.endpoints.frames.flush()
+        self._flush_link()
         self._arm_triggers()
 
     def _await_phase(self) -> None:

@@ -483,6 +483,14 @@ class Site:
         row = int((y_m - y0) // self.zone_size_m)
         return min(max(row, 0), rows - 1) * columns + min(max(column, 0), columns - 1)
 
+    def zones_in(self, x0: float, y0: float, x1: float, y1: float) -> Tuple[int, ...]:
+        """Return the zones that a box touches [m; map frame]."""
+        columns = self._zone_shape()[0]
+        (bottom, left), (top, right) = (divmod(self.zone_of(*corner), columns)
+                                        for corner in ((x0, y0), (x1, y1)))
+        return tuple(row * columns + column for row in range(bottom, top + 1)
+                     for column in range(left, right + 1))
+
     def zones(self) -> np.ndarray:
         """Return the centres of the zones, (zone_count, 2) [m; map frame]."""
         columns, rows = self._zone_shape()

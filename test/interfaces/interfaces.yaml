@@ -849,6 +849,7 @@ parameters:
     qos_overrides.scan.subscription.durability: string, default 'volatile', read-only
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
+    relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
     report_waiting_period_s: double, default 0.1, 0.02 to 1.0, read-only
@@ -1108,6 +1109,7 @@ parameters:
     qos_overrides.scan.subscription.durability: string, default 'volatile', read-only
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
+    relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
     report_waiting_period_s: double, default 0.1, 0.02 to 1.0, read-only

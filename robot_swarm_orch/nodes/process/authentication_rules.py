@@ -57,21 +57,22 @@ def _always(data: bytes) -> bool:
 _COORDINATORS, _ROBOTS, _DEVICES, _OPERATORS = (
     frozenset((role,)) for role in ('coordinator', 'robot', 'device', 'operator'))
 _CLIENTS = frozenset(('client', 'operator'))
+_RELAYS = _COORDINATORS  # whose keys they use
 _ALL = frozenset(ROLES)
 
 RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in (
     (topics.RAFT, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
     (topics.PRESENCE, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
-    (topics.LEASE, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _CLIENTS)),
+    (topics.LEASE, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _CLIENTS | _RELAYS)),
     (topics.AUTHORITY, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
     (topics.COMMAND, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
-    (topics.CALL_FOR_BIDS, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
+    (topics.CALL_FOR_BIDS, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _RELAYS)),
     (topics.FLEET_STATUS, Rule(Proof.SIGNED, _COORDINATORS, _ALL)),
     (topics.SITE, Rule(Proof.SIGNED, _COORDINATORS, _ALL, kept=True, latest=True)),
     (topics.ROBOT_REPORT, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
     (topics.COMMAND_ACK, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
     (topics.BID, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
-    (topics.ROBOT_STATE, Rule(Proof.COMMON, _ROBOTS, _ROBOTS)),
+    (topics.ROBOT_STATE, Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _RELAYS)),
     (topics.FLOOR_NEWS, Rule(Proof.COMMON, _ROBOTS | _COORDINATORS, _ROBOTS | _COORDINATORS)),
     (topics.MODELS, Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS, kept=True)),
     (topics.LOOK_REQUEST, Rule(Proof.TAGS, _ROBOTS, _DEVICES, _who_asks)),

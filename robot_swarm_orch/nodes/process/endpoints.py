@@ -23,6 +23,7 @@ from robot_swarm_orch.nodes.process.quiet_node import (  # noqa: F401: released
 from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
+from robot_swarm_orch.site import Site
 
 if TYPE_CHECKING:
     from robot_swarm_orch.nodes.process.signed_endpoints import Guard
@@ -56,6 +57,19 @@ class Framing(Protocol):
         """Publish what was sent since the last call."""
 
 
+class Link(Protocol):
+    """The interface of `link.robot_endpoints.LinkEndpoints`."""
+
+    def outlet(self, topic: Topic, parts: Mapping[str, str], on_dds: Callable[[], Any]) -> Any:
+        """Return a publisher; `on_dds` opens one on DDS."""
+
+    def inbox(self, topic: Topic, parts: Mapping[str, str], on_dds: Callable[[], Any]) -> Any:
+        """Return a subscription; `on_dds` opens one on DDS."""
+
+    def zones(self, site: Site, radius_m: float) -> Any:
+        """Return what exchanges states with the robots within a radius."""
+
+
 class Endpoints:
     """
     Makes a process's endpoints by their row in the topic table, with the host's overrides.
@@ -68,6 +82,7 @@ class Endpoints:
         self.traffic = traffic
         self.guard = guard
         self.frames: Optional[Framing] = None  # in a simulated fleet that uses them
+        self.link: Optional[Link] = None  # on a robot that uses relays
         self._host = host
         self._site = site
         self._profiles: Dict[Tuple[str, str, str], QoSProfile] = {}
@@ -97,7 +112,8 @@ class Endpoints:
                **parts: str) -> Outlet:
         """Return a publisher; `message` replaces the table's type, `parts` name robot or zone."""
         kind: Callable = Outlet if self.guard is None else self.guard.outlet(topic, parts)
-        return self._make(kind, 'publisher', node, topic, message, parts)
+        on_dds = partial(self._make, kind, 'publisher', node, topic, message, parts)
+        return on_dds() if self.link is None else self.link.outlet(topic, parts, on_dds)
 
     def inbox(self, node: Node, topic: Topic, message: Optional[type] = None,
               **parts: str) -> Inbox:
@@ -105,7 +121,8 @@ class Endpoints:
         kind: Callable = Inbox if self.guard is None else self.guard.inbox(topic, parts)
         if topic.is_from_others and topic.qos.latched:
             kind = partial(heard_from_all, kind)
-        return self._make(kind, 'subscription', node, topic, message, parts)
+        on_dds = partial(self._make, kind, 'subscription', node, topic, message, parts)
+        return on_dds() if self.link is None else self.link.inbox(topic, parts, on_dds)
 
     def tap(self, node: Node, topic: Topic, **parts: str) -> Inbox:
         """

@@ -421,4 +421,5 @@ class Host(LifecycleNode):
             values=[KeyValue(key=key, value=value) for key, value in values.items()])
         msg = DiagnosticArray(status=[status, *self.robot_statuses()])
         msg.header.stamp.sec, msg.header.stamp.nanosec = divmod(self.ros_ns(), 1_000_000_000)
-        self._health.send(msg)
+        link, local = self.endpoints.link, self._health
+        (local if link is None else link.outlet(topics.DIAGNOSTICS, {}, lambda: local)).send(msg)

@@ -133,19 +133,22 @@ class Inbox:
     def __init__(self, node: Node, message: type, name: str, qos: QoSProfile,
                  traffic: Traffic):
         """Open it on a node that no executor serves."""
-        self.message = message
-        self.has_news = True  # whether to look at all; `ReadySubscriptions` knows better
         self._subscription = node.create_subscription(
             message, name, _nobody, qos, callback_group=POLLED,
             event_callbacks=SubscriptionEventCallbacks(use_default_callbacks=False))
         self.handle = SubscriptionHandle(self._subscription)
         self.name, self.qos = self.handle.topic_name(), self._subscription.qos_profile
         self._take = self._take_grown if message.__name__ in GROWN else self.handle.take
+        self._begin(message, qos.depth, traffic)
+        traffic.opened()
+
+    def _begin(self, message: type, depth: int, traffic: Traffic) -> None:
+        self.message = message
+        self.has_news = True  # whether to look at all; `ReadySubscriptions` knows better
         self._traffic = traffic
         self._size = self._count = 0
         # A flood must not hold a tick up: no more than the queue held when reading began, twice.
-        self._limit = 2 * qos.depth + 1
-        traffic.opened()
+        self._limit = 2 * depth + 1
 
     def _take_grown(self, message: type, raw: bool) -> Optional[Tuple[Any, Any]]:
         """Take a message as rcl does, also one of an earlier release."""
@@ -162,7 +165,7 @@ class Inbox:
         return data
 
     @property
-    def parts(self) -> Tuple['Inbox']:
+    def parts(self) -> Tuple['Inbox', ...]:
         """Return the subscriptions that this consists of."""
         return (self,)
 
@@ -198,6 +201,15 @@ class Inbox:
             result.append(taken[0])
             traffic.heard += 1
             traffic.bytes_heard += len(taken[0])
+        return result
+
+    def all_stamped(self) -> List[Tuple[bytes, int]]:
+        """Return all new messages, serialized, each with its publication time [ns] or 0."""
+        result: List[Tuple[bytes, int]] = []
+        while len(result) < self._limit and (taken := self._take(self.message, True)) is not None:
+            result.append((taken[0], taken[1].get('source_timestamp') or 0))
+            self._traffic.heard += 1
+            self._traffic.bytes_heard += len(taken[0])
         return result
 
     def discard(self) -> int:

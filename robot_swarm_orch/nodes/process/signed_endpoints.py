@@ -46,7 +46,7 @@ ENDS_S = 3600.0
 """Who still uses a key that ends within this time says so [s]."""
 
 ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim': 'device',
-                          'perception': 'device', 'gateway': 'operator'})
+                          'perception': 'device', 'gateway': 'operator', 'relay': 'coordinator'})
 """Which role kinds of node have that are no robots'."""
 
 NO_KEYS = ('this fleet accepts only signed calls: set SWARM_KEYS or the parameter `fleet_keys` to '
@@ -98,6 +98,11 @@ class Guard:
             return None
         seal = self._sealer(topic, parts).seal
         return lambda data: seal(data, time.time_ns())
+
+    def verifier(self, topic: Topic,
+                 parts: _Parts) -> Optional[Callable[[bytes], Optional[bytes]]]:
+        """Return what checks messages of a topic as a subscription does, None if none are."""
+        return None if self._rule(topic, True) is None else self._open(topic, parts)
 
     def outlet(self, topic: Topic, parts: _Parts) -> Callable[..., Outlet]:
         """Return what opens a publisher of a topic."""

@@ -30,14 +30,15 @@ def received_stops(inbox: Inbox, wire: Wire, is_fleet: bool) -> Tuple[EmergencyS
     History comes last, so that a release ends no stop whose place in the order is unknown.
     """
     acts = []
-    for part in reversed(inbox.parts):
+    live = getattr(inbox, 'live', inbox.parts[-1:])  # a robot's link adds one of each kind
+    for part in (*live, *getattr(inbox, 'history', inbox.parts[:-1])):
         for msg, info in part.all_told():
             act = wire.hear(wire.read_stop, msg)
             if act is None:
                 continue
             sent_ns = _time_ns(info)
             # Without a publication time, nothing shows that a stop in a history is an old one.
-            is_replayed = part is not inbox.parts[-1] and bool(sent_ns or not act.active)
+            is_replayed = part not in live and bool(sent_ns or not act.active)
             acts.append(replace(act, is_fleet=is_fleet, sent_ns=sent_ns, is_replayed=is_replayed,
                                 received_ns=_time_ns(info, 'received_timestamp')))
             wire.hear(_report_clock, acts[-1])

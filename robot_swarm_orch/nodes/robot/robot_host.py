@@ -107,12 +107,14 @@ class RobotHost(BodyHost[Robot]):
                          if self.site.free_zones else None)
         self._planner = self._planner_for(self.site)
         self._board, self._site_due_s = ObstacleBoard(), 0.0
+        link, radius_m = self.endpoints.link, self._config.peer_radius_m
         self._fleet = SimpleNamespace(
             report=self.endpoints.outlet(io, topics.ROBOT_REPORT),
             ack=self.endpoints.outlet(io, topics.COMMAND_ACK),
             bid=self.endpoints.outlet(io, topics.BID),
             news=self.endpoints.outlet(io, topics.FLOOR_NEWS),
-            zones=ZoneTopics(io, self.endpoints, self.site, self._config.peer_radius_m))
+            zones=(ZoneTopics(io, self.endpoints, self.site, radius_m) if link is None
+                   else link.zones(self.site, radius_m)))
         self._ears = FleetSubscriptions(
             io, self.endpoints, self.wire, self._robots, self._fleet.zones, self._peers,
             self._company,

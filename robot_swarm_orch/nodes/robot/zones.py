@@ -10,6 +10,8 @@ robot's radius reaches them and closed only when no robot has been near for a wh
 change costs discovery traffic in the whole fleet.
 """
 
+from math import isfinite
+
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -22,6 +24,11 @@ OPEN_ALL_FRAMED_MAX = 128
 AHEAD_M = 5.0
 LINGER_S = 30.0
 LOOK_PERIOD_S = 1.0
+
+
+def zone_name(zone: int) -> str:
+    """Return a zone's part of a topic name."""
+    return f'z{zone}'
 
 
 class ZoneTopics:
@@ -44,17 +51,21 @@ class ZoneTopics:
                 self._open(zone)
 
     def _open(self, zone):
-        name = f'z{zone}'
+        name = zone_name(zone)
         self._outlets[zone] = self._endpoints.outlet(self._node, topics.ROBOT_STATE, zone=name)
         self._inboxes[zone] = self._endpoints.inbox(self._node, topics.ROBOT_STATE, zone=name)
 
     def move(self, places, now_s: float) -> None:
         """Open and close zones for robots at `places` [(x, y) m]; cheap when nothing is due."""
+        self.cover(((x_m, y_m, x_m, y_m, 0.0) for x_m, y_m in places), now_s)
+
+    def cover(self, areas, now_s: float) -> None:
+        """Do the same for boxes with a further radius each [(x0, y0, x1, y1, radius) m]."""
         if self._all or now_s < self._due_s:
             return
         self._due_s = now_s + LOOK_PERIOD_S
-        for x_m, y_m in places:
-            for zone in self._around(x_m, y_m):
+        for area in areas:
+            for zone in self._around(*area) if isfinite(sum(area)) else ():
                 self._near_s[zone] = now_s
                 if zone not in self._outlets:
                     self._open(zone)
@@ -63,15 +74,17 @@ class ZoneTopics:
             self._endpoints.drop(self._outlets.pop(zone))
             self._endpoints.drop(self._inboxes.pop(zone))
 
-    def _around(self, x_m, y_m):
-        """Return the zones that the reach around a point touches, sampled at most a zone apart."""
-        steps = int(2.0 * self._reach_m / self._site.zone_size_m) + 2
-        offsets = [self._reach_m * (2.0 * i / steps - 1.0) for i in range(steps + 1)]
-        return {self._site.zone_of(x_m + dx, y_m + dy) for dx in offsets for dy in offsets}
+    def _around(self, x0, y0, x1, y1, radius_m):
+        """Return the zones that the reach around a box touches."""
+        reach_m = self._reach_m + radius_m
+        return self._site.zones_in(x0 - reach_m, y0 - reach_m, x1 + reach_m, y1 + reach_m)
 
     def send(self, msg, x_m: float, y_m: float) -> None:
         """Publish a robot's state in the zone that it is in."""
-        zone = self._site.zone_of(x_m, y_m)
+        self.send_in(self._site.zone_of(x_m, y_m), msg)
+
+    def send_in(self, zone: int, msg) -> None:
+        """Publish a robot's state in a zone."""
         outlet = self._outlets.get(zone)
         if outlet is None:
             self._open(zone)
