@@ -55,6 +55,8 @@ SYSTEM_PACKAGES = (
     SystemPackage('openssh-client', ('test/security/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),
     SystemPackage('nginx', ('test/desk/test_login_page.py',), ('nginx',)),
+    SystemPackage('iproute2', ('test/benchmarks/test_bench_network.py',
+                               'test/demo/test_chaos_over_dds.py'), ('ip',)),
     SystemPackage('curl', ('test/tutorials',), ('curl',)),
     SystemPackage('systemd', ('test/deploy',), ('systemd-analyze',)),
 )

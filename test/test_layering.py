@@ -27,7 +27,8 @@ ROS_PACKAGES = {
     'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv', f'{PACKAGE}.action', 'action_msgs',
     'unique_identifier_msgs'}
 
-ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'benchmarks/fleet/')
+ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'benchmarks/fleet/',
+               'benchmarks/network/')
 
 # Anybody may import these, and each of them those before it.
 BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'description', 'site',

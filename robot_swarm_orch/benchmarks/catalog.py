@@ -32,16 +32,18 @@ class Benchmark:
     name: str
     module: str
     out: str
+    is_isolated: bool = False  # in network namespaces, so it needs no ROS domain of its own
 
 
 BENCHMARKS: Dict[type, Benchmark] = {}
 """By the class of their options, whose docstring is the help text."""
 
 
-def benchmark(name: str, module: str, out: str = '') -> Callable[[_Class], _Class]:
+def benchmark(name: str, module: str, out: str = '', is_isolated: bool = False
+              ) -> Callable[[_Class], _Class]:
     """Declare a dataclass as the options of a subcommand, which `module.build_report` measures."""
     def register(options: _Class) -> _Class:
-        BENCHMARKS[options] = Benchmark(name, f'{__package__}.{module}', out)
+        BENCHMARKS[options] = Benchmark(name, f'{__package__}.{module}', out, is_isolated)
         return options
     return register
 
@@ -572,3 +574,39 @@ class SizingOptions:
     file: str = option('file', MISSING, 'site file that was sized', 'SITE')
     duration_s: Seconds = option('--duration', 2400.0, 'simulated time')
     battery_h: Positive = option('--battery-h', 1.0, 'battery life for `charging`', 'HOURS')
+
+
+@benchmark('network', 'network.report', 'swarm-bench-network', is_isolated=True)
+@dataclass(frozen=True)
+class NetworkOptions:
+    """
+    Traffic on each link, and network faults, with every robot on a host of its own.
+
+    Run fleets in private network namespaces, with the robots on an emulated Wi-Fi network. The
+    scenarios are traffic, leader, outage, unreachable, late, address, interface, loss and upgrade.
+    See docs/how_to/network_lab.md.
+    """
+
+    scenarios: Sequence[str] = option(
+        'scenarios', ('traffic',), 'what to run, in this order', 'SCENARIO[:SECONDS]', nargs='*')
+    robots: Annotated[Sequence[int], 'count'] = option(
+        '--robots', (25, 100), 'fleet sizes', nargs='+')
+    real: Whole = option('--real', 3, 'robots with a real edge node; the others are stand-ins')
+    direct: bool = option('--direct', False, 'use DDS on the Wi-Fi network instead of relays; all '
+                          'robots have a real edge node')
+    signed: bool = option('--signed', False, 'authenticate messages')
+    against: str = option('--against', '', 'also run this commit, with direct DDS and no limits',
+                          'COMMIT')
+    against_robots: Annotated[Sequence[int], 'count'] = option(
+        '--against-robots', (2, 4, 8), 'fleet sizes of that commit', nargs='+')
+    upgrade_from: str = option('--from', 'eb45212d', 'what `upgrade` starts with', 'COMMIT')
+    loss: Share = option('--loss', 0.0, 'share of frames lost in each direction')
+    delay_s: Delay = option('--delay', 0.0, 'delay of each frame')
+    jitter_s: Delay = option('--jitter', 0.0, 'largest further, random delay of each frame')
+    packets_per_s: Whole = option('--packet-rate', 0, 'limit on the frames per second of all '
+                                  'robots together')
+    roam_gap_s: Delay = option('--roam-gap', 0.0, 'time that a roaming robot is cut off')
+    roam_every_s: Seconds = option('--roam-every', 30.0, 'time from one such gap to the next')
+    warm_up_s: Delay = option('--warm-up', 20.0, 'time with orders before the first scenario')
+    jobs: Count = option('--jobs', 1, 'number of fleets that run at the same time')
+    seed: int = _seed('orders and the Wi-Fi network')

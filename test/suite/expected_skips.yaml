@@ -41,3 +41,7 @@
   message: no private tmpfs
   when: not root
   why: Full disks are small tmpfs mounts, and Ubuntu 24.04 gives users no mount namespace.
+- tests: test/benchmarks/test_bench_network.py*
+  message: no network namespaces
+  when: not root
+  why: Ubuntu 24.04 gives users no network namespace.

@@ -58,7 +58,7 @@ def add_bench(verbs: Subcommands) -> None:
             command.add_argument('--out', default=declared.out, metavar='DIR', help='folder for '
                                  'the report, logs and data, on the disk to measure (default: '
                                  '%(default)s)')
-            if not hasattr(kind, 'domains'):
+            if not (hasattr(kind, 'domains') or declared.is_isolated):
                 add_domain(command)
         add_json(command)
         command.set_defaults(verb=partial(_run, kind))
@@ -87,7 +87,7 @@ def _run(kind: type, given: argparse.Namespace) -> int:
     """Run a benchmark; one that starts a fleet keeps DDS on this machine."""
     options = kind(**{one.name: getattr(given, one.name) for one in fields(kind) if one.metadata})
     with ExitStack() as stack:
-        if 'out' in given:
+        if 'domain' in given or 'domains' in given:
             from robot_swarm_orch.evaluation.demo.main import reserved_domain
             stack.enter_context(reserved_domain(stay_on_this_machine(
                 given.domain if 'domain' in given else given.domains[0])))

@@ -3,36 +3,41 @@
 """
 A network for a fleet's processes alone, whose links can be cut (Linux, network_namespaces(7)).
 
-The command itself moves into a new network namespace, the floor: robots, simulation and client
-live there. Each coordinator gets another one, joined to a bridge on the floor by a pair of veth
-interfaces. The machine's own interfaces are neither used nor seen. Nothing needs to be removed:
-the kernel ends a namespace, with all that is in it, when its last process ends, however it ends.
+The command itself moves into a new network namespace, the floor, which has a bridge. Every `Host`
+is another namespace. Those of coordinators are wired to the bridge by a pair of veth interfaces.
+`swarm chaos` runs all other processes on the floor; `swarm bench network` gives robots hosts too.
+The machine's own interfaces are neither used nor seen. Nothing needs to be removed: the kernel
+ends a namespace, with all that is in it, when its last user ends, however it ends.
 
 A link is cut by taking its end on the bridge down. One way is cut by a false hardware address: who
 may not reach somebody is told that they have one that nobody has (`ip neigh`), so its packets end
 nowhere; unlike a firewall that needs no kernel module.
 """
 
+from contextlib import contextmanager
+import ctypes
+from dataclasses import dataclass
 import os
 from pathlib import Path
 import shutil
 import subprocess
 import sys
-import time
-from typing import Dict, List, Mapping, Tuple
+from typing import Dict, Iterator, List, Mapping, Tuple
 
 from robot_swarm_orch.bringup import one_host_environment
-from robot_swarm_orch.bringup.supervisor import module_command, TETHER
+from robot_swarm_orch.bringup.supervisor import module_command
 from robot_swarm_orch.errors import InvariantError, SwarmError
 from robot_swarm_orch.evaluation.demo.timeline import CUT, DEAF, MUTE, SPLIT
 
 BRIDGE, LINK = 'swarm-floor', 'swarm-link'
-FLOOR_ADDRESS = '10.77.0.1'
+FLOOR_ADDRESS, PREFIX_BITS = '10.77.0.1', 16
 NOBODY = '02:00:00:00:00:01'  # a locally administered hardware address that nobody has
+_BRIDGE_MAC = '02:00:00:00:00:02'  # else it would change with the bridge's ports
 _TOOLS = ('ip', 'nsenter', 'unshare')
 _ENTERED = 'SWARM_CHAOS_NAMESPACE_OF'  # names the process that has moved
 _FIRST_HOST = 11  # last byte of the first coordinator's address
-_WAIT_S = 5.0
+_CLONE_NEWNET = 0x40000000
+_OWN_NAMESPACE = '/proc/thread-self/ns/net'
 
 
 class NetworkError(SwarmError):
@@ -52,16 +57,16 @@ def why_not() -> str:
     return '' if tried.returncode == 0 else words or f'unshare exited with {tried.returncode}'
 
 
-def enter(arguments: List[str]) -> None:
+def enter(arguments: List[str], module: str = 'robot_swarm_orch.cli') -> None:
     """
-    Move this process into a network namespace: it becomes `swarm` with the same arguments.
+    Move this process into a network namespace: it becomes a module with these arguments.
 
     Returns at once in the process that has moved already.
     """
     if os.environ.get(_ENTERED) == str(os.getpid()):
         return
     environment = {**os.environ, _ENTERED: str(os.getpid())}
-    command = [*_unshare(), sys.executable, '-m', 'robot_swarm_orch.cli', *arguments]
+    command = [*_unshare(), sys.executable, '-m', module, *arguments]
     os.execvpe(command[0], command, environment)
 
 
@@ -70,24 +75,59 @@ def _unshare() -> List[str]:
     return ['unshare', *(['--map-root-user'] if os.geteuid() else []), '--net', '--']
 
 
+@dataclass(frozen=True)
+class Host:
+    """A network namespace. `path` opens it in any process, as long as its `Network` exists."""
+
+    path: str
+
+    @contextmanager
+    def inside(self) -> Iterator[None]:
+        """Move this thread there; sockets, threads and processes that it makes stay there."""
+        with _returning(), open(self.path, 'rb') as namespace:
+            _system_call('setns', namespace.fileno(), _CLONE_NEWNET)
+            yield
+
+    def command(self, command: List[str]) -> List[str]:
+        """Return a command that runs another one there."""
+        return ['nsenter', f'--net={self.path}', '--', *command]
+
+    def ip(self, *lines: str) -> None:
+        """Run commands of ip(8) there; raises NetworkError."""
+        with self.inside():
+            done = subprocess.run(['ip', '-batch', '-'], input='\n'.join(lines) + '\n',
+                                  capture_output=True, text=True, check=False)
+        if done.returncode:
+            raise NetworkError(f'ip {"; ".join(lines)}: {" ".join(done.stderr.split())}')
+
+    def counters(self) -> Tuple[int, ...]:
+        """Return bytes and packets received, then sent, on all interfaces but loopback."""
+        with self.inside():
+            lines = Path('/proc/thread-self/net/dev').read_text(encoding='utf-8').splitlines()
+        rows = [line.replace(':', ' ').split() for line in lines[2:]]
+        return tuple(sum(int(row[column]) for row in rows if row[0] != 'lo')
+                     for column in (1, 2, 9, 10))
+
+
 class Network:
-    """The floor, and a namespace for each coordinator. Use it as a context."""
+    """The floor, and a wired host for each coordinator. Use it as a context."""
 
     def __init__(self, coordinators: Tuple[str, ...]):
         """Build it around this process, which has to be in a namespace of its own."""
         if os.environ.get(_ENTERED) != str(os.getpid()):
             raise InvariantError('cannot build the test network outside its own network namespace')
         self._coordinators = coordinators
-        self._address: Dict[str, str] = {}
-        self._holders: Dict[str, subprocess.Popen] = {}
+        self.addresses: Dict[str, str] = {}  # of coordinators
+        self.hosts: Dict[str, Host] = {}
+        self._descriptors: List[int] = []
+        self.floor = self._keep_namespace()
         self._lies: Dict[str, list] = {}  # coordinator -> (who was lied to, about which address)
 
     def __enter__(self):
         """Build the bridge and the namespaces; raises NetworkError."""
-        _ip('link', 'set', 'lo', 'up')
-        _ip('link', 'add', BRIDGE, 'type', 'bridge', 'mcast_snooping', '0')
-        _ip('addr', 'add', f'{FLOOR_ADDRESS}/24', 'dev', BRIDGE)
-        _ip('link', 'set', BRIDGE, 'up')
+        self.floor.ip('link set lo up', f'link add {BRIDGE} address {_BRIDGE_MAC} type bridge '
+                      'mcast_snooping 0', f'addr add {FLOOR_ADDRESS}/{PREFIX_BITS} dev {BRIDGE}',
+                      f'link set {BRIDGE} up')
         try:
             for node_id in self._coordinators:
                 self.join(node_id)
@@ -98,39 +138,38 @@ class Network:
 
     def __exit__(self, *_):
         """End the namespaces."""
-        for holder in self._holders.values():
-            holder.kill()
-            holder.wait()
-        self._holders.clear()
+        while self._descriptors:
+            os.close(self._descriptors.pop())
+
+    def _keep_namespace(self) -> Host:
+        """Return the namespace that this thread is in, and keep it alive."""
+        self._descriptors.append(os.open(_OWN_NAMESPACE, os.O_RDONLY))
+        return Host(f'/proc/{os.getpid()}/fd/{self._descriptors[-1]}')
+
+    def add_host(self, name: str) -> Host:
+        """Return a new host that has only loopback."""
+        with _returning():
+            _system_call('unshare', _CLONE_NEWNET)
+            host = self.hosts[name] = self._keep_namespace()
+        host.ip('link set lo up')
+        return host
 
     def join(self, node_id: str) -> None:
-        """Give a coordinator a namespace, kept by a sleeping process, and a link to the floor."""
-        address = f'10.77.0.{_FIRST_HOST + len(self._address)}'
-        holder = subprocess.Popen(
-            [sys.executable, '-I', '-S', TETHER, str(os.getpid()), 'unshare', '--net', '--',
-             'sleep', 'infinity'], stdin=subprocess.DEVNULL)
-        self._holders[node_id] = holder
-        until_s = time.monotonic() + _WAIT_S
-        while _namespace(holder.pid) in ('', _namespace(os.getpid())):
-            if holder.poll() is not None or time.monotonic() > until_s:
-                raise NetworkError(f'no network namespace for coordinator {node_id}')
-            time.sleep(0.01)
-        _ip('link', 'add', f'swarm-{node_id}', 'type', 'veth', 'peer', 'name', LINK, 'netns',
-            str(holder.pid))
-        _ip('link', 'set', f'swarm-{node_id}', 'master', BRIDGE, 'up')
-        self._address[node_id] = address
-        self._ip_of(node_id, 'addr', 'add', f'{address}/24', 'dev', LINK)
-        self._ip_of(node_id, 'link', 'set', LINK, 'up')
-        self._ip_of(node_id, 'link', 'set', 'lo', 'up')
+        """Give a coordinator a host, and a link to the floor."""
+        host = self.add_host(node_id)
+        address = self.addresses[node_id] = f'10.77.0.{_FIRST_HOST + len(self.addresses)}'
+        self.floor.ip(f'link add swarm-{node_id} type veth peer name {LINK} netns {host.path}',
+                      f'link set swarm-{node_id} master {BRIDGE} up')
+        host.ip(f'addr add {address}/{PREFIX_BITS} dev {LINK}', f'link set {LINK} up')
 
     # -- for the fleet --------------------------------------------------------------------------
 
     def command(self, spec, parameter_file: str) -> List[str]:
         """Return the command that runs a process of the fleet where it belongs."""
         node_id = spec.parameters.get('node_id')
-        is_apart = spec.executable == 'coordinator_node' and node_id in self._holders
-        return [*(self._inside(node_id) if is_apart else ()),
-                *module_command(spec, parameter_file)]
+        is_apart = spec.executable == 'coordinator_node' and node_id in self.hosts
+        command = module_command(spec, parameter_file)
+        return self.hosts[node_id].command(command) if is_apart else command
 
     @staticmethod
     def environment(environment: Mapping[str, str], domain: int) -> Dict[str, str]:
@@ -142,48 +181,38 @@ class Network:
     def cut(self, kind: str, node_id: str) -> None:
         """Cut a coordinator off in one of the ways of `timeline.NETWORK_KINDS`."""
         if kind == CUT:
-            _ip('link', 'set', f'swarm-{node_id}', 'down')
+            self.floor.ip(f'link set swarm-{node_id} down')
             return
-        others = [other for other in self._address if other != node_id]
+        others = [other for other in self.addresses if other != node_id]
         ways = {SPLIT: [(other, node_id) for other in others]
                 + [(node_id, other) for other in others],
                 MUTE: [(node_id, other) for other in (*others, '')],
                 DEAF: [(other, node_id) for other in (*others, '')]}[kind]
         for here, there in ways:
-            address = self._address.get(there, FLOOR_ADDRESS)
-            self._ip_of(here, 'neigh', 'replace', address, 'lladdr', NOBODY, 'dev',
-                        LINK if here else BRIDGE, 'nud', 'permanent')
+            address = self.addresses.get(there, FLOOR_ADDRESS)
+            self.hosts.get(here, self.floor).ip(f'neigh replace {address} lladdr {NOBODY} dev '
+                                                f'{LINK if here else BRIDGE} nud permanent')
             self._lies.setdefault(node_id, []).append((here, address))
 
     def heal(self, node_id: str) -> None:
         """Mend all that was cut of a coordinator's links."""
-        _ip('link', 'set', f'swarm-{node_id}', 'up')
+        self.floor.ip(f'link set swarm-{node_id} up')
         for here, address in self._lies.pop(node_id, ()):
-            self._ip_of(here, 'neigh', 'del', address, 'dev', LINK if here else BRIDGE)
-
-    def _ip_of(self, node_id: str, *words: str) -> None:
-        """Run `ip` in a coordinator's namespace, '' is the floor."""
-        _run([*(self._inside(node_id) if node_id else ()), 'ip', *words])
-
-    def _inside(self, node_id: str) -> List[str]:
-        """Return what precedes a command that is to run in a coordinator's namespace."""
-        return ['nsenter', f'--net=/proc/{self._holders[node_id].pid}/ns/net', '--']
+            self.hosts.get(here, self.floor).ip(
+                f'neigh del {address} dev {LINK if here else BRIDGE}')
 
 
-def _ip(*words: str) -> None:
-    _run(['ip', *words])
+@contextmanager
+def _returning() -> Iterator[None]:
+    """Bring this thread back into its network namespace afterwards."""
+    with open(_OWN_NAMESPACE, 'rb') as before:
+        try:
+            yield
+        finally:
+            _system_call('setns', before.fileno(), _CLONE_NEWNET)
 
 
-def _run(command: List[str]) -> None:
-    """Run a command; raises NetworkError with what it said."""
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise NetworkError(f'{" ".join(command)}: {" ".join(done.stderr.split())}')
-
-
-def _namespace(pid: int) -> str:
-    """Return the name of a process's network namespace, '' when it has just ended."""
-    try:
-        return os.readlink(Path(f'/proc/{pid}/ns/net'))
-    except OSError:
-        return ''
+def _system_call(name: str, *arguments: int) -> None:
+    """Call what `os` has only since Python 3.12; raises NetworkError."""
+    if getattr(ctypes.CDLL(None, use_errno=True), name)(*arguments):
+        raise NetworkError(f'{name} of a network namespace: {os.strerror(ctypes.get_errno())}')
