@@ -83,7 +83,8 @@ class StandIn(FleetRobot):
         self._subscriptions = FleetSubscriptions(
             _NO_NODE, endpoints, wire, (robot,), fleet.zones, peers, None, SiteVersions(
                 SiteVersion(site, planner), lambda other: Planner(other, _CONFIG), workshop()))
-        agent = RobotAgent(robot, site, _CONFIG, secrets.randbits(62) + 1, MemoryJournal(),
+        self._journal = MemoryJournal()
+        agent = RobotAgent(robot, site, _CONFIG, secrets.randbits(62) + 1, self._journal,
                            planner, peers, board=self._board)
         super().__init__(agent, _NO_NODE, endpoints, wire, process.metrics, fleet, process,
                          f'{robot}/base_link')
@@ -99,8 +100,9 @@ class StandIn(FleetRobot):
         return self._subscriptions.hear(now_s, True)
 
     def finish_tick(self) -> None:
-        """Publish the robot's stops, and ask for its neighbours."""
+        """Store and publish the robot's stops, and ask for its neighbours."""
         now_s = time.monotonic()
+        self.agent.latch.keep(self._journal, now_s)
         self._subscriptions.stop_link.publish(now_s, [self])
         self._fleet.zones.move([self.place] if self.place else [], now_s)
 
