@@ -17,13 +17,14 @@ _HEAD = Struct('<qI?')
 
 class Channel(NamedTuple):
     """
-    One topic in one direction. Its messages are delivered in order, and at most once.
+    One topic in one direction. Its messages are delivered at most once.
 
     number: on the wire, so it never changes; lower ones are sent first.
     topic: the key in `nodes/topics.py`.
     depth: how many messages wait at most; a further one displaces the oldest.
     copies: a message is put into this many consecutive datagrams.
     is_reliable: it is retransmitted until it is acknowledged.
+    is_ordered: it is dropped if a later one has arrived, or waits for a reliable earlier one.
     is_urgent: it does not wait for the next periodic datagram.
     is_history: it comes from a latched publisher, so each new session gets it again.
     is_verified: the relay has checked its signature, and the datagram's MAC replaces that.
@@ -34,6 +35,7 @@ class Channel(NamedTuple):
     depth: int
     copies: int = 1
     is_reliable: bool = False
+    is_ordered: bool = True
     is_urgent: bool = True
     is_history: bool = False
     is_verified: bool = False
@@ -42,25 +44,26 @@ class Channel(NamedTuple):
 FLEET_STOP = Channel(1, 'emergency_stop', 16, 2, is_reliable=True)
 FLEET_STOP_HISTORY = Channel(2, 'emergency_stop', 16, is_reliable=True, is_history=True)
 ROBOT_STOP = Channel(3, 'robot_stop', 16, 2, is_reliable=True)
-ROBOT_STOP_HISTORY = Channel(4, 'robot_stop', 16, 2, is_reliable=True, is_history=True)
+ROBOT_STOP_HISTORY = Channel(4, 'robot_stop', 128, 2, is_reliable=True, is_history=True)
 COORDINATOR_STOPS = Channel(5, 'fleet_stops', 16, 2, is_verified=True)
 PEER_STOPS = Channel(6, 'robot_stops', 16, 3, is_verified=True)
 LEASE = Channel(7, 'lease', 4, is_verified=True)
 AUTHORITY = Channel(8, 'authority', 2, 2)
 COMMAND = Channel(9, 'command', 4, 2)
-PEER_STATE = Channel(10, 'robot_state', 128, is_urgent=False, is_verified=True)
+PEER_STATE = Channel(10, 'robot_state', 128, is_ordered=False, is_urgent=False, is_verified=True)
 LOOK_ANSWER = Channel(11, 'look_answer', 4)
 CALL_FOR_BIDS = Channel(12, 'call_for_bids', 1, is_urgent=False, is_verified=True)
 VIEW_REQUEST = Channel(13, 'sensor_view_request', 1, is_urgent=False)
 STATUS = Channel(14, 'status', 1, is_reliable=True, is_urgent=False, is_verified=True)
-PEER_NEWS = Channel(15, 'floor_news', 256, is_urgent=False)
-ROLLOUT = Channel(16, 'models', 32, is_reliable=True, is_urgent=False, is_history=True)
+PEER_NEWS = Channel(15, 'floor_news', 255, is_reliable=True, is_urgent=False, is_verified=True)
+ROLLOUT = Channel(16, 'models', 32, is_reliable=True, is_urgent=False, is_verified=True)
 SITE = Channel(17, 'site', 1, is_reliable=True, is_urgent=False, is_verified=True)
 
 DOWNLINK: Sequence[Channel] = (
     FLEET_STOP, FLEET_STOP_HISTORY, ROBOT_STOP, ROBOT_STOP_HISTORY, COORDINATOR_STOPS, PEER_STOPS,
     LEASE, AUTHORITY, COMMAND, PEER_STATE, LOOK_ANSWER, CALL_FOR_BIDS, VIEW_REQUEST, STATUS,
     PEER_NEWS, ROLLOUT, SITE)
+LIVE_STOPS = FLEET_STOP, ROBOT_STOP
 
 STOPS = Channel(1, 'robot_stops', 4, 2)
 REPORT = Channel(2, 'robot_report', 1, 2)

@@ -33,11 +33,13 @@ _LOST_S, _RETRY_S = 2.5, (0.5, 1.5)
 _SETTLE_S = 2.0
 # An error explains a relay's silence for this long [s].
 _FAULT_S = 4.0
+# All relays have delivered a stop, or given up, within this time [s].
+_COPIES_S = 5.0
 _BURST, _GAPS_KEPT, _MESSAGES_KEPT = 32, 16, 1024
 _HELLO_BYTES = 32  # no answer is longer, so a forged sender address amplifies nothing
 _REFUSALS = {state.value.encode(): state
              for state in (LinkState.WRONG_KEY, LinkState.WRONG_SITE, LinkState.FULL)}
-_LIVE_STOPS = channels.FLEET_STOP, channels.ROBOT_STOP
+_USABLE = False, False, Service.UNHEARD
 _LATCHED = [one for one in channels.UPLINK.values() if one.is_history]
 _VOLATILE = [one for one in channels.UPLINK.values() if not one.is_history]
 
@@ -54,8 +56,10 @@ class _Relay:
         self.awaited_s = inf  # since when it owes a datagram
 
     def rank(self, now_s: float) -> Tuple[bool, bool, int]:
-        return (self.connection is None or now_s - self.heard_s > _LOST_S,
-                now_s - self.awaited_s > FAILOVER_S, self.service)
+        if self.connection is None or now_s - self.heard_s > _LOST_S:
+            return True, True, Service.NO_LEADER
+        late_s = max(now_s - self.awaited_s, self.connection.overdue_s(now_s) - _ACTIVE_S)
+        return False, late_s > FAILOVER_S, self.service
 
     def state(self, now_s: float) -> LinkState:
         if self.rank(now_s)[0]:
@@ -77,7 +81,7 @@ class LinkClient:
         self._home: Optional[Connection] = None
         self._latched: Dict[Channel, bytes] = {}
         self._site, self._area = 0, Interest().area
-        self._arrivals: Dict[Channel, Dict[int, Counter[str]]] = {}
+        self._arrivals: Dict[Channel, Dict[int, Tuple[float, Counter[str]]]] = {}
         self._heard_s, self._was_connected = now_s, False
         self._place: Optional[Tuple[float, float]] = None
         self._heard_at = self._place
@@ -130,7 +134,7 @@ class LinkClient:
             return pause_s >= _SEARCH_S
         if relay is self._active:
             return connection.is_urgent or pause_s >= _ACTIVE_S
-        is_searching = relay.awaited_s < inf or any(self._active.rank(now_s))
+        is_searching = relay.awaited_s < inf or self._active.rank(now_s) > _USABLE
         return pause_s >= (_ACTIVE_S if connection.owes_ack
                            else _SEARCH_S if is_searching else _STANDBY_S)
 
@@ -187,27 +191,31 @@ class LinkClient:
             relay.awaited_s = now_s if relay is self._active else inf
             self._note_contact(now_s)
         messages = [(channel, decode_message(encoded)) for channel, encoded in received
-                    if self._is_new(channel, encoded, relay.name)]
+                    if self._is_new(channel, encoded, relay.name, now_s)]
         for channel, message in messages:
             if channel is channels.SITE:
                 self._site = message.label
         return messages
 
-    def _is_new(self, channel: Channel, encoded: bytes, relay: str) -> bool:
+    def _is_new(self, channel: Channel, encoded: bytes, relay: str, now_s: float) -> bool:
         """
         Return whether a message is no copy of one that was delivered.
 
-        An equal stop from the same relay is no copy: a panel without a clock repeats its bytes.
+        A panel without a clock repeats its bytes. So an equal stop is no copy if it comes from
+        the same relay, or much later.
         """
         if channel.is_verified and channel is not channels.LEASE:
             return True  # its receiver does not mind a copy
         known = self._arrivals.setdefault(channel, {})
-        counts = known.setdefault(hash(encoded), Counter())
+        first_s, counts = known.setdefault(hash(encoded), (now_s, Counter()))
+        is_live = channel in channels.LIVE_STOPS
+        if is_live and now_s - first_s > _COPIES_S:
+            first_s, counts = known[hash(encoded)] = now_s, Counter[str]()
         if len(known) > _MESSAGES_KEPT:
             del known[next(iter(known))]
         delivered = max(counts.values(), default=0)
         counts[relay] += 1
-        return counts[relay] > delivered if channel in _LIVE_STOPS else not delivered
+        return counts[relay] > delivered if is_live else not delivered
 
     def _note_contact(self, now_s: float) -> None:
         if self._was_connected and now_s - self._heard_s >= GAP_S:

@@ -55,6 +55,8 @@ class _Reassembly:
 
     def add(self, number: int, behind: int, index: int, count: int, data: bytes) -> List[bytes]:
         """Take a fragment, and return the messages that can be delivered now."""
+        if count == 1 and not self.channel.is_ordered:
+            return [data]
         if number < self.expected:
             return []
         if count == 1 and not (behind or self.waiting):
@@ -88,7 +90,7 @@ class Connection:
         self._incoming = {channel.number: _Reassembly(channel) for channel in incoming}
         self._queues: Dict[Channel, Deque[_Fragment]] = {}
         self._numbers: Dict[int, int] = {}  # of each channel's last message
-        self._sent = 0
+        self._sent = self._acked = 0
         self._in_flight: Dict[int, Tuple[float, List[_Fragment]]] = {}
 
     @property
@@ -105,6 +107,12 @@ class Connection:
     def is_sending(self, channel: Channel) -> bool:
         """Return whether that is so for one channel."""
         return channel in self._queues
+
+    def overdue_s(self, now_s: float) -> float:
+        """Return for how long, beyond a round trip, none of its packets has been acknowledged."""
+        if self._acked >= self._sent:
+            return 0.0
+        return now_s - self._in_flight.get(self._acked + 1, (-inf,))[0] - self.round_trip_s
 
     def send(self, channel: Channel, encoded: bytes) -> None:
         """Queue a message."""
@@ -200,7 +208,9 @@ class Connection:
         return True
 
     def _note_acks(self, answered_s: float, acked: int, bits: int) -> None:
-        for number in [one for one in self._in_flight if one <= acked and bits >> acked - one & 1]:
+        self._acked = max(self._acked, acked)
+        for number in [one for one in self._in_flight
+                       if 0 <= acked - one < _WINDOW and bits >> acked - one & 1]:
             sent_s, carried = self._in_flight.pop(number)
             for fragment in carried:
                 fragment.is_done = True

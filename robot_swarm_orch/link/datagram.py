@@ -44,8 +44,9 @@ class Service(IntEnum):
     """What a relay can do for a robot; lower is better."""
 
     READY = 0
-    MATCHING = 1  # DDS is still matching the robot's topics
-    NO_LEADER = 2
+    UNHEARD = 1  # the leader has lately missed reports that this relay published for the robot
+    MATCHING = 2  # DDS is still matching the robot's topics
+    NO_LEADER = 3
 
 
 class Interest(NamedTuple):

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Selects what each robot needs of the fleet's messages."""
 
+from collections import deque
 from dataclasses import replace
 from itertools import accumulate, chain
 from math import inf
-from typing import Dict, List, Mapping, Sequence, Tuple
+from typing import Deque, Dict, Iterator, List, Mapping, Sequence, Tuple
 
 import numpy as np
+from robot_swarm_orch.link.channels import Message, ROBOT_STOP, ROBOT_STOP_HISTORY
 from robot_swarm_orch.stops.relay import PERIOD_S, StopState
 from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import FleetView, Ways
@@ -55,6 +57,36 @@ class StatusExcerpts:
             ways=Ways(tuple(chain(*routes)), bytes(map(len, routes)),
                       tuple(view.ways.starts_s[index] for index in kept))
             if self._routes else view.ways)
+
+
+class StopHistory:
+    """The stops and releases for one robot that it may have missed, by source."""
+
+    def __init__(self) -> None:
+        """Start empty."""
+        self._messages: Dict[str, Deque[Message]] = {}
+        self._is_stopped = False
+
+    def __iter__(self) -> Iterator[Message]:
+        """Yield the messages."""
+        return chain(*self._messages.values())
+
+    def add(self, source: str, message: Message) -> bool:
+        """Keep a message, at the expense of its own source's oldest; return whether it is new."""
+        kept = self._messages.pop(source, None) or deque(maxlen=ROBOT_STOP.depth)
+        self._messages[source] = kept
+        if len(self._messages) > ROBOT_STOP_HISTORY.depth // ROBOT_STOP.depth:
+            del self._messages[next(iter(self._messages))]
+        is_new = message not in kept
+        kept.extend([message] * is_new)
+        return is_new
+
+    def note_state(self, state: StopState) -> None:
+        """Forget everything once the robot reports that its own stops were released."""
+        is_stopped = not all(stop.is_fleet for stop in state.stops)
+        if self._is_stopped and not is_stopped:
+            self._messages.clear()
+        self._is_stopped = is_stopped
 
 
 class StopFilter:

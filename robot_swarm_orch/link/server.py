@@ -28,9 +28,12 @@ ADMISSIONS_PER_S = 40.0
 _STREAM_S, _REACH_S = 0.6, 2.5
 # The longest pause between datagrams to a robot that uses this relay [s].
 _PERIOD_S = 0.07
+# If leases answer none of this many reports, the robot avoids this relay for that long [s].
+_UNANSWERED_MAX, _UNHEARD_S = 8, 60.0
 _BURST, _OFFERS_MAX = 4, 4096
 # These would be stale by the time that a robot comes back.
-_STREAMED = [one for one in channels.DOWNLINK if one.is_verified or not one.is_reliable]
+_STREAMED = [one for one in channels.DOWNLINK if not one.is_reliable] + [
+    channels.STATUS, channels.PEER_NEWS]
 
 Address = Tuple[Any, ...]
 
@@ -44,8 +47,25 @@ class Session:
         self.connection = Connection(channels.UPLINK.values())
         self.interest = Interest()
         self.heard_s, self.sent_s = now_s, -inf
-        self.is_streaming = self.is_port_closed = self.owes_answer = False
+        self.is_streaming = self.has_resumed = self.is_port_closed = self.owes_answer = False
         self.status_count = 0
+        self._renewed: Optional[int] = None
+        self._reports, self._unheard_s = 0, -inf
+
+    def note_report(self) -> None:
+        """Count a report that the relay has published."""
+        self._reports += 1
+
+    def note_lease(self, report_seq: Optional[int], now_s: float) -> None:
+        """Note which of the robot's reports a new lease answers, if any."""
+        if report_seq != self._renewed:
+            self._renewed, self._reports = report_seq, 0
+        elif self._reports > _UNANSWERED_MAX:
+            self._unheard_s, self._reports = now_s, 0
+
+    def is_unheard(self, now_s: float) -> bool:
+        """Return whether the robot should try another way to the leader."""
+        return now_s - self._unheard_s < _UNHEARD_S
 
     def is_due(self, now_s: float) -> bool:
         """Return whether to send to it now."""
@@ -110,6 +130,8 @@ class LinkServer:
             session.interest, session.key_id, session.heard_s = interest, datagram.key_id, now_s
             session.is_port_closed = False
             _remember(self._latest, robot, session)
+        if any(channel is channels.REPORT for channel, _ in received):
+            session.note_report()
         return Received(b'', robot, [(channel, decode_message(encoded))
                                      for channel, encoded in received])
 
@@ -154,7 +176,10 @@ class LinkServer:
             if session.is_streaming and not is_streaming:
                 session.connection.cancel(_STREAMED)
                 session.status_count = 0
+            session.has_resumed = is_streaming and not session.is_streaming
             session.is_streaming = is_streaming
+            if silent_s > _REACH_S:  # delivered late, a released stop would count as a new one
+                session.connection.cancel(channels.LIVE_STOPS)
             if silent_s > SESSION_S:
                 ended.append(session)
         return [self.sessions.pop(session.token) for session in ended]

@@ -10,7 +10,7 @@ decides nothing and stores nothing.
 from contextlib import closing
 from random import SystemRandom
 import time
-from typing import Dict, Tuple
+from typing import Dict, Sequence, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.link import channels
@@ -91,22 +91,32 @@ class RelayNode(Host):
         streaming = [session for session in sessions if session.is_streaming]
         self._zones.cover((session.interest.area for session in sessions), now_s)
         self._feed.forward(sessions, streaming, now_s)
-        for session in streaming:
-            self._proxies[session.robot].forward()
-        self._steps += 1
-        for proxy in list(self._proxies.values())[self._steps % _STANDBY_STEPS::_STANDBY_STEPS]:
-            proxy.forward()
-            proxy.withdraw_latched()
+        self._serve_proxies(streaming)
         for session in sessions:
             if session.is_due(now_s):
                 for data in self._server.datagrams(session, self._service(session, now_s), now_s):
                     self._sockets.send(session.address, data)
 
+    def _serve_proxies(self, streaming: Sequence[Session]) -> None:
+        proxies = self._proxies
+        for state in self._feed.stop_states:
+            for robot in () if state.is_coordinator else proxies.keys() & state.holders:
+                proxies[robot].stops.note_state(state)
+        for session in streaming:
+            if session.has_resumed:
+                proxies[session.robot].resume(session)
+            proxies[session.robot].forward()
+        self._steps += 1
+        for proxy in list(proxies.values())[self._steps % _STANDBY_STEPS::_STANDBY_STEPS]:
+            proxy.forward()
+            proxy.withdraw_latched()
+
     def _service(self, session: Session, now_s: float) -> Service:
         if not self._feed.has_leader(now_s):
             return Service.NO_LEADER
-        is_matched = self._proxies[session.robot].is_matched(now_s)
-        return Service.READY if is_matched else Service.MATCHING
+        if not self._proxies[session.robot].is_matched(now_s):
+            return Service.MATCHING
+        return Service.UNHEARD if session.is_unheard(now_s) else Service.READY
 
     def _receive(self) -> None:
         now_s = time.monotonic()  # read once, so that a slow step admits no further robots
@@ -126,7 +136,7 @@ class RelayNode(Host):
                 proxies.pop(min(proxies, key=lambda robot: len(proxies[robot].sessions))).close()
             proxies[session.robot] = RobotProxy(self._node, self._plain, session.robot, now_s)
         self._sockets.connect(session.address)
-        proxies[session.robot].add(session)
+        proxies[session.robot].sessions.append(session)
         self._feed.add(session)
 
     def _end_sessions(self, now_s: float) -> None:

@@ -8,7 +8,7 @@ import zlib
 
 import pytest
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.link.channels import Channel, decode_message, Message, MESSAGE_MAX
+from robot_swarm_orch.link.channels import Channel, decode_message, Message, MESSAGE_MAX, PEER_STATE
 from robot_swarm_orch.link.connection import Connection, PACKET_BYTES
 
 RELIABLE = Channel(1, 'reliable', 64, is_reliable=True)
@@ -66,6 +66,16 @@ def test_a_large_message_delays_no_other_channel():
     sender.send(ONCE, b'lease')
     packets = sender.packets(0.0, 4)
     assert len(packets) == 4 and receiver.receive(0.0, packets[0]) == [(ONCE, b'lease')]
+
+
+def test_an_overtaken_packet_still_delivers_the_states_of_neighbors():
+    """They are of different robots. Its duplicate does not."""
+    sender, receiver, packets = Connection(()), Connection([PEER_STATE]), []
+    for state in (b'r1', b'r2'):
+        sender.send(PEER_STATE, state)
+        packets += sender.packets(0.0, 1)
+    assert [state for index in (1, 0, 0)
+            for _, state in receiver.receive(0.0, packets[index])] == [b'r2', b'r1']
 
 
 def test_a_message_is_not_inflated_beyond_the_limit():

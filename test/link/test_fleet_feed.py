@@ -3,7 +3,9 @@
 """What a relay passes on of the fleet's topics, on real DDS."""
 
 from collections import defaultdict
+from contextlib import closing
 from dataclasses import replace
+from socket import SOCK_DGRAM, socket
 from types import SimpleNamespace
 
 import pytest
@@ -17,7 +19,7 @@ from robot_swarm_orch.link.connection import Connection  # noqa: E402
 from robot_swarm_orch.link.datagram import Interest  # noqa: E402
 from robot_swarm_orch.link.selection import ROUTES_MAX  # noqa: E402
 from robot_swarm_orch.link.server import Session  # noqa: E402
-from robot_swarm_orch.msg import RobotState  # noqa: E402
+from robot_swarm_orch.msg import FloorNews, FloorSighting, RobotState  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.link.fleet_feed import FleetFeed  # noqa: E402
 from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets  # noqa: E402
@@ -104,7 +106,19 @@ def test_what_every_robot_repeats_arrives_once(relay):
     assert [msg.stops[0].source for msg in stops] == ['panel', 'desk']
     rollout = [write_model_word(ModelWord('plan', 's', {}, {robot: 'uses'})) for robot in ROBOTS]
     verdict = write_model_word(ModelWord('plan', 's', {'r001': ''}))
-    assert relay.passes(channels.ROLLOUT, [*rollout, verdict], 2)[1:] == [verdict]
+    nested = type(verdict)(data='[' * 10_000)
+    assert relay.passes(channels.ROLLOUT, [*rollout, nested, verdict], 2)[1:] == [verdict]
+
+
+def test_obstacles_arrive_when_they_change_and_after_a_gap(relay):
+    """Other robots' repetitions and questions do not."""
+    def news(seq):
+        return FloorNews(site_id='ring', robot_id='r001', seq=seq,
+                         sightings=[FloorSighting(node=1, what='pallet')])
+    question = FloorNews(site_id='ring', robot_id='r002', asks=True)
+    relay.passes(channels.PEER_NEWS, [news(1), news(1), question, news(2)], 2)
+    relay.session.has_resumed = True
+    assert [msg.seq for msg in relay.passes(channels.PEER_NEWS, [], 3)] == [1, 2, 2]
 
 
 def test_a_site_is_sent_only_when_it_changes(relay):
@@ -141,13 +155,18 @@ def test_every_topic_of_a_robot_crosses_the_link():
                for channel in channels.DOWNLINK if channel.is_verified)
 
 
-def test_a_second_relay_cannot_take_the_port(new_fleet):
-    """Although the first one shares it among the sockets of its robots."""
-    port = new_fleet(0).free_port()
-    first = RelaySockets('127.0.0.1', port)
-    try:
-        first.connect(('127.0.0.1', port + 1))
+def test_a_relay_answers_from_the_address_that_was_dialed_and_keeps_its_port(new_fleet):
+    """It shares the port among the sockets of its robots, but not with a second relay."""
+    fleet = new_fleet(0)
+    port = fleet.free_port()
+    with closing(RelaySockets('0.0.0.0', port)) as relay, socket(type=SOCK_DGRAM) as robot:
+        robot.settimeout(60.0)
+        robot.connect(('127.0.0.2', port))
+        for text in (b'on the shared socket', b'on its own'):
+            robot.send(text)
+            data, peer = fleet.until(lambda: next(relay.receive(), None), 'it arrives')
+            relay.send(peer, data)
+            assert robot.recv(100) == text
+            relay.connect(peer)
         with pytest.raises(ConfigError, match='relay_port'):
-            RelaySockets('127.0.0.1', port)
-    finally:
-        first.close()
+            RelaySockets('0.0.0.0', port)

@@ -14,11 +14,14 @@ from robot_swarm_orch.link.channels import Message
 from robot_swarm_orch.link.client import LinkClient
 from robot_swarm_orch.link.datagram import LinkKeys, Service, SESSION_S
 from robot_swarm_orch.link.quality import LinkState, peers_to_json, read_peers, read_robot_link
+from robot_swarm_orch.link.selection import StopHistory
 from robot_swarm_orch.link.server import ADMISSIONS_PER_S, LinkServer
 from robot_swarm_orch.link.settings import LinkParams, split_address
 from robot_swarm_orch.security.keyring import Keyring
 from robot_swarm_orch.security.keys import Secret
 from robot_swarm_orch.security.roster import Member, Roster
+from robot_swarm_orch.stops.relay import StopState
+from robot_swarm_orch.types import EmergencyStop
 
 STEP_S = 0.025
 SECRETS = {label: Secret(label[:2], label.encode().ljust(32))
@@ -70,7 +73,7 @@ class Air:
     def to_relay(self, robot, relay, data):
         """Carry a datagram, and its reply."""
         self.log.append((robot, relay, data))
-        if self.down.isdisjoint((robot, relay)):
+        if self.down.isdisjoint((robot, relay, f'to {relay}')):
             received = self.relays[relay].receive((robot, self.network), data, self.now_s)
             self.at_relays += [(relay, message.data) for _, message in received.messages]
             assert len(received.reply) <= len(data)
@@ -117,6 +120,37 @@ def test_a_robot_fails_over_within_a_quarter_second_and_returns(fault):
     assert air.run(2.0).reached() == [first] and not air.status().troubles()
 
 
+def test_a_robot_leaves_a_relay_that_does_not_receive():
+    """It does so while that relay is still sending."""
+    air = Air().run(3.0)
+    air.down.add(f'to {air.status().relay}')
+    assert air.run(0.45).reached()
+
+
+@pytest.mark.parametrize('is_answered', [True, False])
+def test_a_relay_notices_that_the_leader_misses_its_reports(is_answered):
+    """It stays second choice when the robot is heard through another one."""
+    air = Air().run(3.0)
+    session, = air.relays[air.status().relay].sessions.values()
+    for seq in range(12):
+        air.reached()
+        session.note_lease(seq * is_answered, air.now_s)
+    session.note_lease(99, air.now_s)
+    assert session.is_unheard(air.now_s + 30.0) != is_answered
+
+
+def test_a_stop_is_kept_for_its_robot_until_that_reports_the_release():
+    """A source that repeats itself does not displace it."""
+    history, stop = StopHistory(), Message(b'stop')
+    assert history.add('panel', stop) and not history.add('panel', stop)
+    for number in range(500):
+        history.add('button', Message(b'held', number))
+    for stops in ((), (EmergencyStop('panel', 1, True, ''),), ()):
+        assert stop in history
+        history.note_state(StopState(('r1',), stops))
+    assert not list(history)
+
+
 def test_a_robot_with_a_new_address_gets_new_sessions():
     """No relay streams to an address that has not answered."""
     air = Air(keys=rings()).run(3.0)
@@ -130,7 +164,8 @@ def test_a_relay_soon_sends_nothing_to_an_unreachable_robot():
     air.robots['r1'].move([(3.0, 4.0)], 8.0)
     air.run(3.0).down.add('r1')
     air.robots['r1'].move([(5.0, 4.0)], 8.0)
-    air.publish(channels.FLEET_STOP, b'stop')
+    air.publish(channels.FLEET_STOP, b'too late to count as new')
+    air.publish(channels.FLEET_STOP_HISTORY, b'stop')
     air.run(2.6).log.clear()
     assert {sender for sender, _, _ in air.run(7.4).log} == {'r1'}
     assert [level for level, _ in air.status().troubles()] == [2]
@@ -161,6 +196,9 @@ def test_a_stop_counts_once_however_many_relays_deliver_it():
         air.publish(channels.ROBOT_STOP, b'press')
         air.publish(channels.ROBOT_STOP_HISTORY, b'history')
     assert air.run(1.0).at_robots == [b'press', b'press', b'history']
+    for relay in air.relays:
+        air.run(6.0).publish(channels.ROBOT_STOP, b'press', [relay])
+    assert air.run(1.0).at_robots.count(b'press') == 4
 
 
 @pytest.mark.parametrize('site, owners, state', [

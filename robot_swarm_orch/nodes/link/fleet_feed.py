@@ -15,7 +15,6 @@ from rclpy.node import Node
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Message
-from robot_swarm_orch.link.client import FAILOVER_S
 from robot_swarm_orch.link.selection import neighbors, StatusExcerpts, StopFilter
 from robot_swarm_orch.link.server import Session
 from robot_swarm_orch.nodes import topics
@@ -27,12 +26,16 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
+from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.types import Lease
 
 # A step cuts the status down for at most this many robots, so that leases do not wait.
 _EXCERPTS_MAX = 8
 # At most this many robots get a new site at the same time.
 _SITE_TRANSFERS_MAX = 8
+# The leader counts as gone when no lease has come for this share of a lease's duration.
+_LEASE_PAUSE = 0.22
 _STATE = topics.ROBOT_STATE.message
 
 
@@ -42,15 +45,20 @@ class FleetFeed:
     def __init__(self, node: Node, verifying: Endpoints, plain: Endpoints, wire: Wire,
                  zones: ZoneTopics):
         """Subscribe with `verifying` to what is cut down, and with `plain` to the rest."""
+        self.stop_states: List[StopState] = []  # those of the last `forward`
         self._wire, self._zones = wire, zones
-        self._stops_in, self._news_in, self._models_in = (plain.inbox(node, topic) for topic in (
-            topics.EMERGENCY_STOP, topics.FLOOR_NEWS, topics.MODELS))
-        self._leases_in, self._calls_in, self._status_in, self._site_in = (
+        self._stops_in = plain.inbox(node, topics.EMERGENCY_STOP)
+        self._leases_in, self._calls_in, self._status_in, self._site_in, self._news_in = (
             verifying.inbox(node, topic) for topic in (
-                topics.LEASE, topics.CALL_FOR_BIDS, topics.FLEET_STATUS, topics.SITE))
+                topics.LEASE, topics.CALL_FOR_BIDS, topics.FLEET_STATUS, topics.SITE,
+                topics.FLOOR_NEWS))
+        # Only news are verified: a robot repeats its very bytes when it changes relays.
+        self._models_in = plain.inbox(node, topics.MODELS)
+        self._verify_rollout = verifying.guard and verifying.guard.verifier(topics.MODELS, {})
+        self._obstacles = ObstacleBoard()
         self._stop_states, self._stop_filter = StopStates(node, verifying, wire), StopFilter()
         self._leases: List[Tuple[Lease, Dict[str, int]]] = []
-        self._lease_s = -inf
+        self._led_until_s = -inf
         self._places: Dict[str, Tuple[float, float]] = {}
         self._status: Optional[StatusExcerpts] = None
         self._status_count = 0
@@ -59,7 +67,7 @@ class FleetFeed:
 
     def has_leader(self, now_s: float) -> bool:
         """Return whether leases are arriving."""
-        return now_s - self._lease_s <= FAILOVER_S
+        return now_s <= self._led_until_s
 
     def add(self, session: Session) -> None:
         """Give a new session the state of the model rollout."""
@@ -73,8 +81,7 @@ class FleetFeed:
         self._forward_leases(sessions, now_s)
         self._forward_states(streaming)
         self._forward_call(streaming)
-        for data, sent_ns in self._news_in.all_stamped():
-            send_to(streaming, channels.PEER_NEWS, Message(data, sent_ns))
+        self._forward_obstacles(streaming, now_s)
         for data in self._models_in.all_raw():
             self._wire.hear(self._forward_rollout, data, sessions)
         self._receive_site()
@@ -87,7 +94,8 @@ class FleetFeed:
         for is_live, message in stop_messages(self._stops_in):
             send_to(sessions, channels.FLEET_STOP if is_live else channels.FLEET_STOP_HISTORY,
                     message)
-        for state in self._stop_states.receive():
+        self.stop_states = self._stop_states.receive()
+        for state in self.stop_states:
             if state.is_coordinator or self._stop_filter.passes(state, now_s):
                 msg = self._wire.write_stop_state(
                     replace(state, holders=state.holders[:1], enrolled=()))
@@ -96,18 +104,20 @@ class FleetFeed:
                         else channels.PEER_STOPS, Message(serialize_message(msg), state.sent_ns))
 
     def _forward_leases(self, sessions: Collection[Session], now_s: float) -> None:
-        """Answers to robots on standby have a lease too, so that they notice a second cluster."""
+        """Give robots on standby a lease too, so that they notice a second cluster."""
         wire = self._wire
         newest = {(msg.group_id, msg.term): msg for msg in wire.lease_messages(self._leases_in)}
         fresh = [(lease, dict(lease.heard))
                  for lease in wire.hear_all(wire.read_lease, newest.values())]
         if fresh:
-            self._leases, self._lease_s = fresh, now_s
+            self._leases = fresh
+            self._led_until_s = now_s + _LEASE_PAUSE * fresh[-1][0].duration_s
         for lease, heard in self._leases if self.has_leader(now_s) else ():
             wire.group_id = lease.group_id
             for session in sessions:
                 if session.owes_answer or fresh and session.is_streaming:
                     robot = session.robot
+                    session.note_lease(heard.get(robot), now_s)
                     own = replace(lease, heard=((robot, heard[robot]),) if robot in heard else ())
                     send_to((session,), channels.LEASE, Message(wire.lease_to_send(own)))
 
@@ -129,11 +139,23 @@ class FleetFeed:
                 own = self._wire.write_call(replace(call, robots=(session.robot,)))
                 send_to((session,), channels.CALL_FOR_BIDS, Message(serialize_message(own)))
 
+    def _forward_obstacles(self, streaming: Sequence[Session], now_s: float) -> None:
+        wire, board = self._wire, self._obstacles
+        changes = [news for news in wire.hear_all(wire.read_floor_news, self._news_in.all())
+                   if board.hear(now_s, news) and (news.sightings or not news.asks)]
+        resumed = [one for one in streaming if one.has_resumed]
+        for sessions, all_news in ((streaming, changes),
+                                   (resumed, board.all_news(now_s) if resumed else ())):
+            for news in all_news:
+                msg = wire.write_floor_news(replace(news, asks=False))
+                send_to(sessions, channels.PEER_NEWS, Message(serialize_message(msg)))
+
     def _forward_rollout(self, data: bytes, sessions: Collection[Session]) -> None:
         """Pass a rollout message on unless it only repeats another robot's; raises WireError."""
         rollout = read_model_word(read_message(data, topics.MODELS.message))
         key = rollout.plan, rollout.signature, frozenset(rollout.said.items())
-        if rollout.plan and key not in self._rollout:
+        if rollout.plan and key not in self._rollout and (
+                not self._verify_rollout or self._verify_rollout(data)):
             if len(self._rollout) >= channels.ROLLOUT.depth:
                 del self._rollout[next(iter(self._rollout))]
             self._rollout[key] = Message(data)

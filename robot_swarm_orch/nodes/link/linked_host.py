@@ -7,6 +7,7 @@ import time
 from typing import Callable, Dict, Optional
 
 from robot_swarm_orch.config import check
+from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.link.quality import ROBOT_KEY
 from robot_swarm_orch.link.settings import LinkParams
 from robot_swarm_orch.nodes import topics
@@ -58,6 +59,8 @@ class LinkedHost(RobotHost):
     def _flush_link(self) -> None:
         if self._link is not None:
             self._link.flush()
+            if self._link.has_failed:
+                raise InvariantError('the thread of the link has ended, see above')
 
     def gather(self) -> None:
         """Add the quality of the link."""

@@ -11,12 +11,13 @@ the ICMP error that tells a dead process from a dead host.
 from contextlib import suppress
 import select
 import socket
-from typing import Dict, Iterator, Set, Tuple
+from typing import Dict, Iterator, List, Set, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.link.server import Address
 
 _ROUNDS_MAX, _DATAGRAM_MAX = 32, 2048
+_IP_PKTINFO = 8  # ip(7); `socket` names it from Python 3.12 on
 
 
 class RelaySockets:
@@ -26,7 +27,9 @@ class RelaySockets:
         """Listen; raises ConfigError."""
         self.closed_ports: Set[Address] = set()
         self._family = socket.AF_INET6 if ':' in host else socket.AF_INET
-        self._local = host, port
+        # Replies must come from the address that was dialed, and a host may have several.
+        self._dialed, self._port = host, port  # as of the last datagram on the shared socket
+        self._source: List[Tuple[int, int, bytes]] = []
         self._poller = select.epoll()
         self._by_number: Dict[int, Tuple[socket.socket, Address]] = {}
         self._by_peer: Dict[Address, socket.socket] = {}
@@ -43,10 +46,12 @@ class RelaySockets:
         try:
             # The first socket shares its port only once it is bound, so a second relay fails.
             opened.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, bool(peer))
-            opened.bind(self._local)
+            opened.bind((self._dialed, self._port))
             opened.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEPORT, True)
             if peer:
                 opened.connect(peer)
+            elif self._family == socket.AF_INET:
+                opened.setsockopt(socket.IPPROTO_IP, _IP_PKTINFO, True)
         except OSError:
             opened.close()
             raise
@@ -55,7 +60,7 @@ class RelaySockets:
         return opened
 
     def connect(self, peer: Address) -> None:
-        """Give a peer a socket of its own; it uses the shared one if that fails."""
+        """Give the last sender a socket of its own; it uses the shared one if that fails."""
         if peer not in self._by_peer:
             with suppress(OSError):
                 self._by_peer[peer] = self._open(peer)
@@ -76,14 +81,24 @@ class RelaySockets:
             for number, _ in ready:
                 readable, peer = self._by_number[number]
                 try:
-                    yield readable.recvfrom(_DATAGRAM_MAX)
+                    yield readable.recvfrom(_DATAGRAM_MAX) if peer else self._receive_shared()
                 except OSError as error:
                     self._note(peer, error)
+
+    def _receive_shared(self) -> Tuple[bytes, Address]:
+        data, ancillary, _, sender = self._shared.recvmsg(_DATAGRAM_MAX, socket.CMSG_SPACE(12))
+        for _, _, info in ancillary:
+            self._dialed = socket.inet_ntoa(info[4:8])
+            self._source = [(socket.IPPROTO_IP, _IP_PKTINFO, bytes(4) + info[4:])]
+        return data, sender
 
     def send(self, peer: Address, data: bytes) -> None:
         """Send a datagram, or drop it if there is no room or no route."""
         try:
-            self._by_peer.get(peer, self._shared).sendto(data, peer)
+            if peer in self._by_peer:
+                self._by_peer[peer].send(data)
+            else:
+                self._shared.sendmsg([data], self._source, 0, peer)
         except OSError as error:
             self._note(peer, error)
 

@@ -90,6 +90,11 @@ class RobotLink:
         self._thread = Thread(target=serve, name='link', daemon=True)
         self._thread.start()
 
+    @property
+    def has_failed(self) -> bool:
+        """Return whether an exception has ended the thread."""
+        return not (self._thread is None or self._thread.is_alive() or self._ending.is_set())
+
     def close(self) -> None:
         """End the thread, and close the sockets."""
         self._ending.set()

@@ -2,19 +2,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """The DDS endpoints that a relay keeps for one robot. Their messages pass through unchanged."""
 
-from collections import deque
-from typing import Deque, Dict, Iterable, Iterator, List, Tuple
+from contextlib import suppress
+from typing import Dict, Iterable, Iterator, List, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Channel, Message
+from robot_swarm_orch.link.selection import StopHistory
 from robot_swarm_orch.link.server import Session
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet
 
 # DDS has matched new endpoints on both sides within this time [s].
 _MATCHING_S = 1.0
+_STOP = topics.ROBOT_STOP.message
 
 
 def send_to(sessions: Iterable[Session], channel: Channel, message: Message) -> None:
@@ -43,13 +47,12 @@ class RobotProxy:
             channel: endpoints.inbox(node, topics.BY_KEY[channel.topic], robot=robot)
             for channel in (channels.AUTHORITY, channels.COMMAND, channels.LOOK_ANSWER,
                             channels.VIEW_REQUEST)}
-        self._stops: Deque[Message] = deque(maxlen=channels.ROBOT_STOP_HISTORY.depth)
+        self.stops = StopHistory()
         self._latched: Dict[Channel, Outlet] = {}
 
-    def add(self, session: Session) -> None:
-        """Serve a new session, beginning with the stops that the robot may have missed."""
-        self.sessions.append(session)
-        for message in self._stops:
+    def resume(self, session: Session) -> None:
+        """Queue the stops that a robot may have missed; it drops those that it has."""
+        for message in self.stops:
             send_to((session,), channels.ROBOT_STOP_HISTORY, message)
 
     def is_matched(self, now_s: float) -> bool:
@@ -61,9 +64,9 @@ class RobotProxy:
         for is_live, message in stop_messages(self._stops_in):
             if is_live:
                 send_to(self.sessions, channels.ROBOT_STOP, message)
-            if message not in self._stops:
-                self._stops.append(message)
-                send_to(self.sessions, channels.ROBOT_STOP_HISTORY, message)
+            with suppress(WireError):  # the robot could not read it either
+                if self.stops.add(read_message(message.data, _STOP).source, message):
+                    send_to(self.sessions, channels.ROBOT_STOP_HISTORY, message)
         for channel, inbox in self._inboxes.items():
             for data, sent_ns in inbox.all_stamped():
                 send_to([one for one in self.sessions if one.is_streaming], channel,

@@ -37,7 +37,7 @@ def read_model_word(msg: String) -> ModelWord:
         refuse(msg, 'models', f'too long: {len(msg.data)} characters')
     try:
         word = ModelWord(**json.loads(msg.data))
-    except (TypeError, ValueError) as error:
+    except (RecursionError, TypeError, ValueError) as error:
         refuse(msg, 'models', f'not a rollout message: {error}')
     for text in (word.plan, word.signature):
         if not isinstance(text, str):
