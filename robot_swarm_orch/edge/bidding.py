@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a robot offers when the leader asks how long it would take to work that waits."""
 
-from math import inf
 from typing import Optional, Tuple
 
 from robot_swarm_orch.domain.bids import Bid, CallForBids, TOOLS_MAX
+from robot_swarm_orch.routing.route_search import OBSTRUCTED_S
 
 
 def bid_of(robot: str, boot_id: int, call: CallForBids, heard_term: int, node: int, cost_s,
@@ -22,5 +22,5 @@ def bid_of(robot: str, boot_id: int, call: CallForBids, heard_term: int, node: i
     offers = tuple((goal, float(cost_s(goal))) for goal in call.goals)
     tools = dict.fromkeys((*config.tools, *more_tools))
     return Bid(robot, boot_id, call.term, call.seq, node,
-               tuple(offer for offer in offers if offer[1] < inf), battery,
+               tuple(offer for offer in offers if offer[1] < OBSTRUCTED_S), battery,
                config.payload_max_kg, tuple(tools)[:TOOLS_MAX])

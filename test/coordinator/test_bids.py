@@ -8,6 +8,7 @@ from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook, FRESH_S
 from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX
 from robot_swarm_orch.edge.bidding import bid_of
+from robot_swarm_orch.routing.route_search import OBSTRUCTED_S
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
@@ -74,10 +75,10 @@ def test_what_a_robot_can_carry_and_has_is_known_from_its_bid_as_long_as_it_runs
 
 def test_a_robot_answers_only_when_it_is_asked_and_leaves_out_what_it_has_no_way_to():
     config = RobotConfig(payload_max_kg=80.0, tools=('fork',))
-    call = CallForBids(3, 1, ('r1',), (5, 6))
+    call, costs_s = CallForBids(3, 1, ('r1',), (5, 6, 7)), {5: 12.5, 6: inf, 7: OBSTRUCTED_S + 48}
 
     def answer(name, term):
-        return bid_of(name, 7, call, term, 40, {5: 12.5, 6: inf}.get, 0.5, config)
+        return bid_of(name, 7, call, term, 40, costs_s.get, 0.5, config)
     assert answer('r1', 3) == Bid('r1', 7, 3, 1, 40, ((5, 12.5),), 0.5, 80.0, ('fork',))
     assert answer('r2', 3) is None
     assert answer('r1', 4) is None
