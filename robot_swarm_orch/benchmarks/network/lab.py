@@ -25,6 +25,7 @@ from robot_swarm_orch.sim.orders import OrderStream, short_trips
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import EmergencyStop, Mode, Reason, Report
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.wording import first_few
 
 PATIENCE_S, START_S = 60.0, 180.0
 _POLL_S, _PROGRESS_S = 0.1, 15.0
@@ -84,14 +85,23 @@ class Lab(DemoClient):
             if self.submits_orders:
                 self.desk.refill(now_s)
             self.send(self.desk.due(now_s))
-            self.poll(_POLL_S)
-            self.fleet.check()
+            self._receive()
             if now_s > self._told_s + _PROGRESS_S:
                 heard = [report for robot, report in self.watch.reports.items()
                          if self.watch.made_s[robot] > time.time() - 2.0]
                 self.tell(f'{len(heard)} robots report, {sum(map(works, heard))} work, '
                           f'{len(self.desk.done_s)} orders done, term {self.watch.term}')
         return time.monotonic() - began_s
+
+    def _receive(self) -> None:
+        watch = self.watch
+        term, stops = watch.term, len(watch.lease_stops)
+        self.poll(_POLL_S)
+        self.fleet.check()
+        if watch.term != term:
+            self.tell(f'{watch.leader} leads in term {watch.term}')
+        if self.submits_orders and watch.lease_stops[stops:]:
+            self.tell('no lease: ' + first_few([one for _, one in watch.lease_stops[stops:]], 5))
 
     def require(self, until: Callable[[], object], failure: str) -> None:
         """Wait for something without which a scenario cannot go on; raises BenchFailed."""
@@ -165,7 +175,7 @@ class Lab(DemoClient):
         """Send one stop to the fleet, or to a robot; return whether the expected robots stand."""
         with self._stop_topic(robot) as outlet:
             self._send_stop(outlet, True)
-            self.wait(2.0)  # also for the coordinators, and for robots that turn on the spot
+            self.wait(2.0)  # for the coordinators, even if no robot is expected
             return self.wait(PATIENCE_S, self.have_reported(expected, is_stopped)) is not None
 
     def release(self, expected: Collection[str], robot: str = '') -> Optional[float]:
@@ -181,6 +191,11 @@ class Lab(DemoClient):
     def has_moved(self, robot: str, since_s: float) -> bool:
         """Return whether a robot's body has moved since a time on the steady clock."""
         return self.fleet.truth().first_move_s(robot, since_s) is not None
+
+    def await_rest(self, robot: str) -> float:
+        """Wait until a robot's body stands still; return the time on the steady clock."""
+        self.require(lambda: not self.has_moved(robot, time.monotonic()), f'{robot} did not stop')
+        return time.monotonic()
 
     def audit(self) -> Document:
         """Compare what the client was told with the bodies' ground truth and the event logs."""

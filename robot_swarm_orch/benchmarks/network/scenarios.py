@@ -95,8 +95,7 @@ def rejoin(lab: Lab, duration_s: float, keeps_interface: bool = False, restarts:
             restart()
         lab.wait(duration_s)
         others_stand = lab.stop(others)
-        lab.require(lambda: not lab.has_moved(victim, time.monotonic()), f'{victim} did not stop')
-        connected_s = time.monotonic()
+        connected_s = lab.await_rest(victim)
         fleet.wifi.connect(victim)
         stopped_s = lab.wait(PATIENCE_S, lab.have_reported([victim], is_stopped))
         lab.wait(AFTERMATH_S)
@@ -129,7 +128,7 @@ def upgrade(lab: Lab, pause_s: float) -> Document:
             release()
         lab.wait(pause_s)
     with lab.measuring(lab.robots) as figures:
-        was_stopped, held_s = lab.stop([held], held), time.monotonic()
+        was_stopped, held_s = lab.stop([held], held), lab.await_rest(held)
         for index, node_id in enumerate(fleet.plan.coordinators):
             fleet.end(f'coordinator_{node_id}')
             fleet.start_coordinator(node_id)
@@ -138,6 +137,7 @@ def upgrade(lab: Lab, pause_s: float) -> Document:
         for node_id in fleet.plan.coordinators:
             fleet.start_relay(node_id)
             lab.await_coordinators()
+            lab.tell(f'started the relay of {node_id}')
         for robot in lab.robots[:-1]:
             fleet.end(f'edge_{robot}')
             fleet.start_edge(robot)
@@ -146,7 +146,7 @@ def upgrade(lab: Lab, pause_s: float) -> Document:
             after_step(f'upgraded {robot}', with_stop=robot == working[0])
         last = working[-1]
         fleet.end(f'edge_{last}')
-        others_stand, down_s = lab.stop(working[:-1]), time.monotonic()
+        others_stand, down_s = lab.stop(working[:-1]), lab.await_rest(last)
         fleet.start_edge(last)
         stopped_s = lab.wait(PATIENCE_S, lab.have_reported([last], is_stopped))
         lab.wait(AFTERMATH_S)
