@@ -46,6 +46,28 @@ groups:
         annotations:
           summary: 'Robots of {{ $labels.site }} stopped because their lease expired'
           description: 'There was no leader for longer than the lease, or messages between robots and leader were lost. Check Wi-Fi, and cpu_utilization and log_sync_seconds of the coordinators. Keep other work off their cores and disks.'
+      - alert: LinkPoor
+        expr: avg_over_time(robot_swarm_link_loss_ratio[2m]) >= 0.05 or avg_over_time(robot_swarm_link_round_trip_seconds[2m]) >= 0.15
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The link of {{ $labels.process }} is poor'
+          description: 'It loses 5% of its datagrams, or has 150 ms round-trip time. `swarm doctor` lists the links. Check signal strength, channel load and Wi-Fi power saving.'
+      - alert: LinkGaps
+        expr: increase(robot_swarm_link_gaps_total[10m]) > 5
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.process }} keeps losing its link'
+          description: 'Check coverage and roaming. The Wi-Fi layer of the web UI shows where the gaps happen.'
+      - alert: ElectionsFrequent
+        expr: sum by (site) (increase(robot_swarm_consensus_elections_total[5m])) > 10
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The coordinators of {{ $labels.site }} keep holding elections'
+          description: 'Restarting a coordinator rarely helps: check their network, CPU load and disks. Unreachable robots on direct DDS can block them too; use relays.'
       - alert: FailoverSlow
         expr: histogram_quantile(0.99, sum by (site, le) (rate(robot_swarm_failover_seconds_bucket[1h]))) > 1
         labels:

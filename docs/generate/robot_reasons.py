@@ -8,7 +8,7 @@ from docs.generate.markdown import table
 from docs.generate.order_reasons import codes_of, shown
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail, StallCause
 from robot_swarm_orch.insight.cause import CauseCode
-from robot_swarm_orch.insight.cause_table import Why
+from robot_swarm_orch.insight.cause_table import LinkFault, Why
 
 
 def blocks() -> Iterator[str]:
@@ -24,6 +24,9 @@ def blocks() -> Iterator[str]:
     yield table(('Code', 'Kind', 'Severity', 'Sentence'), (
         (f'`{row.name}`', f'`{row.kind}`', row.severity.value, shown(row.text))
         for row in Why.codes() if isinstance(row, CauseCode)))
+    yield '## Link faults'
+    yield 'These are the argument `why` of `link_down`.'
+    yield codes_of(LinkFault)
     yield '## Safety limiter'
     yield ('`SafetyState.code` is the code of `detail`. If the detail has none, it is the name\n'
            'of `reason` in lower case, such as `stale_scan`. That name is also the `reason_code`\n'

@@ -566,6 +566,10 @@ class Replica:
             return [], {}
         return waits(self._leader, self._awake_s), silent(self._leader, self._awake_s)
 
+    def leading_s(self):
+        """Return for how long this one has led [s], which bounds the times in `words`."""
+        return 0.0 if self._leader is None else self._awake_s - self._leader.reports.since_s
+
     def plan_recovery(self, asked):
         """Return the answer to a `domain.recovery.PlanRecovery`; None unless this one leads."""
         return self._leader and self._leader.requests.plan(self._awake_s, asked)[0]

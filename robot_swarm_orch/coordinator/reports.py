@@ -62,7 +62,7 @@ class ReportBook:
         self._keeper = state.keeper
         self._config = config
         self._term = term
-        self._since_s = now_s
+        self.since_s = now_s
         self._site = site
         self._heard = []
         self._answered = {}
@@ -77,7 +77,7 @@ class ReportBook:
 
     def _of(self, number):
         while len(self._heard) < len(self._keeper.names):
-            self._heard.append(_Heard(self._since_s))
+            self._heard.append(_Heard(self.since_s))
         return self._heard[number]
 
     def change_site(self, site):

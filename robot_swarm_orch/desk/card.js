@@ -17,7 +17,7 @@ import { clockTime } from './wording.js';
  * @typedef {import('./desk.js').Desk} Desk
  * @typedef {import('./fleet.js').Robot} Robot
  * @typedef {{kind: string, who: string, operator_text: string, operator_remedy: string, node: number,
- *   holder: string, arguments?: object}} Cause
+ *   holder: string, code?: string, arguments?: object}} Cause
  * @typedef {{subject: string, text: string, person_needed: boolean, causes: Cause[]}} Why
  */
 

@@ -51,7 +51,11 @@ export function reported({ facts: told }, value) {
  * @param {Desk} desk @param {import('./incidents.js').Incident} incident @param {Why | null} [why]
  * @returns {Part[]} */
 export function incidentView(desk, incident, why) {
-  return [el('div', { className: `why${incident.needs_person ? ' alarm' : ''}` }, el('p', {}, incident.text)),
+  const link = incident.kind === 'offline'
+    && why?.causes.find(({ code, who }) => code === 'link_down' && who === incident.robot);
+  return [el('div', { className: `why${incident.needs_person ? ' alarm' : ''}` }, el('p', {}, incident.text),
+    link && el('p', {}, `It ${link.operator_text}.`),
+    link && el('p', { className: 'remedy' }, sentence(link.operator_remedy))),
     commands(desk, desk.incidents.button(incident)), why && technical(desk, why)];
 }
 

@@ -24,6 +24,7 @@ import { Search } from './search.js';
 import { Simulation } from './simulation.js';
 import { Stock } from './stock.js';
 import { applyTheme, chooseOtherTheme, SYSTEM_DARK } from './theme.js';
+import { Wifi } from './wifi.js';
 
 /**
  * The desk: what is known of the fleet, what the viewer has chosen, and who shows it.
@@ -75,6 +76,7 @@ export class Desk {
     this.incidents = new Incidents(this);
     this.closures = new Closures(this);
     this.stock = new Stock(link);
+    this.wifi = new Wifi(this);
     this.search = new Search(this);
     this.tab = 'now';
     this.textAt = 0;
@@ -245,7 +247,7 @@ export class Desk {
     /** @type {Record<string, () => unknown>} */
     const tools = {
       in: () => this.camera.zoom(1.4), out: () => this.camera.zoom(1 / 1.4), fit: () => this.camera.fit(),
-      heat: () => this.toggleHeat(), theme: () => this.toggleTheme(),
+      heat: () => this.toggleHeat(), wifi: () => this.wifi.toggle(), theme: () => this.toggleTheme(),
       block: () => (this.pointer.draft ? this.pointer.leave() : this.pointer.draw()),
     };
     for (const tool of document.querySelectorAll('[data-tool]')) {
@@ -337,7 +339,7 @@ export class Desk {
 
   /** What is to be drawn besides floor and robots. @returns {import('./painter.js').Scene} */
   scene() {
-    const { choice, closures, floor, fleet, past, stock } = this;
+    const { choice, closures, floor, fleet, past, stock, wifi } = this;
     const load = choice?.load && !past.isPast ? this.page?.load : null;
     const carrier = ['carried', 'in_doubt'].includes(load?.state) ? load.robot
       : choice?.order && fleet.robots.find(({ facts }) => facts.order_id === choice.order)?.name;
@@ -348,8 +350,8 @@ export class Desk {
       chosen: marked < 0 && chosen && !this.incidents.isAway(chosen.name) ? chosen : null,
       place: marked < 0 && place ? floor.find(place) : marked,
       way: this.wayOf(chosen), chain: this.chain(),
-      overlay: { key: `${closures.changes} ${past.isPast || stock.changes}`, blocks: closures.blocks,
-        paused: closures.paused, occupied: past.isPast ? null : stock.occupied },
+      overlay: { key: `${closures.changes} ${past.isPast || stock.changes} ${wifi.changes}`, blocks: closures.blocks,
+        paused: closures.paused, occupied: past.isPast ? null : stock.occupied, gaps: wifi.gaps },
       draft: this.pointer.draft ?? [], heat: this.heat,
     };
   }
@@ -420,6 +422,7 @@ export class Desk {
     byId('main', HTMLElement).dataset.past = String(this.past.isPast);
     this.closures.update();
     this.stock.follow();
+    this.wifi.poll.update();
     const { choice, shownView: view } = this;
     const robot = choice?.robot ? this.fleet.byName.get(choice.robot) : null;
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,

@@ -2,12 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { shape } from './shape.js';
+import { drawGaps } from './wifi.js';
 
 /**
- * What changes seldom, drawn onto the ground: closed lanes, paused areas and stored loads.
+ * What changes seldom, drawn onto the ground: closed lanes, paused areas, stored loads and Wi-Fi gaps.
  *
  * @typedef {{key: string, blocks: import('./floor.js').Block[], paused: import('./floor.js').Area[],
- *   occupied: Map<string, string> | null}} Overlay  `key` changes whenever the rest does
+ *   occupied: Map<string, string> | null, gaps: import('./wifi.js').Gap[]}} Overlay  `key` changes with the rest
  * @typedef {import('./ground.js').Ground} Ground
  */
 
@@ -33,7 +34,7 @@ function sign({ pen, camera, colors }, [x, y]) {
 }
 
 /** @param {Ground} ground @param {Overlay} overlay @param {number} ratio device pixels to one of the page */
-export function drawOverlay(ground, { blocks, paused, occupied }, ratio) {
+export function drawOverlay(ground, { blocks, paused, occupied, gaps }, ratio) {
   const { pen, floor, camera, colors } = ground;
   camera.aim(pen, ratio);
   for (const area of paused) band(ground, area.nodes, [], colors.warning);
@@ -45,6 +46,7 @@ export function drawOverlay(ground, { blocks, paused, occupied }, ratio) {
   const half = Math.max(0.4, 2.5 / camera.scale);
   const loads = [...occupied?.keys() ?? []].map((name) => floor.nodes[floor.find(name)] ?? [NaN, NaN]);
   shape(pen).squares(loads, half, 0.25 * half).fill(colors.load);
+  drawGaps(ground, gaps);
   for (const { nodes, lanes } of closed) {
     for (const [a, b] of lanes) sign(ground, floor.nodes[a].map((value, axis) => (value + floor.nodes[b][axis]) / 2));
     if (!lanes.length) for (const node of [nodes[0], nodes[nodes.length - 1]]) sign(ground, floor.nodes[node]);

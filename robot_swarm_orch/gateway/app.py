@@ -35,6 +35,7 @@ from robot_swarm_orch.gateway.routes import (
     sights, simulation, site_editor, stops, streams, webhooks)
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
+from robot_swarm_orch.gateway.routes.links import add_link_routes, LinkSource, no_links
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
 from robot_swarm_orch.gateway.routes.recovery import add_recovery_routes
 from robot_swarm_orch.gateway.routes.sensor_views import add_sensor_routes, SensorSources
@@ -64,14 +65,14 @@ class Gateway:
     def __init__(self, port: FleetPort, site: Site, config: GatewayConfig,
                  count: Callable[[str], None] = lambda name: None,
                  site_word: Callable[[], Optional[SiteWord]] = lambda: None,
-                 sensors: SensorSources = SensorSources(), **clocks):
+                 sensors: SensorSources = SensorSources(), links: LinkSource = no_links, **clocks):
         """
         Build it. Raises ConfigError.
 
         site_word: returns the leader's newest word on the fleet's site. clocks: `clock` and
         `wall_clock` for the Gate.
         """
-        self._site_word, self._sensors = site_word, sensors
+        self._site_word, self._sensors, self._links = site_word, sensors, links
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
         self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
         config = replace(config, audience=config.audience or site.name,
@@ -123,6 +124,7 @@ class Gateway:
         add_site_routes(app, self.gate, site, self._site_word, self.studio)
         sights.add_sight_routes(app, self.gate, names)
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
+        add_link_routes(app, self.gate.port, self._links)
         audit.add_audit_routes(app, self.gate, site)
         reports.add_report_routes(app, self.gate, config.shifts)
         streams.add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)

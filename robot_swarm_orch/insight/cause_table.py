@@ -20,6 +20,8 @@ _NO_LEASE = 'is {braking}: safe stop, no lease{since}'
 _RESUME = '{command} when it may continue', 'resume when it may continue'
 _REOPEN = '{command} when it is clear', 'reopen the route when it is clear'
 _CHECK_DEVICE = 'check the {device} and its driver', 'call maintenance to check the {device}'
+_RECOVER = '; if it stays offline, recover it and any load on it ({swarm:recover {who}})'
+_NOT_ADMITTED = 'its Wi-Fi works, but fleet control does not admit it'
 _DOWN = 'fleet control is down'
 _RESTART = 'call IT to restart the coordinators or repair the network'
 
@@ -49,8 +51,9 @@ class StopSource(ReasonTable):
 class NoLeader(ReasonTable):
     """Why there is no leader."""
 
-    NONE_ONLINE = Code(ERROR, 'no leader, and no coordinator is online', _DOWN,
-                       'start the coordinators: a majority of them must run', _RESTART)
+    NONE_ONLINE = Code(ERROR, 'no leader, and no coordinator is reachable from here', _DOWN,
+                       "run {swarm:doctor} on a coordinator's host: if a majority runs there, "
+                       'the network to this machine is at fault', _RESTART)
     TOO_FEW = Code(ERROR, 'no leader: of {voters:d} coordinators only {online} are online', _DOWN,
                    'start {missing}, or check the network: a majority must run',
                    'call IT to restart the coordinators {missing}',
@@ -58,6 +61,30 @@ class NoLeader(ReasonTable):
     ALL_ONLINE = Code(ERROR, 'no leader, although {online} are online', _DOWN,
                       'if this persists, check their logs, disks and CPU load ({swarm:doctor})',
                       _RESTART)
+
+
+class LinkFault(ReasonTable):
+    """What the relays know of an offline robot."""
+
+    PROCESS_DEAD = Code(
+        ERROR, 'its edge node has ended; the network to {address} still worked then',
+        'its software has stopped; its Wi-Fi was working',
+        'start its edge node, and read its log' + _RECOVER, 'call maintenance to restart it')
+    UNREACHABLE = Code(
+        ERROR, 'nothing comes back from {address}: a network fault, or it is off or frozen',
+        'it has no Wi-Fi connection, or no power',
+        'check its power and the Wi-Fi there, and run {swarm:doctor} on it' + _RECOVER,
+        'if it is switched on, ask IT to check the Wi-Fi there')
+    NOT_REPORTING = Code(
+        ERROR, 'its link to {relay} works, but its edge node sends no valid reports',
+        'its Wi-Fi works, but its software does not report',
+        'read the log of its edge node' + _RECOVER, _MAINTENANCE)
+    WRONG_KEY = Code(ERROR, 'the network works, but {relay} rejects its key', _NOT_ADMITTED,
+                     'check `fleet_keys` and the roster on the robot and on the relay', 'call IT')
+    WRONG_SITE = Code(ERROR, 'the network works, but it asks {relay} for another site',
+                      _NOT_ADMITTED, 'check its parameters `site_id` and `relays`', 'call IT')
+    RELAY_FULL = Code(ERROR, 'the network works, but {relay} has its maximum number of robots',
+                      _NOT_ADMITTED, 'give it another relay', 'call IT')
 
 
 class VehicleTrouble(ReasonTable):
@@ -110,13 +137,13 @@ class Why(ReasonTable):
                 'is stopped: two robots use this name',
                 'rename one of the two robots and restart it', _MAINTENANCE)
     SILENT = Row(ERROR, 'has been offline for {duration}{last}', '', 'check its power, its '
-                 'network and its edge node; if it stays offline, recover it and any load on it '
-                 '({swarm:recover {who}})',
+                 'network and its edge node' + _RECOVER,
                  'check its power and Wi-Fi; if it stays offline, recover it and any load on it')
     LOST = SILENT.variant(
         'has been offline for {duration}{last}{comma} and is marked as lost; its nodes stay '
         'reserved', 'has been offline for {duration}{last}{comma} and is marked as lost; it still '
         'blocks its lane')
+    LINK_DOWN = SILENT.variant('has been offline for {duration}{last}: {why}')
     POSE_OUTSIDE = Row(
         ERROR, 'is stopped: at {position} it is outside its reserved nodes ({nodes})',
         'is stopped: it is not where the fleet expects it',

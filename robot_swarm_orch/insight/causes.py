@@ -11,11 +11,12 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.insight.cause import Cause, CauseCode
 from robot_swarm_orch.insight.cause_table import Part, Why
+from robot_swarm_orch.insight.links import GONE, SAME_OUTAGE_S
 from robot_swarm_orch.insight.locations import location, location_named
 from robot_swarm_orch.insight.picture import Picture, some, Wait
 from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
-    no_lease, no_position, OWN_RULES, vehicle_trouble)
+    link_fault, no_lease, no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.insight.route_causes import at_device, authority, drive, ride
 from robot_swarm_orch.insight.subject import Subject
 from robot_swarm_orch.moved import old_names
@@ -82,7 +83,16 @@ def has_twin(boots: Sequence[object]) -> bool:
 def _silent(picture: Picture, robot: str) -> Cause:
     """Return why nothing is heard of a robot, as far as it can be told."""
     age_s = picture.silent_s.get(robot, picture.report_ages_s.get(robot))
-    duration = f'at least {picture.listened_s:.0f} s' if age_s is None else f'{age_s:.0f} s'
+    duration, last = _offline_for(picture, robot), picture.last_place(robot)
+    where = '' if last is None else Part.LAST_AT(place=location(picture.site, last.node),
+                                                 x_m=last.x_m, y_m=last.y_m)
+    by_link = None
+    if (link := picture.link(robot)) and link.address:
+        why = link_fault(link)
+        by_link = Why.LINK_DOWN.of(picture, robot, advice=why, why=why, duration=duration,
+                                   last=where)
+        if not link.is_up:  # a relay may still publish the robot's last safety state
+            return by_link
     safety, mode = picture.safeties.get(robot), picture.mode_in_view(robot)
     if safety is not None and safety.reason == Reason.INACTIVE and safety.detail:
         return Why.HALTED.of(picture, robot, detail=safety.detail)
@@ -93,11 +103,20 @@ def _silent(picture: Picture, robot: str) -> Cause:
                               brackets=safety.detail and Part.BRACKETS(why=safety.detail))
     if age_s is None and mode not in (None, Mode.UNKNOWN, Mode.LOST):
         return Why.UNHEARD.of(picture, robot, mode=mode.name, listened_s=picture.listened_s)
-    last = picture.last_place(robot)
-    where = '' if last is None else Part.LAST_AT(place=location(picture.site, last.node),
-                                                 x_m=last.x_m, y_m=last.y_m)
+    if by_link and (age_s or 0.0) > SAME_OUTAGE_S:  # the relays would have noticed an outage
+        return by_link
     return (Why.LOST if mode == Mode.LOST else Why.SILENT).of(
         picture, robot, duration=duration, last=where, comma=where and ',')
+
+
+def _offline_for(picture: Picture, robot: str) -> str:
+    age_s, link = picture.offline_s(robot), picture.link(robot)
+    if age_s is None and link is not None and link.state in GONE:
+        age_s = link.silent_s
+    if age_s is not None:
+        return f'{age_s:.0f} s'
+    bound = f'at least {max(picture.listened_s, picture.silent_s.get(robot, 0.0)):.0f} s'
+    return bound + (' (since before the last failover)' if robot in picture.silent_s else '')
 
 
 def obstacles_in(picture: Picture) -> reasons.Reason:

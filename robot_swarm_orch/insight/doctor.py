@@ -9,12 +9,13 @@ person would look. A finding names its remedy. Nothing here reads anything: `mac
 """
 
 from dataclasses import asdict, dataclass
-from typing import Callable, Dict, List, Mapping
+from typing import Callable, Dict, List, Mapping, Sequence
 
 from robot_swarm_orch.insight.findings import Facts, Finding, Level
 from robot_swarm_orch.insight.fleet_checks import (  # noqa: F401: the numbers are released
     cameras, CLOCK_ERROR_S, CLOCK_WARN_S, clocks, consensus, fleet_heard, floor, one_fleet,
     one_name_each, processes, queue, QUEUE_BOUND, QUEUE_SHARE, robots, signatures)
+from robot_swarm_orch.insight.link_checks import address, links, relays
 from robot_swarm_orch.insight.machine_checks import (  # noqa: F401: the numbers are released
     crashes, disk, domain, DOMAIN_MAX, LOCALHOST_MAX, multicast, participants, PARTICIPANTS_MANY,
     PARTICIPANTS_MAX, shared_memory, SHM_FREE_BYTES, SYNC_ERROR_S, SYNC_WARN_S)
@@ -26,22 +27,27 @@ class Check:
     A check: its name for programs, what it looks at for people, and the function.
 
     of_fleet: it looks at what a fleet says, so there is nothing to look at while none is heard.
+    on_robot: it also works on a robot behind relays, from the diagnostics of its edge node.
     """
 
     name: str
     title: str
     look: Callable[[Facts], List[Finding]]
     of_fleet: bool = False
+    on_robot: bool = False
 
 
 CHECKS = (
     Check('domain', 'ROS domain and discovery range', domain),
     Check('participants', 'DDS participants on this machine', participants),
+    Check('address', 'network address of this machine', address),
     Check('multicast', 'multicast on the interfaces', multicast),
     Check('shared_memory', 'shared memory (/dev/shm)', shared_memory),
     Check('disk', 'disk sync latency', disk),
     Check('crashes', 'crash reports', crashes),
     Check('fleet', 'the fleet is on this domain, under this site id', fleet_heard),
+    Check('relays', 'relays', relays, of_fleet=True, on_robot=True),
+    Check('links', 'links of the robots', links, of_fleet=True, on_robot=True),
     Check('consensus', 'leader and quorum', consensus, of_fleet=True),
     Check('one_fleet', 'one fleet on this site id', one_fleet, of_fleet=True),
     Check('one_name', 'unique robot names', one_name_each, of_fleet=True),
@@ -51,18 +57,19 @@ CHECKS = (
     Check('floor', 'obstacles', floor, of_fleet=True),
     Check('cameras', 'cameras', cameras, of_fleet=True),
     Check('signatures', 'message authentication', signatures, of_fleet=True),
-    Check('processes', 'process diagnostics', processes, of_fleet=True),
+    Check('processes', 'process diagnostics', processes, of_fleet=True, on_robot=True),
 )
 
 
 def examine(facts: Facts) -> Dict[str, List[Finding]]:
     """Return {check name: its findings} of all checks that have something to look at."""
     heard = facts.picture.is_heard and not facts.picture.is_paused
-    return {check.name: check.look(facts) for check in CHECKS if heard or not check.of_fleet}
+    return {check.name: check.look(facts) for check in CHECKS
+            if not check.of_fleet or (check.on_robot if facts.is_on_robot else heard)}
 
 
-def lines(results: Mapping[str, list]) -> List[str]:
-    """Return the results as lines: a line a check, and two for each finding."""
+def lines(results: Mapping[str, list], table: Sequence[str] = ()) -> List[str]:
+    """Return the results as lines: a line a check, two for each finding, then `table`."""
     out = []
     for check in CHECKS:
         if check.name not in results:
@@ -74,7 +81,7 @@ def lines(results: Mapping[str, list]) -> List[str]:
         for finding in findings:
             out += [f'      - {finding.text}', f'        -> {finding.remedy}']
     count = len(_faults(results))
-    return out + ['', 'Nothing is wrong.' if not count else
+    return out + [*table, '', 'Nothing is wrong.' if not count else
                   f'{count} finding{"s" if count > 1 else ""}.']
 
 

@@ -37,6 +37,8 @@ class Facts:
 
     settings: parameters of a coordinator that answered, {} if none did. sites_here: ids of all
     sites whose topics exist on this domain. elsewhere: those on other domains, by domain.
+    relayed_here: the robots whose edge nodes are in the ROS graph, but have no fleet topics.
+    other_middleware: the coordinators' RMW implementation, if it is not this program's.
     """
 
     machine: Machine
@@ -44,6 +46,14 @@ class Facts:
     settings: Mapping[str, Json] = field(default_factory=dict)
     sites_here: Tuple[str, ...] = ()
     elsewhere: Mapping[int, Tuple[str, ...]] = field(default_factory=dict)
+    relayed_here: Tuple[str, ...] = ()
+    other_middleware: str = ''
+
+    @property
+    def is_on_robot(self) -> bool:
+        """Whether this is a robot behind relays, where DDS rightly sees no fleet."""
+        links = self.picture.links
+        return bool(links.robots) and not (links.relays or self.picture.alive)
 
 
 def listed(names: Iterable[str]) -> str:

@@ -8,7 +8,7 @@ from typing import Callable, Dict, List, Mapping, Tuple
 from robot_swarm_orch.domain.robot_reasons import Diagnosis
 from robot_swarm_orch.insight.blockages import blocked_ways, unblock_command, ways_in_words
 from robot_swarm_orch.insight.cause import Cause
-from robot_swarm_orch.insight.cause_table import CLEAR_AWAY
+from robot_swarm_orch.insight.cause_table import CLEAR_AWAY, Why
 from robot_swarm_orch.insight.causes import cause_of, has_twin
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
 from robot_swarm_orch.insight.group import (
@@ -18,6 +18,7 @@ from robot_swarm_orch.insight.robot_causes import no_lease
 from robot_swarm_orch.insight.stalls import stalls_in
 from robot_swarm_orch.site.named_areas import closed_parts
 from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
+from robot_swarm_orch.util.wording import counted
 
 # Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
 CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
@@ -40,8 +41,16 @@ def fleet_heard(facts: Facts) -> List[Finding]:
     if picture.is_paused:
         return [Finding(Level.OK, 'the simulation is paused, so the fleet cannot be checked',
                         f'resume it with {picture.command("sim", "resume")}')]
+    if facts.is_on_robot:
+        return [Finding(Level.OK, f'this is the robot {listed(picture.links.robots)}, which uses '
+                        'relays: the fleet is not visible over DDS here',
+                        f'to check it, run {picture.command("doctor")} on the wired network')]
     if picture.is_heard:
         return []
+    if facts.relayed_here:
+        return [Finding(Level.ERROR, f'the edge node of {listed(facts.relayed_here)} runs here, '
+                        f'but sends no diagnostics for site {picture.site_id}',
+                        'give its site with --site; if that is right, read its log')]
     here = f'site {picture.site_id} was not found on domain {machine.domain}'
     others = [number for number, sites in sorted(facts.elsewhere.items())
               if picture.site_id in sites]
@@ -58,13 +67,26 @@ def fleet_heard(facts: Facts) -> List[Finding]:
         return [Finding(Level.ERROR, f'{here}; on domain {number} there is site {listed(sites)}',
                         f'export ROS_DOMAIN_ID={number} (with ./swarm: SWARM_DOMAIN_ID), and use '
                         f'--site {sites[0]}')]
-    return [Finding(Level.ERROR, here, 'start the fleet, or give its domain (ROS_DOMAIN_ID) and '
-                    'its --site')]
+    return [Finding(Level.ERROR, f'{here}: neither a coordinator nor an edge node answers',
+                    'on a robot, start its edge node, which then tests the network; elsewhere, '
+                    'start the fleet. If it runs, use its ROS_DOMAIN_ID, RMW_IMPLEMENTATION and '
+                    '--site')]
 
 
 def consensus(facts: Facts) -> List[Finding]:
     """Look whether somebody leads, and whether all coordinators are there."""
-    return _quorum(facts.picture) + _unavailable_members(facts.picture)
+    return _quorum(facts.picture) + _unavailable_members(facts.picture) + _elections(facts.picture)
+
+
+def _elections(picture: Picture) -> List[Finding]:
+    count = len(picture.leaders) - 1
+    if count < 1 or has_twin(picture.leaders):
+        return []
+    return [Finding(
+        Level.WARN if count > 1 else Level.OK,
+        f'{counted(count, "election")} within {picture.listened_s:.0f} s',
+        "if this repeats, check the coordinators' network, CPU load and disks. Unreachable robots "
+        'on direct DDS can block them too: use relays (docs/how_to/network.md)')]
 
 
 def _unavailable_members(picture: Picture) -> List[Finding]:
@@ -89,7 +111,9 @@ def _unavailable_members(picture: Picture) -> List[Finding]:
 def _quorum(picture: Picture) -> List[Finding]:
     if picture.lease is None:
         why, remedy = no_lease(picture)
-        return [Finding(Level.ERROR, f'no quorum: {why}; the robots are stopped', remedy)]
+        # A machine that is cut off knows nothing of the quorum.
+        text = f'no quorum: {why}; the robots are stopped' if picture.alive else why
+        return [Finding(Level.ERROR, text, remedy)]
     missing = picture.voters - picture.alive - in_contact(dict(picture.members))
     if missing:
         left = len(picture.voters) - len(missing)
@@ -198,8 +222,10 @@ def _by_kind(picture: Picture, is_wanted: Callable[[str], bool]) -> List[Finding
     for robot in picture.robots():
         cause = cause_of(picture, robot)
         if cause.remedy and is_wanted(cause.kind):
-            stops = cause.text if cause.kind == 'emergency' else ''  # these differ by robot
-            by_kind.setdefault((cause.kind, stops), []).append(cause)
+            variant: str = cause.text if cause.kind == 'emergency' else ''  # stops differ by robot
+            if cause.text.code is Why.LINK_DOWN:
+                variant = cause.text.args['why'].code.name
+            by_kind.setdefault((cause.kind, variant), []).append(cause)
     found = []
     for (kind, _), causes in sorted(by_kind.items()):
         first = causes[0]
@@ -244,14 +270,17 @@ def floor(facts: Facts) -> List[Finding]:
 
 
 def processes(facts: Facts) -> List[Finding]:
-    """Pass on what processes complain about themselves; what lies about is no fault of theirs."""
-    found = []
+    """Pass on what processes complain about, except what other checks report."""
+    of_links = {text for own in facts.picture.links.robots.values() for _, text in own.troubles()}
+    senders: Dict[Tuple[Level, str, str], List[str]] = {}
     for name, process in sorted(facts.picture.processes.items()):
         state, *words = map(Diagnosis.read, process.words)
-        others = [word for word in words if word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL)]
+        others = [word for word in words if word not in of_links
+                  and word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL)]
         if process.level > 0 and (others or not words):
             text, codes = '; '.join([state, *others]), {word.code for word in (state, *others)}
             remedy = next((_REMEDIES[code] for code in _REMEDIES if code in codes), 'see its log')
-            found.append(Finding(Level(min(2, process.level)), f'{name.lstrip("/")}: {text}',
-                                 remedy))
-    return found
+            senders.setdefault((Level(min(2, process.level)), text, remedy), []).append(
+                name.lstrip('/'))
+    return [Finding(level, f'{listed(names)}: {text}', remedy)
+            for (level, text, remedy), names in senders.items()]

@@ -15,6 +15,7 @@ PORT_BASE, DOMAIN_GAIN, PARTICIPANT_GAIN, OWN_OFFSET = 7400, 250, 2, 10
 DOMAINS = 101
 SEGMENTS = ('fastrtps_', 'fastdds_')
 _PROFILES = ('FASTDDS_DEFAULT_PROFILES_FILE', 'FASTRTPS_DEFAULT_PROFILES_FILE')
+_LINK_LOCAL = '169.254.'  # what an interface gives itself when DHCP fails
 _ECHO_GROUP, _ECHO_WAIT_S = '239.255.0.1', 0.2
 
 
@@ -27,6 +28,8 @@ class Interface:
     is_loopback: bool
     has_multicast: bool
     echo: Optional[bool] = None
+    has_address: bool = True
+    is_wireless: bool = False
 
 
 @dataclass(frozen=True)
@@ -47,7 +50,9 @@ class Machine:
 
     @property
     def has_profile(self) -> bool:
-        """Return whether a profile decides how Fast DDS finds its peers."""
+        """Return whether a profile decides how DDS finds its peers."""
+        if self.environment.get('RMW_IMPLEMENTATION') == 'rmw_cyclonedds_cpp':
+            return bool(self.environment.get('CYCLONEDDS_URI'))
         return any(self.environment.get(name) for name in _PROFILES)
 
 
@@ -63,7 +68,7 @@ def hides_others(environment: Mapping[str, str]) -> str:
 def read_machine(domain: int, data_dir: str, echo: bool = True) -> Machine:
     """Look at this machine; takes a fraction of a second."""
     environment = {name: value for name, value in os.environ.items()
-                   if name.startswith(('ROS_', 'RMW_', 'FASTDDS_', 'FASTRTPS_'))}
+                   if name.startswith(('ROS_', 'RMW_', 'FASTDDS_', 'FASTRTPS_', 'CYCLONEDDS_'))}
     try:
         times, error = sync_times_s(Path(data_dir)), ''
     except OSError as problem:
@@ -118,7 +123,9 @@ def interfaces(echo: bool = True) -> Tuple[Interface, ...]:
         heard = None
         if echo and stats.isup and ipv4 and not loopback:
             heard = multicast_echo(ipv4[0])
-        result.append(Interface(name, stats.isup, loopback, 'multicast' in flags, heard))
+        result.append(Interface(name, stats.isup, loopback, 'multicast' in flags, heard,
+                                any(not one.startswith(_LINK_LOCAL) for one in ipv4),
+                                os.path.exists(f'/sys/class/net/{name}/wireless')))
     return tuple(result)
 
 

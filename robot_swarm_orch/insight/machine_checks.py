@@ -30,10 +30,15 @@ def domain(facts: Facts) -> List[Finding]:
     if env.get('ROS_AUTOMATIC_DISCOVERY_RANGE', '').upper() == 'OFF':
         found.append(Finding(Level.ERROR, 'ROS_AUTOMATIC_DISCOVERY_RANGE is OFF: discovery is '
                              'disabled', 'unset it, or set it to SUBNET'))
-    if env.get('ROS_LOCALHOST_ONLY') == '1':
+    if env.get('ROS_LOCALHOST_ONLY') == '1' and not facts.is_on_robot:
         found.append(Finding(
             Level.WARN, 'ROS_LOCALHOST_ONLY is set: robots on other machines are not discovered',
             'unset it; ROS_AUTOMATIC_DISCOVERY_RANGE=LOCALHOST replaces it'))
+    if facts.other_middleware:
+        found.append(Finding(
+            Level.ERROR, f'the fleet uses another middleware, {facts.other_middleware}: topics '
+            'cross, but commands and queries get no answer',
+            f'export RMW_IMPLEMENTATION={facts.other_middleware}'))
     hidden = hides_others(env)
     if hidden:
         found.append(Finding(Level.ERROR, hidden, 'set ROS_SUPER_CLIENT=TRUE on all machines'))
@@ -68,7 +73,7 @@ def multicast(facts: Facts) -> List[Finding]:
     """Look whether discovery by multicast can leave this machine, if it has to."""
     machine = facts.machine
     env = machine.environment
-    if (machine.has_profile or env.get('ROS_DISCOVERY_SERVER')
+    if (facts.is_on_robot or machine.has_profile or env.get('ROS_DISCOVERY_SERVER')
             or env.get('ROS_AUTOMATIC_DISCOVERY_RANGE', '').upper() == 'LOCALHOST'):
         return []
     outward = [link for link in machine.interfaces if link.is_up and not link.is_loopback]

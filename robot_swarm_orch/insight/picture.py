@@ -4,12 +4,14 @@
 
 from dataclasses import dataclass, field
 import json
+from math import inf
 import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.domain.robot_reasons import Diagnosis
+from robot_swarm_orch.insight.links import GONE, LinkRow, Links, SAME_OUTAGE_S
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_label
@@ -21,6 +23,7 @@ LACKS = 'lacks'
 """Key on /diagnostics under which an edge node says what its robot's topics lack."""
 
 _NAMED_MAX = 6
+_ROUNDING_S = 0.2
 
 
 @dataclass(frozen=True)
@@ -74,7 +77,7 @@ class Picture:
     manner. offsets_s: least arrival minus stamp of each sender's messages [s]. logs: cluster ids.
     simulation: the simulator's clock, None for a fleet in real time. members: the status of each
     coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
-    stops: the emergency stops in force.
+    stops: the emergency stops in force. leading_s: for how long the leader has led, if known.
     """
 
     site_id: str
@@ -105,6 +108,8 @@ class Picture:
     members: Mapping[str, dict] = field(default_factory=dict)
     rejected: Mapping[str, str] = field(default_factory=dict)
     stops: Tuple[HeldStop, ...] = ()
+    links: Links = field(default_factory=Links)
+    leading_s: float = inf
 
     @property
     def is_paused(self) -> bool:
@@ -114,7 +119,7 @@ class Picture:
     @property
     def is_heard(self) -> bool:
         """Whether anything of the fleet was heard."""
-        return bool(self.reports or self.alive or self.view or self.is_paused)
+        return bool(self.reports or self.alive or self.view or self.is_paused or self.links.relays)
 
     @property
     def obstacle_reports(self) -> Tuple[Reason, ...]:
@@ -141,6 +146,19 @@ class Picture:
     def lack(self, robot: str, topic: str) -> str:
         """Return what a robot lacks on a topic, '' if nothing, or if its edge node is silent."""
         return self.lacks.get(robot, {}).get(topic, '')
+
+    def offline_s(self, robot: str) -> Optional[float]:
+        """Return the age of a robot's last report; None if neither leader nor listener got one."""
+        age_s = self.silent_s.get(robot, inf)  # a leader counts from its election
+        return age_s if age_s < self.leading_s - _ROUNDING_S else self.report_ages_s.get(robot)
+
+    def link(self, robot: str) -> Optional[LinkRow]:
+        """Return a robot's link; None without one, or if it has left the fleet or the relays."""
+        row, age_s = self.links.of(robot), self.offline_s(robot)
+        if row is None or row.state not in GONE or self.view is None:
+            return row
+        is_outdated = age_s is not None and row.silent_s > age_s + SAME_OUTAGE_S
+        return None if is_outdated or not self.is_known(robot) else row
 
     def mode_in_view(self, robot: str):
         """Return the leader's word on a robot's mode, None if it has none."""

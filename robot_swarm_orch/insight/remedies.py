@@ -37,4 +37,5 @@ def resuming(picture: Picture, robot: str) -> str:
 def activating(picture: Picture, robot: str) -> str:
     """Return what activates the program that drives a robot, by its name if it has its own."""
     node = next((name for name in picture.processes if name.startswith(f'/{robot}/')), 'NODE')
-    return f'`ros2 lifecycle set {node} activate`'
+    where = ' on the robot' if picture.link(robot) else ''
+    return f'`ros2 lifecycle set {node} activate`{where}'

@@ -8,11 +8,14 @@ from typing import Callable, Dict, Optional, Tuple
 from robot_swarm_orch.domain import reasons
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, JoinRefusal, SafetyDetail
 from robot_swarm_orch.insight.cause import Cause, CauseCode, remedy_for
-from robot_swarm_orch.insight.cause_table import NoLeader, Part, StopSource, VehicleTrouble, Why
+from robot_swarm_orch.insight.cause_table import (
+    LinkFault, NoLeader, Part, StopSource, VehicleTrouble, Why)
+from robot_swarm_orch.insight.links import LinkRow
 from robot_swarm_orch.insight.locations import location
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.remedies import activating
 from robot_swarm_orch.insight.subject import Subject
+from robot_swarm_orch.link.quality import LinkState
 from robot_swarm_orch.stops.overview import affecting
 from robot_swarm_orch.types import GrantStatus, Mode, Reason
 
@@ -21,6 +24,15 @@ _DOING = {'pick': 'picking', 'drop': 'dropping', 'dock': 'docking', 'charge': 'c
 
 # The kinds of a vehicle's findings; the first that applies is shown. An earlier release numbers.
 _VEHICLE = {**{row.name: row for row in VehicleTrouble.codes()}, '0': VehicleTrouble.CONNECTION}
+
+_LINK = {LinkState.CONNECTED: LinkFault.NOT_REPORTING, LinkState.FULL: LinkFault.RELAY_FULL,
+         LinkState.PORT_CLOSED: LinkFault.PROCESS_DEAD, LinkState.WRONG_KEY: LinkFault.WRONG_KEY,
+         LinkState.WRONG_SITE: LinkFault.WRONG_SITE}
+
+
+def link_fault(link: LinkRow) -> reasons.Reason:
+    """Return what the link of an offline robot tells of the cause."""
+    return _LINK.get(link.state, LinkFault.UNREACHABLE)(address=link.address, relay=link.relay)
 
 
 def vehicle_trouble(picture: Picture, robot: str) -> Optional[reasons.Reason]:

@@ -508,6 +508,7 @@ class CoordinatorNode(Host):
         if self._replica.leads:
             waits, silent = self._replica.words()
             words.update(waits=waits_to_json(waits), silent=json.dumps(silent),
+                         leading_s=f'{self._replica.leading_s():.1f}',
                          doors=json.dumps(self._replica.doors()[0]))
         return words
 

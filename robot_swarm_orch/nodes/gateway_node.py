@@ -19,6 +19,7 @@ from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
 from robot_swarm_orch.maps.floor_plans import read_floor_plans
+from robot_swarm_orch.nodes.client.link_feed import LinkFeed
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
 from robot_swarm_orch.nodes.params import declare
@@ -63,6 +64,7 @@ class GatewayNode(Host):
         self.resources.callback(self._radio.close)
         watch = self._site_watch = SiteWatch(self.endpoints, node, self.wire, self.site)
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
+        links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         site_file = self.shared.site_file
         sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
                                 (EditorFiles.beside(Path(site_file)),) if site_file else ())
@@ -70,7 +72,8 @@ class GatewayNode(Host):
         def make(loop):
             self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)
             self._gateway = Gateway(self._desk, self.site, self._config, count=self._count,
-                                    site_word=lambda: watch.word, sensors=sensors)
+                                    site_word=lambda: watch.word, sensors=sensors,
+                                    links=lambda: links.look(time.monotonic()))
             return self._gateway
         self._server = WebServer(make, self._config)
         self.resources.callback(self._server.stop)
@@ -106,6 +109,7 @@ class GatewayNode(Host):
         self._radio.turn_on_demand(self.clock.timeout_s())
         if self.active:
             self._sensor_views.turn(time.monotonic())
+        self._links.turn(time.monotonic())
         if self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
 

@@ -68,5 +68,12 @@ def test_who_follows_an_order_reads_no_line_twice(capsys):
 def test_who_asks_for_a_site_that_is_not_heard_is_told_of_another_one(sites, advice):
     node = SimpleNamespace(
         get_topic_names_and_types=lambda: [(f'/fleet/{site}/lease', []) for site in sites],
+        get_publishers_info_by_topic=lambda name: [],
         count_publishers=lambda name: 1, context=SimpleNamespace(get_domain_id=lambda: 7))
     assert where_else(node, 'warehouse').startswith(advice)
+
+
+def test_a_fleet_on_another_middleware_is_not_blamed_on_the_site_id():
+    cyclone = SimpleNamespace(endpoint_gid=[0x01, 0x10, *range(14)])
+    node = SimpleNamespace(get_publishers_info_by_topic=lambda name: [cyclone])
+    assert where_else(node, 'warehouse').endswith('RMW_IMPLEMENTATION=rmw_cyclonedds_cpp')

@@ -120,6 +120,7 @@ def test_a_release_of_a_stop_of_another_scope_is_rejected():
 
 def test_a_release_of_a_mistyped_robot_suggests_the_name(monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.cli.verbs.stop_verbs.on_domain', lambda node: 'here')
+    monkeypatch.setattr('robot_swarm_orch.cli.verbs.stop_verbs.relay_hint', lambda node: '')
     client = Client()
     client.radio.listeners = lambda robot: 0
     with pytest.raises(NoAnswer, match="or released: did you mean 'r001'"):

@@ -12,7 +12,7 @@ from playwright.sync_api import expect
 import pytest
 from recorded_fleet import Recorded
 from robot_swarm_orch.domain.robot_reasons import StallCause
-from robot_swarm_orch.insight.cause_table import NoLeader, Part, VehicleTrouble, Why
+from robot_swarm_orch.insight.cause_table import LinkFault, NoLeader, Part, VehicleTrouble, Why
 from robot_swarm_orch.types import Order, OrderKind
 
 MARKUP = '<b id="injected">x</b>'
@@ -263,7 +263,7 @@ def test_every_page_fits_is_accessible_and_speaks_plainly_during_a_stop(desk):
 def test_no_cause_that_the_fleet_can_give_shows_an_internal_term():
     def is_internal(*templates):
         return bool(INTERNAL.search(re.sub(r'\{\w+(:[.\w]+)?\}', 'X', ' '.join(templates))))
-    rows = [row for table in (Why, Part, NoLeader, VehicleTrouble, StallCause)
+    rows = [row for table in (Why, Part, NoLeader, LinkFault, VehicleTrouble, StallCause)
             for row in table.codes()]
     assert sum(is_internal(row.text, row.remedy) for row in rows) > 30
     assert [row for row in rows if is_internal(row.operator, row.operator_remedy)

@@ -128,7 +128,7 @@ def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
     leader = served.do(served.fleet.cluster.leader)
     served.do(lambda: served.fleet.cluster.kill_replica(leader))
-    expect(page.locator('#banners')).to_contain_text(f'Coordinator {leader} is offline')
+    expect(page.locator('#banners')).to_contain_text(f'Coordinator {leader} does not respond')
     expect_leader(page)
     page.locator('[data-kind=coordinator]').get_by_role('button', name='Acknowledge').click()
     expect(page.locator('[data-kind=coordinator]')).to_have_count(0)

@@ -3,19 +3,22 @@
 """Alerts over HTTP: raised, acknowledged, shared between gateways, and kept over a restart."""
 
 import asyncio
+from dataclasses import replace
 import json
 from pathlib import Path
 
 from gateway_rig import GatewayRig
+from insight_values import picture, report
 import pytest
 from robot_swarm_orch.client.port import GetLog, LogPage
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.alerts.book import AlertBook, Condition, ENDED_KEPT
+from robot_swarm_orch.gateway.alerts.conditions import of_report, stored_reason_code
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.commands import notes_of
-from robot_swarm_orch.types import LogLine
+from robot_swarm_orch.types import LogLine, Reason
 import virtual_fleet
 from virtual_fleet import SITE
 
@@ -105,13 +108,21 @@ def test_an_alarm_is_one_alert_however_long_it_lasts_and_takes_no_reason(rig):
 def test_a_dead_coordinator_and_then_the_lost_quorum_are_alerts(rig):
     cluster = rig.fleet.cluster
     for name, title in zip([name for name in cluster.replicas if name != cluster.leader()],
-                           ('Coordinator {} is offline', 'Fleet control is down')):
+                           ('Coordinator {} does not respond', 'Fleet control is down')):
         cluster.kill_replica(name)
         cluster.run(5.0)
         rig.run(rig.gateway.alerts.ask())
         alerts(rig)
         rig.now_s += 4.0
         assert alerts(rig)[0]['title'] == title.format(name)
+
+
+def test_a_robot_that_reports_but_gets_no_lease_is_an_alert_unless_nobody_gets_one():
+    deaf, view = report('r1', Reason.LEASE), picture().view
+    found = of_report(deaf, view)
+    assert found.title == 'r1 gets no answers from fleet control'
+    assert found.reason_code == stored_reason_code(found) == 'lease'
+    assert not of_report(deaf, None) and not of_report(deaf, replace(view, emergency_stop=True))
 
 
 def test_a_failed_disk_is_shown_and_loses_no_acknowledgement_meanwhile(rig, tmp_path):

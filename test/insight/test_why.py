@@ -191,7 +191,7 @@ def test_no_lease_and_nobody_leads():
 
 def test_no_lease_and_no_coordinator_at_all():
     text = said(report('r1', Reason.LEASE), leader=None, alive=frozenset())
-    assert 'no coordinator is online (last known term 4); start the' in text
+    assert 'no coordinator is reachable from here (last known term 4); run `swarm doctor' in text
 
 
 @pytest.mark.parametrize('heard, words', [

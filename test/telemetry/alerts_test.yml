@@ -396,3 +396,46 @@ tests:
             exp_annotations: {summary: 'c1 dropped log lines or metric series', description: &left_out 'A rate or cardinality limit was exceeded. Look for repeating log lines; only telemetry was lost.'}
           - exp_labels: {severity: info, site: ring, process: edge_1}
             exp_annotations: {summary: 'edge_1 dropped log lines or metric series', description: *left_out}
+
+  - name: the network degrades after five minutes
+    interval: 5s
+    input_series:
+      - {series: 'robot_swarm_link_loss_ratio{site="ring", process="r1"}', values: '0.01x60 0.1x60'}
+      - {series: 'robot_swarm_link_round_trip_seconds{site="ring", process="r2"}', values: '0.02x60 0.3x60'}
+      - {series: 'robot_swarm_link_gaps_total{site="ring", process="r1"}', values: '0x30 1x30 1+1x60'}
+      - {series: 'robot_swarm_consensus_elections_total{site="ring", process="c1"}', values: '0x30 1x30 1+1x60'}
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: LinkPoor
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: LinkPoor
+        exp_alerts:
+          - exp_labels: {severity: warning, site: ring, process: r1}
+            exp_annotations:
+              summary: 'The link of r1 is poor'
+              description: 'It loses 5% of its datagrams, or has 150 ms round-trip time. `swarm doctor` lists the links. Check signal strength, channel load and Wi-Fi power saving.'
+          - exp_labels: {severity: warning, site: ring, process: r2}
+            exp_annotations:
+              summary: 'The link of r2 is poor'
+              description: 'It loses 5% of its datagrams, or has 150 ms round-trip time. `swarm doctor` lists the links. Check signal strength, channel load and Wi-Fi power saving.'
+      - eval_time: 4m
+        alertname: LinkGaps
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: LinkGaps
+        exp_alerts:
+          - exp_labels: {severity: warning, site: ring, process: r1}
+            exp_annotations:
+              summary: 'r1 keeps losing its link'
+              description: 'Check coverage and roaming. The Wi-Fi layer of the web UI shows where the gaps happen.'
+      - eval_time: 4m
+        alertname: ElectionsFrequent
+        exp_alerts: []
+      - eval_time: 10m
+        alertname: ElectionsFrequent
+        exp_alerts:
+          - exp_labels: {severity: warning, site: ring}
+            exp_annotations:
+              summary: 'The coordinators of ring keep holding elections'
+              description: 'Restarting a coordinator rarely helps: check their network, CPU load and disks. Unreachable robots on direct DDS can block them too; use relays.'

@@ -8,16 +8,20 @@ from robot_swarm_orch.cli.common import add_command, add_json, add_site_file, Fl
 _CHECKS = """\
 checks, and what they find:
   domain         invalid domain id, restricted discovery range, missing DDS
-                 profile or ROS_SUPER_CLIENT
+                 profile or ROS_SUPER_CLIENT, other middleware than the fleet's
+  address        this machine's interface is down, or has no address
   multicast      no working multicast where discovery needs it
   participants   80 (warning) or 100 (error) DDS participants on this machine;
                  32 with range LOCALHOST
   shared_memory  /dev/shm nearly full, or orphaned segments
   fleet          wrong domain or site id; suggests the right one
+  relays         relays that robots cannot use, and why; only one relay left
+  links          offline robots: network fault or dead edge node; 5% loss or
+                 150 ms round-trip time; gaps in the last 10 minutes
   disk           p99 sync latency of 50 ms (warning) or 150 ms (error: causes
                  elections)
   clocks         clock offset of 0.3 s (warning) or 1 s (error)
-  consensus      no leader; coordinators that are missing or cannot vote
+  consensus      no leader, elections; coordinators missing or unable to vote
   one_fleet      duplicate site id
   one_name       duplicate robot name
   signatures     nodes with and without keys in one fleet
@@ -47,6 +51,8 @@ def add_insight(verbs) -> None:
     doctor.add_argument('--data', default='', metavar='DIR', help='data directory in which to '
                         "measure disk latency (default: the coordinators' if it is on this "
                         'machine, else the current folder)')
+    doctor.add_argument('--all-links', action='store_true',
+                        help='list the link of every robot (default: the ten worst)')
     top = add('top', 'insight_verbs.show_top', ' Press q or Ctrl-C to quit.')
     top.add_argument('--once', action='store_true', help='print the table once and exit')
     top.add_argument('--interval', type=a_positive, default=1.0, metavar='SECONDS',

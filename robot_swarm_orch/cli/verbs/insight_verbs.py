@@ -16,10 +16,12 @@ from rclpy.parameter_client import AsyncParameterClient
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight import doctor, top
+from robot_swarm_orch.insight.link_checks import link_rows, link_table
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
 from robot_swarm_orch.insight.why import Answer, explain, explain_fleet
-from robot_swarm_orch.nodes.client.connection import client_node, sites_on
+from robot_swarm_orch.nodes.client.connection import (
+    client_node, other_middleware, relayed_robots, sites_on)
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
@@ -126,9 +128,13 @@ def examine(client: FleetClient, options) -> int:
     machine = replace(read_machine(picture.domain, data_dir), crashes=_crashes(Path(data_dir)))
     facts = doctor.Facts(
         machine, picture, settings, tuple(sites_on(client.node)),
-        {} if picture.is_heard else elsewhere(picture.domain, machine.participants))
-    results = doctor.examine(facts)
-    show(options, doctor.to_plain(results), doctor.lines(results))
+        relayed_here=tuple(relayed_robots(client.node)),
+        other_middleware=other_middleware(client.node, client.site_id))
+    if not (picture.is_heard or facts.is_on_robot):
+        facts = replace(facts, elsewhere=elsewhere(picture.domain, machine.participants))
+    results, rows = doctor.examine(facts), link_rows(picture)
+    show(options, {**doctor.to_plain(results), 'links': [row.to_plain() for row in rows]},
+         doctor.lines(results, link_table(rows, options.all_links)))
     return 0 if doctor.is_healthy(results) else 1
 
 

@@ -15,6 +15,7 @@ from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import relay_hint
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
 from robot_swarm_orch.nodes.client.probing import key_problem, online
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
@@ -202,8 +203,9 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
             client.radio.listeners(name) for name in names or ['']):
         topic = (topics.ROBOT_STOP.of_a_robot.name(robot=names[0]) if names
                  else topics.EMERGENCY_STOP.name(site=client.site_id))
+        hint = relay_hint(client.node)
         raise NoAnswer(f'no subscriber on {topic} {on_domain(client.node)}: nothing was stopped '
-                       f'or released{_suggestion(client, names)}')
+                       'or released' + (f'. {hint}' if hint else _suggestion(client, names)))
     refusing = sorted(robot for robot, does in confirmed.items() if does is False)
     silent = sorted(robot for robot, does in confirmed.items() if does is None)
     is_counted = bool(names) or client.port.enrolled() is not None

@@ -9,7 +9,7 @@ from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.domain.stalls import CAUSES
 from robot_swarm_orch.gateway.alerts.book import Condition
 from robot_swarm_orch.stops.overview import HeldStop, NO_REASON
-from robot_swarm_orch.types import FleetView, Mode, Report
+from robot_swarm_orch.types import FleetView, Mode, Reason, Report
 from robot_swarm_orch.util.documents import Document
 
 CRITICAL, WARNING = SEVERITIES = 'critical', 'warning'
@@ -20,8 +20,12 @@ KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
 
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
+_DEAF_S = 5.0  # longer than the fleet status outlasts its leader
 _BATTERY_LOW = 0.1
 _BATTERY = 'has a low battery', 'Check that a charger is free and reachable.'
+_DEAF = ('gets no answers from fleet control',
+         'It stays stopped, and may miss an emergency stop. Call IT to check its Wi-Fi '
+         'connection.')
 
 QUORUM_LOST = Condition(
     NO_QUORUM, '', CRITICAL, 'Fleet control is down',
@@ -35,7 +39,8 @@ def stored_reason_code(stored: Condition) -> str:
     if stored.kind == STALL:
         return StallCause.read(stored.cause).code.name
     codes = {state.alert[0]: why.name.lower() for why, state in OF_REASON.items() if state.alert}
-    return {**codes, _BATTERY[0]: 'battery'}.get(stored.title.removeprefix(f'{stored.robot} '), '')
+    codes.update({_BATTERY[0]: 'battery', _DEAF[0]: 'lease'})
+    return codes.get(stored.title.removeprefix(f'{stored.robot} '), '')
 
 
 def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:
@@ -70,15 +75,17 @@ def of_view(view: FleetView) -> Iterator[Condition]:
                         delay_s=_DELAY_S)
 
 
-def of_report(report: Report) -> Optional[Condition]:
-    """Return the fault of a robot, None if it has none."""
+def of_report(report: Report, view: Optional[FleetView] = None) -> Optional[Condition]:
+    """Return the fault of a robot, None if it has none. `view` is None without a leader."""
     state = None if report.mode == Mode.MANUAL else OF_REASON.get(report.safety)
     fault, code = state.alert if state else None, report.safety.name.lower()
+    if report.safety == Reason.LEASE and view is not None and not view.emergency_stop:
+        fault = _DEAF  # its reports arrive, so it does not count as offline
     if fault is None and report.battery < _BATTERY_LOW:
         fault, code = _BATTERY, 'battery'
     return fault and Condition(
         ROBOT_FAULT, f'{report.robot} {fault[0]}', WARNING, f'{report.robot} {fault[0]}', fault[1],
-        robot=report.robot, delay_s=_DELAY_S, reason_code=code)
+        robot=report.robot, delay_s=_DEAF_S if fault is _DEAF else _DELAY_S, reason_code=code)
 
 
 def of_explanation(why: Document) -> Iterator[Condition]:
@@ -90,7 +97,8 @@ def of_explanation(why: Document) -> Iterator[Condition]:
                             cause['remedy'], CAUSES[found['code']](**found['arguments']),
                             cause['who'], reason_code=found['code'])
     for name in why.get('offline_coordinators', ()):
-        yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} is offline',
-                        'Call IT to restart it.',
+        yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} does not respond',
+                        'Call IT to check whether it is stopped, overloaded or cut off from the '
+                        'network.',
                         'The fleet keeps working, but another failure may stop it',
                         delay_s=_DELAY_S)

@@ -95,7 +95,7 @@ class AlertMonitor:
                 port.last_view() is not None or now_s > self._started_s + _DISCOVERY_S):
             present.append(found.QUORUM_LOST)
         if reports:
-            present += filter(None, map(found.of_report, reports))
+            present += filter(None, (found.of_report(report, view) for report in reports))
             checked.add(found.ROBOT_FAULT)
         if self._explained is not None:
             present += self._explained

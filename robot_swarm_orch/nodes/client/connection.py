@@ -15,7 +15,9 @@ from typing import Any, Callable, Iterator, List, Optional
 
 from rclpy.context import Context
 from rclpy.node import Node
+from rclpy.utilities import get_rmw_implementation_identifier
 from robot_swarm_orch.client.desk import Desk, Patience
+from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import ObserverClock
@@ -24,6 +26,9 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user
 
 _SITE_TOPIC = re.compile(r'/fleet/([A-Za-z0-9_]+)/(?:lease|robot_report)').fullmatch
+_ROBOT_TOPIC = re.compile(r'/([A-Za-z0-9_]+)/safety_state').fullmatch
+# An endpoint's GUID begins with the RTPS vendor id.
+_VENDORS = {b'\x01\x0f': 'rmw_fastrtps_cpp', b'\x01\x10': 'rmw_cyclonedds_cpp'}
 
 
 @contextmanager
@@ -99,14 +104,40 @@ def on_domain(node: Node) -> str:
 
 def sites_on(node: Node) -> List[str]:
     """Return the ids of the sites that have topics on a node's domain."""
-    found = (_SITE_TOPIC(name) for name, _ in node.get_topic_names_and_types()
-             if node.count_publishers(name))
-    return sorted({match[1] for match in found if match})
+    return _published(node, _SITE_TOPIC)
+
+
+def _published(node: Node, matches: Callable[[str], Any]) -> List[str]:
+    return sorted({match[1] for name, _ in node.get_topic_names_and_types()
+                   if (match := matches(name)) and node.count_publishers(name)})
+
+
+def relayed_robots(node: Node) -> List[str]:
+    """Return the robots on a domain without fleet topics: their edge nodes use relays."""
+    return [] if sites_on(node) else _published(node, _ROBOT_TOPIC)
+
+
+def relay_hint(node: Node) -> str:
+    """Return where to run a command if this is a robot behind relays, else ''."""
+    robots = ', '.join(relayed_robots(node))
+    return robots and (f'This is the robot {robots}, which uses relays: run this on the '
+                       "coordinators' wired network. Here, `swarm doctor` checks the link")
+
+
+def other_middleware(node: Node, site_id: str) -> str:
+    """Return the RMW implementation of a site's coordinators if none has ours, else ''."""
+    ours = get_rmw_implementation_identifier().replace('_dynamic', '')
+    theirs = {_VENDORS.get(bytes(info.endpoint_gid[:2]), ours)
+              for info in node.get_publishers_info_by_topic(topics.LEASE.name(site=site_id))}
+    return '' if ours in theirs else min(theirs, default='')
 
 
 def where_else(node: Node, site_id: str, prefix: str = '--site ') -> str:
     """Return what to check when a site is not found; `prefix` and a site's id select that site."""
+    if rmw := other_middleware(node, site_id):
+        return ('The fleet uses another middleware, and services do not cross: export '
+                f'RMW_IMPLEMENTATION={rmw}')
     others = [other for other in sites_on(node) if other != site_id]
     if others:
         return f'Found site {" and ".join(others)} instead: select it with {prefix}{others[0]}'
-    return f'Is the fleet running with this site id, {on_domain(node)}?'
+    return relay_hint(node) or f'Is the fleet running with this site id, {on_domain(node)}?'

@@ -8,6 +8,7 @@ from typing import Any, Optional
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import relay_hint
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
@@ -43,8 +44,9 @@ class SiteEar:
         if word is None:
             raise NoAnswer(
                 f'no leader of site {self._client.site_id} published its site within '
-                f'{timeout_s:g} s. Is the fleet running with this site id, and with a release '
-                'that supports live site changes?')
+                f'{timeout_s:g} s. ' + (
+                    relay_hint(self._client.node) or 'Is the fleet running with this site id, and '
+                    'with a release that supports live site changes?'))
         return word
 
 

@@ -8,7 +8,9 @@ what is latched is asked for reliably. Of each robot's reports the newest one is
 read when a picture is made: a hundred robots cost a few percent of a core.
 """
 
+from contextlib import suppress
 from functools import partial
+from math import inf
 import time
 from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Tuple
@@ -17,6 +19,7 @@ from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.group import read_word
+from robot_swarm_orch.insight.links import LinkBook
 from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.nodes import topics
@@ -87,6 +90,7 @@ class Lookout:
         self._reign, self._stops = CurrentLeader(), StopOverview()
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
+        self._links, self._terms, self._leading_s = LinkBook(), {}, inf
         self._orders_out = None
 
     def follow(self, robots: Iterable[str]) -> bool:
@@ -211,6 +215,9 @@ class Lookout:
         self._reign.hear_lease(lease)
         self._alive.add(lease.leader_id)
         self._note_offset(lease.leader_id, ros_s - seconds_of(msg.header.stamp))
+        if lease.group_id and lease.term < self._terms.get(lease.group_id, 0):
+            return  # a deposed leader's last leases are no second fleet
+        self._terms[lease.group_id] = lease.term
         who = (lease.term, lease.leader_id)
         if (not self._leaders or self._leaders[-1] != who) and len(self._leaders) < _CHANGES_MAX:
             self._leaders.append(who)
@@ -231,6 +238,10 @@ class Lookout:
                 self._words = (waits_from_json(values[WAITS]),
                                silent_from_json(values.get(SILENT, '{}')),
                                doors_from_json(values.get('doors', '{}')), now_s)
+                with suppress(ValueError):
+                    self._leading_s = float(values.get('leading_s', inf))
+            if status.hardware_id == self.site_id:
+                self._links.receive(status.name, values, now_s)
             word = read_word(values.get('group', ''))
             if word is not None and status.hardware_id == self.site_id:
                 self._voters = set(word['voters'])
@@ -288,7 +299,7 @@ class Lookout:
              if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation,
             {name: word for name, (word, heard_s) in self._members.items()
              if now_s - heard_s < _PROCESS_GONE_S}, self._rejected(),
-            tuple(self._stops.held(fleet_s)))
+            tuple(self._stops.held(fleet_s)), self._links.links(now_s), self._leading_s)
 
     def _rejected(self) -> dict:
         """Return why robots and the leader reject each other, by robot."""
