@@ -26,6 +26,8 @@ from suite_durations import Durations  # noqa: E402
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
 
+# Each process that imports NumPy or SciPy would start threads that spin on the other cores.
+os.environ.setdefault('OPENBLAS_NUM_THREADS', '1')
 # With Python's default of 700, a third of the time for collecting the tests is spent in the
 # garbage collector. Older generations keep their defaults, so that dead fleets are still freed.
 GC_THRESHOLD = 50_000

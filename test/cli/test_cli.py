@@ -146,12 +146,18 @@ def commands_of(page):
     return [words for words in found if words[0] not in SCRIPT_VERBS]
 
 
+@pytest.fixture(scope='module')
+def shared_parser():
+    """Return one parser for all pages."""
+    return parser()
+
+
 @pytest.mark.skipif(not PAGES, reason='the pages are not installed with the package')
 @pytest.mark.parametrize('page', PAGES, ids=lambda page: page.name)
-def test_every_command_that_a_page_shows_is_understood(page):
+def test_every_command_that_a_page_shows_is_understood(shared_parser, page):
     for words in commands_of(page):
         try:
-            parser().parse_args(words)
+            shared_parser.parse_args(words)
         except SystemExit:
             raise AssertionError(f'{page.name}: swarm {" ".join(words)}') from None
 

@@ -6,6 +6,7 @@ import asyncio
 import json
 
 import httpx
+from quick_start import quick_start
 from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.gateway.app import Gateway
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
@@ -34,8 +35,9 @@ class GatewayRig:
         self.loop = asyncio.new_event_loop()
         self.desk = Desk(self.fleet, self.config, self.fleet.clock, sleep=self.fleet.sleep,
                          fleet_clock=self.fleet.clock)
-        self.gateway = Gateway(self.desk, self.fleet.site, self.config, count=self._count,
-                               clock=lambda: self.fleet.clock(), wall_clock=lambda: self.now_s)
+        with quick_start():
+            self.gateway = Gateway(self.desk, self.fleet.site, self.config, count=self._count,
+                                   clock=lambda: self.fleet.clock(), wall_clock=lambda: self.now_s)
         self.asgi = self.gateway.asgi
         self.fleet.attach(self.desk)
         self.base = 'http://127.0.0.1:8080'

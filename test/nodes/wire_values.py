@@ -3,6 +3,7 @@
 """Hypothesis strategies for every value that travels, as healthy senders make them."""
 
 from math import nan
+from string import ascii_letters, digits
 
 from hypothesis import strategies as st
 from robot_swarm_orch import types as t
@@ -17,8 +18,13 @@ SITE = 'north'
 f32 = {'width': 32, 'allow_nan': False, 'allow_infinity': False}
 numbers = st.integers(0, (1 << 62) - 1)
 boots = st.integers(1, (1 << 64) - 1)
-robots = st.from_regex(r'[A-Za-z](_?[A-Za-z0-9]){0,20}', fullmatch=True)
-ids = st.from_regex(r'[A-Za-z0-9_.-]{1,64}', fullmatch=True)
+# Drawing from an alphabet is many times faster than from a regular expression.
+robots = st.builds(
+    lambda first, rest, underscores: first + ''.join(
+        '_' * (underscores >> index & 1) + letter for index, letter in enumerate(rest)),
+    st.sampled_from(ascii_letters), st.text(ascii_letters + digits, max_size=20),
+    st.integers(0, (1 << 20) - 1))
+ids = st.text(ascii_letters + digits + '_.-', min_size=1, max_size=64)
 texts = st.text(st.characters(blacklist_categories=('Cs',), blacklist_characters='\0'),
                 max_size=60)
 names = texts.map(as_name)  # of places: without blanks at their ends, in composed Unicode

@@ -384,7 +384,7 @@ def search(model, depth=1000, look=None):
 
     `look` is called with each state. The trace has the fewest steps possible.
     """
-    seen, front, reached = {model.start}, [model.start], 0
+    seen, front, reached = {model.start: None}, [model.start], 0
     while front and reached < depth:
         following = []
         for state in front:
@@ -392,28 +392,19 @@ def search(model, depth=1000, look=None):
                 look(state)
             for _, after in model.following(state):
                 if after not in seen:
-                    seen.add(after)
+                    seen[after] = state
                     if model.collide(after[1], after[2]):
-                        return Found(len(seen), reached + 1, trace_to(model, after))
+                        return Found(len(seen), reached + 1, trace_to(model, after, seen))
                     following.append(after)
         front = following
         reached += 1
     return Found(len(seen), reached, ())
 
 
-def trace_to(model, goal):
-    """Return what happens, in the fewest steps, from the start to a state; by another search."""
-    parents, front = {model.start: None}, [model.start]
-    while goal not in parents:
-        following = []
-        for state in front:
-            for what, after in model.following(state):
-                if after not in parents:
-                    parents[after] = (state, what)
-                    following.append(after)
-        front = following
+def trace_to(model, goal, parents):
+    """Return what happens from the start to a state, given the state before each."""
     trace = []
     while parents[goal] is not None:
-        goal, what = parents[goal]
-        trace.append(what)
+        trace.append(next(what for what, after in model.following(parents[goal]) if after == goal))
+        goal = parents[goal]
     return tuple(reversed(trace))
