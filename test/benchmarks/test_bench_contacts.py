@@ -99,6 +99,7 @@ def test_a_ledger_with_a_line_that_is_none_is_refused_before_anything_runs(optio
         run_bench(options)
 
 
+@pytest.mark.extended
 def test_robots_that_believe_every_old_word_are_found_out(options, monkeypatch):
     """Without the rule of `ack_seq` a late authority gives a node that was given back."""
     hear = AuthorityBook.hear

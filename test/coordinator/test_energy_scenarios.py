@@ -58,6 +58,7 @@ def test_a_slow_charger_fills_a_small_battery():
            expect=[{'robot': 'r001', 'battery_above': 0.26, 'by_s': 40}])
 
 
+@pytest.mark.extended
 def test_the_next_leader_knows_of_a_dead_charger():
     run, _ = passes(
         hall(ca='b1', cb='b3'), {'r001': {'at': 'ca', 'battery': 0.29}}, coordinators=3,

@@ -51,6 +51,7 @@ def chaos(out, scenario, duration_s):
     return report, kinds
 
 
+@pytest.mark.extended
 def test_a_leader_frozen_for_ten_seconds_does_no_harm_and_its_words_are_refused(tmp_path):
     report, kinds = chaos(tmp_path, 'frozen-leader', 23)
     fault, = kinds['freeze']

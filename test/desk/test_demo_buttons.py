@@ -5,6 +5,7 @@
 from live_fleet import ServedFleet
 from looks import expect_leader
 from playwright.sync_api import expect
+import pytest
 from robot_swarm_orch.domain.fault_requests import FaultRequests
 
 
@@ -23,6 +24,7 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
         assert page.complaints == []
 
 
+@pytest.mark.extended
 def test_the_page_of_another_fleet_has_no_such_buttons(page):
     with ServedFleet() as served:
         page.goto(served.url)

@@ -64,6 +64,7 @@ def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     served.until(lambda: not any(robot.agent.latch.by for robot in robots))
 
 
+@pytest.mark.extended
 def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, served):
     open_desk(page, served)
     robots = served.fleet.cluster.robots
@@ -80,6 +81,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     served.until(lambda: [one for one, robot in robots.items() if robot.agent.latch.by] == [name])
 
 
+@pytest.mark.extended
 def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, served):
     open_desk(page, served)
     name = served.fleet.cluster.world.robots[0]
@@ -92,6 +94,7 @@ def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, ser
     served.until(lambda: not served.fleet.cluster.robots[name].agent.latch.by)
 
 
+@pytest.mark.extended
 def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     open_desk(page, served)
     first, last = SITE.storage[0], SITE.storage[1]
@@ -124,6 +127,7 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
         assert page.evaluate('desk.fleet.time') > before
 
 
+@pytest.mark.extended
 def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
     leader = served.do(served.fleet.cluster.leader)
@@ -137,6 +141,7 @@ def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     expect(page.locator('#leader')).to_have_text('Running')
 
 
+@pytest.mark.extended
 def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
     open_desk(page, served)
     served.until(lambda: served.fleet.clock() > 25.0)

@@ -5,9 +5,11 @@
 from live_fleet import ServedFleet
 from looks import find, open_desk
 from playwright.sync_api import expect
+import pytest
 from virtual_fleet import SITE
 
 
+@pytest.mark.extended
 def test_a_pallet_is_shown_where_it_stands_however_its_name_is_typed(page):
     place = SITE.storage[0]
     with ServedFleet() as served:

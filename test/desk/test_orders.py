@@ -129,6 +129,7 @@ def test_an_order_has_a_timeline(page, served):
         ['Submitted', 'On the way', 'Picking up', 'Carrying', 'Setting down', 'Done'])
 
 
+@pytest.mark.extended
 def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served):
     place(served, 'lifted', pick='storage_01_1_02')
     served.until(lambda: served.state().order('lifted').state == State.TO_DROP)

@@ -88,6 +88,7 @@ def test_a_robot_is_taken_out_of_service_for_a_reason_and_returned(page, served)
     expect(page.locator('.robot .history')).to_contain_text('Returned r002 to service')
 
 
+@pytest.mark.extended
 def test_a_paused_robot_and_one_that_waits_for_a_person_say_so(page, served):
     visit(page, served, 'Robots')
     page.get_by_role('link', name='r001').click()

@@ -114,6 +114,7 @@ def test_five_robots_work_in_and_out_of_a_free_zone_under_many_seeds(seed, loss)
     assert len(cluster.client.done_s) >= 8
 
 
+@pytest.mark.extended
 def test_a_robot_that_is_killed_in_a_zone_is_kept_clear_of_and_joins_there_again():
     """Its body stays in the middle; others stand or drive round it; rebooted, it goes on."""
     cluster = fleet(2, seed=6, at=('pad_1', 'pad_4'))

@@ -67,6 +67,7 @@ def met_by(rig, operation, mode):
     return met
 
 
+@pytest.mark.extended
 def test_requests_that_fit_the_document_are_answered_as_it_says(rig):
     met = {operation.label: met_by(rig, operation, GOOD) for operation in operations(rig)}
     assert len(met) >= 25

@@ -44,6 +44,7 @@ def test_a_web_thread_that_fails_is_logged_counted_and_restarted(new_fleet):
     assert 'the web server failed' in fleet.said('gateway') and 'planted' in fleet.said('gateway')
 
 
+@pytest.mark.extended(but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_a_gateway_with_open_streams_ends_within_two_seconds(new_fleet, number):
     fleet = new_fleet(0, forked=False, gateway=True).start()

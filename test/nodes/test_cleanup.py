@@ -12,6 +12,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytestmark = pytest.mark.dds
 
 
+@pytest.mark.extended(but='single')
 @pytest.mark.parametrize('executor', ['single', 'events'])
 @pytest.mark.parametrize('kind, parameters', [
     ('sim', ['robot_count:=2']), ('viz', []), ('action', []), ('gateway', ['port:=0']),

@@ -39,6 +39,7 @@ def wait_for_drop(fleet, watcher, order_id):
                               for line in fleet.events()), 'the drop is in the ground truth')
 
 
+@pytest.mark.extended(but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
     """Exit code 0 and not a word, for both signals."""

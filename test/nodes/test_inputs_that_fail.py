@@ -259,6 +259,7 @@ def outcome(key, kind, options):
     return rig.agent.safety.reason.name if rig.base.v == 0.0 else None
 
 
+@pytest.mark.extended(only='look|news|site|view|bids|models|status|stops|robot_state|command')
 @pytest.mark.parametrize('topic', HEARD, ids=lambda topic: topic.key)
 def test_a_robot_does_what_the_table_says_when_an_input_fails(topic):
     """Each reason of a cell is met, and none that it does not name."""

@@ -62,6 +62,7 @@ def test_a_robot_does_without_a_perception_node_that_dies_lags_or_talks_nonsense
     assert rig.go_on(PATIENCE_S, lambda: rig.figure('lanes_blocked') > blocked)
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_of_a_ray_cluster_look_too(start):
     start(ray='local', ray_cpu_workers=1)

@@ -83,6 +83,7 @@ def test_after_a_reset_the_fleet_works_from_the_start_and_old_data_is_kept(opera
         assert any((fleet.folder / folder).glob('segment-*.log'))
 
 
+@pytest.mark.extended
 def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.order('first')
     operator.reasons.clear()
@@ -96,6 +97,7 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.until(lambda: operator.is_done('first'), 'the order is not done')
 
 
+@pytest.mark.extended
 def test_robots_stop_when_the_simulator_is_killed(operator):
     topic = topics.CMD_VEL.of_a_robot
     commands = {robot: operator.endpoints.inbox(operator.node, topic, robot=robot)

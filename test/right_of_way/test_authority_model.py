@@ -128,7 +128,7 @@ def assert_never_collides(size):
     assert (found.states, found.depth) == (size.states, size.depth)
 
 
-@pytest.mark.extended(only='all of these|and a clearance|a hand push and a reboot')
+@pytest.mark.extended(only='all of these|and a clearance|a hand push and a|second thoughts betw')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_no_two_robots_meet_and_the_invariant_holds_in_every_state_with(name):
     assert_never_collides(SEARCHES[name])
@@ -140,6 +140,7 @@ def test_no_two_robots_meet_and_the_invariant_holds_in_every_large_search_with(n
     assert_never_collides(LARGE[name])
 
 
+@pytest.mark.extended
 def test_forgetting_overtaken_words_leaves_out_nothing_that_can_happen():
     for robots in ((Budget(3), Budget(1)), (Budget(2, boots=1), Budget(1)),
                    (Budget(1, boots=1, clears=1), Budget(1))):
@@ -155,6 +156,7 @@ def test_forgetting_overtaken_words_leaves_out_nothing_that_can_happen():
         assert reached[0] == reached[1]
 
 
+@pytest.mark.extended
 def test_a_leader_that_is_late_has_nothing_to_say_that_was_not_said():
     model = Model(Rules(), (Budget(2, boots=1, clears=1), Budget(1)))
     stale = []

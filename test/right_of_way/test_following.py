@@ -116,6 +116,7 @@ def test_an_heir_that_a_person_drove_to_another_node_goes_on_from_there(x_m):
     assert len(fleet.errands.reached) == 2
 
 
+@pytest.mark.extended
 def test_nobody_vows_a_node_that_it_needs_again_behind_a_sharp_bend():
     way = [(-2, 0), (-1, 0), (0, 0), (2, 0), (3, 0), (2.1, 1.5), (1.5, 2.5), (1.5, 4), (1.5, 5)]
     close_s, far_s = (Fleet(way, [(way[2 - n], way[8 - n]) for n in range(3)],
@@ -157,6 +158,7 @@ def test_no_heir_is_named_while_a_coordinator_could_not_read_that(monkeypatch):
     assert not fleet.keeper.heirs
 
 
+@pytest.mark.extended
 def test_a_convoy_that_meets_a_box_backs_out_and_goes_round():
     fleet = Fleet(street(12) + street(12, 2) + [(0, 1), (11, 1)],
                   [((3 - number, 0), (10 - number, 0)) for number in range(3)],

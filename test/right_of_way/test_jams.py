@@ -86,7 +86,7 @@ def run(path, network, seed=1):
     return cluster, errands, going, within_s
 
 
-@pytest.mark.extended(only='corridor|shared_lane|dead_end')
+@pytest.mark.extended(only='corridor|shared_lane|dead_end|crossing|broken_down')
 @pytest.mark.parametrize(
     'network', [pytest.param(QUIET, marks=pytest.mark.slow), BAD], ids=['quiet', 'bad'])
 @pytest.mark.parametrize('path', SCENARIOS, ids=lambda path: path.stem)
@@ -100,7 +100,7 @@ def test_everybody_gets_where_they_go(path, network):
         assert arrived == sorted(going)
 
 
-@pytest.mark.extended(but='0')
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', range(2))
 def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
     rng = random.Random(seed)

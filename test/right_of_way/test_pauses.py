@@ -4,6 +4,7 @@
 
 from itertools import cycle
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
@@ -113,6 +114,7 @@ def test_what_keeps_a_robot_is_told():
     assert waits['A'] == 'paused'
 
 
+@pytest.mark.extended
 def test_all_between_two_nodes_is_paused_by_that_name():
     ring_ = Ring()
     dock = ring_.site.areas[0].nodes

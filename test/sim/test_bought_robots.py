@@ -40,7 +40,7 @@ def mend(fleet, name, faults):
         fleet.restart_robot(name)
 
 
-@pytest.mark.extended(but='1')
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [1, 2, *(pytest.param(seed, marks=pytest.mark.slow)
                                           for seed in range(3, 13))])
 def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):

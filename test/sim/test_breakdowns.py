@@ -30,7 +30,7 @@ def test_every_seed_has_a_mixed_fleet_of_which_a_part_dies_for_good():
     assert generate_breakdowns(1) == generate_breakdowns(1)
 
 
-@pytest.mark.extended(but=r'^[1-4]]')
+@pytest.mark.extended(but='^[12]]')
 @pytest.mark.parametrize('seed', [*range(1, 25), 120, 131, 186, 551, 608, 996])
 def test_the_fleet_works_around_breakdowns(seed):
     outcome = breakdown_trial.run_breakdown_seed(seed)

@@ -36,6 +36,7 @@ def run_until(cluster, holds, patience_s):
     return cluster.now_s - start
 
 
+@pytest.mark.extended
 def test_ten_robots_work_without_touching_through_a_killed_leader():
     cluster = Cluster(SITE, 10, seed=3)
     cluster.run(50.0)
@@ -112,6 +113,7 @@ def test_without_a_majority_all_robots_come_to_rest_and_go_on_later():
     assert judged(cluster) == []
 
 
+@pytest.mark.extended
 def test_a_killed_robot_stops_by_its_watchdog_and_rejoins():
     cluster = Cluster(SITE, 6, seed=11)
     index = cluster.world.index_of['r003']

@@ -62,6 +62,7 @@ def test_all_orders_pass_through_a_door_that_shuts_behind_them():
     assert cluster.judges.violations() == []
 
 
+@pytest.mark.extended
 def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass():
     cluster = Cluster(two_halls({'gate': 1}), 3, 2, OPTIONS)
     cluster.doors.doors['gate'].faults.sticks_until_s = 30.0
@@ -93,6 +94,7 @@ def test_robots_pass_an_airlock_of_which_one_door_at_most_is_not_shut():
     assert cluster.judges.violations() == []
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.slow)
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_door_whatever_fails_and_whoever_leads(seed):

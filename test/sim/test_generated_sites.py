@@ -49,7 +49,7 @@ def verify(monkeypatch, tmp_path, capsys):
     return run
 
 
-@pytest.mark.extended(but='12|19')
+@pytest.mark.extended(but='19')
 @pytest.mark.parametrize('seed', SAMPLE)
 def test_a_sample_of_seeds_passes(seed):
     outcome = run_seed(seed)
@@ -66,6 +66,7 @@ def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
     assert result.passed, result.summary()
 
 
+@pytest.mark.extended
 def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
     """The leader is made to grant a locked node as if it were a step of the route."""
     edges_ahead = NextUnits.edges_ahead

@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
@@ -58,6 +59,7 @@ def test_a_load_for_a_conveyor_that_does_not_get_ready_goes_to_the_alternate():
     assert [place for _, place, _ in floor.happened] == [SHELF, OTHER, OTHER]
 
 
+@pytest.mark.extended
 def test_without_an_alternate_it_is_put_back_and_the_conveyor_named():
     floor = Floor()
     floor.belt.faults.sticks_until_s = 1e9

@@ -70,6 +70,7 @@ def test_a_robot_whose_program_starts_anew_in_the_cabin_rides_on():
     assert cluster.client.done_s and cluster.judges.violations() == []
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.slow)
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_lift_whatever_fails_and_whoever_leads(seed):

@@ -78,6 +78,7 @@ def test_one_message_stops_a_robot_that_starts_later_and_no_history_releases_it(
     until_stopped(watcher)
 
 
+@pytest.mark.extended
 def test_a_restarted_panel_stops_again_and_the_earlier_release_does_not_end_that(fleet, watcher):
     topic, ends = '/fleet/ring/emergency_stop', None
     for _ in range(2):
