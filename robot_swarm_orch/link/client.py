@@ -84,7 +84,7 @@ class LinkClient:
         self._arrivals: Dict[Channel, Dict[int, Tuple[float, Counter[str]]]] = {}
         self._heard_s, self._was_connected = now_s, False
         self._place: Optional[Tuple[float, float]] = None
-        self._heard_at = self._place
+        self._heard_at: Optional[Tuple[float, float]] = None
         self._gaps: Deque[Tuple[float, float, float, float]] = deque(maxlen=_GAPS_KEPT)
         self._gap_count = 0
 

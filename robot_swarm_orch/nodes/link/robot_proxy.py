@@ -86,5 +86,7 @@ class RobotProxy:
 
     def close(self) -> None:
         """Close all endpoints."""
-        for endpoint in (self._stops_in, *self._inboxes.values(), *self._latched.values()):
-            self._endpoints.drop(endpoint)
+        self.sessions.clear()
+        self.withdraw_latched()
+        for inbox in (self._stops_in, *self._inboxes.values()):
+            self._endpoints.drop(inbox)
