@@ -8,7 +8,8 @@ import zlib
 
 import pytest
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.link.channels import Channel, decode_message, Message, MESSAGE_MAX, PEER_STATE
+from robot_swarm_orch.link.channels import (
+    Channel, decode_message, Message, MESSAGE_MAX, PEER_STATE)
 from robot_swarm_orch.link.connection import Connection, PACKET_BYTES
 
 RELIABLE = Channel(1, 'reliable', 64, is_reliable=True)

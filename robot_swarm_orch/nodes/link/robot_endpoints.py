@@ -10,7 +10,6 @@ a local panel, and its safety state.
 from contextlib import suppress
 from typing import Any, Callable, Deque, Dict, List, Mapping, Optional, Sequence, Tuple
 
-from rclpy.node import Node
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Channel, Message
