@@ -105,8 +105,11 @@ class Lab(DemoClient):
 
     def require(self, until: Callable[[], object], failure: str) -> None:
         """Wait for something without which a scenario cannot go on; raises BenchFailed."""
-        if self.wait(START_S, until) is None:
-            raise BenchFailed(f'{failure} within {START_S:g} s')
+        limit_s = PATIENCE_S if self.submits_orders else START_S
+        if self.wait(limit_s, until) is None:
+            states = [f'{robot} is {report.mode.name} and limited by {report.safety.name}'
+                      for robot, report in self.watch.reports.items() if not works(report)]
+            raise BenchFailed('; '.join([f'{failure} within {limit_s:g} s', *states[:5]]))
 
     def have_reported(self, robots: Collection[str], state: Callable[[Report], bool]
                       ) -> Callable[[], bool]:

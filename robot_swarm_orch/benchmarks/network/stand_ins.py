@@ -36,7 +36,6 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
-from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.assumptions import defaults_in, OF_BASE, unconfirmed_warning
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
@@ -82,10 +81,11 @@ class StandIn(FleetRobot):
         peers, self._board = PeerTable(_CONFIG.peer_forget_s), ObstacleBoard()
         self._subscriptions = FleetSubscriptions(
             _NO_NODE, endpoints, wire, (robot,), fleet.zones, peers, None, SiteVersions(
-                SiteVersion(site, planner), lambda other: Planner(other, _CONFIG), workshop()))
+                SiteVersion(site, planner), lambda other: Planner(other, _CONFIG)))
         self._journal = MemoryJournal()
         agent = RobotAgent(robot, site, _CONFIG, secrets.randbits(62) + 1, self._journal,
                            planner, peers, board=self._board)
+        agent.charts = self._subscriptions.charts()  # once: the laboratory's site never changes
         super().__init__(agent, _NO_NODE, endpoints, wire, process.metrics, fleet, process,
                          f'{robot}/base_link')
         self._status = RobotStatus(self, HealthParams())
@@ -96,7 +96,6 @@ class StandIn(FleetRobot):
         """Read what has arrived for the next tick."""
         now_s = time.monotonic()
         self._subscriptions.hear_news(now_s, self._board)
-        self.agent.charts = self._subscriptions.charts()
         return self._subscriptions.hear(now_s, True)
 
     def finish_tick(self) -> None:
