@@ -12,6 +12,8 @@
       <transport_descriptor>
         <transport_id>namespaces_udp</transport_id>
         <type>UDPv4</type>
+        <!-- Packets for an unreachable host must not block the node. -->
+        <non_blocking_send>true</non_blocking_send>
       </transport_descriptor>
     </transport_descriptors>
     <participant profile_name="namespaces" is_default_profile="true">

@@ -13,6 +13,8 @@
       <transport_descriptor>
         <transport_id>robot_udp</transport_id>
         <type>UDPv4</type>
+        <!-- Packets for an unreachable host must not block the node. -->
+        <non_blocking_send>true</non_blocking_send>
         <interfaceWhiteList>
           <interface>lo</interface>
           <interface>wlan0</interface>

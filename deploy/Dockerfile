@@ -36,9 +36,10 @@ RUN useradd --uid 10001 --user-group --no-create-home --home-dir /var/lib/fleet 
  && install --directory --owner fleet --group fleet --mode 755 /var/lib/fleet
 COPY --from=build /opt/fleet /opt/fleet
 # UDP only: DDS would otherwise try shared memory, which containers do not share.
+# Non-blocking: packets for an unreachable host must not block the node.
 ENV PATH=/opt/fleet/bin:${PATH} \
     AMENT_PREFIX_PATH=/opt/fleet \
-    FASTDDS_BUILTIN_TRANSPORTS=UDPv4 \
+    FASTDDS_BUILTIN_TRANSPORTS="UDPv4?non_blocking=true" \
     NUMBA_DISABLE_JIT=1 \
     PYTHONUNBUFFERED=1
 USER 10001:10001

@@ -4,7 +4,7 @@
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
-    ACTION, CLUSTER_ID, DATA_DIR, described, fleet_plan, names_of, truth_of)
+    ACTION, CLUSTER_ID, DATA_DIR, described, fleet_plan, names_of, RELAY, relay_of, truth_of)
 
 ARGUMENTS = {
     'node_id': ('c1', 'id of this coordinator; must be in voters unless join:=true'),
@@ -14,6 +14,7 @@ ARGUMENTS = {
     'cluster_id': CLUSTER_ID,
     'data_dir': DATA_DIR,
     'action': ACTION,
+    **RELAY,
 }
 
 
@@ -24,7 +25,8 @@ def plan(given):
           f'node_id:={given["node_id"]} is not among the voters {", ".join(voters)}: add it '
           'there, or give join:=true to join a running cluster')
     return fleet_plan(given, 'coordinator', start_coordinators=(given['node_id'],),
-                      cluster_id=given['cluster_id'], coordinator_parameters={'join': joins})
+                      cluster_id=given['cluster_id'], coordinator_parameters={'join': joins},
+                      **relay_of(given))
 
 
 def generate_launch_description():

@@ -7,8 +7,8 @@ Build a Debian package for robots and coordinators that have ROS 2 from Debian p
     python3 -m pip wheel --no-deps .                        # on the target architecture
     python3 deploy/debian/build_package.py robot_swarm_orch-*.whl
 
-It installs the wheel's content in /opt/fleet, the systemd units, their user, and parameter files
-in /etc/fleet. Upgrades preserve your changes to those files.
+It installs the wheel's content in /opt/fleet, the systemd units, their user, kernel settings, and
+parameter files in /etc/fleet. Upgrades preserve your changes to those files.
 """
 
 import argparse
@@ -66,7 +66,7 @@ BEFORE_REMOVAL = """\
 #!/bin/sh
 set -e
 if [ "$1" = remove ] && [ -z "$DPKG_ROOT" ] && [ -d /run/systemd/system ]; then
-  systemctl disable --now swarm-robot swarm-coordinator swarm-gateway swarm-discovery
+  systemctl disable --now swarm-robot swarm-coordinator swarm-relay swarm-gateway swarm-discovery
 fi
 find "$DPKG_ROOT/{prefix}" -name __pycache__ -prune -exec rm -r {{}} +
 """
@@ -105,6 +105,7 @@ def fill(stage: Path, wheel: Path, ros: str) -> None:
     for unit in UNITS.glob('*.service'):
         put(stage / 'usr/lib/systemd/system' / unit.name, unit.read_bytes())
     put(stage / 'usr/lib/sysusers.d/fleet.conf', (UNITS / 'sysusers.conf').read_bytes())
+    put(stage / 'usr/lib/sysctl.d/60-fleet.conf', (UNITS / '60-fleet.conf').read_bytes())
     settings = {'fleet.env': (UNITS / 'fleet.env').read_bytes(), **{
         name: (stage / PREFIX / 'share' / NAME / 'config' / name).read_bytes()
         for name in PARAMETERS}}

@@ -14,12 +14,12 @@ metadata:
   name: site
 spec:
   hard:
-    requests.cpu: '6'
-    limits.cpu: '14'
-    requests.memory: 6Gi
-    limits.memory: 12Gi
+    requests.cpu: '8'
+    limits.cpu: '20'
+    requests.memory: 7Gi
+    limits.memory: 15Gi
     requests.storage: 62Gi
-    pods: '10'
+    pods: '13'
 ---
 # Defaults for containers without resource requests, such as an interactive `swarm` pod.
 apiVersion: v1

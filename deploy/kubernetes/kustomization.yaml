@@ -1,4 +1,4 @@
-# The coordinators, gateways and action servers of one site; see docs/how_to/deploy.md. Copy this
+# The coordinators, relays, gateways and action servers of one site; see docs/how_to/deploy.md. Copy this
 # folder for each site, set the site here and in the parameter files, then run: kubectl apply -k .
 # After a change, also run: python3 rollout.py
 apiVersion: kustomize.config.k8s.io/v1beta1
@@ -13,11 +13,14 @@ images:
 resources:
   - bulkhead.yaml
   - coordinators.yaml
+  - relays.yaml
   - gateways.yaml
   - actions.yaml
 configMapGenerator:                    # a change marks the pods that use it as outdated for rollout.py
   - name: coordinator
     files: [coordinator.yaml]          # add site.yaml if site_file names it
+  - name: relay
+    files: [relay.yaml]                # likewise
   - name: gateway
     files: [gateway.yaml]              # likewise
   - name: action

@@ -2,7 +2,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Replace outdated coordinator, gateway and action pods one at a time, after `kubectl apply -k`.
+Replace outdated coordinator, relay, gateway and action pods one by one, after `kubectl apply -k`.
 
 A pod is stopped only after all others of its StatefulSet have been ready for `minReadySeconds`,
 and by an eviction, which the API server refuses if the disruption budget is used up. The script
@@ -20,7 +20,7 @@ import sys
 import time
 from typing import Any, Dict, List, NamedTuple, Optional
 
-STATEFUL_SETS = ('coordinator', 'gateway', 'action')
+STATEFUL_SETS = ('coordinator', 'relay', 'gateway', 'action')
 POLL_S = 0.5
 
 
@@ -128,7 +128,7 @@ def roll(namespace: str, name: str, timeout_s: float) -> None:
 
 
 def main() -> int:
-    """Roll out coordinators, then gateways; return the exit status."""
+    """Roll out coordinators, then the others; return the exit status."""
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument('--namespace', '-n', default='fleet-warehouse',

@@ -3,9 +3,10 @@
 """Plans the processes of a fleet (`plan.py`), and starts, supervises and stops them."""
 
 from robot_swarm_orch.about import default_site_file, PACKAGE, share_dir
+from robot_swarm_orch.bringup.middleware import one_host_environment
 from robot_swarm_orch.bringup.plan import (
     check, coordinator_process, EDGE_NICE, edge_process, FleetPlan, GATEWAY_NICE, gateway_process,
-    groups, holds_log, load_site, one_host_environment, PARTICIPANTS_MAX, processes,
+    groups, holds_log, load_site, PARTICIPANTS_MAX, processes,
     ProcessSpec, RVIZ_BANNER_M, rviz_config, RVIZ_PIXELS, scrape_targets, sim_process,
     simulated_fleet, VIZ_NICE, viz_process, with_metrics, write_parameters)
 from robot_swarm_orch.domain.node_kinds import LEAN

@@ -14,9 +14,10 @@ import re
 import socket
 from typing import Dict, Mapping
 
+from robot_swarm_orch.bringup import middleware
 from robot_swarm_orch.bringup.plan import PARTICIPANTS_MAX
 
-PROFILE_VARIABLES = ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE')
+PROFILE_VARIABLES = middleware.PROFILE_VARIABLES[middleware.FAST_DDS]
 # Room for commands and tools that start while a process of the fleet is being restarted.
 SPARE = 12
 

@@ -17,6 +17,7 @@ from types import MappingProxyType
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.about import share_dir
+from robot_swarm_orch.bringup.middleware import one_host_environment  # noqa: F401 (released)
 from robot_swarm_orch.bringup.rviz_robots import with_robots
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.domain.node_kinds import kind_of, KINDS, parameter_names
@@ -133,6 +134,8 @@ class FleetPlan:
     frames: bool = True  # whether simulated robots that share a process exchange frames
     action: bool = False  # whether a process beside the coordinators serves the ROS action
     action_parameters: Mapping[str, object] = field(default_factory=dict)
+    relay: bool = False  # whether a relay for robots on Wi-Fi runs beside the coordinators
+    relay_parameters: Mapping[str, object] = field(default_factory=dict)
 
     def __post_init__(self):
         """Check what would only fail later, in some process."""
@@ -232,6 +235,8 @@ def processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:
         specs += (_process(plan, 'perception', {'nice': KINDS['perception'].nice}),)
     if plan.action and plan.coordinators_here:
         specs += (action_process(plan),)
+    if plan.relay and plan.coordinators_here:
+        specs += (relay_process(plan, plan.coordinators_here[0]),)
     check(len(specs) < PARTICIPANTS_MAX,
           f'{len(specs)} processes exceed the DDS ports of one host ({PARTICIPANTS_MAX}): host '
           'more robots per process')
@@ -371,6 +376,12 @@ def action_process(plan: FleetPlan) -> ProcessSpec:
                     name='action' if is_alone else f'action_{plan.coordinators_here[0]}')
 
 
+def relay_process(plan: FleetPlan, node_id: str) -> ProcessSpec:
+    """Return the relay beside a coordinator; it shares its key and files, not its metrics port."""
+    return _process(plan, 'relay', {'node_id': node_id, 'metrics_port': 0},
+                    name=f'relay_{node_id}')
+
+
 def vda5050_process(plan: FleetPlan) -> ProcessSpec:
     """Return the process that drives bought robots by VDA 5050."""
     return _process(plan, 'vda5050', {'data_dir': str(Path(plan.data_dir) / 'robots')})
@@ -394,7 +405,7 @@ def _process(plan: FleetPlan, kind: str, own: Mapping[str, object],
     if frame_groups(plan) and kind in ('coordinator', 'edge', 'sim', 'gateway', 'viz'):
         common['frame_groups'] = frame_groups(plan)
     part = 'edge' if kind == 'vda5050_robot' else kind  # both are on robots
-    reads = {'edge': 'robot', 'action': 'coordinator'}.get(part, part)
+    reads = {'edge': 'robot', 'action': 'coordinator', 'relay': 'coordinator'}.get(part, part)
     files = getattr(plan, f'{reads}_files')
     return ProcessSpec(**{
         'name': kind, 'executable': f'{kind}_node', 'namespace': '/', 'parameter_files': files,
@@ -444,30 +455,3 @@ def rviz_config(site_id: str, folder: Path, site_file: str = '',
     path = folder / f'{site_id}.rviz'
     path.write_text(text, encoding='utf-8')
     return str(path)
-
-
-def one_host_environment(environment: Mapping[str, str],
-                         domain: Optional[int] = None, apart: bool = False) -> Dict[str, str]:
-    """
-    Return an environment in which a fleet on this machine talks to itself only.
-
-    With Fast DDS that is UDP over 127.0.0.1 by config/fastdds_one_host.xml, which says why; other
-    middlewares get ROS's own LOCALHOST range. `apart` is for processes in network namespaces of
-    their own, which see nothing else: UDP over all that they have.
-    """
-    result = dict(environment)
-    if domain is not None:
-        result['ROS_DOMAIN_ID'] = str(domain)
-    for name in ('ROS_LOCALHOST_ONLY', 'ROS_STATIC_PEERS', 'ROS_DISCOVERY_SERVER'):
-        result.pop(name, None)
-    if 'fastrtps' not in result.get('RMW_IMPLEMENTATION', 'rmw_fastrtps_cpp'):
-        result['ROS_AUTOMATIC_DISCOVERY_RANGE'] = 'SUBNET' if apart else 'LOCALHOST'
-        return result
-    profile = share_dir() / 'config' / (
-        'fastdds_namespaces.xml' if apart else 'fastdds_one_host.xml')
-    if not profile.is_file():
-        raise FileNotFoundError(f'{profile} is missing: rebuild the package')
-    result['ROS_AUTOMATIC_DISCOVERY_RANGE'] = 'SYSTEM_DEFAULT'
-    for name in ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE'):
-        result[name] = str(profile)
-    return result

@@ -27,12 +27,14 @@ from launch.substitutions import LaunchConfiguration
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
 from robot_swarm_orch.bringup import (
-    default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config, share_dir)
+    default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config)
+from robot_swarm_orch.bringup.middleware import (
+    FAST_DDS, node_variables, one_host_variables, PROFILE_VARIABLES, robot_warning)
 from robot_swarm_orch.bringup.plan import shown_robot
 from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.launch_checks import client_arguments, judge, robot_hint
+from robot_swarm_orch.nodes.launch_checks import client_arguments, judge, robot_hint, uses_relays
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
@@ -64,7 +66,8 @@ COMMON: Dict[str, Tuple[str, str]] = {
     'headless': ('false', 'with rviz:=true: publish the visualization without opening a window, '
                  'for Foxglove or recording'),
     'fastdds_profile': ('', 'Fast DDS profile (XML file) for all nodes; one_host: the bundled '
-                        'profile for a fleet on one machine; empty: from the environment'),
+                        'profile for a fleet on one machine, also with Cyclone DDS; empty: from '
+                        'the environment'),
 }
 DATA_DIR = ('', 'directory for persistent logs and journals; empty: robot_swarm_orch/<site> in '
             'ROS_HOME (default ~/.ros)')
@@ -82,6 +85,11 @@ GATEWAY: Dict[str, Tuple[str, str]] = {
 }
 GATEWAY_OPTION = {'gateway': ('false', 'also start the HTTP gateway'), **GATEWAY}
 ACTION = ('true', 'also start a server of the ROS action /fleet/<site_id>/execute_order')
+RELAY: Dict[str, Tuple[str, str]] = {
+    'relay': ('false', 'also start a relay for robots on Wi-Fi, which opens a UDP port'),
+    'relay_address': ('0.0.0.0', 'listen address of the relay'),
+    'relay_port': ('7350', 'UDP port of the relay'),
+}
 CLUSTER_ID = ('main',
               'id of the Raft cluster and its log; choose a new one when restoring a backup')
 VOTERS = ('c1,c2,c3', 'comma-separated coordinator ids; one, three or five')
@@ -98,7 +106,7 @@ ARGUMENT_OF = {
     **{name: name for name in (
         'site_id', 'use_sim_time', 'data_dir', 'pose_source', 'cluster_id', 'join', 'driver',
         'cmd_vel_stamped', 'voters', 'seed', 'model_robots', 'model_lidar', 'vehicles_file',
-        'broker', 'broker_port')}}
+        'broker', 'broker_port', 'relay_address', 'relay_port')}}
 RESPAWN_FIRST_S, RESPAWN_MAX_S = 1.0, 30.0
 # A node that ran this long had started well: its next death is a new story [s].
 RESPAWN_FORGET_S = 60.0
@@ -150,18 +158,22 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
     is_headless = 'headless' in given and truth_of(given, 'headless')
     has_orders = 'orders' in given and truth_of(given, 'orders')
     result = dds_environment(given)
+    environment = {**os.environ, **_profile_of(given)}
     for plan in plans:
         specs = processes(plan) if len(plans) == 1 else shard_processes(plan)
         judge(specs, partial(check_inputs, may_inherit=given.get('inherits', False)))
         coordinators = {spec.name for spec in specs if spec.executable == COORDINATOR}
         for spec in specs:
-            result += Keeper(spec, given['log_level'].lower(), coordinators).start(respawn)
+            dds = node_variables(environment, uses_relays(spec))
+            result += Keeper(spec, given['log_level'].lower(), coordinators, dds).start(respawn)
         if coordinators:
             words = client_arguments(plan, specs) + ['--orders'] * (has_orders and plan.simulate)
             result += ClientKeeper(words, plan.domain).start(respawn)
             result.append(LogInfo(msg='Starting the fleet; its status follows shortly'))
         elif plan.robots and not plan.obeys:
             result.append(LogInfo(msg=robot_hint(specs[0])))
+        if (warning := robot_warning(environment)) and any(map(uses_relays, specs)):
+            result.append(LogInfo(msg=warning))
         if plan.viz and not is_headless:
             result.append(window(plan, given))
     return result
@@ -170,9 +182,14 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
 class Keeper:
     """Starts a process, and starts it again when it dies, waiting longer each time."""
 
-    def __init__(self, spec: ProcessSpec, log_level: str, coordinators: Optional[Set[str]] = None):
-        """Know how to start it; `coordinators`: those of its fleet, which share one set."""
-        self._spec = spec
+    def __init__(self, spec: ProcessSpec, log_level: str, coordinators: Optional[Set[str]] = None,
+                 dds: Optional[Dict[str, str]] = None):
+        """
+        Know how to start it; `coordinators`: those of its fleet, which share one set.
+
+        dds: variables for this process only, so that nodes of an including file keep theirs.
+        """
+        self._spec, self._dds = spec, dds or {}
         self._coordinators = set() if coordinators is None else coordinators
         self._log_level = log_level
         self._delay_s = RESPAWN_FIRST_S
@@ -186,6 +203,7 @@ class Keeper:
         if spec.executable == 'sim_node':
             on_exit = self._end_all
         environment = {name: os.environ.get(name, value) for name, value in spec.environment}
+        environment.update(self._dds)
         environment[GIVES_WAY] = str(EXIT_GIVES_WAY)
         if spec.domain is not None:
             environment['ROS_DOMAIN_ID'] = str(spec.domain)
@@ -291,18 +309,16 @@ def window(plan: FleetPlan, given: Dict[str, str]) -> Action:
 
 
 def dds_environment(given: Dict[str, str]) -> List[Action]:
-    """Return the actions that set the Fast DDS profile of all processes."""
-    chosen = given['fastdds_profile']
-    if not chosen:
-        return []
-    variables = {}
-    if chosen == ONE_HOST:
-        chosen = str(share_dir() / 'config' / 'fastdds_one_host.xml')
-        variables['ROS_AUTOMATIC_DISCOVERY_RANGE'] = 'SYSTEM_DEFAULT'  # the profile says why
-    path, = files_of({'fastdds_profile': chosen}, 'fastdds_profile')
-    for name in ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE'):
-        variables[name] = path
-    return [SetEnvironmentVariable(name, value) for name, value in variables.items()]
+    """Return the actions that set the DDS profile of all processes."""
+    return [SetEnvironmentVariable(name, value) for name, value in _profile_of(given).items()]
+
+
+def _profile_of(given: Dict[str, str]) -> Dict[str, str]:
+    """Return the variables that select the DDS profile that the arguments ask for."""
+    if given['fastdds_profile'] == ONE_HOST:
+        return one_host_variables(os.environ)
+    return {name: path for path in files_of(given, 'fastdds_profile')
+            for name in PROFILE_VARIABLES[FAST_DDS]}
 
 
 def robot_id_of(given: Dict[str, str], context) -> str:
@@ -352,6 +368,12 @@ def gateway_of(given: Dict[str, str]) -> dict:
             'gateway_parameters': {
                 'address': given['gateway_address'], 'keys_file': keys[0] if keys else '',
                 'port': count_of(given, 'gateway_port', 0)}}
+
+
+def relay_of(given: Dict[str, str]) -> dict:
+    """Return the fields of a FleetPlan that RELAY's arguments give."""
+    return {'relay': truth_of(given, 'relay'), 'relay_parameters': {
+        'relay_address': given['relay_address'], 'relay_port': count_of(given, 'relay_port')}}
 
 
 def site_id_of(given: Dict[str, str]) -> str:

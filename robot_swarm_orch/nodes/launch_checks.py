@@ -75,6 +75,11 @@ def client_arguments(plan: FleetPlan, specs: Iterable[ProcessSpec]) -> List[str]
     return words + ['--simulated'] * plan.simulate
 
 
+def uses_relays(spec: ProcessSpec) -> bool:
+    """Return whether a process is an edge node that reaches the fleet through relays."""
+    return spec.kind == 'edge' and any(values_of(spec).get('relays', ()))
+
+
 def robot_hint(spec: ProcessSpec) -> str:
     """
     Return what a real robot's edge node needs, and how to see whether it has joined.
@@ -87,8 +92,9 @@ def robot_hint(spec: ProcessSpec) -> str:
     inputs = (remapped.get(name, name) for name in (*pose, 'odom', 'scan'))
     topics = ', '.join(name if name.startswith('/') else f'/{robot}/{name}' for name in inputs)
     site = '' if site_id == DEFAULT_SITE else f' --site {site_id}'
+    where = ' on a server' if uses_relays(spec) else ''
     return (f'Robot {robot} joins fleet {site_id} once it receives the coordinators and {topics}. '
-            f'Check with: ros2 run robot_swarm_orch swarm why {robot}{site}')
+            f'Check{where} with: ros2 run robot_swarm_orch swarm why {robot}{site}')
 
 
 def _site_of(values: Document) -> Tuple[str, str]:

@@ -4,13 +4,15 @@
 Generates the SROS2 access control policy for each member of a fleet, by role.
 
 It follows from the table of topics and the rules of seals. Each member has an enclave of its name;
-a robot has a second one, `/r001/base`, for the drivers on its computer. `ros2 security` makes keys
-and permissions of it, which the middleware enforces (docs/how_to/authentication.md).
+a robot has a second one, `/r001/base`, for the drivers on its computer, and a coordinator has
+`/c1/relay`. `ros2 security` makes keys and permissions of it, which the middleware enforces
+(docs/how_to/authentication.md).
 """
 
 from typing import Dict, FrozenSet, Iterable, Sequence, Tuple
 from xml.etree import ElementTree
 
+from robot_swarm_orch.link.channels import DOWNLINK, UPLINK
 from robot_swarm_orch.nodes.process.authentication_rules import RULES
 from robot_swarm_orch.nodes.topics import OF_ACTION, Topic, TOPICS
 from robot_swarm_orch.security.roster import ROLES, Roster
@@ -18,12 +20,16 @@ from robot_swarm_orch.security.roster import ROLES, Roster
 BASE = 'base'
 """What stands for all that runs on a robot beside its edge node."""
 
+RELAY = 'relay'
+# What a relay publishes, and what it subscribes to, on behalf of its robots.
+_RELAYED = (frozenset(UPLINK), frozenset(channel.topic for channel in DOWNLINK))
+
 # Who is meant by the words of `Topic.flow`, where no rule of seals says it.
 _MEANT: Dict[str, FrozenSet[str]] = {
     'leader': frozenset(('coordinator',)), 'coordinators': frozenset(('coordinator',)),
     'client': frozenset(('client', 'operator')), 'edge': frozenset(('robot',)),
     'robot': frozenset(('robot',)), 'perception': frozenset(('device',)),
-    'all': frozenset((*ROLES, BASE)), 'people': frozenset(('operator',)),
+    'all': frozenset((*ROLES, BASE, RELAY)), 'people': frozenset(('operator',)),
     'viz': frozenset(('operator',)), 'RViz, Foxglove': frozenset(('operator',)),
     # A caller of the action can cancel any goal, which the role `client` may not.
     'operator': frozenset(('operator',)), 'action server': frozenset(('operator',)),
@@ -53,6 +59,11 @@ def ends(topic: Topic) -> Tuple[FrozenSet[str], FrozenSet[str]]:
         _MEANT['people'] if _kind(topic) == 'topics' else frozenset())
 
 
+def _needs(role: str, topic: Topic, end: int) -> bool:
+    """Return whether a role needs one of the two `ends` of a topic."""
+    return role in ends(topic)[end] or role == RELAY and topic.key in _RELAYED[end]
+
+
 def _kind(topic: Topic) -> str:
     return {'msg': 'topics', 'srv': 'services', 'action': 'actions'}[topic.type_name.split('/')[1]]
 
@@ -68,7 +79,7 @@ def _granted(site: str, role: str, name: str) -> Iterable[Tuple[str, str, Sequen
     for kind, acts in _ENDS.items():
         for end, act in enumerate(acts):
             names = sorted({_name(topic, site, role, name) for topic in (*TOPICS, *OF_ACTION)
-                            if _kind(topic) == kind and role in ends(topic)[end]})
+                            if _kind(topic) == kind and _needs(role, topic, end)})
             if names:
                 yield kind, act, names
 
@@ -82,13 +93,16 @@ def policy(roster: Roster) -> str:
         _enclave(enclaves, f'/{name}', role, name, roster.site)
         if role == 'robot':
             _enclave(enclaves, f'/{name}/{BASE}', BASE, name, roster.site)
+        elif role == 'coordinator':
+            _enclave(enclaves, f'/{name}/{RELAY}', RELAY, name, roster.site)
     ElementTree.indent(root)
     return ElementTree.tostring(root, encoding='unicode', xml_declaration=True) + '\n'
 
 
 def _enclave(enclaves: ElementTree.Element, path: str, role: str, name: str, site: str) -> None:
     """Add what the processes of one member may do."""
-    node = {'coordinator': f'coordinator_{name}', 'robot': 'edge'}.get(role, name)
+    node = {'coordinator': f'coordinator_{name}', RELAY: f'relay_{name}',
+            'robot': 'edge'}.get(role, name)
     profile = ElementTree.SubElement(
         ElementTree.SubElement(ElementTree.SubElement(enclaves, 'enclave', path=path),
                                'profiles'),

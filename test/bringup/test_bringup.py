@@ -181,7 +181,7 @@ def test_a_fleet_on_one_host_uses_the_udp_profile_and_leaves_the_rest_of_the_env
 
 
 def test_another_middleware_stays_on_this_host_too():
-    environment = one_host_environment({'RMW_IMPLEMENTATION': 'rmw_cyclonedds_cpp'})
+    environment = one_host_environment({'RMW_IMPLEMENTATION': 'rmw_zenoh_cpp'})
     assert environment['ROS_AUTOMATIC_DISCOVERY_RANGE'] == 'LOCALHOST'
 
 

@@ -12,6 +12,7 @@ import time
 from urllib.error import HTTPError, URLError
 from urllib.request import urlopen
 
+from control_plane import until
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -125,6 +126,28 @@ def test_pods_and_units_make_one_fleet(tmp_path):
         for process in started:
             process.until(READY, 'ready')
         assert [process.end() for process in started] == [0] * 4
+    finally:
+        for process in started:
+            process.process.kill()
+
+
+@pytest.mark.extended
+def test_the_unit_of_a_robot_reaches_the_relays_of_a_unit_and_a_pod(tmp_path, monkeypatch):
+    """Either relay alone serves it."""
+    ports, started = (free_port(), free_port()), []
+    monkeypatch.setenv('RELAYS', ','.join(f'127.0.0.1:{port}' for port in ports))
+    try:
+        started.append(Process(of_unit('swarm-coordinator'), tmp_path / 'c1', voters='[c1]'))
+        started.append(Process(of_unit('swarm-robot'), tmp_path / 'r001', pose_source='pose'))
+        for number, command in enumerate((
+                of_unit('swarm-relay', RELAY_PORT=str(ports[0])),
+                [*of_pod('relay', '1'), '--param', f'relay_port:={ports[1]}'])):
+            relay = Process(command, tmp_path / f'relay{number}', relay_address='127.0.0.1')
+            started.append(relay)
+            relay.until(READY, 'ready')
+            until(lambda: re.search(r'(?m)^\w+link_robots\S* 1', relay.says('/metrics')),
+                  'the robot uses the relay')
+            assert relay.end() == 0
     finally:
         for process in started:
             process.process.kill()

@@ -10,7 +10,7 @@ from robot_swarm_orch.telemetry.probes import LIVE, READY
 import yaml
 
 FOLDER = Path(__file__).resolve().parents[2] / 'deploy' / 'kubernetes'
-WORKLOADS = ('coordinator', 'gateway', 'action')
+WORKLOADS = ('coordinator', 'relay', 'gateway', 'action')
 UNITS = {'Ki': 2 ** 10, 'Mi': 2 ** 20, 'Gi': 2 ** 30, 'm': 0.001}
 
 
@@ -42,7 +42,7 @@ def test_every_manifest_is_as_its_schema_says(manifests, judge, tmp_path, versio
     rendered = tmp_path / 'manifests.yaml'
     rendered.write_text(manifests)
     said = judge('kubernetes-validate', '--strict', '-k', version, rendered, FOLDER / 'disks.yaml')
-    assert said.count(' passed ') == 23
+    assert said.count(' passed ') == 27
 
 
 def test_a_wrong_manifest_is_noticed(manifests, judge, tmp_path):
@@ -51,8 +51,9 @@ def test_a_wrong_manifest_is_noticed(manifests, judge, tmp_path):
     judge('kubernetes-validate', '--strict', rendered, good=1)
 
 
-def test_each_pod_is_one_of_the_voters(found):
-    spec = found['StatefulSet', 'coordinator']['spec']
+@pytest.mark.parametrize('name', ['coordinator', 'relay'])
+def test_each_pod_is_one_of_the_voters(found, name):
+    spec = found['StatefulSet', name]['spec']
     first = spec['ordinals']['start']
     assert parameters('coordinator.yaml')['voters'] == [
         f'c{number}' for number in range(first, first + spec['replicas'])]
@@ -61,6 +62,8 @@ def test_each_pod_is_one_of_the_voters(found):
 def test_probes_ask_where_the_processes_answer(found):
     """A replica is asked itself, and by paths that there are."""
     ports = {'coordinator': {'metrics': parameters('coordinator.yaml')['metrics_port']},
+             'relay': {'metrics': parameters('relay.yaml')['metrics_port'],
+                       'robots': parameters('relay.yaml')['relay_port']},
              'action': {'metrics': parameters('action.yaml')['metrics_port']},
              'gateway': {'metrics': parameters('gateway.yaml')['metrics_port'],
                          'http': parameters('gateway.yaml')['port']}}

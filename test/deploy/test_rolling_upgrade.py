@@ -16,7 +16,7 @@ TOOLS = ROOT / '.swarm' / 'deploy' / 'bin'
 MACHINES = ['machine-1', 'machine-2', 'machine-3']
 COORDINATORS = ['coordinator-1', 'coordinator-2', 'coordinator-3']
 GATEWAYS = ['gateway-1', 'gateway-2']
-PODS = ['action-1', 'action-2', *COORDINATORS, *GATEWAYS]
+PODS = ['action-1', 'action-2', *COORDINATORS, *GATEWAYS, 'relay-1', 'relay-2', 'relay-3']
 IN_SITE = ('--namespace', 'fleet-warehouse')
 
 
@@ -103,7 +103,7 @@ def site(tmp_path_factory):
         site = Site(plane, folder / 'site')
         site.change('gateways.yaml', 'minReadySeconds: 5', 'minReadySeconds: 1')
         site.change('actions.yaml', 'minReadySeconds: 5', 'minReadySeconds: 0')
-        until(lambda: sorted(site.running()) == PODS, 'seven scheduled pods')
+        until(lambda: sorted(site.running()) == PODS, 'ten scheduled pods')
         for name in PODS:
             site.report(name, True)
         yield site

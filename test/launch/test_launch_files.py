@@ -255,6 +255,25 @@ def test_the_profile_for_one_host_is_set_for_all_processes():
     assert context.environment['ROS_AUTOMATIC_DISCOVERY_RANGE'] == 'SYSTEM_DEFAULT'
 
 
+def test_a_relay_starts_only_when_asked_for():
+    assert 'relay_node' not in executables(started('coordinator.launch.py'))
+    assert 'relay_node' in executables(started('coordinator.launch.py', relay='true'))
+    with pytest.raises(ConfigError, match='relay_port'):
+        started('coordinator.launch.py', relay='true', relay_port='70000')
+
+
+def test_relays_keep_the_dds_of_the_edge_node_on_the_robot(monkeypatch):
+    monkeypatch.setenv('ROS_AUTOMATIC_DISCOVERY_RANGE', 'SUBNET')
+    for name in ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE'):
+        monkeypatch.delenv(name, raising=False)
+    for relays, expected in (('', None), ('127.0.0.1,127.0.0.2:7351', 'LOCALHOST')):
+        edge, = started('robot.launch.py', robot_id='r1', relays=relays)
+        variables = {name[0].text: value[0].text for name, value in edge.additional_env}
+        assert variables.get('ROS_AUTOMATIC_DISCOVERY_RANGE') == expected
+    with pytest.raises(ConfigError, match='HOST:PORT'):
+        started('robot.launch.py', robot_id='r1', relays='127.0.0.1:x')
+
+
 def test_topics_of_the_robot_are_remapped_by_argument():
     plan = runpy.run_path(str(FOLDER / 'robot.launch.py'))
     given = {name: default for name, (default, _) in

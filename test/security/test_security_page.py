@@ -59,7 +59,8 @@ def test_the_policy_has_the_form_that_sros2_reads():
 
 
 def test_each_role_may_do_what_it_needs_and_no_more(enclaves):
-    assert set(enclaves) == {'/c1', '/c2', '/r1', '/r1/base', '/r2', '/r2/base', '/ann'}
+    assert set(enclaves) == {'/c1', '/c2', '/r1', '/r1/base', '/r2', '/r2/base', '/ann',
+                             '/c1/relay', '/c2/relay'}
     lease, report, stop = ('/fleet/hall/lease', '/fleet/hall/robot_report',
                            '/fleet/hall/emergency_stop')
     robot, base, leader, person = (enclaves[name] for name in ('/r1', '/r1/base', '/c1', '/ann'))
@@ -73,6 +74,14 @@ def test_each_role_may_do_what_it_needs_and_no_more(enclaves):
                    for name in names)
     assert '/fleet/hall/operate' in person['services', 'request'] & leader['services', 'reply']
     assert '/fleet/hall/operate' not in robot.get(('services', 'request'), ())
+
+
+def test_a_relay_stands_in_for_robots_but_neither_leads_nor_drives(enclaves):
+    says, hears = (enclaves['/c1/relay']['topics', act] for act in ('publish', 'subscribe'))
+    assert {'/fleet/hall/robot_report', '/*/safety_state', '/diagnostics'} <= says
+    assert {'/fleet/hall/lease', '/fleet/hall/robot/*/command',
+            '/*/emergency_stop'} <= hears - says
+    assert not [name for name in says | hears if 'raft' in name or 'cmd_vel' in name]
 
 
 def test_only_operators_may_call_or_serve_the_action(enclaves):

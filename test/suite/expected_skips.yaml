@@ -12,6 +12,9 @@
 - tests: test/launch/*
   message: comes with a ROS installation
   why: launch, launch_ros and launch_testing are not among the wheels.
+- tests: test/bringup/test_middleware_over_dds.py::*
+  message: rmw_cyclonedds_cpp comes with a ROS installation
+  why: The wheels have only Fast DDS.
 - tests: test/nodes/*
   message: comes with Nav2
   why: nav2_msgs and bond are not among the wheels.
@@ -37,6 +40,10 @@
   message: root
   when: not root
   why: Only root can install packages, start containers and change the owners of files.
+- tests: test/bringup/test_middleware_over_dds.py::*
+  message: no network namespaces
+  when: not root
+  why: Ubuntu 24.04 gives users no network namespace.
 - tests: '*'
   message: no private tmpfs
   when: not root

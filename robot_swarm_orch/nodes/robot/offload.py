@@ -5,9 +5,10 @@
 import random
 import secrets
 import time
-from typing import Optional
+from typing import Mapping, Optional
 
 from rclpy.node import Node
+from rclpy.utilities import get_rmw_implementation_identifier
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import read_answer, write_question
@@ -22,6 +23,19 @@ from std_msgs.msg import Header
 
 # After so many questions in a row without an answer in time, none for a while [s].
 FAILURES, OPEN_S, LONGEST_S = 3, 2.0, 60.0
+
+
+def round_trip_s(info: Mapping[str, int], asked_ns: int, knows_arrival: bool) -> float:
+    """
+    Return the time from a question until its answer arrived, by the answer's message info.
+
+    Cyclone DDS does not know the arrival: it gives the time of reading, which is a tick later.
+    The publication time stands in then, unless it shows that the sender's clock is wrong.
+    """
+    sent_ns, received_ns = info['source_timestamp'], info['received_timestamp']
+    if not knows_arrival and asked_ns <= sent_ns <= received_ns:
+        received_ns = sent_ns
+    return 1e-9 * (received_ns - asked_ns)
 
 
 class Offload:
@@ -41,6 +55,8 @@ class Offload:
         self._trip = self._metrics.histogram('offload_s')
         self._metrics.count('offload_open', 0)
         self._was_closed, self._sent_ns = True, 0
+        self._knows_arrival = (host.endpoints.link is not None
+                               or 'cyclonedds' not in get_rmw_implementation_identifier())
 
     def hear(self, sight: Sight) -> Sight:
         """Return what is known of the lane, with what has been answered in time."""
@@ -50,8 +66,7 @@ class Offload:
             if answer is None or answer.robot != self._robot:
                 self._metrics.count('offloads.refused')
                 continue
-            # The middleware notes when a message came in, by the clock that dated the question.
-            took_s = 1e-9 * (told['received_timestamp'] - self._sent_ns)
+            took_s = round_trip_s(told, self._sent_ns, self._knows_arrival)
             question = self._look.hear(answer.seq, took_s, now_s)
             if question is None:
                 self._metrics.count('offloads.late')
