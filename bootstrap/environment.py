@@ -85,6 +85,10 @@ def run_environment(place: Folders, environment: Environment) -> Environment:
     prepend(environment, 'LD_LIBRARY_PATH', place.prefix / 'lib')
     prepend(environment, 'PYTHONPATH', site_packages)
     prepend(environment, 'PYTHONPATH', place.build / PACKAGE)
+    if 'cyclonedds' in environment.get('RMW_IMPLEMENTATION', ''):
+        # Cyclone DDS finds the demo, which is on loopback, only with the demo's profile.
+        environment['CYCLONEDDS_URI'] = str(
+            place.prefix / 'share' / PACKAGE / 'config' / 'cyclonedds_one_host.xml')
     gazebo = place.folder.parent / 'gazebo' / 'bin' / 'python'  # see docs/how_to/simulate.md
     if gazebo.exists():
         environment.setdefault('SWARM_GAZEBO_PYTHON', str(gazebo))

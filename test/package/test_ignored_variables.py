@@ -68,6 +68,7 @@ def test_settings_that_hold_anyway_and_its_own_cause_no_message(prepared):
 def test_a_middleware_that_is_installed_is_used(prepared, middleware, sourced):
     environment, lines = prepared({'RMW_IMPLEMENTATION': middleware}, sourced)
     assert (environment['RMW_IMPLEMENTATION'], lines) == (middleware, [])
+    assert ('one_host' in environment.get('CYCLONEDDS_URI', '')) == ('cyclone' in middleware)
 
 
 def test_a_folder_with_plugins_stays_on_the_module_path(prepared):
