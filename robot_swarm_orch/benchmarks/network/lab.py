@@ -42,9 +42,14 @@ class _Watch(Observation):
             super().hear_report(now_s, made_s, report)
 
 
+def has_joined(report: Report) -> bool:
+    """Return whether the coordinators have accepted a robot, and it knows where it is."""
+    return report.mode == Mode.AUTOMATIC
+
+
 def works(report: Report) -> bool:
     """Return whether a robot takes part in the fleet, has a lease, and has no emergency stop."""
-    return (report.mode == Mode.AUTOMATIC and not report.emergency_stop
+    return (has_joined(report) and not report.emergency_stop
             and report.safety not in (Reason.LEASE, Reason.INACTIVE, Reason.STALE_ODOM))
 
 

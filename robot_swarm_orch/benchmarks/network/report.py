@@ -42,11 +42,12 @@ def build_report(options: NetworkOptions, folder: Path) -> Document:
     reason = why_not()
     check(not reason, f'the laboratory needs network namespaces and tap interfaces: {reason}. '
           'See docs/how_to/network_lab.md')
+    for name in ('report.json', 'report.txt', 'traffic.png'):
+        (folder / name).unlink(missing_ok=True)
     with ThreadPool(options.jobs) as pool:
         results = dict(zip((trial.name for trial in trials),
                            pool.map(partial(_run, folder), trials, chunksize=1)))
     report = judge(trials, results)
-    (folder / 'traffic.png').unlink(missing_ok=True)
     if series := _traffic_series(trials, results):
         try:
             _plot(series, folder / 'traffic.png')

@@ -10,7 +10,7 @@ import time
 from typing import Callable, Collection, Dict
 
 from rclpy.utilities import get_rmw_implementation_identifier
-from robot_swarm_orch.benchmarks.network.lab import is_stopped, Lab, PATIENCE_S, works
+from robot_swarm_orch.benchmarks.network.lab import has_joined, is_stopped, Lab, PATIENCE_S, works
 from robot_swarm_orch.benchmarks.network.plan import area_m2, Trial
 from robot_swarm_orch.benchmarks.text import cell_text
 from robot_swarm_orch.errors import SwarmError
@@ -98,13 +98,15 @@ def rejoin(lab: Lab, duration_s: float, keeps_interface: bool = False, restarts:
         connected_s = lab.await_rest(victim)
         fleet.wifi.connect(victim)
         stopped_s = lab.wait(PATIENCE_S, lab.have_reported([victim], is_stopped))
+        has_come = stopped_s and lab.wait(PATIENCE_S, lab.have_reported([victim], has_joined))
+        joined_s = has_come and time.monotonic() - connected_s
         lab.wait(AFTERMATH_S)
         obeyed = stopped_s is not None and not lab.has_moved(victim, connected_s)
         if stopped_s is None:
-            restart()
+            restart()  # stranded, as with direct DDS
         resumed_s = lab.release(lab.robots)
         figures.update(stop_known_after_s=stopped_s, stops_lost=int(not (obeyed and others_stand)),
-                       works_after_s=stopped_s and resumed_s and stopped_s + resumed_s)
+                       works_after_s=joined_s and resumed_s and joined_s + resumed_s)
     return figures
 
 
@@ -141,8 +143,8 @@ def upgrade(lab: Lab, pause_s: float) -> Document:
         for robot in lab.robots[:-1]:
             fleet.end(f'edge_{robot}')
             fleet.start_edge(robot)
-            lab.require(lab.have_reported([robot], is_stopped if robot == held else works),
-                        f'{robot} did not return to its state before the upgrade')
+            lab.require(lab.have_reported([robot], has_joined if robot == held else works),
+                        f'{robot} did not rejoin after its upgrade')
             after_step(f'upgraded {robot}', with_stop=robot == working[0])
         last = working[-1]
         fleet.end(f'edge_{last}')
