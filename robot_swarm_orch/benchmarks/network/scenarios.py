@@ -180,6 +180,7 @@ def run_trial(trial: Trial, folder: Path) -> Document:
             lab.await_coordinators()
             lab.require(lab.have_reported(lab.robots, works), 'not all robots joined')
             lab.submits_orders = True
+            lab.require(lab.watch.moving, 'no robot began an order')
             lab.wait(trial.warm_up_s)
             for name, duration_s in trial.scenarios.items():
                 lab.tell(f'{name}:{duration_s:g} begins')
