@@ -17,8 +17,8 @@ from robot_swarm_orch.benchmarks.network.plan import Trial, write_site
 from robot_swarm_orch.benchmarks.network.stand_ins import run_stand_ins
 from robot_swarm_orch.benchmarks.network.wifi import Wifi
 from robot_swarm_orch.bringup import one_host_environment, ProcessSpec, simulated_fleet
-from robot_swarm_orch.bringup.discovery import with_few_peers
-from robot_swarm_orch.bringup.plan import coordinator_process, edge_process, groups
+from robot_swarm_orch.bringup.discovery import PROFILE_VARIABLES, with_few_peers
+from robot_swarm_orch.bringup.plan import coordinator_process, edge_process, groups, relay_process
 from robot_swarm_orch.bringup.supervisor import module_command, Supervisor
 from robot_swarm_orch.evaluation.demo.keys import with_keys
 from robot_swarm_orch.evaluation.demo.namespaces import Network
@@ -76,10 +76,7 @@ class Deployment:
 
     def start_relay(self, node_id: str) -> None:
         """Start the relay on a coordinator's host."""
-        plan = self.plan
-        self._start(ProcessSpec(f'relay_{node_id}', 'relay_node', '/', {
-            'node_id': node_id, 'site_file': plan.site_file, 'site_id': plan.site_id,
-            'fleet_keys': plan.fleet_keys}), node_id, self.on_network)
+        self._start(relay_process(self.plan, node_id), node_id, self.on_network)
 
     def start_edge(self, robot: str, release: str = '', direct: bool = False) -> None:
         """Start an edge node as on a real robot."""
@@ -94,6 +91,10 @@ class Deployment:
         def command(spec: ProcessSpec, parameter_file: str) -> List[str]:
             return self.network.hosts[host].command(  # `python -m` prefers the working directory
                 ['env', '-C', release or '.', *module_command(spec, parameter_file)])
+        if release:  # with the DDS profile that it shipped
+            environment = {**environment, **{
+                key: str(Path(release, 'config', Path(environment[key]).name))
+                for key in PROFILE_VARIABLES if key in environment}}
         self._starts[spec.name] += 1
         name = f'{spec.name}.{self._starts[spec.name]}'  # each start has a log of its own
         supervisor = self.processes[spec.name] = Supervisor(
