@@ -8,6 +8,7 @@ from pathlib import Path
 import time
 from typing import Callable, Collection, Dict, Iterator, Optional
 
+from diagnostic_msgs.msg import DiagnosticArray
 import psutil
 from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.benchmarks.network.deployment import Deployment
@@ -74,6 +75,11 @@ class Lab(DemoClient):
         os.environ.update(self.fleet.on_network)
         super().__init__(site.name, site.node_count, self.watch, self.desk)
         resources.callback(self.close)
+
+    def _read_diagnostics(self, now_s: float, msg: DiagnosticArray) -> None:
+        """Skip the metrics of robots, which are many and not needed."""
+        if not any(status.name.endswith('/edge') for status in msg.status):
+            super()._read_diagnostics(now_s, msg)
 
     def tell(self, text: str) -> None:
         """Print progress."""
