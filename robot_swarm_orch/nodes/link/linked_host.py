@@ -20,8 +20,7 @@ from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 # A starting robot finds its relays within this time [s].
 _GRACE_S = 3.0
 _DDS_LEAKS = ("this robot's DDS discovers the coordinators although it uses relays, which loads "
-              'the network: set ROS_AUTOMATIC_DISCOVERY_RANGE=LOCALHOST and unset '
-              'ROS_DISCOVERY_SERVER for all programs on the robot')
+              'the network: see docs/how_to/middleware.md, "Keep DDS on the robot"')
 
 
 class LinkedHost(RobotHost):
