@@ -114,7 +114,7 @@ def test_a_small_fleet_survives_an_outage_and_a_changed_interface(tmp_path):
     fleet = json.loads(done.stdout)['fleets']['relays-4']
     assert 'failure' not in fleet, done.stderr
     assert all(0 < fleet['traffic'][f'{kind}_kB_per_s'] < 40 for kind in ('real', 'stand_in'))
-    assert fleet['outage']['victims_stopped'] > 0
+    assert fleet['outage']['victims_stopped'] == 4
     assert fleet['outage']['works_after_s'] and fleet['interface']['works_after_s']
     assert fleet['interface']['stops_lost'] == 0
     audit = fleet['audit']
