@@ -387,8 +387,9 @@ class RobotAgent:
         """Take in a movement authority; join, or begin anew, when it says so."""
         nodes = ()
         if self.book.mode == Mode.JOINING and self._stands(inputs):
-            nodes = self.where.place(grant.nodes, inputs.odometry) or self.following.place(
-                self.roadmap, grant, inputs.odometry)
+            nodes = (self.where.place(grant.nodes, inputs.odometry)
+                     or self.following.place(self.roadmap, grant, inputs.odometry)
+                     or self.where.place_beside(grant.nodes, inputs.odometry))
         before = self.book.held
         heard = self.book.hear(grant, bool(nodes))
         if self.floor is not None and heard in (Heard.JOINED, Heard.GAINED):

@@ -157,6 +157,23 @@ def test_a_robot_disturbed_in_a_corner_gets_where_it_is_sent(seconds, trouble):
                    and hypot(rig.base.x - x, rig.base.y - y) < 0.05) < inf
 
 
+@pytest.mark.parametrize('name', ['corner', 'grid'])
+def test_a_robot_that_has_waited_anywhere_in_a_corner_joins_again_after_a_restart(name):
+    """While it waits it leaves the curve, and releases the nodes behind it."""
+    site = corner_site() if name == 'corner' else SITES[name]
+    goal = site.node_count - 1
+    for ticks in range(0, 24, 2):
+        rig = joined_rig(site, NO_LASER)
+        rig.send(CommandKind.GO, goal)
+        assert rig.run(30.0, lambda rig=rig: rig.base.v > 0.3 and abs(rig.base.w) > 0.2) < inf
+        for tick in range(ticks + 60):
+            rig.tick(active=tick < ticks)
+        rig.boot()
+        assert rig.run(2.0, lambda rig=rig: rig.agent.book.mode == Mode.AUTOMATIC) < inf, ticks
+        rig.send(CommandKind.GO, goal)
+        assert rig.run(30.0, lambda rig=rig: rig.agent.where.standing_at == goal) < inf, ticks
+
+
 @pytest.mark.parametrize('y', [1.2, 2.2])
 def test_who_finds_something_behind_a_corner_waits_at_its_node_until_that_is_gone(y):
     rig = joined_rig(corner_site(), CONFIG)

@@ -15,7 +15,7 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
-from robot_swarm_orch.edge.track.nearest_node import locate, node_below
+from robot_swarm_orch.edge.track.nearest_node import locate, node_below, tracks_beside
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
 from robot_swarm_orch.edge.track.rounded_track import locate_round, RoundTrack
 from robot_swarm_orch.edge.track.track_geometry import Track
@@ -130,6 +130,11 @@ class RoadmapPosition:
         nodes = nodes or locate(self.roadmap, held, seen.pose, tolerance_m, towards, strayed)
         return nodes or (locate_round(self.roadmap, self._config, held, seen.pose, tolerance_m)
                          if self._drives_round else ())
+
+    def place_beside(self, held: Nodes, seen: Odometry) -> Nodes:
+        """Return the track of a robot that has stopped off the lanes but inside `held`, or ()."""
+        return next((nodes for nodes in tracks_beside(self.roadmap, held, seen.pose)
+                     if self.would_be_inside(self._lay(nodes), frozenset(held), seen, 0.0)), ())
 
     def begin(self, nodes: Nodes) -> Track:
         """Return a new track, inside whose nodes the robot stands."""
