@@ -122,6 +122,7 @@ class ReportBook:
         if heard.incarnation != incarnation:
             heard.incarnation, heard.seq, heard.joining = incarnation, 0, NOBODY
             heard.pair = None
+            heard.refused_s = -inf  # the boot that had to wait may be this one
         if report.seq <= heard.seq:
             return None
         heard.report, heard.seq, heard.heard_s = report, report.seq, now_s

@@ -325,6 +325,16 @@ def test_a_second_boot_is_refused_while_the_first_is_heard_and_joins_when_it_is_
     assert second.book.incarnation == 2
 
 
+def test_a_quick_restart_does_not_count_as_two_processes_with_one_name():
+    group = ready(robots=1)
+    old, leader = group.robots['r0'], group.replicas[group.leader]
+    group.robots['r0'] = type(old)('r0', old.node, group.site, group.planner, 99)
+    for _ in range(60):
+        group.run(seconds=0.1)
+        assert not leader.doubles(group.now_s)
+    assert group.robots['r0'].book.mode == Mode.AUTOMATIC
+
+
 def test_the_old_boot_is_fenced_once_another_has_joined():
     group = ready(robots=1)
     old = group.robots['r0']
