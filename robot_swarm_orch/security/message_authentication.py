@@ -68,6 +68,10 @@ class Refused(WireError):
     """A word whose seal does not count."""
 
 
+class SignedEarlier(Refused):
+    """An authentic message from before the subscription, which may be a replay."""
+
+
 def without_seal(data: bytes) -> bytes:
     """Return a word without its seal, whatever that is worth."""
     if data[-3:] != SEAL or len(data) < _FOOT.size:
@@ -218,8 +222,8 @@ class Verifier:
             raise self._refusal('old', f'{member.name} signed it before a message that was '
                                 'already received')
         if sealed_ns < self._since_ns and not is_kept:
-            raise self._refusal('before', f'{member.name} signed it before this process '
-                                'subscribed')
+            raise SignedEarlier(f'{self._kind}.before: {member.name} signed it before this '
+                                'process subscribed')
 
     def _note(self, who: Tuple[bytes, int], sealed_ns: int, now_ns: int) -> None:
         """Remember the newest word of a session, and forget sessions that ended long ago."""

@@ -12,6 +12,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rcl_interfaces.srv import SetParameters  # noqa: E402
 import rclpy  # noqa: E402
 from rclpy.node import Node  # noqa: E402
+from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process import signed_endpoints  # noqa: E402
@@ -125,6 +126,19 @@ def test_a_topic_hears_who_may_speak_and_nobody_else(node, keys, topic, speaks, 
     finally:
         for end in (speaker, listener, open_, *strangers):
             end.endpoints.close()
+
+
+@pytest.mark.dds
+@pytest.mark.parametrize('topic, counted', [(topics.FLEET_STATUS, set()),
+                                            (topics.LEASE, {'FleetLease.before'})])
+def test_a_message_from_before_the_subscription_is_dropped_and_no_fault_if_latched(
+        node, keys, topic, counted):
+    leader, robot = End(node, keys, 'coordinator'), End(node, keys, 'robot')
+    sign, data = leader.endpoints.guard.signer(topic, {}), serialize_message(topic.message())
+    earlier = sign(data)
+    verify = robot.endpoints.guard.verifier(topic, {})
+    assert verify(earlier) is None and verify(sign(data)) is not None
+    assert robot.refused == counted
 
 
 @pytest.mark.dds

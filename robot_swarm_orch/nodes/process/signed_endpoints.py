@@ -34,7 +34,8 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traff
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
 from robot_swarm_orch.security.key_files import KeyFiles, KEYS
-from robot_swarm_orch.security.message_authentication import Rule, signed_ns, Signer, Verifier
+from robot_swarm_orch.security.message_authentication import (
+    Rule, signed_ns, SignedEarlier, Signer, Verifier)
 
 DEPTH = 512
 """Queues are so deep at least: a thousand false words a second must not push out a true one."""
@@ -90,7 +91,13 @@ class Guard:
         opener = Verifier(self.files.ring, _channel(topic, parts), RULES[topic.key], kind,
                           time.time_ns())
         read, hear, now_ns = opener.open, self._wire.hear, time.time_ns
-        return lambda data: hear(read, data, now_ns())
+
+        def read_latched(data: bytes, received_ns: int) -> Optional[bytes]:
+            with suppress(SignedEarlier):  # no fault: every new subscriber gets such a message
+                return read(data, received_ns)
+            return None
+        chosen = read_latched if topic.qos.latched else read
+        return lambda data: hear(chosen, data, now_ns())
 
     def signer(self, topic: Topic, parts: _Parts) -> Optional[Callable[[bytes], bytes]]:
         """Return what signs messages of a topic in a session of its own, None if none are."""
