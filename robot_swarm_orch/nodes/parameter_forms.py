@@ -17,6 +17,7 @@ from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, TEXT_MAX
 from robot_swarm_orch.telemetry.sentry import service_of
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.spelling import is_id
 
 _NAME, _IPV6 = r'[\w.-]+', r'[0-9A-Fa-f.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*(%[\w.-]+)?'
 _Form = Tuple[Callable[[str], object], str]
@@ -27,7 +28,9 @@ _ADDRESS: _Form = lambda text: not text or _HOST[0](text), _HOST[1]
 
 FORMS: Mapping[str, _Form] = MappingProxyType({
     'map_frame': _FRAME, 'odom_frame': _FRAME, 'base_frame': _FRAME,
-    'address': _ADDRESS, 'metrics_address': _ADDRESS, 'broker': _HOST, 'hosts': _HOST,
+    'address': _ADDRESS, 'metrics_address': _ADDRESS, 'relay_address': _HOST, 'broker': _HOST,
+    'hosts': _HOST,
+    'node_id': (lambda text: not text or is_id(text), 'the id of a coordinator, such as c1'),
     'origins': (re.compile(rf'\*|null|[a-z][a-z0-9+.-]*://({_NAME}|\[{_IPV6}\])(:\d+)?').fullmatch,
                 'scheme://host or scheme://host:port without a path, such as https://wms.example'),
     'other_drivers': (re.compile(r'\w+').fullmatch,

@@ -70,7 +70,8 @@ class Box:
 
     def all_told(self):
         """Return what has come since, as if it had come just now."""
-        return [(msg, {'received_timestamp': time.time_ns()}) for msg in self.all()]
+        info = dict.fromkeys(('source_timestamp', 'received_timestamp'), time.time_ns())
+        return [(msg, info) for msg in self.all()]
 
     def send(self, msg, *_):
         """Keep what was published."""
@@ -79,6 +80,8 @@ class Box:
 
 class Endpoints(dict):
     """Boxes by topic key."""
+
+    link = None
 
     def inbox(self, node, topic, message=None, **parts):
         """Return the box of a topic."""

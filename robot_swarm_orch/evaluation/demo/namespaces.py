@@ -93,7 +93,7 @@ class Host:
         return ['nsenter', f'--net={self.path}', '--', *command]
 
     def ip(self, *lines: str) -> None:
-        """Run commands of ip(8) there; raises NetworkError."""
+        """Run iproute2 commands there; raises NetworkError."""
         with self.inside():
             done = subprocess.run(['ip', '-batch', '-'], input='\n'.join(lines) + '\n',
                                   capture_output=True, text=True, check=False)
