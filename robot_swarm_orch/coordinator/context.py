@@ -50,7 +50,7 @@ class Context:
         self.ros_time = ros_time or (lambda: 0.0)
         self.clock = clock or (lambda: 0.0)
         self.workshop = workshop or BackgroundJobs()
-        self.show_life = show_life  # it may end the lead: not between deciding and proposing
+        self.show_life = show_life  # sends heartbeats during long work; it may end the lead
         self.floor = ObstacleBoard()  # what robots have seen lie in the way
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:

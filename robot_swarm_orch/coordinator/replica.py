@@ -18,6 +18,7 @@ away: see `show_life`.
 """
 
 from dataclasses import replace
+from functools import partial
 from math import inf
 from typing import Callable, NamedTuple, Optional
 
@@ -437,10 +438,14 @@ class Replica:
             self.raft.change_members('promote', learner)
         named = name_if_due(self.raft, self.speakers)
         asked = leader.questions.begin(self.raft) or named
-        return leader.decide(now_s, lambda events: self._propose(now_s, events)) or asked
+        try:
+            return leader.decide(now_s, partial(self._propose, leader, now_s)) or asked
+        except NotLeader:  # found out by `show_life`; the decision is dropped with its Leader
+            self.raft.step_down('lost the lead while deciding')
+            return True
 
-    def _propose(self, now_s, events):
-        index = self.raft.propose(pack(Batch(self._leader.log_time_ms(now_s), events,
+    def _propose(self, leader, now_s, events):
+        index = self.raft.propose(pack(Batch(leader.log_time_ms(now_s), events,
                                              int(1000.0 * self._parts.ros_time()))))
         self._proposed[index] = self._parts.perf()
         return index

@@ -12,9 +12,11 @@ from typing import Dict, FrozenSet, Iterable, Iterator
 
 import numpy as np
 from robot_swarm_orch.routing.move_graph import Lane
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
+_GOALS_KEPT = 64
 _LARGE_NODES, _LARGE_OF_SITE, _LARGE_OF_LARGEST = 5, 0.2, 0.5
 """A large component has this many nodes, and these shares of the site and of the largest one."""
 
@@ -31,6 +33,7 @@ class OpenLanes:
                                 shape=(node_count, node_count))
         self._used = len(np.unique(lanes))
         self._cut_off: Dict[int, FrozenSet[int]] = {}
+        self._following: BoundedDict[int, np.ndarray] = BoundedDict(_GOALS_KEPT)
 
     @cached_property
     def _component(self) -> np.ndarray:
@@ -80,7 +83,9 @@ class OpenLanes:
 
     def route(self, node: int, goal: int) -> Iterator[Lane]:
         """Yield the fewest lanes that lead from a node to a goal; none if it is cut off."""
-        following = breadth_first_order(self._back, goal)[1]
+        if goal not in self._following:
+            self._following[goal] = breadth_first_order(self._back, goal)[1]
+        following = self._following[goal]
         while (after := following.item(node)) >= 0:
             yield node, after
             node = after

@@ -4,20 +4,22 @@
 
 from coordinator_rig import Group, move, STEP_S
 import pytest
+from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.replica import Lifeline
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.raft import Role
+from robot_swarm_orch.types import OrderState
 
 
 class SlowGroup(Group):
     """A group in which time passes for the others while one works."""
 
-    def __init__(self):
+    def __init__(self, robots=0):
         """Start with a leader."""
         self._unread = []
-        super().__init__(robots=0)
-        self.run(seconds=1.0)
+        super().__init__(robots=robots)
+        self.run(seconds=4.0 if robots else 1.0)
 
     def lifeline(self, voter):
         """Return the line of one replica to the others."""
@@ -72,6 +74,39 @@ def test_one_election_is_enough_however_long_it_takes_to_take_the_orders_over(mo
     group.kill(group.leader)
     group.run(seconds=2.0)
     assert group.leader and group.terms() == {term + 1}
+
+
+def slow_decisions(monkeypatch, group, piece_s):
+    """Make each look at an order's places take time, and submit an order."""
+    look = DropPlaces._drop_for
+
+    def slowly(places, *given):
+        for _ in range(10):
+            group.hold_up(places._view.config.node_id, piece_s)
+            found = look(places, *given)
+        return found
+    monkeypatch.setattr(DropPlaces, '_drop_for', slowly)
+    group.submit(move('slow'))
+
+
+def test_a_decision_that_outlasts_the_election_timeout_causes_no_election(monkeypatch):
+    group = SlowGroup(robots=1)
+    leader, terms, began_s = group.leader, group.terms(), group.now_s
+    slow_decisions(monkeypatch, group, 0.05)
+    group.run(until=lambda: getattr(group.replicas[leader].state.order('slow'), 'robot', ''))
+    assert group.now_s - began_s > 0.5 and (group.leader, group.terms()) == (leader, terms)
+
+
+def test_a_decision_during_which_the_lead_is_lost_is_dropped(monkeypatch):
+    group = SlowGroup(robots=1)
+    old, term = group.replicas[group.leader], max(group.terms())
+    slow_decisions(monkeypatch, group, 0.25)
+    hold_up = group.hold_up
+    group.hold_up = lambda voter, seconds: voter == old.config.node_id and hold_up(voter, seconds)
+    group.run(until=lambda: not old.leads)
+    monkeypatch.undo()
+    group.run(until=lambda: group.leader and group.status('slow').state == OrderState.DONE)
+    assert max(group.terms()) > term
 
 
 def test_a_new_leader_has_read_the_edges_of_the_site_before(monkeypatch):

@@ -10,9 +10,10 @@ asks here, and is made again when its answer turns into a reason.
 
 from collections import defaultdict
 from functools import lru_cache
+from itertools import islice
 from math import inf
 from typing import (
-    Any, Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Sequence, Tuple)
+    Any, Collection, Dict, FrozenSet, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple)
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -28,6 +29,7 @@ SWAP_S = 15.0
 """Time that a change of robots at a place takes, besides their trips."""
 
 _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
+_CULPRITS = 2  # a summary names no more
 _SUMMARY_MAX = 170  # characters, so that it fits into a status with what is said around it
 
 Region = Tuple[TypeLanes, int]
@@ -183,21 +185,27 @@ class Availability(RobotFacts):
             return ''
         key = lanes, lanes.reach.component(start), place
         if key not in self._reasons:
+            self.parts.show_life()  # many failed robots cut a site into many regions
             self._reasons[key] = why_none(
                 OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit)
-                for culprit in self._in_the_way(robot, start, node)
+                for culprit in islice(self._in_the_way(robot, start, node), _CULPRITS)
             ) or OrderReason.PLACE_CUT_OFF(place=place)
         return self._reasons[key]
 
-    def _in_the_way(self, robot: str, start: int, goal: int) -> List[str]:
-        """Return the robots out of service that block the route to a goal, or the route back."""
+    def _in_the_way(self, robot: str, start: int, goal: int) -> Iterator[str]:
+        """Yield the robots out of service that block the route to a goal, or the route back."""
         lanes, cleared = self.lanes(robot), self.lanes(robot, robots=False)
         if not cleared.usable_from(start)[goal]:
-            return []
+            return
         ends = (goal, start) if lanes.reach.leads(start, goal) else (start, goal)
-        return [self._robot_at[node] for lane in reversed(list(cleared.reach.route(*ends)))
-                for node in self.site.lock_set(*lane) if node in self._robot_at
-                ] or sorted(self._robot_at.values())
+        found = {''}
+        for lane in reversed(list(cleared.reach.route(*ends))):
+            for node in self.site.lock_set(*lane):
+                if (name := self._robot_at.get(node, '')) not in found:
+                    found.add(name)
+                    yield name
+        if len(found) == 1:
+            yield from sorted(set(self._robot_at.values()))
 
     def why_closed(self, robot: str, place: str, after: str = '') -> str:
         """Return why a robot can handle no load at a place."""

@@ -125,6 +125,7 @@ class DropPlaces:
         """Return (the first last place of a waiting order that a robot can use, why none)."""
         if order.only_robot in self._view.out_of_service:  # it waits for that robot first
             return '', ''
+        self._view.parts.show_life()
         robots = not self._view.is_uniform and self._rules.equipped(order) or ['']
         reasons = []
         for place in self._drops(order):

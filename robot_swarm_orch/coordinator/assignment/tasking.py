@@ -150,6 +150,7 @@ class Tasking:
             self._outdated.update(dict.fromkeys(self._starts.unable))
         for order_id in list(islice(self._outdated, _REGROUPED)):
             del self._outdated[order_id]
+            self._parts.show_life()
             if order_id in self._backlog:
                 order = self._state.live[order_id]
                 if order_id in self._starts.unable:
