@@ -8,10 +8,12 @@ import sys
 
 import pytest
 from robot_swarm_orch.benchmarks.catalog import NetworkOptions
+from robot_swarm_orch.benchmarks.network.loads import not_moved_once
 from robot_swarm_orch.benchmarks.network.plan import area_m2, LOSSY, trials_of, write_site
 from robot_swarm_orch.benchmarks.network.report import judge, why_not
 from robot_swarm_orch.benchmarks.network.wifi import Channel, Conditions, QUEUE_S, WIRED
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.demo.truth import Truth
 
 MACS = {WIRED: b'\2wired', 'a': b'\2aaaaa', 'b': b'\2bbbbb', 'all': b'\xff' * 6}
 
@@ -76,6 +78,18 @@ def test_sites_have_the_density_of_the_demo(tmp_path):
 def test_wrong_options_are_rejected_before_anything_starts(tmp_path, options, message):
     with pytest.raises(ConfigError, match=message):
         trials_of(NetworkOptions(**options), tmp_path)
+
+
+@pytest.mark.parametrize('steps, is_right', [
+    ('pick a, drop z', True), ('pick a, drop a, pick a, drop m, pick m, drop z', True),
+    ('pick a, drop m', False), ('pick a, pick a, drop z', False), ('pick a, drop z, drop z', False),
+    ('pick a, drop m, pick a, drop z', False), ('pick a, drop z, pick z, drop z', False)])
+def test_a_load_may_be_handed_over_but_must_make_one_journey(steps, is_right):
+    truth = Truth()
+    for kind, place in map(str.split, steps.split(',')):
+        for event in (f'{kind}_started', kind):
+            truth.add({'t': 0, 'event': event, 'order': 'o', 'place': place})
+    assert (not not_moved_once(truth, {'o': 'z'}, ['o'])) == is_right
 
 
 def test_the_verdict_names_every_missed_limit(tmp_path):

@@ -12,6 +12,7 @@ from diagnostic_msgs.msg import DiagnosticArray
 import psutil
 from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.benchmarks.network.deployment import Deployment
+from robot_swarm_orch.benchmarks.network.loads import delivered, not_moved_once
 from robot_swarm_orch.benchmarks.network.plan import Trial
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.bringup.supervisor import idle_cores
@@ -24,7 +25,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node
 from robot_swarm_orch.sim.orders import OrderStream, short_trips
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import EmergencyStop, Mode, Reason, Report
+from robot_swarm_orch.types import EmergencyStop, Lease, Mode, Reason, Report
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.wording import first_few
 
@@ -36,6 +37,12 @@ class _Watch(Observation):
     def __init__(self, site: Site, robots: tuple):
         super().__init__(site, robots)
         self.made_s = dict.fromkeys(robots, 0.0)  # of each newest report [s, Unix time]
+        self.lease_gap_s = 0.0  # the longest time between two leases on the wired network
+
+    def hear_lease(self, now_s: float, lease: Lease) -> None:
+        if self.lease_s is not None:
+            self.lease_gap_s = max(self.lease_gap_s, now_s - self.lease_s)
+        super().hear_lease(now_s, lease)
 
     def hear_report(self, now_s: float, made_s: float, report: Report) -> None:
         if made_s >= self.made_s[report.robot]:  # jitter reorders them
@@ -152,11 +159,13 @@ class Lab(DemoClient):
         """Give a scenario's figures, and add the common ones; `lease_stops` are of `robots`."""
         figures: Document = {}
         before, term, done = self.fleet.totals(), self.watch.term, len(self.desk.done_s)
-        cores = psutil.cpu_times()
+        cores, self.watch.lease_gap_s = psutil.cpu_times(), 0.0
         yield figures
         added = self.fleet.totals() - before
         figures.update(
             elections=self.watch.term - term, lease_stops=sum(added[robot] for robot in robots),
+            real_lease_stops=sum(added[robot] for robot in robots if robot in self.fleet.real),
+            longest_lease_gap_s=self.watch.lease_gap_s,
             orders_done=len(self.desk.done_s) - done, driven_m=added['driven_m'],
             late_stand_in_ticks=added['tick_overruns'] / max(1, added['ticks']),
             idle_cores=idle_cores(cores, psutil.cpu_times()))
@@ -217,13 +226,13 @@ class Lab(DemoClient):
         desk.ask(desk.open())
         self.wait(PATIENCE_S, lambda: not desk.unanswered())
         truth = self.fleet.truth()
-        unreported = truth.dropped() - desk.done_s.keys()
+        unreported = delivered(truth, desk.drop_of(truth.started)) - desk.done_s.keys()
         desk.ask(unreported)
         self.wait(PATIENCE_S, lambda: unreported <= desk.done_s.keys())
         for node_id in self.fleet.plan.coordinators:
             self.fleet.end(f'coordinator_{node_id}')
         truth = self.fleet.truth()
-        wrong = {**truth.repeated(), **truth.not_once(desk.drop_of(desk.done_s)),
+        wrong = {**not_moved_once(truth, desk.drop_of(truth.started), desk.done_s),
                  **read_history(Path(self.fleet.plan.data_dir)).not_once(desk.accepted,
                                                                          desk.ended)}
         lost = {**dict.fromkeys(unreported - desk.done_s.keys(), 'delivered, but not done'),

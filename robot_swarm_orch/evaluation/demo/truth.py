@@ -27,12 +27,15 @@ class Truth:
         self.drops: List[Tuple[float, str]] = []  # t, order: loads set down
         self.picks: Counter = Counter()  # order -> loads taken up
         self.dropped_at: Dict[str, List[str]] = {}  # order -> where its load was set down
+        self.started: Dict[str, List[Tuple[str, str]]] = {}  # order -> (pick or drop, place)
         self.overlaps: List[Tuple[float, str, str]] = []  # t, two robots
         self.positions: List[Tuple[float, list]] = []  # t, [x, y] of each robot
 
     def add(self, line: dict) -> None:
         """Take one line in; unknown events are for other readers."""
         event, t = line['event'], float(line['t'])
+        if event in ('pick_started', 'drop_started'):
+            self.started.setdefault(line['order'], []).append((event[:4], line.get('place', '')))
         if event == 'moves' or event == 'rests':
             self.motions.append((t, line['robot'], event == 'moves'))
         elif event == 'positions':
