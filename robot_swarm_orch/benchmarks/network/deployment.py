@@ -66,7 +66,11 @@ class Deployment:
             self._bodies.append(enter(Child(
                 f'base of {robot}', run_base, plan, robot, hosts[robot], self._on_robot)))
             self.start_edge(robot, trial.release, trial.direct)
-        for group in groups(plan.robots[trial.real:], _STAND_INS_PER_PROCESS):
+        # Robots of one process wait for each other's route searches, as real ones do not. So those
+        # use Numba, and the half that `unreachable` cuts off has processes of its own.
+        os.environ['NUMBA_DISABLE_JIT'] = '0'
+        for group in (group for first in (0, 1) for group in groups(
+                plan.robots[trial.real + first::2], _STAND_INS_PER_PROCESS)):
             self._bodies.append(enter(Child('stand-in', run_stand_ins, plan, {
                 robot: hosts[robot] for robot in group}, self._relays)))
 
