@@ -14,7 +14,7 @@ from pathlib import Path
 import random
 
 from drive_rig import CONFIG, Drive, path_site, SlippingBase
-from edge_rig import corner_site, grid_site, joined_rig, SimulatedBase
+from edge_rig import corner_site, grid_site, joined_rig, Rig, SimulatedBase
 from hypothesis import given, note, settings, strategies as st
 import numpy as np
 import pytest
@@ -172,6 +172,13 @@ def test_a_robot_that_has_waited_anywhere_in_a_corner_joins_again_after_a_restar
         assert rig.run(2.0, lambda rig=rig: rig.agent.book.mode == Mode.AUTOMATIC) < inf, ticks
         rig.send(CommandKind.GO, goal)
         assert rig.run(30.0, lambda rig=rig: rig.agent.where.standing_at == goal) < inf, ticks
+
+
+@pytest.mark.parametrize('x, y', [(7.0, 0.0), (4.8, 0.0), (4.0, 0.5), (3.0, 0.2)])
+def test_a_robot_that_starts_outside_its_reservation_does_not_join(x, y):
+    rig = Rig(corner_site(), NO_LASER, 2)
+    rig.base = SimulatedBase(NO_LASER, x, y)
+    assert rig.run(2.0, lambda: rig.agent.book.mode == Mode.AUTOMATIC) == inf
 
 
 @pytest.mark.parametrize('y', [1.2, 2.2])

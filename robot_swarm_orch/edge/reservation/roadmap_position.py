@@ -15,7 +15,7 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
-from robot_swarm_orch.edge.track.nearest_node import locate, node_below, tracks_beside
+from robot_swarm_orch.edge.track.nearest_node import lanes_beside, locate, node_below
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
 from robot_swarm_orch.edge.track.rounded_track import locate_round, RoundTrack
 from robot_swarm_orch.edge.track.track_geometry import Track
@@ -132,8 +132,8 @@ class RoadmapPosition:
                          if self._drives_round else ())
 
     def place_beside(self, held: Nodes, seen: Odometry) -> Nodes:
-        """Return the track of a robot that has stopped off the lanes but inside `held`, or ()."""
-        return next((nodes for nodes in tracks_beside(self.roadmap, held, seen.pose)
+        """Return the track of a robot that has stopped beside a lane but inside `held`, or ()."""
+        return next((nodes for nodes in lanes_beside(self.roadmap, held, seen.pose)
                      if self.would_be_inside(self._lay(nodes), frozenset(held), seen, 0.0)), ())
 
     def begin(self, nodes: Nodes) -> Track:

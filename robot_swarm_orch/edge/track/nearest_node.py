@@ -44,16 +44,15 @@ def locate(roadmap: Roadmap, held: Iterable[int], pose: Pose, tolerance_m: float
     return chosen
 
 
-def tracks_beside(roadmap: Roadmap, held: Iterable[int], pose: Pose) -> List[Nodes]:
-    """Return the lanes to a held node, nearest first, then the held nodes, for a strayed robot."""
-    site = roadmap.site
-    real = sorted(node for node in held if site.is_point(node) and site.free_zone_at(node) is None)
-    lanes: List[Nodes] = [
-        (a, b) for a, b in _edges_at(roadmap, real) if b in real and site.is_edge(a, b)]
-    lanes.sort(key=lambda lane: (
-        round(abs(roadmap.edge(*lane).left_m(pose.x_m, pose.y_m)), 3),
-        abs(wrap_rad(roadmap.edge(*lane).yaw_rad - pose.yaw_rad))))
-    return [*lanes, *((node,) for node in real)]
+def lanes_beside(roadmap: Roadmap, held: Iterable[int], pose: Pose) -> List[Nodes]:
+    """Return the lanes between held nodes that a robot is alongside, the nearest first."""
+    real = sorted(filter(roadmap.site.is_point, held))
+    edges = [roadmap.edge(a, b) for a, b in _edges_at(roadmap, real)
+             if a in real and b in real and roadmap.site.is_edge(a, b)]
+    edges.sort(key=lambda edge: (round(abs(edge.left_m(pose.x_m, pose.y_m)), 3),
+                                 abs(wrap_rad(edge.yaw_rad - pose.yaw_rad))))
+    return [(edge.a, edge.b) for edge in edges
+            if 0.0 <= edge.along_m(pose.x_m, pose.y_m) <= edge.length_m]
 
 
 def node_below(roadmap: Roadmap, pose: Pose) -> Nodes:
