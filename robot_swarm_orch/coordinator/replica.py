@@ -441,7 +441,8 @@ class Replica:
         try:
             return leader.decide(now_s, partial(self._propose, leader, now_s)) or asked
         except NotLeader:  # found out by `show_life`; the decision is dropped with its Leader
-            self.raft.step_down('lost the lead while deciding')
+            if self.raft.role is Role.LEADER:
+                self.raft.step_down('began to hand over while deciding')
             return True
 
     def _propose(self, leader, now_s, events):
