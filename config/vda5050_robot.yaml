@@ -63,7 +63,9 @@
     odom_frame: 'odom'  # TF frame of the odometry; for hosted robots, <robot>/<frame>
     base_frame: 'base_link'  # TF frame of the mobile base; for hosted robots, <robot>/<frame>
     odom_drift: 0.05  # odometry drift: position error per meter driven since the last localized pose; 0.0 to 1.0
-    localisation_error_m: 0.05  # localization error assumed for a pose from TF or with an empty covariance [m]; 0.0 to 10.0
+    localisation_error_m: 0.05  # largest error of an estimate of the localizer; without pose_spread_max_m, a covariance replaces it [m]; 0.0 to 10.0
+    pose_spread_max_m: 0.0  # for particle filters such as AMCL: localisation_error_m holds while three standard deviations of the pose stay below this; 0: they are the error [m]; 0.0 to 10.0
+    map_match_min: 0.0  # the robot stops if a smaller share of its laser scan matches the localizer's map; 0: do not compare; 0.0 to 1.0
     driver: 'cmd_vel'  # motion driver plugin: cmd_vel, nav2, or your own as package.module:Class (docs/reference/robot_requirements.md)
     nav2_controller_id: ''  # with driver nav2: name of one of Nav2's controller_plugins; empty if there is only one
     nav2_goal_checker_id: ''  # with driver nav2: name of one of Nav2's goal_checker_plugins; empty if there is only one
@@ -77,8 +79,10 @@
     laser_y_m: 0.0  # lidar mounting position on the base, to the left [m]; -10.0 to 10.0
     laser_yaw_rad: 0.0  # lidar mounting yaw, counterclockwise from forward [rad]; -3.15 to 3.15
     laser_upside_down: false  # the lidar is mounted upside down
+    laser_body_deg: []  # sectors of the scan that the robot's own body blocks, each as FROM:TO in degrees counterclockwise in the lidar's frame; they count as blind
     camera_model: ''  # ONNX model that checks the lane ahead for obstacles; empty: the bundled model
     docking: 'payload'  # what docks the robot: payload (its payload device) or nav2 (Nav2's docking server, with its cmd_vel remapped to cmd_vel_dock)
+    nav2_dock_types: []  # with docking nav2 and several dock_plugins: each dock's type as DOCK:TYPE, which the docking server needs to undock after its restart
     confirmed_defaults: []  # parameters whose default you have verified for this robot, such as brake_mps2; a real robot warns about all others that safety relies on
     # Camera mounting and third-party detector models.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata

@@ -6,7 +6,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
     DATA_DIR, described, fleet_plan, names_of, remappings_of, TF, truth_of)
 
-TOPICS = ('pose', 'odom', 'scan', 'cmd_vel', '/tf', '/tf_static')
+TOPICS = ('pose', 'odom', 'scan', 'map', 'cmd_vel', '/tf', '/tf_static')
 ARGUMENTS = {
     'robot_id': ('', 'id of this robot and namespace of its topics; empty: the namespace pushed '
                  'by the including launch file'),
@@ -19,6 +19,7 @@ ARGUMENTS = {
     **TF,
     'odom_topic': ('odom', 'odometry topic of the mobile base'),
     'scan_topic': ('scan', 'laser scan (lidar) topic'),
+    'map_topic': ('map', "the localizer's map, for the parameter map_match_min"),
     'cmd_vel_topic': ('cmd_vel', 'velocity command topic; the mobile base must stop when commands '
                       'time out'),
     'cmd_vel_stamped': ('true', 'message type of cmd_vel; true: TwistStamped, false: Twist'),

@@ -305,6 +305,9 @@ POSE = Topic(
     'pose', 'pose', 'geometry_msgs/msg/PoseWithCovarianceStamped', 'localisation -> edge',
     _best_effort(4), 'Localization: the map pose when pose_source is `pose`, only its covariance '
     'when it is `tf`. Remap to amcl_pose for AMCL.')
+ROBOT_MAP = Topic(
+    'robot_map', 'map', 'nav_msgs/msg/OccupancyGrid', 'localisation -> edge', _latched(1),
+    "The localizer's map, subscribed with `map_match_min`. Latched, as Nav2's map server has it.")
 INITIAL_POSE = Topic(
     'initial_pose', 'initialpose', 'geometry_msgs/msg/PoseWithCovarianceStamped',
     'edge -> localisation', _reliable(1), 'Initial pose for localization, set by a VDA 5050 '

@@ -685,6 +685,7 @@ parameters:
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
     jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
+    laser_body_deg: string_array, default [''], read-only
     laser_from_tf: bool, default True, read-only
     laser_upside_down: bool, default False, read-only
     laser_x_m: double, default 0.0, -10.0 to 10.0, read-only
@@ -696,9 +697,11 @@ parameters:
     localisation_error_m: double, default 0.05, 0.0 to 10.0, read-only
     log_format: string, default 'text', may change
     map_frame: string, default 'map', read-only
+    map_match_min: double, default 0.0, 0.0 to 1.0, read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
     nav2_controller_id: string, default '', read-only
+    nav2_dock_types: string_array, default [''], read-only
     nav2_goal_checker_id: string, default '', read-only
     nav2_path_handler_id: string, default '', read-only
     nav2_progress_checker_id: string, default '', read-only
@@ -716,6 +719,7 @@ parameters:
     peer_radius_m: double, default 8.0, 1.0 to 100.0, read-only
     people_mps: double, default 0.5, 0.05 to 5.0, read-only
     pose_source: string, (given by the test), read-only
+    pose_spread_max_m: double, default 0.0, 0.0 to 10.0, read-only
     position_error_m: double, default 0.1, 0.0 to 1.0, read-only
     qos_overrides./diagnostics.publisher.depth: integer, default 10, read-only
     qos_overrides./diagnostics.publisher.durability: string, default 'volatile', read-only
@@ -941,6 +945,7 @@ parameters:
     input_stale_s: double, default 3.0, 0.1 to 600.0, read-only
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
     jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
+    laser_body_deg: string_array, default [''], read-only
     laser_from_tf: bool, default True, read-only
     laser_upside_down: bool, default False, read-only
     laser_x_m: double, default 0.0, -10.0 to 10.0, read-only
@@ -952,9 +957,11 @@ parameters:
     localisation_error_m: double, default 0.05, 0.0 to 10.0, read-only
     log_format: string, default 'text', may change
     map_frame: string, default 'map', read-only
+    map_match_min: double, default 0.0, 0.0 to 1.0, read-only
     metrics_address: string, default '127.0.0.1', read-only
     metrics_port: integer, default 0, 0 to 65535, read-only
     nav2_controller_id: string, default '', read-only
+    nav2_dock_types: string_array, default [''], read-only
     nav2_goal_checker_id: string, default '', read-only
     nav2_path_handler_id: string, default '', read-only
     nav2_progress_checker_id: string, default '', read-only
@@ -972,6 +979,7 @@ parameters:
     peer_radius_m: double, default 8.0, 1.0 to 100.0, read-only
     people_mps: double, default 0.5, 0.05 to 5.0, read-only
     pose_source: string, (given by the test), read-only
+    pose_spread_max_m: double, default 0.0, 0.0 to 10.0, read-only
     position_error_m: double, default 0.1, 0.0 to 1.0, read-only
     qos_overrides./diagnostics.publisher.depth: integer, default 10, read-only
     qos_overrides./diagnostics.publisher.durability: string, default 'volatile', read-only

@@ -14,8 +14,8 @@ import sys
 import time
 from types import SimpleNamespace
 
-from geometry_msgs.msg import TwistStamped
-from nav_msgs.msg import Odometry as OdometryMsg
+from geometry_msgs.msg import Point, Pose as PoseMsg, TwistStamped
+from nav_msgs.msg import MapMetaData, OccupancyGrid, Odometry as OdometryMsg
 import numpy as np
 from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch import types as t
@@ -163,6 +163,10 @@ class InputRig(Rig):
             header=Header(stamp=stamp, frame_id='laser'), angle_min=-pi, angle_max=pi,
             angle_increment=2.0 * pi / BEAMS, range_min=0.1, range_max=20.0,
             ranges=ranges.astype(np.float32).tolist()), True)
+        if self.hosted.ends.get(topics.ROBOT_MAP):  # every return matches it
+            self.say('robot_map', OccupancyGrid(data=[100] * 100 * 20, info=MapMetaData(
+                resolution=1.0, width=100, height=20,
+                origin=PoseMsg(position=Point(x=-10.0, y=-10.0)))))
         self.say('battery_state', BatteryState(percentage=0.8), True)
         self.say('load_state', write_load_reading(self.load, 'r1', Header(stamp=stamp)))
         if self.agent.config.camera:

@@ -233,6 +233,7 @@ CASES = {
                    {}),
     'odom': (silent, ODOMETRIES, TF),
     'pose': (silent, POSES, {}),
+    'robot_map': (silent, [changed(data=[0] * 100 * 20)], {'map_match_min': 0.5}),
     'scan': (silent, SCANS, {}),
     'image': (silent, [silent, lambda sight: t.Sight(sight.taken_s, False, 0.0, 9.0,
                                                      sight.clear_at, True)], {'config': CAMERA}),
@@ -269,3 +270,10 @@ def test_a_robot_does_what_the_table_says_when_an_input_fails(topic):
         said = set(re.findall(r'`([A-Z_]{3,})`', cell))
         found = {outcome(topic.key, kind, options) for kind in kinds}
         assert found == (said or {None}), (cell, found)
+
+
+def test_a_robot_that_compares_scans_does_not_start_on_a_malformed_map():
+    rig = InputRig(map_match_min=0.5)
+    rig.fail['robot_map'] = changed(info__width=7)
+    assert rig.run(4.0, lambda: rig.agent.book.mode == t.Mode.AUTOMATIC) == inf
+    assert 'OccupancyGrid.data' in rig.wire.refusals

@@ -44,6 +44,13 @@ def test_a_covered_lens_is_never_free_floor(told):
     assert np.nanmin(LaserMount().read(scan_msg(told)).ranges_m) < 0.1
 
 
+def test_returns_from_the_robots_own_body_count_as_blind_and_not_as_free():
+    ranges = [0.2, 0.2, 3.0, 0.4, 3.0, 3.0, 3.0, 0.2]
+    msg = LaserScan(angle_increment=0.25 * pi, range_min=0.1, range_max=9.0, ranges=ranges)
+    scan = LaserMount(yaw_rad=1.0, body_deg=('310:50',)).read(msg)
+    assert np.isnan(scan.ranges_m).tolist() == [value == 0.2 for value in ranges]
+
+
 def test_a_turned_laser_keeps_its_beams():
     """Only the first angle changes."""
     scan = LaserMount(yaw_rad=0.5).read(scan_msg([1.0] * 8))

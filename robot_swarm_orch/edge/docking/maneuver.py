@@ -23,7 +23,7 @@ class Maneuver:
 
     def __init__(self, dock: Dock, action_id: str, docks: bool, now_s: float):
         """Begin to request the action."""
-        self.docks, self.failure = docks, ''
+        self.action_id, self.docks, self.failure = action_id, docks, ''
         self._request = LoadRequest(
             action_id, LoadAction.DOCK if docks else LoadAction.REPEATABLE_ACT, '', dock.place,
             '' if docks else UNDOCK, (('dock_id', dock.name),))

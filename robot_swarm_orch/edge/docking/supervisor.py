@@ -13,12 +13,13 @@ from math import cos, inf, sin
 from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.docking.sequence import CLEAR_M, DockingSequence
+from robot_swarm_orch.edge.docking.server_undocking import ServerUndocking
 from robot_swarm_orch.edge.journal import DockState, Journal
 from robot_swarm_orch.edge.ports import DockingServerState, Inputs, Outputs
-from robot_swarm_orch.edge.safety import clamp, limit_yaw
+from robot_swarm_orch.edge.safety import clamp, is_fresh, limit_yaw, Limiter
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.vehicles.dock import Dock
@@ -47,6 +48,8 @@ class DockingSupervisor:
         self._chargers = frozenset(site.names_of(PlaceKind.CHARGER)).intersection(docks)
         self._seen: Optional[Odometry] = None
         self._server: Optional[DockingServerState] = None
+        self._undocking: Optional[ServerUndocking] = None
+        self._lidar = Limiter(config)
         self._paused: Tuple[str, ...] = ()
         self._rested_s = self._gave_up_s = inf
         self._here: Optional[Dock] = None
@@ -104,8 +107,10 @@ class DockingSupervisor:
             return inputs
         x_m, y_m, tolerance_m = seen.pose.x_m, seen.pose.y_m, self._tolerance_m(seen)
         at_node = dock.off_node_m(x_m, y_m) <= tolerance_m
-        reading = inputs.load if inputs.docking is None else inputs.docking.reading
-        self.sequence.watch(inputs.now_s, reading, at_node)
+        if inputs.docking is not None:
+            self._server = self._with_return(inputs, inputs.docking, dock, seen)
+        self.sequence.watch(inputs.now_s, inputs.load if self._server is None
+                            else self._server.reading, at_node)
         if tolerance_m >= 0.0:
             has_left = at_node and dock.distance_m > 2.0 * tolerance_m
             if mode == Mode.MANUAL:
@@ -118,6 +123,25 @@ class DockingSupervisor:
             return inputs
         return replace(inputs, odometry=replace(seen, motion=STANDSTILL, pose=replace(
             seen.pose, x_m=dock.start_m[0], y_m=dock.start_m[1])))
+
+    def _with_return(self, inputs: Inputs, server: DockingServerState, dock: Dock,
+                     seen: Odometry) -> DockingServerState:
+        """Return a docking server's state, as if it always undocked as far as the node."""
+        maneuver = self.sequence.maneuver
+        if self._undocking is None or self._undocking.maneuver is not maneuver:
+            return server
+        return self._undocking.state(server, seen, self._tolerance_m(seen),
+                                     lambda way_rad: self._free_mps(inputs, way_rad))
+
+    def _free_mps(self, inputs: Inputs, way_rad: float) -> float:
+        """Return the speed that the lidar allows in a direction from ahead."""
+        config, scan = self._config, inputs.scan
+        if scan is None:
+            return 0.0 if config.scan_required else inf
+        if scan.frozen or not is_fresh(inputs.control_s - scan.taken_s, config.scan_stale_s):
+            return 0.0
+        return stoppable_speed_mps(self._lidar.free_m(scan, way_rad) - config.scan_margin_m,
+                                   config.scan_stale_s + self._lidar.react_s, config.brake_mps2)
 
     def step(self, now_s: float, site: Site, node: int, leaves: bool, may_move: bool) -> None:
         """
@@ -137,7 +161,11 @@ class DockingSupervisor:
             elif not may_move or (leaves if maneuver.docks else self._is_back(dock)):
                 maneuver.cancel(now_s)
         elif may_move and runner.phase in (Phase.IDLE, Phase.DRIVING, Phase.DOCKING):
+            was_docked = sequence.state == DockState.DOCKED
             sequence.advance(now_s, wanted, leaves)
+            if (sequence.maneuver is not None and not sequence.maneuver.docks
+                    and self._server is not None and dock is not None and seen is not None):
+                self._undocking = ServerUndocking(sequence.maneuver, dock, seen, was_docked)
         runner.is_docked = sequence.state == DockState.DOCKED
         why = sequence.failure or sequence.stuck
         is_over = sequence.stuck or not self.is_engaged
@@ -160,10 +188,17 @@ class DockingSupervisor:
         self._rested_s = min(self._rested_s, now_s) if rests else inf
         return here if commanded or now_s - self._rested_s >= _REST_S else None
 
+    @property
+    def _drives_itself(self) -> bool:
+        undocking = self._undocking
+        return (undocking is not None and undocking.maneuver is self.sequence.maneuver
+                and not undocking.uses_server)
+
     def _is_back(self, dock: Dock) -> bool:
-        """Return whether to end a server's undocking, which from half way would pass the node."""
+        """Return whether to end a server's undocking, whose offset may lead past the node."""
         seen = self._seen
-        return (self._server is not None and seen is not None and dock.distance_m > CLEAR_M
+        return (self._server is not None and not self._drives_itself and seen is not None
+                and dock.distance_m > CLEAR_M
                 and dock.off_node_m(seen.pose.x_m, seen.pose.y_m) <= 0.5 * self._tolerance_m(seen))
 
     def _motion(self) -> Motion:
@@ -203,5 +238,6 @@ class DockingSupervisor:
         maneuver, seen, state = self.sequence.maneuver, self._seen, outputs.state
         if state is not None and seen is not None:
             state = replace(state, pose=seen.pose, motion=seen.motion)
-        return replace(outputs, motion=self._motion(), state=state, load_request=(
-            outputs.load_request if maneuver is None else maneuver.request(now_s)))
+        request = (outputs.load_request if maneuver is None
+                   else None if self._drives_itself else maneuver.request(now_s))
+        return replace(outputs, motion=self._motion(), state=state, load_request=request)

@@ -37,6 +37,17 @@ def blind_sectors(lost: np.ndarray, first_rad: float, step_rad: float) -> Tuple[
         for begin, end in zip(begins[wide].tolist(), ends[wide].tolist()))
 
 
+def beams_within(sectors_deg: Iterable[str], first_rad: float, step_rad: float,
+                 count: int) -> np.ndarray:
+    """Return the indices of a scan's beams in some sectors, each given as 'FROM:TO'."""
+    angles_deg = np.degrees(first_rad + step_rad * np.arange(count))
+    is_within = np.zeros(count, bool)
+    for sector in sectors_deg:
+        first_deg, last_deg = map(float, sector.split(':'))
+        is_within |= (angles_deg - first_deg) % 360.0 <= (last_deg - first_deg) % 360.0
+    return np.flatnonzero(is_within)
+
+
 def unscanned(first_rad: float, width_rad: float) -> BlindSector:
     """Return the sector outside a field of view."""
     return (first_rad + width_rad, first_rad + 2.0 * pi,

@@ -16,10 +16,10 @@ if the lidar's mounting pose is unknown (`laser_mounting.py`).
 """
 
 from math import hypot, inf, pi
-from typing import Any, Callable, Optional, Tuple
+from typing import Any, Callable, Optional, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
+from robot_swarm_orch.edge.monitors.laser_faults import beams_within, FrozenScanMonitor
 from robot_swarm_orch.nodes.messages.laser_mounting import (  # noqa: F401: released
     LaserMounting, LaserPose, TF_COMES_S, TILT_RAD)
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
@@ -47,13 +47,15 @@ class LaserMount:
 
     def __init__(self, x_m: float = 0.0, y_m: float = 0.0, yaw_rad: float = 0.0,
                  upside_down: bool = False, frost: Optional[FrozenScanMonitor] = None,
-                 keeps_clear_m: float = inf):
+                 keeps_clear_m: float = inf, body_deg: Sequence[str] = ()):
         """
         Remember the laser's pose in the base frame [m, rad]; `frost` finds a frozen laser.
 
-        keeps_clear_m: the robot stops when an obstacle is this far from its center.
+        keeps_clear_m: the robot stops when an obstacle is this far from its center. body_deg: the
+        parameter `laser_body_deg`.
         """
-        self._keeps_clear_m = keeps_clear_m
+        self._keeps_clear_m, self._body_deg = keeps_clear_m, body_deg
+        self._on_body = np.zeros(0, int)
         self._x, self._y, self._yaw, self._turns = x_m, y_m, yaw_rad, -1.0 if upside_down else 1.0
         self._centred = hypot(x_m, y_m) < 1e-3
         self._frost = frost
@@ -69,6 +71,7 @@ class LaserMount:
             _check_beams(msg, len(told), *beams)
             self._check_blind_zone(msg, beams[5])
             self._fits, self._view = (beams, len(told)), self._view_of(beams, len(told))
+            self._on_body = beams_within(self._body_deg, beams[0], beams[2], len(told))
         low_m, high_m = beams[5:]
         nearest = np.minimum.reduce(told)  # NaN if any of them is
         ranges = np.where(told > high_m, _NOTHING, told)
@@ -76,6 +79,8 @@ class LaserMount:
             if np.isnan(told).all():
                 refuse(msg, 'ranges', f'all {len(told)} beams are NaN, so the laser is blind')
             ranges = np.maximum(ranges, np.float32(0.0))
+        if self._body_deg:
+            ranges[self._on_body] = np.nan
         first, step = self._yaw + self._turns * beams[0], self._turns * beams[2]
         frozen = self._frost is not None and self._frost.look(told, taken_s, moves)
         scan = Scan(ranges, first, step, high_m, taken_s, self._view, frozen)
@@ -157,7 +162,8 @@ class Laser:
         """
         self.mounting = LaserMounting(options, base_frame, transforms, robot)
         self._frost, self._keeps_clear_m = FrozenScanMonitor(stale_s), keeps_clear_m
-        self._pose: Optional[LaserPose] = None
+        self._body_deg = options.laser_body_deg
+        self.pose: Optional[LaserPose] = None  # as of the last scan
         self._mount = LaserMount()  # of that pose
 
     def read_bytes(self, data: bytes, moves: bool, now_s: float) -> Optional[Scan]:
@@ -166,6 +172,7 @@ class Laser:
         pose = self.mounting.find(msg.header.frame_id, now_s)
         if pose is None:
             return None
-        if pose != self._pose:
-            self._pose, self._mount = pose, LaserMount(*pose, self._frost, self._keeps_clear_m)
+        if pose != self.pose:
+            self.pose = pose
+            self._mount = LaserMount(*pose, self._frost, self._keeps_clear_m, self._body_deg)
         return self._mount.read(msg, moves)

@@ -12,8 +12,10 @@ from types import SimpleNamespace
 from typing import Any, Callable, Tuple
 
 from geometry_msgs.msg import PoseWithCovarianceStamped
-from nav_msgs.msg import Odometry as OdometryMsg
+from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
+import numpy as np
 from robot_swarm_orch.domain.robot_reasons import safety_code
+from robot_swarm_orch.edge.monitors.map_match import OccupancyMap
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
 from robot_swarm_orch.nodes.messages.action_parameter_wire import read_parameters, write_parameters
 from robot_swarm_orch.nodes.messages.layout import between, checked, ID, layout, Rule, TEXT
@@ -113,6 +115,16 @@ def read_pose(msg: PoseWithCovarianceStamped):
     """Return pose [frame of the message], time [s] and error bound [m] of a localiser's word."""
     return (_pose_of(msg, msg.pose.pose), seconds_of(msg.header.stamp),
             _error_of(msg, float(msg.pose.covariance[0]), float(msg.pose.covariance[7])))
+
+
+def read_map(msg: OccupancyGrid) -> OccupancyMap:
+    """Return the cells of a localizer's map that are more likely occupied than free."""
+    info = msg.info
+    if not 0 < info.width * info.height == len(msg.data):
+        refuse(msg, 'data', f'{len(msg.data)} cells do not fill {info.width} x {info.height}')
+    return OccupancyMap(
+        np.frombuffer(msg.data, np.int8).reshape(info.height, info.width) > 50,
+        within(msg, 'resolution', info.resolution, 1e-3, 1.0), _pose_of(msg, info.origin))
 
 
 def write_pose(value: Odometry, frame_id: str, stamp) -> PoseWithCovarianceStamped:

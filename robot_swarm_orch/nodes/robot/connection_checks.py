@@ -122,6 +122,7 @@ class Line:
 
 _MEANS = {topics.ODOM: 'the robot cannot move without odometry',
           topics.POSE: 'the robot cannot move until it is localized',
+          topics.ROBOT_MAP: 'with map_match_min, the robot cannot move without a map',
           topics.SCAN: 'the robot cannot move without laser scans',
           topics.CMD_VEL: 'the mobile base receives no commands'}
 _STOPS = (topics.ROBOT_STOP.key, topics.EMERGENCY_STOP.key)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One robot in an edge process: the topics of its base on one side, its program on the other."""
 
+from dataclasses import replace
 from math import inf
 from types import SimpleNamespace
 
@@ -11,6 +12,7 @@ import numpy as np
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, SafetyDetail
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
+from robot_swarm_orch.edge.monitors.map_match import MapMatch
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
 from robot_swarm_orch.edge.safety import camera_fault
 from robot_swarm_orch.edge.track.levels import LevelMaps
@@ -20,8 +22,8 @@ from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.nodes.messages.laser_mounting import stated_pose
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.robot_wire import (
-    MotionWriter, read_battery, read_load_reading, read_odometry, read_pose, write_load_request,
-    write_pose)
+    MotionWriter, read_battery, read_load_reading, read_map, read_odometry, read_pose,
+    write_load_request, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -41,6 +43,8 @@ from std_msgs.msg import String
 MOVES_MPS, MOVES_RADPS = 0.1, 0.1
 # A real robot warns when it has had no state of charge for so long [s].
 BATTERY_SILENT_S = 30.0
+# Added to the error of a pose that the scans contradict; no position_error_m is larger [m].
+UNMATCHED_M = 1.0
 # Stands for the scans of a lidar that publishes, but has sent none that can be used.
 _UNUSABLE_SCAN = Scan(np.full(1, np.nan, np.float32), 0.0, 0.0, 0.0, -inf)
 _ODOMETRY = Odometry()
@@ -78,7 +82,8 @@ class HostedRobot(FleetRobot):
                                         'map_frame')
         self._odom_frame = None
         self._docking = None if options.docking != 'nav2' else Nav2Docking(
-            agent.robot, node, options.cmd_vel_stamped, agent.config.watchdog_s)
+            agent.robot, node, options.cmd_vel_stamped, agent.config.watchdog_s,
+            options.nav2_dock_types)
         self._open(options)
         self._source = self._pose_source(options, prefix, host)
         self._level_out = self._pose_out = None
@@ -91,7 +96,9 @@ class HostedRobot(FleetRobot):
         self._odom_in, self._scan_in = inbox(topics.ODOM), inbox(topics.SCAN)
         self._battery_in, self._load_in = inbox(topics.BATTERY_STATE), inbox(topics.LOAD_STATE)
         self._manual_in = inbox(topics.MANUAL)
-        self._poses_in = self._localiser = None
+        self._poses_in = self._localiser = self._match = None
+        if options.map_match_min:
+            self._map_in, self._match = inbox(topics.ROBOT_MAP), MapMatch(options.map_match_min)
         stamped = options.cmd_vel_stamped
         self._motion = MotionWriter(self._header if stamped else None)
         self._cmd_vel = None
@@ -107,7 +114,7 @@ class HostedRobot(FleetRobot):
             return OdometryIsMapPose()
         self._poses_in = self._endpoints.inbox(self._node, topics.POSE)
         self._localiser = Localiser(self._endpoints, self._node)
-        errors = options.odom_drift, options.localisation_error_m
+        errors = options.odom_drift, options.localisation_error_m, options.pose_spread_max_m
         if options.pose_source == 'pose':
             self.ends[topics.POSE] = self._poses_in
             return PoseMessages(*errors)
@@ -142,11 +149,17 @@ class HostedRobot(FleetRobot):
                     fault=self._wire.refused)
                 if found is not None and not self._source.hear(*found):
                     self._wire.counters.refuse('PoseWithCovarianceStamped.stamp')
+        if self._match is not None:
+            self._match.map = self._wire.hear_newest(read_map, self._map_in) or self._match.map
         return came
 
     def _locate(self, seen, control_s):
         """Return odometry with its pose on the map."""
         found = self._source.locate(seen, control_s)
+        if found is not None and self._match is not None:
+            self._match.check(found, self._scan)
+            if self._match.fault:
+                found = replace(found, pose_error_m=found.pose_error_m + UNMATCHED_M)
         if self._localiser is not None:
             # An error just below the limit leaves no tolerance to be on a node: reason POSE.
             self._localiser.look(self._times()[0], found is None or (
@@ -206,6 +219,8 @@ class HostedRobot(FleetRobot):
         found = super().troubles(now_s)
         if self.rivals is not None and self.rivals.word:
             found.append((2, f'{self.robot} is stopped: {self.rivals.word}'))
+        if self._match is not None and self._match.fault and self._match.misses:
+            found.append((2, f'{self.robot} is stopped: {self._match.fault}'))
         if self.camera is not None and (fault := camera_fault(
                 self.inputs and self.inputs.sight, self.program.control_s, self.agent.config)):
             found.append((1, f'{self.robot}: its {SafetyDetail.CAMERA_BLIND(fault=fault)}'))

@@ -9,7 +9,7 @@ The server's velocities come on `cmd_vel_dock`, and reach the base only through 
 from importlib import import_module
 from math import inf
 from time import monotonic
-from typing import Optional, Protocol, Union
+from typing import Optional, Protocol, Sequence, Union
 
 from action_msgs.msg import GoalStatus
 from action_msgs.srv import CancelGoal
@@ -22,11 +22,15 @@ from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, STANDSTILL
 
-_ERRORS = {901: 'the dock is not in its database', 902: 'the dock is not valid',
+_ERRORS = {901: 'the dock is not in its database',
+           902: "the dock's type is unknown: check its dock_plugins, and set nav2_dock_types",
            903: 'staging failed', 904: 'the dock was not detected', 905: 'the approach failed',
            906: 'charging did not start'}
 # A goal without a result this long after it was cancelled was lost in a restart of the server [s].
 _LOST_S = 3.0
+# Asked to undock a robot that is not docked, the server aborts within this time, without an error
+# code. Later, such an abort means that it was deactivated or preempted [s].
+_DECLINES_S = 1.0
 
 
 class _Answer(Protocol):
@@ -37,7 +41,8 @@ class _Answer(Protocol):
 class Nav2Docking:
     """Presents one robot's docking server like a payload device."""
 
-    def __init__(self, robot: str, node: Node, stamped: bool, watchdog_s: float):
+    def __init__(self, robot: str, node: Node, stamped: bool, watchdog_s: float,
+                 dock_types: Sequence[str] = ()):
         """Open its endpoints in the robot's namespace; raises ConfigError without nav2_msgs."""
         try:
             actions = import_module('nav2_msgs.action')
@@ -55,6 +60,8 @@ class Nav2Docking:
         self._reading = LoadReading('', LoadStatus.IDLE, False)
         self._motion, self._motion_s, self._watchdog_s = STANDSTILL, -inf, watchdog_s
         self._cancelled_s = inf
+        self._types = dict(entry.rsplit(':', 1) for entry in dock_types)
+        self._declines_until_s = -inf
 
     def state(self) -> DockingServerState:
         """Return the newest action's state, and the server's velocity while that is fresh."""
@@ -76,11 +83,12 @@ class Nav2Docking:
         client = self._dock_client if docks else self._undock_client
         if action_id == self._reading.action_id or not client.server_is_ready():
             return
-        goal = self._undock.Goal() if not docks else self._dock.Goal(
-            use_dock_id=True, dock_id=dict(request.parameters)['dock_id'],
-            navigate_to_staging_pose=False)
+        dock_id = str(dict(request.parameters)['dock_id'])
+        goal = (self._dock.Goal(use_dock_id=True, dock_id=dock_id, navigate_to_staging_pose=False)
+                if docks else self._undock.Goal(dock_type=self._types.get(dock_id, '')))
         self._reading = LoadReading(action_id, LoadStatus.RUNNING, False)
         self._cancelled_s = inf
+        self._declines_until_s = -inf if docks else monotonic() + _DECLINES_S
         client.send_goal_async(goal).add_done_callback(
             lambda future: self._on_response(action_id, future))
 
@@ -101,12 +109,14 @@ class Nav2Docking:
     def _on_result(self, action_id: str, answer: Optional[_Answer]) -> None:
         status = GoalStatus.STATUS_UNKNOWN if answer is None else answer.status
         result = None if answer is None else answer.result
-        if status == GoalStatus.STATUS_SUCCEEDED and getattr(result, 'success', False):
+        code = getattr(result, 'error_code', 0)
+        if status == GoalStatus.STATUS_SUCCEEDED and getattr(result, 'success', False) or (
+                status == GoalStatus.STATUS_ABORTED and not code
+                and monotonic() <= self._declines_until_s):
             self._end(action_id, LoadStatus.DONE)
         elif status == GoalStatus.STATUS_CANCELED:
             self._end(action_id, LoadStatus.CANCELLED, 'Nav2 cancelled the goal')
         else:
-            code = getattr(result, 'error_code', 0)
             self._end(action_id, LoadStatus.FAILED, f'Nav2: {_ERRORS.get(code, f"error {code}")}')
 
     def _end(self, action_id: str, status: LoadStatus, reason: str = '') -> None:

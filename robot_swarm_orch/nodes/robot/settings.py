@@ -50,8 +50,14 @@ class EdgeParams:
         0.05, 'odometry drift: position error per meter driven since the last localized pose',
         0.0, 1.0)
     localisation_error_m: float = param(
-        0.05, 'localization error assumed for a pose from TF or with an empty covariance [m]',
-        0.0, 10.0)
+        0.05, 'largest error of an estimate of the localizer; without pose_spread_max_m, a '
+        'covariance replaces it [m]', 0.0, 10.0)
+    pose_spread_max_m: float = param(
+        0.0, 'for particle filters such as AMCL: localisation_error_m holds while three standard '
+        'deviations of the pose stay below this; 0: they are the error [m]', 0.0, 10.0)
+    map_match_min: float = param(
+        0.0, "the robot stops if a smaller share of its laser scan matches the localizer's map; "
+        '0: do not compare', 0.0, 1.0)
     driver: str = param(
         'cmd_vel', 'motion driver plugin: cmd_vel, nav2, or your own as package.module:Class '
         '(docs/reference/robot_requirements.md)')
@@ -84,11 +90,17 @@ class EdgeParams:
     laser_yaw_rad: float = param(
         0.0, 'lidar mounting yaw, counterclockwise from forward [rad]', -3.15, 3.15)
     laser_upside_down: bool = param(False, 'the lidar is mounted upside down')
+    laser_body_deg: tuple = param(
+        (), "sectors of the scan that the robot's own body blocks, each as FROM:TO in degrees "
+        "counterclockwise in the lidar's frame; they count as blind")
     camera_model: str = param(
         '', 'ONNX model that checks the lane ahead for obstacles; empty: the bundled model')
     docking: str = param(
         'payload', "what docks the robot: payload (its payload device) or nav2 (Nav2's docking "
         'server, with its cmd_vel remapped to cmd_vel_dock)')
+    nav2_dock_types: tuple = param(
+        (), "with docking nav2 and several dock_plugins: each dock's type as DOCK:TYPE, which the "
+        'docking server needs to undock after its restart')
     confirmed_defaults: tuple = param(
         (), 'parameters whose default you have verified for this robot, such as brake_mps2; a '
         'real robot warns about all others that safety relies on')
@@ -111,6 +123,8 @@ class EdgeParams:
         for name in ('map_frame', 'odom_frame') if self.pose_source == 'tf' else ():
             check(not getattr(self, name).startswith('/'),
                   f'{name} {getattr(self, name)!r} is invalid in TF: remove the leading slash')
+        check(self.pose_source != 'odom' or not self.map_match_min,
+              'map_match_min checks a localizer: set pose_source to tf or pose')
         check(self.pose_source != 'odom' or self.odom_is_map_pose,
               'pose_source odom needs odom_is_map_pose: true; plain odometry drifts and is never '
               'a map pose, so on a robot use tf or pose')

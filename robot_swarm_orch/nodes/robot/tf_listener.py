@@ -45,7 +45,7 @@ class TfListener:
                 trees = {shared.template: [self._own, self._shared]}
             for name, receivers in trees.items():
                 node.create_subscription(
-                    message, name, partial(_store, receivers, qos is static), qos)
+                    message, name, partial(store_transforms, receivers, qos is static), qos)
 
     def __call__(self, target: str, source: str) -> Optional[Tuple[Pose, float]]:
         """Return `source` in `target` and the stamp, 0 if static; None if missing or old."""
@@ -66,15 +66,20 @@ class TfListener:
 
     def _find(self, target: str, source: str) -> Optional[Tuple[Transform, List[float]]]:
         target, source = target.lstrip('/'), source.lstrip('/')
-        is_own = self._own.knows(source) or self._own.has_static and self._own.knows(target)
-        found = (self._own if is_own else self._shared).find(target, source)
+        found = tree_with(self._own, self._shared, target, source).find(target, source)
         if found is None or not found[1]:
             return found
         now_s = self._clock.now().nanoseconds * 1e-9
         return found if all(abs(now_s - stamp_s) <= STALE_S for stamp_s in found[1]) else None
 
 
-def _store(trees: List[LatestTransforms], is_static: bool, msg: Any) -> None:
+def tree_with(own: LatestTransforms, shared: LatestTransforms, target: str,
+              source: str) -> LatestTransforms:
+    """Return where to look two frames up: in the robot's namespace if they appear there."""
+    return own if own.knows(source) or own.has_static and own.knows(target) else shared
+
+
+def store_transforms(trees: List[LatestTransforms], is_static: bool, msg: Any) -> None:
     """Add the transforms of a TFMessage to some trees."""
     for one in msg.transforms:
         at, turn = one.transform.translation, one.transform.rotation
