@@ -4,13 +4,13 @@
 """
 A mock robot with the interface of a Nav2 base with AMCL. It uses nothing from this package.
 
-It publishes drifting `odom` from where it started, a `scan` of an empty room, and `amcl_pose`
-after it moves, receives `initialpose` or is asked for an update. Its lidar is turned by 90
-degrees, which it says on `tf_static` in its namespace. It follows `cmd_vel` and stops when that
-times out. It has no payload device, so it can only take orders of kind `go`.
+It publishes drifting `odom` from where it started, a `scan` and a `map` of an empty room, and
+`amcl_pose` after it moves, receives `initialpose` or is asked for an update. Its lidar is turned
+by 90 degrees, which it says on `tf_static` in its namespace. It follows `cmd_vel` and stops when
+that times out. It has no payload device, so it can only take orders of kind `go`.
 
-Its localization error is about 10 cm, so its edge node needs the parameters in nav2_robot.yaml.
-With the defaults it keeps stopping with reason POSE. See docs/tutorials/nav2_robot.md.
+As with AMCL, the covariance of its pose is far larger than its error, so its edge node needs the
+parameters in nav2_robot.yaml. See docs/tutorials/nav2_robot.md.
 
     python3 examples/nav2_shaped_robot.py --ros-args -r __ns:=/r101 -p x:=-2.0 -p y:=2.0
 """
@@ -20,7 +20,7 @@ from math import atan2, cos, hypot, inf, sin
 import random
 
 from geometry_msgs.msg import PoseWithCovarianceStamped, TransformStamped, TwistStamped
-from nav_msgs.msg import Odometry
+from nav_msgs.msg import OccupancyGrid, Odometry
 import rclpy
 from rclpy.executors import ExternalShutdownException
 from rclpy.node import Node
@@ -31,13 +31,14 @@ from tf2_msgs.msg import TFMessage
 
 STEP_S = 0.02
 SCAN_EVERY = 5  # steps: odometry is published at 50 Hz, scans at 10 Hz
-BEAMS = 90
+BEAMS = 180
 RANGE_MAX_M = 12.0
 LIDAR_YAW_RAD = 1.5708  # its first beam points to the left
 # AMCL's defaults: a new estimate after this distance or rotation.
 UPDATE_MIN_M, UPDATE_MIN_RAD = 0.25, 0.2
-# Particle spread after an initial pose, and after convergence.
-FIRST_SPREAD_M, SPREAD_M = 0.5, 0.03
+# Standard deviation of AMCL's particles after an initial pose, and while the robot drives.
+FIRST_SPREAD_M, SPREAD_M = 0.5, 0.25
+CELL_M = 0.05
 
 
 @dataclass
@@ -111,7 +112,7 @@ class Localiser:
                     and turned < UPDATE_MIN_RAD:
                 return None
         self._told = Place(true.x, true.y, true.yaw)
-        self.spread_m = max(0.4 * self.spread_m, SPREAD_M)
+        self.spread_m = max(0.8 * self.spread_m, SPREAD_M)
         gauss = self._noise.gauss
         return Place(true.x + gauss(0.0, 0.01), true.y + gauss(0.0, 0.01),
                      true.yaw + gauss(0.0, 0.005))
@@ -131,6 +132,18 @@ def room_scan(true: Place, walls) -> list:
     return ranges
 
 
+def room_map(walls) -> OccupancyGrid:
+    """Return the map of that room."""
+    x0, y0, x1, y1 = walls
+    width, height = round((x1 - x0) / CELL_M) + 1, round((y1 - y0) / CELL_M) + 1
+    row = [100] + [0] * (width - 2) + [100]
+    msg = OccupancyGrid(data=[100] * width + row * (height - 2) + [100] * width)
+    msg.header.frame_id = 'map'
+    msg.info.width, msg.info.height, msg.info.resolution = width, height, CELL_M
+    _fill(msg.info.origin, Place(x0 - 0.5 * CELL_M, y0 - 0.5 * CELL_M, 0.0))
+    return msg
+
+
 class Nav2ShapedRobot(Node):
     """The topics of the robot."""
 
@@ -147,6 +160,7 @@ class Nav2ShapedRobot(Node):
         self._scan_out = self.create_publisher(LaserScan, 'scan', qos_profile_sensor_data)
         self._tf_out = self.create_publisher(TFMessage, 'tf_static', latched)
         self._publish_lidar_mount()
+        self.create_publisher(OccupancyGrid, 'map', latched).publish(room_map(self._walls))
         self.create_subscription(TwistStamped, 'cmd_vel', self._obey, 1)
         self.create_subscription(PoseWithCovarianceStamped, 'initialpose',
                                  lambda _: self._localiser.initialise(), 1)

@@ -40,6 +40,7 @@ ALLOWED = {
     'link': {'security'},
     'insight': {'link'},
     'edge': {'routing'},
+    'commissioning': {'edge', 'insight'},
     'maps': {'routing'},
     'perception': {'routing'},
     'plugins': {'bringup'},
@@ -51,18 +52,18 @@ ALLOWED = {
     'sizing': {'client', 'maps', 'sheets', 'sim'},
     'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
-    'nodes': {'bringup', 'client', 'coordinator', 'devices', 'edge', 'gateway', 'insight', 'link',
-              'maps', 'perception', 'plugins', 'raft', 'routing', 'security', 'sim', 'telemetry',
-              'vda5050', 'viz'},
+    'nodes': {'bringup', 'client', 'commissioning', 'coordinator', 'devices', 'edge', 'gateway',
+              'insight', 'link', 'maps', 'perception', 'plugins', 'raft', 'routing', 'security',
+              'sim', 'telemetry', 'vda5050', 'viz'},
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
     'benchmarks': {'bringup', 'client', 'coordinator', 'edge', 'evaluation', 'gateway', 'insight',
                    'link', 'maps', 'nodes', 'perception', 'raft', 'routing', 'security', 'sheets',
                    'sim', 'sizing', 'telemetry'},
-    'cli': {'benchmarks', 'bringup', 'client', 'coordinator', 'evaluation', 'gateway', 'insight',
-            'maps', 'nodes', 'perception', 'plugins', 'raft', 'security', 'sheets', 'sim',
-            'sizing', 'telemetry', 'vda5050'},
+    'cli': {'benchmarks', 'bringup', 'client', 'commissioning', 'coordinator', 'evaluation',
+            'gateway', 'insight', 'maps', 'nodes', 'perception', 'plugins', 'raft', 'security',
+            'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {
@@ -90,6 +91,7 @@ SIBLINGS = {
     'maps.opentcs': {'graph'},
     'nodes.action': {'messages', 'process'},
     'nodes.client': {'messages', 'process'},
+    'nodes.commissioning': {'messages', 'robot'},
     'nodes.coordinator': {'messages', 'process'},
     'nodes.link': {'messages', 'process', 'robot'},
     'nodes.process': {'messages'},
@@ -219,7 +221,7 @@ def test_the_package_names_none_of_its_old_paths():
 
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
-                                  'security', 'routing', 'stops', 'link'))
+                                  'security', 'routing', 'stops', 'link', 'commissioning'))
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'

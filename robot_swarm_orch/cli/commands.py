@@ -89,6 +89,7 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                'replay past fleet state: robots, orders and node reservations'),
     'map': ('sites.maps.add_map', 'inspect, validate, import, draw and edit site roadmaps'),
     'site': ('sites.site.add_site', 'show or change the site of a running fleet'),
+    'robot': ('administer.robot.add_robot', 'commission a robot: check and measure it'),
     'coordinators': ('administer.coordinators.add_coordinators',
                      'list, add or remove coordinators, or transfer leadership'),
     'shards': ('administer.shards.add_shards', 'run several sites on this machine from one file'),

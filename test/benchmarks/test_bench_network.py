@@ -82,8 +82,9 @@ def test_wrong_options_are_rejected_before_anything_starts(tmp_path, options, me
 
 @pytest.mark.parametrize('steps, is_right', [
     ('pick a, drop z', True), ('pick a, drop a, pick a, drop m, pick m, drop z', True),
-    ('pick a, drop m', False), ('pick a, pick a, drop z', False), ('pick a, drop z, drop z', False),
-    ('pick a, drop m, pick a, drop z', False), ('pick a, drop z, pick z, drop z', False)])
+    ('pick a, drop m', False), ('pick a, pick a, drop z', False),
+    ('pick a, drop z, drop z', False), ('pick a, drop m, pick a, drop z', False),
+    ('pick a, drop z, pick z, drop z', False)])
 def test_a_load_may_be_handed_over_but_must_make_one_journey(steps, is_right):
     truth = Truth()
     for kind, place in map(str.split, steps.split(',')):

@@ -18,7 +18,7 @@ from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, Mode, Order, OrderKind, OrderState  # noqa: E402
 
 from fleet_rig import Watcher  # noqa: E402,I100
-from test_nav2_shaped_robot import MixedFleet, ROBOT  # noqa: E402
+from test_nav2_shaped_robot import MixedFleet, POSE, ROBOT  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
@@ -29,7 +29,7 @@ ORDERS = int(os.environ.get('NAV2_ORDERS', '4'))
 class Nav2Fleet(MixedFleet):
     """A simulated robot r001, and r101 with a controller server."""
 
-    edge_parameters = {'pose_source': 'pose', 'driver': 'nav2',
+    edge_parameters = {**POSE, 'driver': 'nav2',
                        'nav2_controller_id': 'FollowPath', 'nav2_goal_checker_id': 'precise'}
 
     def start_controller(self):

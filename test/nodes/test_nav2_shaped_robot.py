@@ -27,13 +27,14 @@ pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
 # AMCL vouches for less than a simulation does; the robot is smaller than the site allows for.
 ROBOT = {'footprint_radius_m': 0.3, 'position_error_m': 0.25}
+POSE = {'pose_source': 'pose', 'localisation_error_m': 0.08, 'pose_spread_max_m': 1.5}
 HAS_LAUNCH = all(importlib.util.find_spec(name) for name in ('ros2launch', 'launch_ros'))
 
 
 class MixedFleet(Fleet):
     """A coordinator, a simulated robot r001, and r101 by the ordinary robot bring-up."""
 
-    edge_parameters = {'pose_source': 'pose'}
+    edge_parameters = POSE
 
     def __init__(self, folder):
         """Prepare all; nothing runs yet."""

@@ -1,0 +1,114 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Runs `swarm robot check` on a live robot or a bag."""
+
+import argparse
+from contextlib import contextmanager
+from dataclasses import asdict
+from pathlib import Path
+import signal
+import sys
+from typing import Iterator
+
+from rclpy.parameter import Parameter
+from robot_swarm_orch.commissioning.drive import Drive, ROOM_M, run_length_m
+from robot_swarm_orch.commissioning.motion_checks import check_motion
+from robot_swarm_orch.commissioning.report import read_parameters, Report
+from robot_swarm_orch.commissioning.sensor_checks import check_sensors
+from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.insight.findings import Finding
+from robot_swarm_orch.nodes.client.connection import client_node
+from robot_swarm_orch.nodes.commissioning.bag import read_bag
+from robot_swarm_orch.nodes.commissioning.live_robot import LiveRobot
+from robot_swarm_orch.nodes.commissioning.recorder import Recorder
+from robot_swarm_orch.nodes.robot.assumptions import CONFIRMABLE
+from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.util.spelling import is_ros_name
+
+_ENDING = signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP
+
+
+def check_robot(options: argparse.Namespace) -> int:
+    """Print the findings and write the parameter file; return 1 if the robot has a fault."""
+    robot = options.robot.strip('/')
+    check(is_ros_name(robot), f'{robot!r} is not a robot ID: use a letter, then letters, digits '
+          'and single underscores')
+    RobotConfig(footprint_radius_m=options.footprint, speed_mps=options.speed)  # in their ranges
+    out = Path(options.out or f'{robot}.yaml')
+    check(out.parent.is_dir(), f'cannot write {out}: its folder does not exist')
+    check(options.update or not out.exists(),
+          f'{out} exists: use --update to change it, or --out for another file')
+    recorder = Recorder(robot, options.footprint, {
+        'odom': options.odom_topic, 'scan': options.scan_topic, 'pose': options.pose_topic,
+        'robot_map': options.map_topic})
+    report = Report(_show_finding, read_parameters(out) if options.update else None)
+    if options.bag:
+        read_bag(Path(options.bag), recorder, _show_progress)
+        check_sensors(recorder.recording, report)
+    else:
+        _check_live(robot, recorder, report, options)
+    if not report.has_failed:
+        check_motion(recorder.recording, report)
+    if report.has_failed:
+        print(f'{robot} must not join a fleet yet; {out} was not written.')
+        return 1
+    try:
+        out.write_text(report.parameter_file({**asdict(RobotConfig()), **asdict(EdgeParams())},
+                                             CONFIRMABLE), encoding='utf-8')
+    except OSError as error:
+        raise ConfigError(f'cannot write {out}: {error.strerror}') from error
+    print(f'Wrote {out}.' + bool(report.unmeasured) * (
+        f' NOT MEASURED, and left out: {", ".join(report.unmeasured)}.'))
+    return 0
+
+
+def _check_live(robot: str, recorder: Recorder, report: Report,
+                options: argparse.Namespace) -> None:
+    cmd_vel = options.cmd_vel_topic
+    is_confirmed = options.drive and (options.yes or _confirm(robot, options))
+    check(is_confirmed or not options.drive, 'the drive was not confirmed; without a terminal, '
+          'use --yes')
+    with client_node('robot_check') as node:
+        node.set_parameters([Parameter('use_sim_time', value=options.use_sim_time)])
+        live = LiveRobot(node, recorder, cmd_vel if cmd_vel.startswith('/')
+                         else f'/{robot}/{cmd_vel}')
+        _show_progress(f'listening to {robot}')
+        live.listen()
+        check_sensors(recorder.recording, report)
+        live.check_cmd_vel(report, options.drive)
+        if options.drive and not report.has_failed:
+            with _one_interrupt():
+                Drive(live, recorder.recording, report, _show_progress).run(options.speed)
+
+
+@contextmanager
+def _one_interrupt() -> Iterator[None]:
+    """Let every signal that would end this process stop the robot first, undisturbed."""
+    def interrupt(*_: object) -> None:
+        for number in _ENDING:
+            signal.signal(number, signal.SIG_IGN)
+        raise KeyboardInterrupt
+    before = {number: signal.signal(number, interrupt) for number in _ENDING}
+    try:
+        yield
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)
+
+
+def _confirm(robot: str, options: argparse.Namespace) -> bool:
+    print(f'{robot} will turn and drive to and fro at up to {options.speed:g} m/s, for about two '
+          'minutes. It is also left without commands, to test its watchdog.\n'
+          f'Clear {run_length_m(options.speed):.1f} m of floor ahead of it and behind it, and '
+          f'{ROOM_M:g} m all around. Load it fully, and keep a hand on its emergency stop.')
+    return sys.stdin.isatty() and input(f'Type {robot} to start: ').strip() == robot
+
+
+def _show_finding(finding: Finding) -> None:
+    print(f'{finding.level.name:5} {finding.text}'
+          + f'\n      -> {finding.remedy}' * bool(finding.remedy), flush=True)
+
+
+def _show_progress(text: str) -> None:
+    print(f'      {text} ...', file=sys.stderr, flush=True)

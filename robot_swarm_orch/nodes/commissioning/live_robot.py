@@ -1,0 +1,116 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A robot on DDS: its topics go to a `Recorder`, and a test drive goes to its `cmd_vel`."""
+
+from functools import partial
+import time
+from typing import Any, Optional
+
+from geometry_msgs.msg import Twist, TwistStamped
+from rclpy.executors import SingleThreadedExecutor
+from rclpy.node import Node
+from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
+from robot_swarm_orch.commissioning.drive import PERIOD_S
+from robot_swarm_orch.commissioning.report import Report
+from robot_swarm_orch.config import check
+from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.commissioning.recorder import INPUTS, Recorder
+from robot_swarm_orch.nodes.messages.wire_checks import type_name
+from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
+from robot_swarm_orch.types import Motion
+from robot_swarm_orch.util.clock_skew import NO_CLOCK
+from robot_swarm_orch.util.missing_packages import importing
+
+_LATCHED = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
+_TWISTS = {type_name(one): one for one in (TwistStamped, Twist)}
+_DISCOVERY_S, _LISTEN_S = 10.0, 4.0  # longer than the edge node waits for TF
+_CLOCK_STANDS_S = 5.0
+
+
+class LiveRobot:
+    """The topics of one robot; a `MobileBase` once `check_cmd_vel` has passed."""
+
+    def __init__(self, node: Node, recorder: Recorder, cmd_vel: str):
+        """Subscribe; raises ConfigError without tf2_msgs."""
+        self._node, self._recorder, self._cmd_vel = node, recorder, cmd_vel
+        self._executor = SingleThreadedExecutor(context=node.context)
+        self._executor.add_node(node)
+        self._message: Any = None
+        self._publisher: Any = None
+        for topic in INPUTS:
+            with importing('reading TF needs tf2_msgs: apt install ros-$ROS_DISTRO-tf2-msgs'):
+                message = topic.message
+            profiles = [_LATCHED if topic.qos.latched else qos_profile_sensor_data]
+            if topic is topics.POSE:  # AMCL latches its last pose, and is silent at rest
+                profiles.append(_LATCHED)
+            for qos in profiles:
+                node.create_subscription(message, recorder.names[topic.key],
+                                         partial(self._take, topic.key), qos, raw=True)
+
+    def _now_s(self) -> float:
+        return float(1e-9 * self._node.get_clock().now().nanoseconds)
+
+    def _take(self, key: str, data: bytes) -> None:
+        if self._now_s():  # else /clock has not come yet
+            self._recorder.take(key, data, self._now_s())
+
+    def _record(self, duration_s: float) -> None:
+        """Record for some ROS time; raises ConfigError if that stands still."""
+        end_s, limit_s = self._now_s() + duration_s, time.monotonic() + _CLOCK_STANDS_S
+        while (left_s := end_s - self._now_s()) > 0.0:
+            check(time.monotonic() < limit_s, NO_CLOCK)
+            self._executor.spin_once(left_s)
+
+    def listen(self) -> None:
+        """Wait for the robot to be discovered, and record it at rest."""
+        recorder, end_s = self._recorder, time.monotonic() + _DISCOVERY_S
+        streams = recorder.recording.streams
+        while time.monotonic() < end_s and not (streams['odom'].times_s and (
+                streams['scan'].times_s or streams['scan'].fault)):
+            self._record(0.1)
+        for _ in range(round(10.0 * _LISTEN_S)):
+            self._record(0.1)
+        for key in ('odom', 'scan', 'pose'):
+            publishers = self._node.get_publishers_info_by_topic(recorder.names[key])
+            has_type = all(recorder.note_type(key, one.topic_type) for one in publishers)
+            if has_type and key == 'odom' and len(publishers) > 1:
+                streams[key].fault = (f'{_names(publishers)} all publish it, which stops an edge '
+                                      'node: remap all but one')
+
+    def check_cmd_vel(self, report: Report, will_drive: bool) -> None:
+        """Find out which type the base takes, and that nothing else commands it."""
+        name, node = self._cmd_vel, self._node
+        subscribers = [one for one in node.get_subscriptions_info_by_topic(name)
+                       if 'rosbag2' not in one.node_name]
+        types = sorted({one.topic_type for one in subscribers})
+        others = _names(node.get_publishers_info_by_topic(name))
+        if smoother := smoother_warning(name, (one.node_name for one in subscribers)):
+            report.fail('cmd_vel', smoother, '')
+        elif not _TWISTS.keys() & types:
+            report.fail('cmd_vel', f'no node subscribes to {name} with Twist or TwistStamped',
+                        "start the base's driver, or set --cmd-vel-topic")
+        elif others and will_drive:
+            report.fail('cmd_vel', f'{others} also publishes on {name}',
+                        'stop it for the test drive')
+        else:
+            self._message = next(message for kind, message in _TWISTS.items() if kind in types)
+            report.ok('cmd_vel', f'{name}: the base takes {self._message.__name__}',
+                      cmd_vel_stamped=self._message is TwistStamped)
+
+    def step(self, motion: Optional[Motion]) -> float:
+        """Publish a velocity, or none, and record for one period; return the time of the call."""
+        if self._publisher is None:
+            self._publisher = self._node.create_publisher(self._message, self._cmd_vel, 1)
+        now = self._node.get_clock().now()
+        if motion is not None:
+            msg = TwistStamped()
+            msg.header.stamp = now.to_msg()
+            msg.twist.linear.x, msg.twist.angular.z = motion.speed_mps, motion.yaw_rate_radps
+            self._publisher.publish(msg if self._message is TwistStamped else msg.twist)
+        self._record(PERIOD_S)
+        return float(1e-9 * now.nanoseconds)
+
+
+def _names(endpoints: list) -> str:
+    return ', '.join(sorted(f'{one.node_namespace.rstrip("/")}/{one.node_name}'
+                            for one in endpoints))

@@ -1,0 +1,60 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`swarm robot check` on the tutorial's mock robot, which shares no code with the package."""
+
+from pathlib import Path
+import signal
+
+import pytest
+import yaml
+
+pytest.importorskip('rclpy', reason='ROS is not installed')
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from geometry_msgs.msg import Twist, TwistStamped  # noqa: E402,I100
+from nav_msgs.msg import Odometry  # noqa: E402
+from rclpy import spin_once  # noqa: E402
+
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended]
+
+MOCK = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
+
+
+def with_mock(new_fleet, *arguments):
+    fleet = new_fleet(robots=())
+    fleet.run_python('mock', MOCK, '--ros-args', '-r', '__ns:=/r1', *arguments)
+    fleet.until(lambda: fleet.watcher.node.count_publishers('/r1/scan'), 'the mock is on')
+    return fleet
+
+
+def command(fleet, *more):
+    return 'robot', 'check', 'r1', '--footprint', '0.3', '--out', fleet.folder / 'r1.yaml', *more
+
+
+def test_a_base_that_takes_twist_is_recognized_and_a_second_odometry_is_a_fault(new_fleet):
+    fleet = with_mock(new_fleet, '-r', 'cmd_vel:=unused')
+    node = fleet.watcher.node
+    node.create_subscription(Twist, '/r1/cmd_vel', lambda msg: None, 1)
+    done = fleet.cli(*command(fleet))
+    assert done.returncode == 0, done.stdout + done.stderr
+    written = yaml.safe_load((fleet.folder / 'r1.yaml').read_text())['/**']['ros__parameters']
+    assert written['cmd_vel_stamped'] is False
+    node.create_publisher(Odometry, '/r1/odom', 1)
+    done = fleet.cli(*command(fleet, '--update'))
+    assert done.returncode == 1 and 'all publish it' in done.stdout
+
+
+def test_a_drive_needs_confirmation_and_a_signal_stops_the_robot(new_fleet):
+    fleet, speeds = with_mock(new_fleet, '-p', 'watchdog_s:=1000.0'), []
+    watcher = fleet.watcher
+    watcher.node.create_subscription(TwistStamped, '/r1/cmd_vel',
+                                     lambda msg: speeds.append(msg.twist.linear.x), 1)
+
+    def last_is(speed_mps):
+        spin_once(watcher.node, executor=watcher.executor, timeout_sec=0.0)
+        return speeds[-1:] == [speed_mps]
+    assert 'not confirmed' in fleet.cli(*command(fleet, '--drive')).stderr
+    check = fleet.start_cli('check', *command(fleet, '--drive', '--yes'))
+    fleet.until(lambda: last_is(0.1), lambda: f'it creeps: {fleet.said("check")}')
+    check.send_signal(signal.SIGHUP)
+    fleet.until(lambda: last_is(0.0) and check.poll() is not None, 'it is told to stop')
+    assert not (fleet.folder / 'r1.yaml').exists()
