@@ -40,6 +40,8 @@ def command(name: str, verb: int, text: str, *arguments: Argument,
     def register(cls: _Class) -> _Class:
         if name in DESCRIPTORS or any(one.verb == verb for one in DESCRIPTORS.values()):
             raise ValueError(f'{name}: the name or the verb {verb} is taken')
+        if not name.isidentifier():  # it becomes a constant of Operate.srv
+            raise ValueError(f'{name}: use only letters, digits and underscores in the name')
         if 'undoes' in more:
             other = DESCRIPTORS[more['undoes']]
             own = {'details': '', 'action': '', 'attempt': '', 'audit': '',

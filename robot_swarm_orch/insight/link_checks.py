@@ -56,8 +56,8 @@ def relays(facts: Facts) -> List[Finding]:
     # With one coordinator, or on a robot, one relay may be all that the site has.
     level = Level.WARN if len(picture.voters) > 1 else Level.OK
     if len(picture.links.relays) == 1 and picture.links.rows():
-        found.append(Finding(level, f'only one relay is running, {listed(picture.links.relays)}: '
-                             'if it fails, its robots stop',
+        found.append(Finding(level, 'only one relay is running, the node '
+                             f'{listed(picture.links.relays)}: if it fails, its robots stop',
                              'run a relay beside each coordinator, each with its own node name'))
     elif single := [own.robot for own in picture.links.robots.values() if len(own.relays) == 1]:
         found.append(Finding(level, f'only one relay is configured on {listed(single)}',
@@ -70,8 +70,9 @@ def _relay_advice(facts: Facts) -> List[Finding]:
     if picture.simulation is not None or facts.is_on_robot:
         return []
     if picture.robots() and not (picture.reports or picture.links.relays):
-        return [Finding(Level.OK, 'no robot reports, and no relay is running',
-                        f'if the robots use relays, start those first {_MANUAL}')]
+        return [Finding(Level.OK, 'no robot reports, and no relay was heard',
+                        f'if the robots use relays, start those {_MANUAL}; if they are running, '
+                        'try a longer --timeout')]
     namespaces = {name.strip('/').partition('/')[0] for name in picture.processes}
     direct = [robot for robot in picture.reports
               if robot in namespaces and not picture.link(robot)]

@@ -36,7 +36,7 @@ _TYPES = {bool: (Parameter.Type.BOOL, 'true or false'),
           int: (Parameter.Type.INTEGER, 'a whole number'),
           float: (Parameter.Type.DOUBLE, 'a number with a decimal point, such as 1.0'),
           str: (Parameter.Type.STRING, 'a string'),
-          tuple: (Parameter.Type.STRING_ARRAY, 'a list of strings')}
+          tuple: (Parameter.Type.STRING_ARRAY, "a list of strings, such as ['one', 'two']")}
 
 
 def descriptor(item, side: str = '') -> ParameterDescriptor:

@@ -208,5 +208,8 @@ def test_a_bag_that_is_cut_off_is_used_and_a_wrong_one_is_explained(record, caps
     assert check_bag(bag, robot='r2') != 0 and '/r1/odom' in capsys.readouterr().err
     bag.write_bytes(bag.read_bytes()[:bag.stat().st_size * 3 // 4])
     assert check_bag(bag) == 0 and 'cut off' in capsys.readouterr().err
+    (bag.parent / 'empty').mkdir()
+    assert check_bag(bag.parent / 'empty', '--update') != 0
+    assert 'has no .mcap file' in capsys.readouterr().err
     bag.write_bytes(b'SQLite format 3')
     assert check_bag(bag, '--update') != 0 and '--storage mcap' in capsys.readouterr().err

@@ -43,6 +43,12 @@ def test_a_base_that_takes_twist_is_recognized_and_a_second_odometry_is_a_fault(
     assert done.returncode == 1 and 'all publish it' in done.stdout
 
 
+def test_a_wrong_robot_id_is_answered_with_the_robots_that_are_there(new_fleet):
+    fleet = with_mock(new_fleet)
+    done = fleet.cli('robot', 'check', 'r2', '--footprint', '0.3', '--out', fleet.folder / 'r2')
+    assert done.returncode == 2 and 'but on /r1/odom' in done.stderr
+
+
 def test_a_drive_needs_confirmation_and_a_signal_stops_the_robot(new_fleet):
     fleet, speeds = with_mock(new_fleet, '-p', 'watchdog_s:=1000.0'), []
     watcher = fleet.watcher

@@ -66,9 +66,8 @@ def check_robot(options: argparse.Namespace) -> int:
 def _check_live(robot: str, recorder: Recorder, report: Report,
                 options: argparse.Namespace) -> None:
     cmd_vel = options.cmd_vel_topic
-    is_confirmed = options.drive and (options.yes or _confirm(robot, options))
-    check(is_confirmed or not options.drive, 'the drive was not confirmed; without a terminal, '
-          'use --yes')
+    check(not options.drive or _confirm(robot, options),
+          'the drive was not confirmed; without a terminal, use --yes')
     with client_node('robot_check') as node:
         node.set_parameters([Parameter('use_sim_time', value=options.use_sim_time)])
         live = LiveRobot(node, recorder, cmd_vel if cmd_vel.startswith('/')
@@ -102,7 +101,8 @@ def _confirm(robot: str, options: argparse.Namespace) -> bool:
           'minutes. It is also left without commands, to test its watchdog.\n'
           f'Clear {run_length_m(options.speed):.1f} m of floor ahead of it and behind it, and '
           f'{ROOM_M:g} m all around. Load it fully, and keep a hand on its emergency stop.')
-    return sys.stdin.isatty() and input(f'Type {robot} to start: ').strip() == robot
+    return bool(options.yes) or (sys.stdin.isatty()
+                                 and input(f'Type {robot} to start: ').strip() == robot)
 
 
 def _show_finding(finding: Finding) -> None:

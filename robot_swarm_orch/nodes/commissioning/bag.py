@@ -12,6 +12,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.util.missing_packages import importing, pip_install
 
+_HOW = 'Record with `ros2 bag record --storage mcap`'
 _PROGRESS = 20_000  # messages between two lines
 
 
@@ -20,7 +21,9 @@ def read_bag(path: Path, recorder: Recorder, show: Callable[[str], None]) -> Non
     with importing(f'reading a bag needs mcap: {pip_install("mcap")}, using {sys.executable}'):
         from mcap.exceptions import EndOfFile, McapError
         from mcap.reader import NonSeekingReader
-    files = sorted(path.glob('*.mcap'), key=lambda one: (len(one.name), one.name)) or [path]
+    files = [path] if not path.is_dir() else sorted(
+        path.glob('*.mcap'), key=lambda one: (len(one.name), one.name))
+    check(bool(files), f'the folder {path} has no .mcap file. {_HOW}')
     keys = {name: key for key, name in recorder.names.items()}
     found, count = set(), 0
     for file in files:
@@ -37,8 +40,7 @@ def read_bag(path: Path, recorder: Recorder, show: Callable[[str], None]) -> Non
         except (EndOfFile, struct.error):
             show(f'{file} is cut off, as after a recorder was killed; using what it has')
         except (OSError, McapError) as error:
-            raise ConfigError(f'cannot read {file}: {error}. Record with '
-                              '`ros2 bag record --storage mcap`') from error
+            raise ConfigError(f'cannot read {file}: {error}. {_HOW}') from error
     check(not found.isdisjoint({recorder.names['odom'], recorder.names['scan']}),
           f'{path} has neither {recorder.names["odom"]} nor {recorder.names["scan"]}, but '
           f'{", ".join(sorted(found)[:12]) or "no messages"}: give the namespace of the robot, or '

@@ -62,12 +62,20 @@ class LiveRobot:
             self._executor.spin_once(left_s)
 
     def listen(self) -> None:
-        """Wait for the robot to be discovered, and record it at rest."""
+        """Wait for the robot to be discovered, and record it at rest; raises ConfigError."""
         recorder, end_s = self._recorder, time.monotonic() + _DISCOVERY_S
         streams = recorder.recording.streams
         while time.monotonic() < end_s and not (streams['odom'].times_s and (
                 streams['scan'].times_s or streams['scan'].fault)):
             self._record(0.1)
+        published = [name for name, _ in self._node.get_topic_names_and_types()
+                     if self._node.count_publishers(name)]
+        others = [name for name in published if name.endswith('/odom')]
+        check(any(stream.name in published for key, stream in streams.items()
+                  if key not in ('tf', 'tf_static')),
+              f'nothing is published on {recorder.names["odom"]} or the other topics of this robot'
+              + (f', but on {", ".join(others[:8])}: check the robot ID' if others
+                 else ': start its drivers, and check ROS_DOMAIN_ID'))
         for _ in range(round(10.0 * _LISTEN_S)):
             self._record(0.1)
         for key in ('odom', 'scan', 'pose'):
