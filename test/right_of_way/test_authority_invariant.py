@@ -12,16 +12,7 @@ import pytest
 
 z3 = pytest.importorskip('z3', reason='z3-solver is not installed')
 import authority_proof as proof  # noqa: E402,I100
-
-LIMIT_MS = 30000
-
-
-def verdict(*facts):
-    """Return whether the facts contradict each other (unsat) or not (sat)."""
-    solver = z3.Solver()
-    solver.set('timeout', LIMIT_MS)
-    solver.add(*facts)
-    return str(solver.check())
+from smt import verdict  # noqa: E402
 
 
 def broken_claims(step):

@@ -14,6 +14,7 @@ import pytest
 
 z3 = pytest.importorskip('z3', reason='z3-solver is not installed')
 from authority_proof import BOOL, INT, put, R, Robot  # noqa: E402,I100
+from smt import verdict  # noqa: E402
 
 REAL = z3.RealSort()
 Q, E, D = z3.Int('Q'), z3.Int('E'), z3.Real('D')
@@ -94,13 +95,6 @@ STEPS = {
     'start anew': ({}, mine(joined=False, bound=False, followed=0, as_of=S.index)),
     'join': (IS_TOLD, mine(joined=True, as_of=Q, followed=E, bound=E > 0)),
 }
-
-
-def verdict(*facts):
-    solver = z3.Solver()
-    solver.set('timeout', 30000)
-    solver.add(*facts)
-    return str(solver.check())
 
 
 def verdicts(name, without=''):
