@@ -69,12 +69,32 @@ def test_a_robot_that_was_carried_away_is_lost_until_its_scan_fits_again(origin)
     assert faults == [False, False, False, True, False]
 
 
-def test_an_open_floor_neither_shows_a_fault_nor_ends_one():
+def test_a_robot_that_sees_an_open_floor_where_the_map_has_walls_does_not_start():
     match = MapMatch(0.5)
     match.map, scan = hall(ORIGIN)
-    match.check(at(ORIGIN), scan(np.full(360, inf)))
+    match.check(at(Pose(4.0, 3.0, 0.0)), scan(np.full(360, inf)))
+    assert 'only 0% of its scan' in match.fault
+
+
+def test_an_open_floor_on_both_neither_shows_a_fault_nor_ends_one():
+    occupied, center = np.zeros((400, 400), bool), at(Pose(10.0, 10.0, 0.0))
+    occupied[190:210, 240:260] = True  # a pallet, 2 m ahead, that has gone
+    match, scan = MapMatch(0.5), hall(ORIGIN)[1]
+    match.map = OccupancyMap(occupied, 0.05, ORIGIN)
+    match.check(center, scan(np.full(360, inf)))
     assert not match.fault
     for _ in range(3):
-        match.check(at(ORIGIN), scan())
-    match.check(at(ORIGIN), scan(np.full(360, inf)))
+        match.check(center, scan())
+    match.check(center, scan(np.full(360, inf)))
     assert 'matches the map' in match.fault
+
+
+@pytest.mark.parametrize('yaw_rad, range_m, value, is_unseen', [
+    (0.0, 12.0, inf, True), (0.0, 12.0, 11.0, True), (pi, 12.0, inf, False),
+    (0.0, 1.5, inf, False), (0.0, 12.0, np.nan, False)])
+def test_a_wall_is_missed_only_by_beams_that_could_see_it(yaw_rad, range_m, value, is_unseen):
+    occupied = np.zeros((400, 400), bool)
+    occupied[:, 240] = True
+    ahead = Scan(np.full(360, value), -pi, 2.0 * pi / 360, range_m, 0.0, (-0.5 * pi, pi))
+    assert OccupancyMap(occupied, 0.05, ORIGIN).has_unseen_walls(
+        Pose(10.0, 10.0, yaw_rad), ahead) == is_unseen

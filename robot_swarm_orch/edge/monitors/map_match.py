@@ -7,7 +7,7 @@ A particle filter does not notice that its robot was carried away: it settles on
 wrong guesses, and reports a small spread. Only the scans show that.
 """
 
-from math import ceil
+from math import ceil, pi
 from typing import NamedTuple, Optional
 
 import numpy as np
@@ -20,6 +20,7 @@ TOLERANCE_M = 0.2
 # Beyond this range, a small error of the heading moves a return by more than the tolerance [m].
 _RANGE_M = 8.0
 _POINTS, _POINTS_MIN = 48, 12
+_WALLS_MIN = 0.25  # of the beams; a pallet that has gone since the map was made covers fewer
 _CELLS_MAX = 10  # searched to each side, however fine the map is
 _AGE_S = 1.0  # an older scan shows nothing, and stops the robot for that reason
 _SCANS = 3  # so many in a row decide
@@ -37,15 +38,32 @@ class OccupancyMap(NamedTuple):
         points = points[np.hypot(*points.T) <= _RANGE_M]
         if len(points) < _POINTS_MIN:
             return None
-        points = transformed(relative(self.origin, pose), points[::ceil(len(points) / _POINTS)])
         reach = min(_CELLS_MAX, ceil(TOLERANCE_M / self.resolution_m - 1e-3))
+        return float(self._is_near(pose, points[::ceil(len(points) / _POINTS)], reach).mean())
+
+    def has_unseen_walls(self, pose: Pose, scan: Scan) -> bool:
+        """Return whether many beams return nothing where the map has something in range."""
+        range_m = min(_RANGE_M, scan.range_max_m) - 2.0 * TOLERANCE_M
+        beams = np.arange(len(scan.ranges_m))[::ceil(len(scan.ranges_m) / _POINTS)]
+        angles = scan.angle_min_rad + scan.angle_step_rad * beams
+        first, width = scan.view or (0.0, 2.0 * pi)
+        is_in_view = (angles - first) % (2.0 * pi) <= width
+        angles = angles[is_in_view & (scan.ranges_m[beams] > _RANGE_M)]
+        steps_m = np.arange(0.0, range_m, max(0.5 * self.resolution_m, TOLERANCE_M / _CELLS_MAX))
+        rays = np.stack((np.cos(angles), np.sin(angles)), 1)[:, None] * steps_m[:, None]
+        hits = self._is_near(pose, rays.reshape(-1, 2), 0).reshape(rays.shape[:2]).any(axis=1)
+        return bool(hits.sum() > _WALLS_MIN * is_in_view.sum())
+
+    def _is_near(self, pose: Pose, points: np.ndarray, reach: int) -> np.ndarray:
+        """Return which points (base frame) have an occupied cell within `reach` cells."""
+        points = transformed(relative(self.origin, pose), points)
         cells = np.floor(points / self.resolution_m).astype(int)[..., None] + np.arange(
             -reach, reach + 1)
         limits = np.array(self.occupied.shape[::-1])[:, None]
         is_on_map, cells = (cells >= 0) & (cells < limits), np.clip(cells, 0, limits - 1)
         near = (self.occupied[cells[:, 1, :, None], cells[:, 0, None, :]]
                 & is_on_map[:, 1, :, None] & is_on_map[:, 0, None, :])
-        return float(near.any(axis=(1, 2)).mean())
+        return np.asarray(near.any(axis=(1, 2)))
 
 
 def points_of(scan: Scan) -> np.ndarray:
@@ -71,8 +89,11 @@ class MapMatch:
                 abs(body.taken_s - scan.taken_s) <= _AGE_S):
             return
         self._scan = scan
-        share = self.map.matching_share(pose_at(body, scan.taken_s), points_of(scan))
-        if share is None:  # an open floor neither shows a fault nor ends one
+        pose = pose_at(body, scan.taken_s)
+        share = self.map.matching_share(pose, points_of(scan))
+        if share is None and self.map.has_unseen_walls(pose, scan):
+            share = 0.0
+        if share is None:  # scan and map agree on an open floor, which is too little to end a fault
             self.fault = self.fault if self.misses else ''
         elif share >= self._share_min:
             self.fault, self.misses = '', 0
