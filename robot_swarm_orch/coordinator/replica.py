@@ -117,6 +117,7 @@ class Replica:
         self._alarm, self._alarm_s = None, -inf
         self._tick_at_s = None
         self._awake_s = None
+        self._saving_s = 0.0  # spent on the disk since `_awake_s`
         self._led_s = None  # when somebody was last known to lead, for measuring failover
 
     def _begin(self):
@@ -296,10 +297,11 @@ class Replica:
         elif now_s <= self._awake_s:
             return
         elif now_s - self._awake_s > self.config.election_min_s:
-            self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s')
+            self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s, and waited '
+                                f'{self._saving_s:.3f} s of that for the disk')
             self._tick_at_s = now_s
             self._follow_role(now_s)
-        self._awake_s = now_s
+        self._awake_s, self._saving_s = now_s, 0.0
 
     # The flow
 
@@ -362,7 +364,9 @@ class Replica:
         if ready.hard_state or ready.entries or ready.snapshot:
             started = self._parts.perf()
             self.store.save(ready.hard_state, ready.entries, ready.snapshot)
-            self._parts.observe('sync_s', self._parts.perf() - started)
+            took_s = self._parts.perf() - started
+            self._saving_s += took_s
+            self._parts.observe('sync_s', took_s)
         if ready.snapshot is not None:
             self.state = FleetState.restore(ready.snapshot.data)
             self._snapshots.restart(self.state)

@@ -56,6 +56,7 @@ from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.connection_checks import Line
 from robot_swarm_orch.plugins.host import PluginHost
 from robot_swarm_orch.raft import FileStore, FOUNDED
+from robot_swarm_orch.raft.core import HANDED_OVER
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site.versions import forget_drawings
@@ -362,7 +363,9 @@ class CoordinatorNode(Host):
         if leads != self._leads:
             self._leads = leads
             self._read_due_s = self.clock.now_s()  # a lease renews only robots that were heard
-            self._trail.leads(self._replica.led_since, self._replica.raft.term)
+            raft = self._replica.raft
+            lost = '' if leads or raft.last_step_down == HANDED_OVER else raft.last_step_down
+            self._trail.leads(self._replica.led_since, raft.term, lost)
             wire.grow(self._replica.state.keeper.node_count)
             if not leads:
                 self._withdraw_view()

@@ -23,6 +23,9 @@ from robot_swarm_orch.raft.messages import (
     NOOP, NORMAL, PreVote, PreVoteReply, Snapshot, SnapshotReply, TimeoutNow, Vote, VoteReply)
 from robot_swarm_orch.raft.outputs import ReadState, Ready, Role, Status
 
+HANDED_OVER = 'handed the lead over'
+"""The `last_step_down` of a leader that was replaced at its own request."""
+
 
 class Raft:
     """
@@ -414,7 +417,8 @@ class Raft:
     def become_follower(self, term, leader_id, reason):
         """Follow `leader_id` (or nobody yet) in `term`."""
         if self._leadership is not None:
-            self.last_step_down = reason
+            is_planned = self.is_handing_over and term > self.term
+            self.last_step_down = HANDED_OVER if is_planned else reason
             self._leadership.abandon()
             self._leadership = None
         if term != self.term:

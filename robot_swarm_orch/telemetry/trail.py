@@ -87,18 +87,20 @@ class CoordinatorTrail:
         """Note a log index that a leader, this one or another, is known to have applied."""
         self._logged_index = index
 
-    def leads(self, since_index: Optional[int], term: int) -> None:
+    def leads(self, since_index: Optional[int], term: int, lost: str = '') -> None:
         """
         Note that this coordinator began to lead, or (None) that it no longer does.
 
         since_index: log entry with which it began. What became of orders before that is told to
         the world again, but was in the log lines of the leader before, up to the index given
-        to `applied`. Later entries may have been committed only by this leader.
+        to `applied`. Later entries may have been committed only by this leader. lost: why it
+        lost a lead that it did not hand over.
         """
         self._since_index = since_index or 0
         if self._logged_index is not None:
             self._since_index = min(self._since_index, self._logged_index)
-        self._log.event('following' if since_index is None else 'leading', term=term)
+        self._log.event('following' if since_index is None else 'leading',
+                        WARNING if lost else INFO, term=term, **_reason(lost))
 
     def disk(self, refused: str, refuses: str, repaired: str) -> None:
         """Note that the log's disk began or ceased to refuse, not each look at it between."""

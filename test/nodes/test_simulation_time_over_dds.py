@@ -95,6 +95,7 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
         coordinator.send_signal(signal.SIGCONT)
     operator.command(Command.SPEED, float('inf'))
     operator.until(lambda: operator.is_done('first'), 'the order is not done')
+    operator.fleet.until_said('coordinator_c1', 'following', 'reason=stalled for')
 
 
 @pytest.mark.extended

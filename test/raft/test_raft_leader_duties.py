@@ -9,7 +9,8 @@ from raft_rig import (
     accept, chunk, drain, entries, leading, lone_raft, MEMBERS, state_at, VOTERS)
 from robot_swarm_orch.raft import (
     Append, AppendReply, HardState, InstallSnapshot, NOOP, NORMAL, NotLeader, Raft, RaftConfig,
-    RaftLog, RaftMisuse, ReadState, Snapshot, SnapshotReply, TimeoutNow)
+    RaftLog, RaftMisuse, ReadState, Snapshot, SnapshotReply, TimeoutNow, Vote)
+from robot_swarm_orch.raft.core import HANDED_OVER
 
 
 # Reads
@@ -76,6 +77,8 @@ def test_leadership_is_handed_over_once_the_follower_has_the_whole_log():
     assert refusal.value.leader_id == 'c2'
     accept(raft, 'c2', 2)
     assert TimeoutNow('c2', 'c1', raft.term) in drain(raft)[0]
+    raft.step(Vote('c1', 'c2', raft.term + 1, 2, raft.term, True))
+    assert raft.last_step_down == HANDED_OVER
 
 
 def test_a_hand_over_that_does_not_happen_is_given_up():
