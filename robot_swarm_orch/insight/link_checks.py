@@ -95,9 +95,9 @@ def links(facts: Facts) -> List[Finding]:
         more = f' (and {listed(row.robot for row in others)})' if others else ''
         found.append(Finding(Level.ERROR, f'{first.robot} is offline: {why}{more}',
                              remedy_for(picture, why, who=first.robot)))
-    found += [Finding(Level.ERROR, f'{row.robot} has heard no relay for {row.silent_s:.0f} s',
+    found += [Finding(Level.ERROR, f'{row.robot} has had no link for {row.silent_s:.0f} s',
                       'see the findings on relays; it reconnects by itself')
-              for row in rows if facts.is_on_robot and not row.is_up]
+              for row in rows if not (row.is_up or row.address)]
     if poor := [row for row in rows if row.is_poor]:
         found.append(Finding(
             Level.WARN, f'{counted(len(poor), "poor link")}, with up to '

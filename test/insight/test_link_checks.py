@@ -80,6 +80,13 @@ def test_a_dead_relay_and_the_last_one_are_warnings():
     assert 'only one relay is running' in last.text and dead.level == last.level == Level.WARN
 
 
+def test_a_link_that_no_running_relay_knows_is_a_fault():
+    last_heard = own()._replace(relays={}, silent_s=40.0)
+    seen = picture(lost=('r1',), silent_s={'r1': 40.0}, links=seen_as(r1=last_heard))
+    finding, = doctor.links(doctor.Facts(machine(), seen))
+    assert finding.level == Level.ERROR and 'no link for 40 s' in finding.text
+
+
 @pytest.mark.parametrize('state, remedy', [
     (UP, ''), (CLOSED, 'the network works'), (SILENT, 'Wi-Fi coverage'),
     (LinkState.NO_LEADER, 'receives no leases')])

@@ -147,6 +147,7 @@ def test_an_order_goes_on_when_the_relay_in_use_dies(fleet):
                     signal.SIGKILL)
     watcher.carry_out(order)
     fleet.floor.until_said(robot, f'{used}: the network works, but no relay listens')
+    assert 'connected to the fleet through the relay' in fleet.floor.said(robot)
     counters = json.loads(fleet.value(robot, 'metrics'))['counters']
     assert not counters.get(f'stops.{Reason.LEASE.name}')
     assert not [name for name in counters if name.endswith(('forged', 'unsigned'))]

@@ -8,7 +8,7 @@ from typing import Callable, Dict, Optional
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.link.quality import ROBOT_KEY
+from robot_swarm_orch.link.quality import LinkState, ROBOT_KEY
 from robot_swarm_orch.link.settings import LinkParams
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.keys import link_keys
@@ -27,6 +27,7 @@ class LinkedHost(RobotHost):
     """A host whose one robot may reach the fleet over a link."""
 
     _link: Optional[RobotLink] = None
+    _was_connected = False
 
     def _declare_link(self) -> None:
         """Declare and check the parameters, once the robots are known; raises ConfigError."""
@@ -62,13 +63,17 @@ class LinkedHost(RobotHost):
                 raise InvariantError('the thread of the link has ended, see above')
 
     def gather(self) -> None:
-        """Add the quality of the link."""
+        """Add the quality of the link, and log when it comes up."""
         super().gather()
         if self._link is not None:
             status = self._link.status()
             self.metrics.set('link_loss', status.loss)
             self.metrics.set('link_round_trip_s', status.round_trip_s)
             self.metrics.set('link_gaps', status.gap_count)
+            is_connected = status.relays[status.relay] == LinkState.CONNECTED
+            if is_connected and not self._was_connected:
+                self.get_logger().info(f'connected to the fleet through the relay {status.relay}')
+            self._was_connected = is_connected
 
     def words(self) -> Dict[str, str]:
         """Return the status of the link."""
