@@ -125,8 +125,9 @@ class DiffDrive:
 
     def step(self, now_s, passed_s=STEP_S):
         """Move on to a time; yield (topic, message) of the drivers."""
-        for part in (0.75, 0.5, 0.25, 0.0):
-            self._move(now_s - (part + 0.125) * passed_s, 0.25 * passed_s)
+        parts = 4 * max(1, round(passed_s / STEP_S))  # a late step is no noisier than others
+        for left in reversed(range(parts)):
+            self._move(now_s - (left + 0.5) * passed_s / parts, passed_s / parts)
         self._steps += 1
         stamp = stamp_of(now_s + self.hardware.clock_offset_s)
         yield 'odom', self._odometry(stamp)

@@ -69,6 +69,15 @@ def test_a_robot_that_was_carried_away_is_lost_until_its_scan_fits_again(origin)
     assert faults == [False, False, False, True, False]
 
 
+@pytest.mark.parametrize('drift, turn_rad, is_lost', [
+    (0.0, 0.12, True), (0.12, 0.12, False), (0.12, -0.12, False), (0.12, 0.4, True)])
+def test_a_heading_error_is_allowed_as_far_as_the_error_bound_covers_it(drift, turn_rad, is_lost):
+    match = MapMatch(0.9, drift)
+    match.map, scan = hall(ORIGIN)
+    match.check(at(Pose(4.0, 3.0, turn_rad)), scan())
+    assert bool(match.fault) == is_lost
+
+
 def test_a_robot_that_sees_an_open_floor_where_the_map_has_walls_does_not_start():
     match = MapMatch(0.5)
     match.map, scan = hall(ORIGIN)

@@ -11,7 +11,7 @@ from math import ceil, pi
 from typing import NamedTuple, Optional
 
 import numpy as np
-from robot_swarm_orch.edge.poses import pose_at, relative, transformed
+from robot_swarm_orch.edge.poses import compose, pose_at, relative, transformed
 from robot_swarm_orch.types import Odometry, Pose, Scan
 
 TOLERANCE_M = 0.2
@@ -76,8 +76,13 @@ def points_of(scan: Scan) -> np.ndarray:
 class MapMatch:
     """Watches one robot. `fault` is why its pose cannot be trusted, '' if it can."""
 
-    def __init__(self, share_min: float):
-        """Distrust the pose until there is a map, and a scan has been compared with it."""
+    def __init__(self, share_min: float, drift: float = 0.0):
+        """
+        Distrust the pose until there is a map, and a scan has been compared with it.
+
+        drift: what the error bound adds per meter. That covers a heading error of as many radians.
+        """
+        self._turns_rad = [share * drift for share in (0.5, -0.5, 1.0, -1.0)] if drift else []
         self.map: Optional[OccupancyMap] = None
         self.fault = 'map_match_min is set, but no map and scan have been compared yet'
         self._share_min, self.misses = share_min, 0
@@ -89,10 +94,7 @@ class MapMatch:
                 abs(body.taken_s - scan.taken_s) <= _AGE_S):
             return
         self._scan = scan
-        pose = pose_at(body, scan.taken_s)
-        share = self.map.matching_share(pose, points_of(scan))
-        if share is None and self.map.has_unseen_walls(pose, scan):
-            share = 0.0
+        share = self._share(self.map, pose_at(body, scan.taken_s), scan)
         if share is None:  # scan and map agree on an open floor, which is too little to end a fault
             self.fault = self.fault if self.misses else ''
         elif share >= self._share_min:
@@ -102,3 +104,14 @@ class MapMatch:
             if self.fault or self.misses >= _SCANS:
                 self.fault = (f'only {share:.0%} of its scan matches the map, and map_match_min '
                               f'is {self._share_min:.0%}: set its initial pose, or update the map')
+
+    def _share(self, grid: OccupancyMap, pose: Pose, scan: Scan) -> Optional[float]:
+        """Return the share that matches, at a heading within the allowed error."""
+        points = points_of(scan)
+        share = grid.matching_share(pose, points)
+        if share is None:
+            return 0.0 if grid.has_unseen_walls(pose, scan) else None
+        for turn_rad in self._turns_rad if share < self._share_min else ():
+            turned = compose(pose, Pose(0.0, 0.0, turn_rad))
+            share = max(share, grid.matching_share(turned, points) or 0.0)
+        return share
