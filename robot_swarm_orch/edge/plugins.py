@@ -35,6 +35,9 @@ class MotionDriver(Protocol):
     Some robots cannot be stopped before the end of a commanded route, because their controller
     continues when messages stop. Their driver has an attribute `committed`: the nodes of that
     route, starting with the one passed last. They stay reserved until the robot has left them.
+
+    A driver that cannot move the robot may say why, and what to do, in an attribute `fault`. That
+    text is logged and shown in the diagnostics for as long as it is not empty.
     """
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:

@@ -62,6 +62,25 @@ def test_a_path_that_was_given_up_is_said_again_after_a_pause():
     assert guide.guide(1.0 + AGAIN_S, at(), base(2), 1.0).path
 
 
+def test_a_controller_that_falls_silent_gets_its_path_and_limit_again_until_it_answers():
+    guide, sent_s = ControllerPath(2.0), []
+    for now_s in range(100, 120):
+        if now_s < 105 or now_s > 113:
+            guide.note_velocity(now_s)
+        update = guide.guide(now_s, at(), base(2), 1.0)
+        sent_s += [now_s] * bool(update.path and update.limit_mps)
+        if now_s == 113:
+            assert guide.silent_s(now_s) == 9
+    assert sent_s == [100, 107, 110, 113]
+
+
+def test_a_controller_without_a_path_is_not_silent():
+    guide = ControllerPath(2.0)
+    assert guide.silent_s(50.0) == 0.0
+    guide.guide(60.0, at(), base(2), 1.0)
+    assert guide.silent_s(61.0) == 1.0
+
+
 @SETTINGS
 @given(st.lists(st.tuples(st.integers(1, 5), st.floats(0.0, 2.0), st.booleans()), max_size=20))
 def test_no_path_leads_beyond_what_is_held(steps):

@@ -5,7 +5,7 @@
 from collections import Counter
 from functools import partial
 from itertools import cycle
-from math import atan2, cos, pi, radians, sin
+from math import atan2, cos, dist, pi, radians, sin
 import os
 from pathlib import Path
 import signal
@@ -182,6 +182,14 @@ class Nav2Fleet(Fleet):
         statuses = (self.watcher.statuses[one][-1] for one in order_ids
                     if one in self.watcher.statuses)
         return [status for status in statuses if status.state in ENDED]
+
+    def open_orders(self):
+        """Return the ids of the orders that have not ended, oldest first."""
+        return [order.order_id for order in self._orders if not self.ended([order.order_id])]
+
+    def is_docked(self, robot):
+        """Return whether a robot truly stands at a dock."""
+        return any(dist(self.true[robot][:2], docked_pose(place)[:2]) < 0.12 for place in DOCKS)
 
     def kidnap(self, robot, x, y, yaw):
         """Carry a robot to a pose, without telling its localizer."""

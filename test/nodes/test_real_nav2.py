@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Robots with Nav2's own AMCL, map server, controller server and docking server."""
 
+from functools import partial
 from math import dist
+import signal
 
 import pytest
 import yaml
@@ -23,9 +25,10 @@ def started(fleet, perfect=False, **parameters):
     return fleet
 
 
-def finish(fleet, orders, patience_s=300.0):
+def finish(fleet, orders, allowed=OrderState.DONE, patience_s=300.0):
     fleet.wait(lambda: len(fleet.ended(orders)) == len(orders), 'the orders end', patience_s)
-    assert [one for one in fleet.ended(orders) if one.state != OrderState.DONE] == []
+    assert [one for one in fleet.ended(orders)
+            if one.state not in (OrderState.DONE, allowed)] == []
     assert fleet.outside_m <= 0.0
 
 
@@ -41,11 +44,12 @@ def test_the_check_measures_a_robot_under_amcl(tmp_path):
     assert 3.0 * found['localisation_error_m'] < found['pose_spread_max_m']
 
 
+@pytest.mark.parametrize('count', [2, pytest.param(50, marks=pytest.mark.slow)])
 @pytest.mark.parametrize('driver', ['cmd_vel', 'nav2'])
-def test_two_robots_carry_loads_between_all_docks(tmp_path, driver):
+def test_two_robots_carry_loads_between_all_docks(tmp_path, driver, count):
     with Nav2Fleet(tmp_path, ('r101', 'r102')) as fleet:
-        finish(fleet, started(fleet, driver=driver).submit(2))
-        assert not fleet.stops[Reason.POSE]
+        finish(fleet, started(fleet, driver=driver).submit(count), patience_s=240.0 + 30.0 * count)
+        assert fleet.stops[Reason.POSE] <= count // 10
 
 
 @pytest.mark.parametrize('offset', [(1.0, 1.0, 0.0), (0.0, 0.0, 0.4), (8.0, 2.0, 0.0)])
@@ -79,6 +83,20 @@ def stop_briefly(fleet):
         fleet.wait_s(1.0)
 
 
+def pause_the_coordinator(fleet):
+    coordinator, reports = fleet.processes['coordinator_c1'], fleet.watcher.reports
+    coordinator.send_signal(signal.SIGSTOP)
+    fleet.wait(lambda: reports['r101'].safety == Reason.LEASE, 'the lease ends')
+    fleet.wait_s(2.0)
+    coordinator.send_signal(signal.SIGCONT)
+
+
+def cancel(fleet):
+    for order in fleet.open_orders()[:1]:
+        code, said = fleet.swarm('cancel', order)
+        assert code == 0 or fleet.ended([order]), said
+
+
 def restart(server):
     def run(fleet):
         fleet.restart_server('r101', server)
@@ -89,15 +107,43 @@ def restart(server):
     return run
 
 
-TROUBLES = {'stop': stop_briefly, **{server: restart(server) for server in SERVERS}}
+TROUBLES = {'stop': stop_briefly, 'lease_gap': pause_the_coordinator, 'cancel': cancel,
+            **{server: restart(server) for server in SERVERS}}
+# A phase, and how long after its start the trouble comes [s].
+MOMENTS = [('driving', 1.0), ('docking', 0.2), ('undocking', 0.2), ('driving', 3.0),
+           ('docking', 1.5), ('undocking', 1.5), ('docking', 2.5), ('undocking', 2.5),
+           ('driving', 0.2), ('docking', 3.5)]
+
+
+def phase(fleet):
+    report = fleet.watcher.reports['r101']
+    if report.safety == Reason.PAYLOAD:
+        return 'undocking' if fleet.is_docked('r101') else 'docking'
+    return 'driving' if report.speed_mps > 0.3 else ''
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize('trouble', TROUBLES)
 def test_orders_end_though_they_are_interrupted_at_ten_moments(tmp_path, trouble):
     with Nav2Fleet(tmp_path) as fleet:
-        orders = started(fleet, driver='nav2').submit(2)
-        for _ in range(10):
-            fleet.wait_s(9.0)
+        orders = started(fleet, driver='nav2').submit(1)
+
+        def is_in(wanted):
+            if not fleet.open_orders():
+                orders.extend(fleet.submit(1))
+            return phase(fleet) == wanted
+        for wanted, delay_s in MOMENTS:
+            fleet.wait(partial(is_in, wanted), f'the robot is {wanted}', 90.0)
+            fleet.wait_s(delay_s)
             TROUBLES[trouble](fleet)
+        finish(fleet, orders, OrderState.CANCELLED if trouble == 'cancel' else OrderState.DONE)
+
+
+def test_a_robot_says_that_its_controller_server_is_gone_and_goes_on_when_it_is_back(tmp_path):
+    with Nav2Fleet(tmp_path) as fleet:
+        orders = started(fleet, driver='nav2').submit(1)
+        fleet.wait(lambda: phase(fleet) == 'driving', 'it drives')
+        fleet.end('controller_server_r101', signal.SIGKILL)
+        fleet.until_said('edge_r101', 'controller server publishes no velocities')
+        fleet.start_server('r101', 'controller_server')
         finish(fleet, orders)

@@ -5,7 +5,8 @@ The path given to a third-party controller: the straight part of the reserved ro
 
 Such a controller cuts corners, which would leave the nodes held. So a path ends at the first bend,
 facing the way that goes on from there, and the next one begins when the robot has arrived. A path
-is handed over once, and again when the controller gave up or says that it arrived too early.
+is handed over once, and again when the controller gave up, says that it arrived too early, or
+falls silent: one that was restarted has forgotten its goal, and sends no result for it.
 """
 
 from math import inf
@@ -36,8 +37,10 @@ class PathUpdate(NamedTuple):
 class ControllerPath:
     """Guides one controller."""
 
-    def __init__(self) -> None:
-        """Know of a controller that stands."""
+    def __init__(self, patience_s: float = inf) -> None:
+        """Know of a controller that stands; its path is lost after `patience_s` of silence."""
+        self._patience_s = patience_s
+        self._sent_s = self._silent_since_s = -inf
         self._from = -1
         self._to: Tuple[int, ...] = ()  # the nodes that the path leads to; () if there is none
         self._ended_s = inf
@@ -47,6 +50,14 @@ class ControllerPath:
         """Note that the controller has ended its path, there or not."""
         self._ended_s = now_s
 
+    def note_velocity(self, now_s: float) -> None:
+        """Note that the controller has published a velocity."""
+        self._silent_since_s = now_s
+
+    def silent_s(self, now_s: float) -> float:
+        """Return for how long the controller has had a path without publishing a velocity."""
+        return now_s - self._silent_since_s if self._to else 0.0
+
     def guide(self, now_s: float, body: Odometry, base: Base, limit_mps: float) -> PathUpdate:
         """Return what to say in this tick."""
         edges = straight_of(base) if limit_mps > 0.0 else ()
@@ -54,9 +65,14 @@ class ControllerPath:
             stops, self._to, self._ended_s = bool(self._to), (), inf
             return PathUpdate(stop=stops)
         ends = tuple(edge.b for edge in edges)
+        if not self._to:
+            self._silent_since_s = now_s
+        is_lost = min(self.silent_s(now_s), now_s - self._sent_s) > self._patience_s
+        if is_lost:
+            self._limit_mps = -1.0
         if (not self._to or self._to[-1] != ends[-1] or edges[0].a not in (self._from, *self._to)
-                or now_s - self._ended_s >= AGAIN_S):
-            path = path_of(body.pose, base, edges)
+                or now_s - self._ended_s >= AGAIN_S or is_lost):
+            path, self._sent_s = path_of(body.pose, base, edges), now_s
             self._to, self._from, self._ended_s = ends, edges[0].a, inf
         else:
             path = None

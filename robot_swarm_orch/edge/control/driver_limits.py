@@ -17,12 +17,16 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.plugins import MotionDriver, TURNING_MPS
 from robot_swarm_orch.edge.safety import clamp, limit_yaw
+from robot_swarm_orch.edge.track.nearest_node import STRAY_MPS
 from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Motion, Nodes, Odometry, Pose, Safety, STANDSTILL
 
 _NO_WAY = Base(-1, (), None, 0.0)
 _ALIGNED_RAD = 0.015  # below the smallest tolerance of a heading
+# Beside its lane a robot may only creep, and a driver that asks for more would be stopped again at
+# every start. It is slowed down once it has used this share of the tolerance.
+_OFF_CENTER, _OFF_CENTER_MPS = 0.5, 0.9 * STRAY_MPS
 
 
 class DriverLimits:
@@ -70,6 +74,8 @@ class DriverLimits:
         if base is not None:
             limit_mps = min(limit_mps, base.speed_mps(
                 self._body.pose.x_m, self._body.pose.y_m, self._config.brake_mps2))
+            if self.uses_cmd_vel and self._is_off_center(base):
+                limit_mps = min(limit_mps, _OFF_CENTER_MPS)
         if not safety.stopped and self._turns(body, base):
             limit_mps = max(limit_mps, TURNING_MPS)
         wanted = self._driver.drive(self._body, _NO_WAY if base is None else base, limit_mps)
@@ -77,13 +83,19 @@ class DriverLimits:
             return STANDSTILL
         if wanted.speed_mps < 0.0:  # backwards there is no base
             wanted = Motion(0.0, wanted.yaw_rate_radps)
-        if limit_mps < safety.speed_limit_mps:  # the lane's speed limit
+        if limit_mps < safety.speed_limit_mps:
             safety = replace(safety, speed_limit_mps=limit_mps)
         return clamp(limit_yaw(wanted, self._config.yaw_rate_radps), safety)
 
     def stand(self) -> None:
         """Tell the driver to stop and stand, wherever the robot is."""
         self._driver.drive(self._body, _NO_WAY, 0.0)
+
+    def _is_off_center(self, base: Base) -> bool:
+        pose = self._body.pose
+        tolerance_m = self._config.position_error_m - self._body.pose_error_m
+        return bool(base.edges) and (
+            abs(base.edges[0].left_m(pose.x_m, pose.y_m)) > _OFF_CENTER * tolerance_m)
 
     def _turns(self, body: Optional[Odometry], base: Optional[Base]) -> bool:
         """Return whether the robot faces elsewhere than its way leads, or its place asks."""

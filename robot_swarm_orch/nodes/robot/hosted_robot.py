@@ -98,7 +98,8 @@ class HostedRobot(FleetRobot):
         self._manual_in = inbox(topics.MANUAL)
         self._poses_in = self._localiser = self._match = None
         if options.map_match_min:
-            self._map_in, self._match = inbox(topics.ROBOT_MAP), MapMatch(options.map_match_min)
+            self._map_in = inbox(topics.ROBOT_MAP)
+            self._match = MapMatch(options.map_match_min, options.odom_drift)
         stamped = options.cmd_vel_stamped
         self._motion = MotionWriter(self._header if stamped else None)
         self._cmd_vel = None
@@ -221,6 +222,8 @@ class HostedRobot(FleetRobot):
             found.append((2, f'{self.robot} is stopped: {self.rivals.word}'))
         if self._match is not None and self._match.fault and self._match.misses:
             found.append((2, f'{self.robot} is stopped: {self._match.fault}'))
+        if fault := getattr(self.agent.driver, 'fault', ''):
+            found.append((2, f'{self.robot} is stopped: {fault}'))
         if self.camera is not None and (fault := camera_fault(
                 self.inputs and self.inputs.sight, self.program.control_s, self.agent.config)):
             found.append((1, f'{self.robot}: its {SafetyDetail.CAMERA_BLIND(fault=fault)}'))

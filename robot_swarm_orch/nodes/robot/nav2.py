@@ -29,6 +29,8 @@ from robot_swarm_orch.types import Motion, Odometry, STANDSTILL
 from robot_swarm_orch.util.missing_packages import importing
 
 _WARN_EVERY_S = 5.0
+# After this much silence the path is sent again, and after that much a person is told [s].
+_LOST_S, _FAULT_S = 2.0, 5.0
 
 
 class Nav2Driver:
@@ -41,7 +43,7 @@ class Nav2Driver:
             self._action = import_module('nav2_msgs.action').FollowPath
             self._limit = import_module('nav2_msgs.msg').SpeedLimit
         of_robot = '' if node.get_namespace() == f'/{robot}' else f'/{robot}/'
-        self._node, self._config, self._guide = node, config, ControllerPath()
+        self._node, self._config, self._guide = node, config, ControllerPath(_LOST_S)
         self._frame = node.get_parameter('map_frame').value
         stamped = node.get_parameter('cmd_vel_stamped').value
         self._ids = goal_ids(
@@ -76,6 +78,14 @@ class Nav2Driver:
         share = speed_limit_mps / wanted.speed_mps
         return Motion(speed_limit_mps, share * wanted.yaw_rate_radps)
 
+    @property
+    def fault(self) -> str:
+        """Return why the robot stands although it may drive; '' if Nav2 is not to blame."""
+        if self._guide.silent_s(monotonic()) < _FAULT_S:
+            return ''
+        return ("Nav2's controller server publishes no velocities: start and activate it in the "
+                "robot's namespace, and remap its cmd_vel to cmd_vel_nav")
+
     def progress(self, body: Odometry, base: Base) -> Progress:
         """Return how far the robot is along the base."""
         return base.progress(body, self._config.arrive_m)
@@ -84,6 +94,7 @@ class Nav2Driver:
         """Take in what the controller wants."""
         try:
             self._wanted, self._heard_s = read_motion(msg), monotonic()
+            self._guide.note_velocity(self._heard_s)
         except WireError as error:
             self._wanted = STANDSTILL
             self._warn(f'invalid velocity command from Nav2: {error}')
