@@ -8,17 +8,22 @@ from typing import Any, Optional
 from uuid import uuid4
 
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter
 from robot_swarm_orch.types import Order, OrderKind
+from robot_swarm_orch.viz.labels import text_width_m
+from robot_swarm_orch.viz.overview import Overview
+from robot_swarm_orch.viz.roadmap import name_gap_m
 from robot_swarm_orch.viz.shapes import Drawing, INK, text
 
 REACH_M = 5.0  # from the click to the place
 ANSWER_S = 5.0  # an order is repeated for so long
+_TEXT_Z_M = 1.5
 
 
 class GoalTool:
-    """Submits an order for each goal, and shows its state where the user clicked."""
+    """Submits an order for each goal, and shows its state at the place."""
 
     def __init__(self, host: Any, node: Any, robot: str, header: Any):
         """Open the topics on a node of the viz process `host`; `header` names the map frame."""
@@ -30,7 +35,8 @@ class GoalTool:
         self._status_in: Any = None
         self._order: Optional[Order] = None
         self._repeat_until_s: Optional[float] = None
-        self._at = (0.0, 0.0, 1.5)
+        self._overview = Overview(host.site.bounds)
+        self._at = (0.0, 0.0)
 
     def step(self) -> None:
         """Read a new goal, repeat its order until it is confirmed, and show its state."""
@@ -42,8 +48,10 @@ class GoalTool:
                 status = wire.hear(wire.read_status, msg)
                 if status is not None:
                     self._repeat_until_s = None
+                    has_reason = status.reason and (  # the user knows why this robot was chosen
+                        OrderReason.read(status.reason).code != OrderReason.NAMED_ROBOT)
                     self._show(f'{self._robot} to {self._order.drop}: {status.state.name.lower()}'
-                               + (f' ({words_of(status.reason)})' if status.reason else ''))
+                               + (f' ({words_of(status.reason)})' if has_reason else ''))
         if self._order is None or self._repeat_until_s is None:
             return
         if time.monotonic() < self._repeat_until_s:
@@ -56,7 +64,7 @@ class GoalTool:
     def _submit(self, goal: Any) -> None:
         """Make the order of a goal, or show why it is rejected."""
         site, point = self._host.site, (goal.pose.position.x, goal.pose.position.y)
-        self._order, self._at = None, (*point, 1.5)
+        self._order, self._at = None, point
         gap_m, place = min(((dist(point, site.xy[place.node]), name)
                             for name, place in site.places.items()), default=(float('inf'), ''))
         if self._host.shared.fleet_keys:
@@ -69,6 +77,9 @@ class GoalTool:
             if self._order_out is None:
                 self._order_out = self._host.endpoints.outlet(self._node, topics.ORDER)
                 self._status_in = self._host.endpoints.inbox(self._node, topics.TASK_STATUS)
+            x, y = site.xy[site.places[place].node].tolist()
+            self._at = (x, y + name_gap_m(site, site.places[place].kind)  # above the place's name
+                        + 1.2 * self._overview.name_m + 0.5 * self._overview.notice_m)
             self._order = Order(f'rviz-{uuid4().hex[:12]}', '', OrderKind.GO, '', place,
                                 robot=self._robot, client='rviz')
             self._repeat_until_s = time.monotonic() + ANSWER_S
@@ -77,5 +88,7 @@ class GoalTool:
         """Log a line and draw it for some seconds."""
         self._host.get_logger().info(words)
         self._host.wire.set_time(self._host.ros_ns())
+        height_m = self._overview.notice_m
+        at = (*self._overview.within_view(self._at, text_width_m(words, height_m)), _TEXT_Z_M)
         self._markers_out.send(MarkerWriter(self._header, 15.0).write(
-            Drawing((text('goal', 0, words, 0.9, INK, self._at),))))
+            Drawing((text('goal', 0, words, height_m, INK, at),))))

@@ -21,15 +21,17 @@ class Alarm:
     severe: bool
 
 
-def alarm_of(report: Report, lost: bool, silent_s: float, same_site: bool) -> Optional[Alarm]:
+def alarm_of(report: Report, lost: bool, silent_s: float, same_site: bool,
+             fleet_stopped: bool = False) -> Optional[Alarm]:
     """
     Return what is wrong with a robot, the worst first; None when all is well.
 
     lost: whether the leader lists the robot as lost. silent_s: time since its last report.
-    same_site: whether it drives on our roadmap.
+    same_site: whether it drives on our roadmap. fleet_stopped: whether the banner shows an
+    emergency stop, which is then not repeated above every robot.
     """
     if report.emergency_stop:
-        return Alarm(OF_REASON[Reason.EMERGENCY].marker, True)
+        return Alarm('' if fleet_stopped else OF_REASON[Reason.EMERGENCY].marker, True)
     if report.mode == Mode.LOST:
         return Alarm('LOST: NO POSE', True)
     if lost:

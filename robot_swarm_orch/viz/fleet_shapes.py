@@ -7,14 +7,15 @@ from functools import lru_cache
 from math import ceil
 from typing import Dict, List, Tuple
 
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.viz.labels import box_of, LabelSpace, text_width_m
+from robot_swarm_orch.viz.overview import Overview
 from robot_swarm_orch.viz.paths import Paths
+from robot_swarm_orch.viz.roadmap import place_names
 from robot_swarm_orch.viz.shapes import (
-    BLOCKED, INK, Kind, line, SEVERE, Shape, text, ZONE)
+    BLOCKED, INK, Kind, line, Point, SEVERE, Shape, text, ZONE, ZONE_TEXT)
 
 ZONE_Z_M, BLOCKED_Z_M, TEXT_Z_M = 0.02, 0.11, 1.0
-HEADLINE_M = 1.8  # height of the capitals of the banner, where the site is wide enough
-LETTER = 0.85  # width of a letter, as a part of the height of a capital
 MOVING_MPS = 0.02
 LEADER_SILENT_S = 1.0  # a leader's lease is heard 20 times a second
 NAMED_MAX = 5
@@ -28,9 +29,8 @@ class FleetArtist:
         """Know the site; zones do not change."""
         self._site, self._paths = site, paths
         self._zones = line('zone', 0, Kind.LINE_LIST, 0.08, ZONE, zone_borders(site))
-        self._zone_tops = [zone_top(site, x, y) for x, y in site.zones().tolist()]
-        x0, _, x1, y1 = site.bounds
-        self._middle_m, self._wide_m, self._top_m = 0.5 * (x0 + x1), x1 - x0, y1
+        self._overview = Overview(site.bounds)
+        self._zone_labels = zone_label_points(site, self._overview)
         # What has not changed is the same object as before, so its marker is not written anew.
         self._text = lru_cache(maxsize=2 * (site.zone_count + 2))(text)
         self._blocked = lru_cache(maxsize=1)(self._crosses)
@@ -41,8 +41,9 @@ class FleetArtist:
         counts = Counter(self._site.zone_of(track.report.pose.x_m, track.report.pose.y_m)
                          for track in tracks.values())
         for zone, count in counts.items():
-            found.append(self._text('zone_text', zone, f'zone {zone}: {count}', 0.9,
-                                    (*ZONE[:3], 0.9), self._zone_tops[zone]))
+            if zone in self._zone_labels:
+                found.append(self._text('zone_text', zone, f'zone {zone}: {count}',
+                                        self._overview.name_m, ZONE_TEXT, self._zone_labels[zone]))
         view = words.view
         if view is not None and view.site_hash == self._site.hash:
             found += self._blocked(view.blocked[:BLOCKED_MAX], view.blocked_edges[:BLOCKED_MAX])
@@ -54,10 +55,11 @@ class FleetArtist:
         return found
 
     def _headline(self, row, words, color) -> Shape:
-        """Return a line of words above the site, no wider than the site."""
-        height_m = min(HEADLINE_M, self._wide_m / (LETTER * len(words)))
+        """Return a line of words above the site, no wider than the view."""
+        overview = self._overview
+        height_m = min(overview.banner_m, overview.width_m / text_width_m(words, 1.0))
         return self._text('fleet', row, words, height_m, color,
-                          (self._middle_m, self._top_m + (1.0 + 1.6 * row) * HEADLINE_M, TEXT_Z_M))
+                          (*overview.banner_at(row), TEXT_Z_M))
 
     def _crosses(self, nodes, edges) -> List[Shape]:
         """Return a cross on every node that nobody may enter, and on the middle of each street."""
@@ -76,8 +78,9 @@ class FleetArtist:
             found += (
                 Shape('held_twice', node, Kind.CYLINDER, (2.0, 2.0, 0.02), (*SEVERE[:3], 0.5),
                       (x, y, BLOCKED_Z_M)),
-                text('held_twice_text', node, f'RESERVED TWICE: {pair[0]}, {pair[1]}', 0.9, SEVERE,
-                     (x, y + 1.6, TEXT_Z_M)))
+                text('held_twice_text', node, f'RESERVED TWICE: {pair[0]}, {pair[1]}',
+                     self._overview.notice_m, SEVERE,
+                     (x, y + 1.0 + 0.7 * self._overview.notice_m, TEXT_Z_M)))
         return found
 
 
@@ -97,11 +100,28 @@ def _steps(low, high, step):
     return [low + index * step for index in range(ceil((high - low) / step))]
 
 
-def zone_top(site: Site, x: float, y: float):
-    """Return where a zone's text stands, of a zone around (x, y): the last ones are cut off."""
-    half_m = 0.5 * site.zone_size_m
-    right_m, top_m = min(x + half_m, site.bounds[2]), min(y + half_m, site.bounds[3])
-    return min(0.5 * (x - half_m + right_m), right_m - 4.0), top_m - 1.0, TEXT_Z_M
+def zone_label_points(site: Site, overview: Overview) -> Dict[int, Point]:
+    """
+    Return where each zone's count stands: in a corner where it covers no place name.
+
+    A zone without such a corner has none. Nor has a site's only zone: the banner has its count.
+    """
+    if site.zone_count == 1:
+        return {}
+    kinds = tuple(PlaceKind) if overview.is_close else (PlaceKind.STATION,)
+    space = LabelSpace(box_of(name) for kind in kinds for name in place_names(site, kind))
+    half_m, height_m, points = 0.5 * site.zone_size_m, overview.name_m, {}
+    for zone, (x, y) in enumerate(site.zones().tolist()):
+        longest = f'zone {zone}: 000'
+        inset_x_m, inset_y_m = 0.5 * text_width_m(longest, height_m), 0.7 * height_m
+        left, right = x - half_m + inset_x_m, min(x + half_m, site.bounds[2]) - inset_x_m
+        bottom, top = y - half_m + inset_y_m, min(y + half_m, site.bounds[3]) - inset_y_m
+        label = space.place([
+            text('zone_text', zone, longest, height_m, ZONE_TEXT, (at_x, at_y, TEXT_Z_M))
+            for at_y in (top, bottom) for at_x in (min(left, right), right)])
+        if label is not None:
+            points[zone] = label.at
+    return points
 
 
 def banner(site_name: str, view, robots: int, moving: int) -> str:

@@ -7,6 +7,7 @@ from typing import Callable, List, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Mode, Nodes, Pose, Report
+from robot_swarm_orch.viz.overview import Overview
 from robot_swarm_orch.viz.paths import Paths
 from robot_swarm_orch.viz.robot_shapes import NODES_MAX
 from robot_swarm_orch.viz.shapes import (
@@ -17,7 +18,6 @@ AREA: Color = (0.66, 0.86, 0.70, 1.0)
 ROUTE: Color = (0.05, 0.55, 0.25, 1.0)
 AREA_Z_M, ROUTE_Z_M, ROUTE_WIDTH_M = 0.01, 0.11, 0.14
 _FLAT_M = 0.01
-_TEXT_M = 0.35
 
 
 class Detected(NamedTuple):
@@ -37,6 +37,7 @@ class Focus:
     def __init__(self, site: Site, route: Optional[Callable[[int, float, int], Nodes]]):
         """Know the site, and how to find a route beyond the horizon (None: draw none)."""
         self._site, self._paths, self._search = site, Paths(site), route
+        self._text_m = Overview(site.bounds).notice_m
         self._found: Tuple[Tuple[int, int], Nodes] = ((-1, -1), ())
 
     def draw(self, report: Optional[Report], detected: Sequence[Detected] = ()) -> Drawing:
@@ -46,7 +47,7 @@ class Focus:
             if report.site_hash == self._site.hash:
                 held = self._paths.real(report.held[:NODES_MAX])
                 shapes += self._area(held, report) + self._route(held, report)
-            shapes += _detections(report.pose, detected)
+            shapes += _detections(report.pose, detected, self._text_m)
         return Drawing(tuple(shapes), clear=True)
 
     def _entry(self, held: Nodes, report: Report, z_m: float) -> List[Tuple[Point, Point]]:
@@ -87,18 +88,18 @@ class Focus:
         return [goal, lanes] if points else [goal]
 
 
-def _detections(pose: Pose, detected: Sequence[Detected]) -> List[Shape]:
+def _detections(pose: Pose, detected: Sequence[Detected], text_m: float) -> List[Shape]:
     """Return a labeled box for each object, and only the label where its place is unknown."""
     c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
     shapes = []
     for number, (label, confidence, ahead_m, left_m, width_m, height_m) in enumerate(detected):
         color, is_placed = SEVERE if label == 'person' else WARNING, isfinite(ahead_m)
         # The distance is that of the near side.
-        ahead_m = ahead_m + 0.5 * width_m if is_placed else 1.5 + number * 2.0 * _TEXT_M
+        ahead_m = ahead_m + 0.5 * width_m if is_placed else 1.5 + number * 2.0 * text_m
         x, y = pose.x_m + c * ahead_m - s * left_m, pose.y_m + s * ahead_m + c * left_m
         if is_placed:
             shapes.append(Shape('detection', number, Kind.CUBE, (width_m, width_m, height_m),
                                 (*color[:3], 0.5), (x, y, 0.5 * height_m), pose.yaw_rad))
-        shapes.append(text('detection_text', number, f'{label} {confidence:.0%}', _TEXT_M, color,
-                           (x, y + 0.5 * width_m + _TEXT_M, height_m + _TEXT_M)))
+        shapes.append(text('detection_text', number, f'{label} {confidence:.0%}', text_m, color,
+                           (x, y + 0.5 * width_m + text_m, height_m + text_m)))
     return shapes

@@ -12,6 +12,7 @@ from typing import Iterable, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.util.plotting import pyplot
+from robot_swarm_orch.viz.labels import box_of
 from robot_swarm_orch.viz.shapes import Grid, Kind, Shape
 
 MAP_ALPHA = 0.35  # as in config/fleet.rviz
@@ -19,7 +20,7 @@ BACKGROUND = (0.96, 0.97, 0.98)
 _UNKNOWN_RGB = (0x70, 0x89, 0x86)
 _MARGIN_M = 1.0
 _PIXELS_PER_INCH, _POINTS_PER_INCH = 100.0, 72.0
-_CAPITAL = 0.72  # height of a capital letter, as a part of the font size
+_FONT = 0.75  # font size per text height, at which a text is about as wide as in RViz
 # Outlines of size 1. An arrow has RViz's proportions: a head of 0.23 of the length, twice as wide.
 _SQUARE = np.array([(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)])
 _ARROW = np.array([(0, -0.5), (0.77, -0.5), (0.77, -1), (1, 0), (0.77, 1), (0.77, 0.5), (0, 0.5)])
@@ -52,6 +53,8 @@ def extent(shapes: Iterable[Shape], grid: Optional[Grid]) -> Tuple[float, float,
     """Return the rectangle around grid and shapes, with a margin [m]."""
     points = [(shape.at[0], shape.at[1] + half * shape.size[2]) for shape in shapes
               if not shape.points for half in (-0.5, 0.5)]
+    points += [corner for shape in shapes if shape.kind == Kind.TEXT
+               for corner in (box_of(shape)[:2], box_of(shape)[2:])]
     points += [point[:2] for shape in shapes for point in shape.points]
     if grid is not None:
         (x0, y0), (rows, columns) = grid.origin_m, grid.cells.shape
@@ -80,7 +83,7 @@ def _draw_shape(axes, shape, points_per_m, **style):
     points, width = np.reshape(shape.points, (-1, 3))[:, :2], shape.size[0] * points_per_m
     if shape.kind == Kind.TEXT:
         axes.text(*shape.at[:2], shape.text, ha='center', va='center', clip_on=True,
-                  fontsize=shape.size[2] * points_per_m / _CAPITAL, **style)
+                  fontsize=shape.size[2] * points_per_m * _FONT, **style)
     elif shape.kind == Kind.CYLINDER:
         axes.add_patch(Ellipse(shape.at[:2], *shape.size[:2], linewidth=0, **style))
     elif shape.kind == Kind.LINE_STRIP:

@@ -9,6 +9,8 @@ import numpy as np
 from robot_swarm_orch.config import check
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.lock_sets import point_segment_m
+from robot_swarm_orch.viz.labels import LabelSpace
+from robot_swarm_orch.viz.overview import Overview
 from robot_swarm_orch.viz.shapes import (
     Color, Drawing, Grid, INK, Kind, line, Shape, STREET, text)
 
@@ -17,7 +19,7 @@ CELLS_MAX = 16_000_000
 STREET_Z_M, PLACE_Z_M, NAME_Z_M = 0.03, 0.04, 0.8
 STREET_WIDTH_M, DIRECTION_WIDTH_M = 0.06, 0.06
 _HEAD_M = 0.25  # half the size of the mark on a one-way street
-# Width [m] and colour of the places of each kind, and the height of their names [m].
+# Width [m] and colour of the places of each kind, and the usual height of their names [m].
 PLACES = {
     PlaceKind.STORAGE: (0.4, (0.60, 0.45, 0.28, 0.8), 0.4),
     PlaceKind.STATION: (1.3, (0.16, 0.55, 0.33, 0.8), 0.6),
@@ -57,17 +59,51 @@ def _mark(start, end):
 
 def _places(site: Site, kind: PlaceKind) -> List[Shape]:
     """Return the places of a kind as dots, and their names as texts."""
-    width_m, color, name_m = PLACES[kind]
-    places = [site.places[name] for name in site.names_of(kind)]
-    if not places:
+    width_m, color, _ = PLACES[kind]
+    points = tuple((*site.xy[site.places[name].node].tolist(), PLACE_Z_M)
+                   for name in site.names_of(kind))
+    if not points:
         return []
-    points = tuple((*site.xy[place.node].tolist(), PLACE_Z_M) for place in places)
-    word = kind.name.lower()
+    return [line(kind.name.lower(), 0, Kind.DOTS, width_m, color, points),
+            *place_names(site, kind)]
+
+
+def name_gap_m(site: Site, kind: PlaceKind) -> float:
+    """Return the distance from a place to its name, which leaves room for a robot."""
+    return max(0.5 * PLACES[kind][0], site.footprint_radius_m)
+
+
+def place_names(site: Site, kind: PlaceKind) -> List[Shape]:
+    """
+    Return the names of the places of a kind, each above its place.
+
+    Those of stations are sized for the overview. So that none covers another, they move below
+    the place or into a second row, and if that is not enough, they all shrink.
+    """
+    usual_m, gap_m = PLACES[kind][2], name_gap_m(site, kind)
+    overview = Overview(site.bounds)
     ink: Color = (*INK[:3], 0.8)
-    return [line(word, 0, Kind.DOTS, width_m, color, points),
-            *(text(f'{word}_name', number, place.name, name_m, ink,
-                   (x, y + 0.5 * width_m + name_m, NAME_Z_M))
-              for number, (place, (x, y, _)) in enumerate(zip(places, points)))]
+    places = [(name, *site.xy[site.places[name].node].tolist()) for name in site.names_of(kind)]
+
+    def beside(number: int, height_m: float, side: int, row: int = 0) -> Shape:
+        name, x, y = places[number]
+        return text(f'{kind.name.lower()}_name', number, name, height_m, ink,
+                    (x, y + side * (gap_m + (0.6 + 1.05 * row) * height_m), NAME_Z_M))
+
+    height_m = overview.name_m
+    least_m = min(usual_m, height_m)
+    while kind == PlaceKind.STATION and height_m >= least_m:
+        space, names = LabelSpace(), []
+        for number in sorted(range(len(places)), key=lambda index: places[index][1:]):
+            label = space.place([beside(number, height_m, side, row)
+                                 for row in (0, 1) for side in (1, -1)])
+            if label is None:
+                break
+            names.append(label)
+        else:
+            return names
+        height_m *= 0.9
+    return [beside(number, least_m, 1) for number in range(len(places))]
 
 
 def occupancy(site: Site, resolution_m: float) -> Grid:

@@ -9,6 +9,8 @@ from typing import Callable, Dict, List, Optional, Tuple
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Mode, Nodes, Report
 from robot_swarm_orch.viz.alarms import Alarm
+from robot_swarm_orch.viz.labels import text_width_m
+from robot_swarm_orch.viz.overview import Overview
 from robot_swarm_orch.viz.paths import Paths
 from robot_swarm_orch.viz.shapes import (
     hue, IDLE, INK, Kind, line, LOAD, MODES, SEVERE, Shape, text, WARNING, WHITE)
@@ -39,6 +41,7 @@ class RobotArtist:
                  route: Optional[Callable[[int, float, int], Nodes]]):
         """Know the site, its lines, and how to find a route (None: draw none)."""
         self._site, self._paths, self._route = site, paths, route
+        self._overview = Overview(site.bounds)
         self._searches_left = 0
 
     def begin(self, searches: int) -> None:
@@ -59,7 +62,8 @@ class RobotArtist:
         pose = report.pose
         footprint = self._site.polygon_of(report.robot) if self._site.has_polygons else None
         found = [*self._kept(track, 'body', (number, pose, color, report.carrying, radius_m),
-                             _body, report, footprint and footprint.polygon(report.carrying))]
+                             _body, report, self._overview.name_m,
+                             footprint and footprint.polygon(report.carrying))]
         if report.site_hash == self._site.hash:
             base = base[:NODES_MAX]
             wanted = self._paths.real(report.wanted[:NODES_MAX])
@@ -69,7 +73,8 @@ class RobotArtist:
         else:
             track.kept.pop('route', None)
         if alarm is not None:
-            found += self._kept(track, 'alarm', (number, pose, radius_m, alarm), _alarm)
+            found += self._kept(track, 'alarm', (number, pose, radius_m, alarm), _alarm,
+                                self._overview)
         return found
 
     @staticmethod
@@ -115,20 +120,22 @@ class RobotArtist:
         return shapes
 
 
-def _body(number, pose, color, carrying, radius_m, report, polygon=None):
+def _body(number, pose, color, carrying, radius_m, report, name_m, polygon=None):
     """Return the robot itself: body, heading, name, and the load that it carries."""
     x, y, yaw = pose.x_m, pose.y_m, pose.yaw_rad
-    if polygon:  # heading, name and load are to fit into its width
+    name_y = y - radius_m - 0.6 * name_m  # below the body, which a model or a load may cover
+    if polygon:  # heading and load are to fit into its width
+        name_y = y + min(sin(yaw) * a + cos(yaw) * b for a, b in polygon) - 0.6 * name_m
         radius_m = 0.5 * (max(left for _, left in polygon) - min(left for _, left in polygon))
-    nose_m = 0.5 * radius_m
-    name_m = min(0.7 * radius_m, 2.3 * radius_m / max(1, len(report.robot)))
+    nose_m = 0.15 * radius_m
     shapes = (
         _outline(number, pose, color, polygon) if polygon else
         Shape('robot', number, Kind.CYLINDER, (2.0 * radius_m, 2.0 * radius_m, 0.3), color,
               (x, y, BODY_Z_M), yaw),
-        Shape('heading', number, Kind.ARROW, (0.8 * radius_m, 0.3 * radius_m, 0.1), INK,
+        Shape('heading', number, Kind.ARROW, (0.8 * radius_m, 0.3 * radius_m, 0.1),
+              INK if polygon else WHITE,
               (x + nose_m * cos(yaw), y + nose_m * sin(yaw), HEADING_Z_M), yaw),
-        text('label', number, report.robot, name_m, INK if polygon else WHITE, (x, y, LABEL_Z_M)))
+        text('label', number, report.robot, name_m, INK, (x, name_y, LABEL_Z_M)))
     if carrying:
         shapes += (Shape('load', number, Kind.CUBE, (1.1 * radius_m, 1.1 * radius_m, 0.3), LOAD,
                          (x, y, LOAD_Z_M), yaw),)
@@ -143,11 +150,14 @@ def _outline(number, pose, color, polygon):
         for x, y in (*polygon, polygon[0])))
 
 
-def _alarm(number, pose, radius_m, alarm):
+def _alarm(number, pose, radius_m, alarm, overview):
     """Return a halo around the robot, and words above it."""
     color = SEVERE if alarm.severe else WARNING
-    x, y = pose.x_m, pose.y_m
-    return (Shape('alarm', number, Kind.CYLINDER, (3.4 * radius_m, 3.4 * radius_m, 0.02),
-                  (*color[:3], 0.4), (x, y, ALARM_Z_M)),
-            text('alarm_text', number, alarm.words, 0.9, color,
-                 (x, y + 2.2 * radius_m, ALARM_TEXT_Z_M)))
+    x, y, text_m = pose.x_m, pose.y_m, overview.notice_m
+    halo = Shape('alarm', number, Kind.CYLINDER, (3.4 * radius_m, 3.4 * radius_m, 0.02),
+                 (*color[:3], 0.4), (x, y, ALARM_Z_M))
+    if not alarm.words:
+        return (halo,)
+    at = overview.within_view((x, y + 1.7 * radius_m + 0.6 * text_m),
+                              text_width_m(alarm.words, text_m))
+    return halo, text('alarm_text', number, alarm.words, text_m, color, (*at, ALARM_TEXT_Z_M))

@@ -137,6 +137,7 @@ class Scene:
         owner = self._owners(now_s)
         shapes: List = self._fleet.shapes(now_s, self._words, self._tracks, self._missing(now_s))
         shapes += self._fleet.disputes(self._held_twice(now_s))
+        fleet_stopped = self._words.view is not None and self._words.view.emergency_stop
         self._artist.begin(SEARCHES_AT_ONCE)
         for robot, track in self._tracks.items():
             silent_s = now_s - track.heard_s
@@ -144,7 +145,7 @@ class Scene:
                 silent_s > HEARD_S and self._words.modes.get(robot) == Mode.LOST)
             report = track.report
             same_site = report.site_hash == self.site.hash
-            alarm = alarm_of(report, lost, silent_s, same_site)
+            alarm = alarm_of(report, lost, silent_s, same_site, fleet_stopped)
             mode = Mode.LOST if lost else report.mode
             base = tuple(node for node in self._paths.real(report.held)
                          if owner.get(node) == robot) if same_site else ()

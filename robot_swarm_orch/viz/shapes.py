@@ -37,7 +37,7 @@ class Shape:
     One thing to draw; what `size` means depends on the kind, as in a Marker.
 
     Solids: lengths along x, y and z. Arrows: length, width and height. Lines: the width first.
-    Dots: width and height. Texts: the width of a space first, the height of a capital last.
+    Dots: width and height. Texts: the width of a space first, the height of a line last.
     """
 
     namespace: str
@@ -93,6 +93,7 @@ WHITE: Color = (1.0, 1.0, 1.0, 1.0)
 LOAD: Color = (0.72, 0.50, 0.28, 1.0)
 STREET: Color = (0.62, 0.66, 0.70, 1.0)
 ZONE: Color = (0.45, 0.52, 0.60, 0.5)
+ZONE_TEXT: Color = (0.16, 0.26, 0.46, 0.9)
 BLOCKED: Color = (0.85, 0.15, 0.12, 0.9)
 SEVERE: Color = (0.86, 0.10, 0.10, 1.0)
 WARNING: Color = (0.93, 0.52, 0.05, 1.0)
