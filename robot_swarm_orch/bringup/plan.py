@@ -12,13 +12,12 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 import json
 from pathlib import Path
-import re
 from types import MappingProxyType
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.bringup.middleware import one_host_environment  # noqa: F401 (released)
-from robot_swarm_orch.bringup.rviz_robots import with_robots
+from robot_swarm_orch.bringup.rviz_robots import show_camera, show_robots, show_site
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.domain.node_kinds import kind_of, KINDS, parameter_names
 from robot_swarm_orch.simtime.state import speed_text
@@ -30,7 +29,7 @@ PARTICIPANTS_MAX = 119  # of one domain on one host, see config/fastdds_one_host
 EDGE_NICE, VIZ_NICE, GATEWAY_NICE = (KINDS[kind].nice for kind in ('edge', 'viz', 'gateway'))
 BATCH_ROBOTS = 10
 """So many robots tick at a time `in_batches`, as in a process that simulates more."""
-RVIZ_PIXELS, RVIZ_BANNER_M = (1280, 930), 6.0  # its view, and what stands above the site
+RVIZ_PIXELS, RVIZ_BANNER_M = (1280, 930), 6.0  # released names; viz/overview.py sizes the view
 
 
 @dataclass(frozen=True)
@@ -432,26 +431,25 @@ def write_parameters(spec: ProcessSpec, folder: Path) -> str:
 
 
 def rviz_config(site_id: str, folder: Path, site_file: str = '',
-                robots: Tuple[str, ...] = (), chosen: str = '') -> str:
+                robots: Tuple[str, ...] = (), chosen: str = '', camera: bool = False) -> str:
     """
     Return the path of an RViz configuration for a site, written into a folder.
 
     It is config/fleet.rviz, which shows the demo warehouse, with the topics of that site id, and
     looking down on the whole site of `site_file`, if one is named. Simulated `robots` get
-    models, and the `chosen` one (default: the first) its frames and sensors too.
+    models, and the `chosen` one (default: the first) its frames and sensors too. `camera` adds
+    a panel with that robot's camera image.
     """
     text = (share_dir() / 'config' / 'fleet.rviz').read_text(encoding='utf-8')
     text = text.replace('/fleet/warehouse/', f'/fleet/{site_id}/')
+    config = yaml.safe_load(text)
     if site_file:
-        x0, y0, x1, y1 = load_site(site_file, site_id).bounds
-        wide_m, high_m = x1 - x0, y1 - y0 + 2.0 * RVIZ_BANNER_M
-        scale = min(pixels / metres for pixels, metres in zip(RVIZ_PIXELS, (wide_m, high_m)))
-        for name, value in (('X', 0.5 * (x0 + x1)), ('Y', 0.5 * (y0 + y1) + 0.5 * RVIZ_BANNER_M),
-                            ('Scale', scale)):
-            text = re.sub(rf'(?m)^      {name}: .*$', f'      {name}: {value:.3f}', text)
+        show_site(config, load_site(site_file, site_id))
+    if camera:
+        show_camera(config)
     if robots or chosen:
-        text = with_robots(text, robots, chosen or robots[0])
+        show_robots(config, robots, chosen or robots[0])
     folder.mkdir(parents=True, exist_ok=True)
     path = folder / f'{site_id}.rviz'
-    path.write_text(text, encoding='utf-8')
+    path.write_text(yaml.safe_dump(config), encoding='utf-8')
     return str(path)

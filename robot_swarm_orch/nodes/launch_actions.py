@@ -34,7 +34,8 @@ from robot_swarm_orch.bringup.plan import shown_robot
 from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.nodes.launch_checks import client_arguments, judge, robot_hint, uses_relays
+from robot_swarm_orch.nodes.launch_checks import (
+    client_arguments, judge, robot_hint, uses_relays, values_of)
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
@@ -302,8 +303,10 @@ def window(plan: FleetPlan, given: Dict[str, str]) -> Action:
     check(bool(os.environ.get('DISPLAY') or os.environ.get('WAYLAND_DISPLAY')),
           'rviz:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; '
           'headless:=true publishes the visualization without one')
+    has_camera = any(values_of(spec).get('camera') for spec in processes(plan)
+                     if spec.kind in ('edge', 'vda5050_robot'))
     layout = rviz_config(site_id_of(given), Path(fresh_dir()), plan.site_file,
-                         plan.robots if plan.simulate else (), shown_robot(plan))
+                         plan.robots if plan.simulate else (), shown_robot(plan), has_camera)
     return Node(package='rviz2', executable='rviz2', name='rviz', namespace='/',
                 arguments=['-d', layout], parameters=[{'use_sim_time': plan.use_sim_time}])
 

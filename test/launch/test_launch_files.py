@@ -233,9 +233,20 @@ def test_rviz_robot_chooses_the_robot_of_the_layout_and_of_the_viz_node(monkeypa
                         lambda plan, given: plans.append(plan) or window(plan, given))
     started('warehouse.launch.py', rviz='true', rviz_robot='r007')
     viz, = (spec for spec in launch_actions.processes(plans[0]) if spec.name == 'viz')
-    assert layouts[0][-1] == viz.firm['shown_robot'] == viz.firm['goal_robot'] == 'r007'
+    assert layouts[0][4] == viz.firm['shown_robot'] == viz.firm['goal_robot'] == 'r007'
     with pytest.raises(ConfigError, match="robot 'r011': choose one of .* r001 to r010"):
         started('warehouse.launch.py', rviz='true', rviz_robot='r011')
+
+
+def test_rviz_has_a_camera_panel_only_if_the_robots_use_a_camera(monkeypatch, tmp_path):
+    monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
+    monkeypatch.setenv('DISPLAY', ':0')
+    layouts, params = [], tmp_path / 'camera.yaml'
+    params.write_text('/**: {ros__parameters: {edge: {camera: true}}}')
+    monkeypatch.setattr(launch_actions, 'rviz_config', lambda *given: layouts.append(given) or '')
+    started('warehouse.launch.py', rviz='true')
+    started('warehouse.launch.py', rviz='true', params_file=str(params))
+    assert [given[5] for given in layouts] == [False, True]
 
 
 def test_rviz_without_a_screen_is_refused_with_the_way_out(monkeypatch):

@@ -75,13 +75,13 @@ def topic_of(item):
 class Viewer:
     """Opens the topics of a configuration, and keeps the newest message of each display."""
 
-    def __init__(self, fleet, chosen):
+    def __init__(self, fleet, chosen, camera=False):
         self.fleet, self.watcher = fleet, fleet.watcher
         self.node = node = self.watcher.node
         self.watcher.executor.add_node(node)
         self.manager = yaml.safe_load(Path(bringup.rviz_config(
             fleet.site.name, fleet.folder, fleet.plan.site_file, fleet.plan.robots,
-            chosen)).read_text())['Visualization Manager']
+            chosen, camera)).read_text())['Visualization Manager']
         self.displays = {display['Name']: display for group in self.manager['Displays']
                          for display in group.get('Displays', [group])}
         self.received, self.trees = {}, {'': {}, f'/{chosen}': {}}
@@ -152,14 +152,14 @@ def viewer(new_module_fleet):
         pytest.skip(str(error)[:200])
     fleet = new_module_fleet(site_file=site_file, viz=True, viz_parameters={'shown_robot': 'r002'},
                              robot_files=files, sim_files=files, speed=2.0)
-    made = Viewer(fleet, 'r002')
+    made = Viewer(fleet, 'r002', camera=True)
     fleet.start()
     made.subscribe('joints', JointState, '/r002/joint_states', 1)
     made.subscribe('info', CameraInfo, '/r002/camera/camera_info', 10)
     expected = {*made.displays, 'joints', 'info'} - {'TF', 'Goal'}
     made.until(lambda: expected <= made.received.keys()
                and made.markers(DETAILS, 'reserved_area'), 'all displays have a message')
-    made.click(15.5, -2.0, 'r002 to dock_1: (?!rejected|failed)')
+    made.click(15.5, -2.0, 'r002 to dock_1: (accepted|assigned)$')
     made.until(lambda: made.watcher.reports['r002'].safety == Reason.DETECTION
                and made.watcher.reports['r002'].speed_mps < 0.02
                and made.markers(DETAILS, 'route') and any(

@@ -11,6 +11,7 @@ from robot_swarm_orch.bringup import default_site_file, rviz_config
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode
+from robot_swarm_orch.viz.overview import VIEW_PX
 from robot_swarm_orch.viz.picture import MAP_ALPHA
 from robot_swarm_orch.viz.roadmap import roadmap
 import yaml
@@ -21,11 +22,10 @@ SHOWN = {'Map': topics.MAP, 'Roadmap': topics.ROADMAP, 'Fleet': topics.MARKERS,
 # Names that rviz_default_plugins/plugins_description.xml registers, by what they are used for.
 DISPLAYS = {name: f'rviz_default_plugins/{kind}' for name, kind in {
     **dict.fromkeys(SHOWN, 'MarkerArray'), 'Map': 'Map', 'Model': 'RobotModel', 'TF': 'TF',
-    'Scan': 'LaserScan', 'Camera': 'Image'}.items()}
+    'Scan': 'LaserScan'}.items()}
 TOOLS = {'rviz_default_plugins/MoveCamera', 'rviz_default_plugins/Select',
          'rviz_default_plugins/FocusCamera', 'rviz_default_plugins/Measure',
          'rviz_default_plugins/SetGoal'}
-PANELS = {'rviz_common/Displays', 'rviz_common/Views'}
 
 
 @pytest.fixture(scope='module')
@@ -51,7 +51,24 @@ def test_rviz_has_a_display_of_the_right_class_for_each_topic(rviz):
     assert all(display['Enabled'] and display['Value'] for display in displays(rviz).values())
     manager = rviz['Visualization Manager']
     assert {tool['Class'] for tool in manager['Tools']} <= TOOLS
-    assert {panel['Class'] for panel in rviz['Panels']} <= PANELS
+    assert [panel['Class'] for panel in rviz['Panels']] == ['rviz_common/Displays']
+
+
+def test_a_camera_panel_is_added_on_request_for_the_chosen_robot(tmp_path):
+    without, shown = (
+        displays(yaml.safe_load(Path(rviz_config(
+            'north', tmp_path, '', ('r001', 'r002'), 'r002', camera)).read_text()))
+        for camera in (False, True))
+    assert shown.keys() - without.keys() == {'Camera'}
+    assert shown['Camera']['Topic']['Value'] == '/r002/camera/image_raw'
+
+
+def test_a_small_site_shows_the_names_of_all_places(tmp_path):
+    small, large = (
+        displays(yaml.safe_load(Path(rviz_config('north', tmp_path, str(file))).read_text()))[
+            'Roadmap']['Namespaces']
+        for file in (CONFIG.parent / 'examples' / 'tutorial_site.yaml', default_site_file()))
+    assert all(small.values()) and large['station_name'] and not large['storage_name']
 
 
 @pytest.mark.parametrize('name', sorted(SHOWN))
@@ -61,6 +78,8 @@ def test_rviz_listens_to_the_topics_of_the_table_and_asks_for_what_they_offer(rv
     assert shown['Durability Policy'] == ('Transient Local' if topic.qos.latched else 'Volatile')
     assert topic.qos.reliable and shown['Reliability Policy'] == 'Reliable'
     assert shown['History Policy'] == 'Keep Last'
+    if topic in (topics.MARKERS, topics.ROBOT_MARKERS):
+        assert shown['Depth'] == 1, 'queued markers lag behind the robot models'
 
 
 def test_rviz_looks_down_on_the_whole_demo_warehouse(rviz, site):
@@ -69,9 +88,7 @@ def test_rviz_looks_down_on_the_whole_demo_warehouse(rviz, site):
     view = manager['Views']['Current']
     assert view['Class'] == 'rviz_default_plugins/TopDownOrtho' and view['Angle'] == 0
     x0, y0, x1, y1 = site.bounds
-    window = rviz['Window Geometry']
-    half_x_m = 0.5 * (window['Width'] - 300) / view['Scale']  # the panels take some 300 pixels
-    half_y_m = 0.5 * (window['Height'] - 60) / view['Scale']
+    half_x_m, half_y_m = (0.5 * pixels / view['Scale'] for pixels in VIEW_PX)
     assert view['X'] - half_x_m < x0 and x1 < view['X'] + half_x_m
     assert view['Y'] - half_y_m < y0 and y1 + 6.0 < view['Y'] + half_y_m, 'the banner is above'
     assert displays(rviz)['Map']['Alpha'] == MAP_ALPHA
@@ -112,8 +129,8 @@ def test_a_configuration_for_another_site_looks_down_on_all_of_it(tmp_path, rviz
     view, same = (
         yaml.safe_load(Path(rviz_config('north', tmp_path, str(file))).read_text())[
             'Visualization Manager']['Views']['Current'] for file in (path, default_site_file()))
-    assert (view['X'], view['Y']) == (100.0, 13.0)
-    assert 800.0 < 1280 / view['Scale'] < 810.0
+    assert view['X'] == 100.0 and 10.0 < view['Y'] < 40.0
+    assert 800.0 < VIEW_PX[0] / view['Scale'] < 830.0
     usual = rviz['Visualization Manager']['Views']['Current']
     for name in ('X', 'Y', 'Scale'):
         assert same[name] == pytest.approx(usual[name], rel=0.05), 'as the file itself has it'
