@@ -11,10 +11,11 @@ The flow of `poll`, top to bottom: persist what Raft wants kept, apply what is c
 leader decide on it and propose, until nothing is left to do; then gather what is to be said. So
 grants, commands and statuses leave only after the entry behind them is committed.
 
-A replica that was away for longer than the shortest election timeout (frozen, swapped out) steps
-down before it does anything else: others may lead by now. One whose disk refuses falls silent
-until the disk takes its log again (`replication/disk_watch.py`). One that only works slowly is not
-away: see `show_life`.
+A replica that was away for longer than the longest election timeout (frozen, swapped out) steps
+down before it does anything else, as one does that has lost its quorum for so long. After a
+shorter stall a leader goes on, until it hears of another: its followers may have stalled too, on a
+disk or host that they share. One whose disk refuses falls silent until the disk takes its log
+again (`replication/disk_watch.py`). One that only works slowly is not away: see `show_life`.
 """
 
 from dataclasses import replace
@@ -287,6 +288,7 @@ class Replica:
         if age_s is None or age_s > self.config.election_min_s:
             line.listen()
         self.tick(now_s)
+        self._follow_role(now_s)
         for message in self.raft.early_messages():
             line.send(message)
 
@@ -296,7 +298,7 @@ class Replica:
             self._tick_at_s = now_s
         elif now_s <= self._awake_s:
             return
-        elif now_s - self._awake_s > self.config.election_min_s:
+        elif now_s - self._awake_s > self.config.election_max_s:
             self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s, and waited '
                                 f'{self._saving_s:.3f} s of that for the disk')
             self._tick_at_s = now_s

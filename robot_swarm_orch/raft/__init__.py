@@ -40,7 +40,7 @@ store and start again from what it holds: nothing of the failed `Ready` was prom
 
 Three duties about time. Ticks are steady time divided by the tick length, never wall-clock time.
 After any delay, waiting messages go in before the ticks that have passed: else a heartbeat that
-lies in the queue counts as missed. And whoever was away for longer than `election_ticks_min`
+lies in the queue counts as missed. And whoever was away for longer than `election_ticks_max`
 (frozen, swapped out) calls `step_down` before it sends anything, then hands in the queue, then
 ticks on.
 

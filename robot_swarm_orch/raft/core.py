@@ -282,7 +282,7 @@ class Raft:
         """
         Stop leading or standing, and forget what was not sent yet.
 
-        For a replica that was away (frozen, swapped out) longer than the shortest election
+        For a replica that was away (frozen, swapped out) longer than the longest election
         timeout: it can't know what happened meanwhile. It then waits a whole timeout.
         """
         self._messages.clear()

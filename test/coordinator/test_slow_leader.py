@@ -52,6 +52,15 @@ def test_a_leader_stays_through_long_work_if_it_shows_life_in_time(piece_s, stay
     assert group.replicas[leader].leads == stays == (group.terms() == terms)
 
 
+@pytest.mark.parametrize('stall_s, stays', [(0.16, True), (0.24, True), (0.4, False)])
+def test_a_short_stall_of_all_coordinators_together_causes_no_election(stall_s, stays):
+    group = SlowGroup()
+    terms = group.terms()
+    group.now_s += stall_s
+    group.run(seconds=1.0)
+    assert group.leader and (group.terms() == terms) == stays
+
+
 def test_a_busy_leader_without_followers_gives_up():
     group = SlowGroup()
     leader = group.leader
