@@ -29,6 +29,9 @@ _ACTIVE_S, _STANDBY_S, _SEARCH_S = 0.11, 1.0, 0.2
 # A relay that is silent for this long is tried only at random intervals, so that a fleet does not
 # come back all at once [s].
 _LOST_S, _RETRY_S = 2.5, (0.5, 1.5)
+# After an outage of this length, returning robots cost the leader new plans. Each then tries all
+# its silent relays at a moment of its own, once in that period [s].
+_OUTAGE_S, _SPREAD_S = 10.0, 3.0
 # Latched topics move to a relay after it has been in use for this long [s].
 _SETTLE_S = 2.0
 # An error explains a relay's silence for this long [s].
@@ -87,6 +90,7 @@ class LinkClient:
         self._heard_at: Optional[Tuple[float, float]] = None
         self._gaps: Deque[Tuple[float, float, float, float]] = deque(maxlen=_GAPS_KEPT)
         self._gap_count = 0
+        self._started_s, self._phase_s = now_s, rng.uniform(0.0, _SPREAD_S)
 
     def move(self, places: Sequence[Tuple[float, float]], radius_m: float) -> None:
         """Ask for the robots near some points, of which the first is this robot's position."""
@@ -141,13 +145,19 @@ class LinkClient:
     def _write(self, relay: _Relay, now_s: float) -> List[bytes]:
         relay.sent_s, relay.awaited_s = now_s, min(relay.awaited_s, now_s)
         if now_s >= relay.retry_s:
-            relay.retry_s = now_s + self._rng.uniform(*_RETRY_S)
+            relay.retry_s = now_s + self._retry_pause_s(relay, now_s)
         if relay.connection is None:
             return [self._keys.write(Kind.HELLO, relay.token, self._hello, NO_KEY)]
         interest = Interest(relay is self._active, relay.connection is self._home, self._site,
                             self._area).encode()
         return [self._keys.write(Kind.DATA, relay.token, interest + packet, relay.key_id)
                 for packet in relay.connection.packets(now_s, _BURST)]
+
+    def _retry_pause_s(self, relay: _Relay, now_s: float) -> float:
+        if (now_s - max(relay.heard_s, self._started_s) > _OUTAGE_S
+                and relay.state(now_s) == LinkState.SILENT):
+            return _SPREAD_S - (now_s + self._phase_s) % _SPREAD_S
+        return self._rng.uniform(*_RETRY_S)
 
     def _end_session(self, relay: _Relay) -> None:
         relay.connection, relay.token = None, self._rng.randbytes(TOKEN_SIZE)
