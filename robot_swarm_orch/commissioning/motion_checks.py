@@ -29,7 +29,10 @@ _SEARCH_EVERY, _LOST_M = 10, 0.4  # so many estimates apart, a better pose is so
 _UNMATCHED_SHARE = 0.05
 _ESTIMATES_MIN, _DRIVEN_MIN_M = 10, 2.0
 # Margins on the largest error and spread that were seen, and on the smallest match.
-_ERROR_MARGIN, _SPREAD_MARGIN, _MATCH_MARGIN = 1.25, 2.0, 0.6
+_ERROR_MARGIN, _MATCH_MARGIN = 1.25, 0.6
+# On a long run, AMCL's spread reaches 2.5 times that of a short drive while its error stays the
+# same. A spread of up to `_HONEST` times the error may be a true bound.
+_SPREAD_MARGIN, _HONEST = 3.0, 2.0
 _OPEN_FLOOR = 'repeat it where the lidar sees walls in several directions'
 
 
@@ -169,12 +172,13 @@ def _check_localizer(recording: Recording, drift: float, report: Report) -> None
     text = (f'{len(errors)} estimates are at most {worst_m:.2f} m off the map'
             + f'; their spread is up to {spread_m:.2f} m' * bool(spread_m))
     spread_max_m = rounded_up(_SPREAD_MARGIN * spread_m)
-    if spread_m <= _SPREAD_MARGIN * error_m:  # it may be honest, so the bound never falls below it
+    if spread_m <= _HONEST * error_m:  # the bound then never falls below it
         error_m = spread_max_m = max(error_m, rounded_up(spread_m))
+    jump_m = max(TRACKING_M, error_m, 2.0 * worst_m)  # from one side of the truth to the other
     found = {'odom_drift': drift, 'localisation_error_m': error_m,
              'pose_spread_max_m': spread_max_m,
              'map_match_min': rounded_down(_MATCH_MARGIN * share),
-             'position_error_m': rounded_up(error_m + drift * gap_m + max(TRACKING_M, error_m))}
+             'position_error_m': rounded_up(error_m + drift * gap_m + jump_m)}
     if len(unmatched) <= _UNMATCHED_SHARE * len(errors):
         return report.ok('pose_error', text, **found)
     middle = unmatched[len(unmatched) // 2]

@@ -62,6 +62,14 @@ def test_a_body_is_inside_at_a_held_node_or_on_an_edge_it_holds(held, x, inside)
     assert not track(range(6)).inside(frozenset(held), x, 0.4, 0.1)
 
 
+@pytest.mark.parametrize('tolerance_m, left_m, speed_mps, inside', [
+    (0.1, 0.29, 0.4, True), (0.1, 0.31, 0.4, False), (0.24, 0.43, 0.4, True),
+    (0.24, 0.45, 0.4, False), (0.24, 0.31, 0.6, False)])
+def test_a_robot_creeps_back_from_a_little_beyond_its_tolerance(tolerance_m, left_m, speed_mps,
+                                                                inside):
+    assert track(range(6)).inside(frozenset((0, 1)), 0.8, left_m, tolerance_m, speed_mps) == inside
+
+
 @pytest.mark.parametrize('held, behind_m, inside', [
     ((1, 2), 0.09, True), ((1, 2), 0.2, False), ((0, 1, 2), 0.2, True), ((1, 2), 1.0, False)])
 def test_a_body_in_line_with_an_edge_but_behind_its_start_is_not_on_it(held, behind_m, inside):

@@ -60,9 +60,12 @@ def test_a_kidnapped_robot_stops_until_it_is_localized_again(tmp_path, offset):
         before = fleet.true['r101']
         there = [part + more for part, more in zip(before, offset)]
         fleet.kidnap('r101', *there)
-        fleet.wait(lambda: reports['r101'].safety == Reason.POSE
-                   and reports['r101'].speed_mps < 0.01, 'it stops')
-        assert dist(fleet.true['r101'][:2], there[:2]) < 1.0
+        fleet.wait(lambda: reports['r101'].safety == Reason.POSE, 'it brakes')
+        fleet.wait(lambda: reports['r101'].safety != Reason.POSE
+                   or reports['r101'].speed_mps < 0.01, 'it stands, or AMCL has recovered')
+        true, report = fleet.true['r101'][:2], reports['r101']
+        assert dist(true, there[:2]) < 1.0
+        assert report.safety == Reason.POSE or dist(true, (report.pose.x_m, report.pose.y_m)) < 0.4
         fleet.outside_m = 0.0
         fleet.wait_s(10.0)
         if reports['r101'].safety == Reason.POSE:  # AMCL recovers from a small turn by itself

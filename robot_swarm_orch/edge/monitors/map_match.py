@@ -95,7 +95,7 @@ class MapMatch:
             return
         self._scan = scan
         share = self._share(self.map, pose_at(body, scan.taken_s), scan)
-        if share is None:  # scan and map agree on an open floor, which is too little to end a fault
+        if share is None:  # both show an open floor, which is too little to end a fault
             self.fault = self.fault if self.misses else ''
         elif share >= self._share_min:
             self.fault, self.misses = '', 0

@@ -31,6 +31,8 @@ BEND_RAD = 0.087
 _STANDS_M = 0.001
 # A horizon that would end on a junction is extended by at most this many nodes beyond it.
 _BEYOND_JUNCTION = 4
+# A robot with a wide tolerance finds its way back from this far beyond it, as others do [m].
+_BEYOND_M = 0.2
 
 Run = Tuple[Tuple[Edge, ...], Optional[Edge]]
 
@@ -261,9 +263,10 @@ class Track:
             along = edge.along_m(x_m, y_m)
             if along >= 0.0 and held.issuperset(edge.touched(along)):
                 return True
-        strays = off <= STRAY_M or (
+        reach_m = max(STRAY_M, tolerance_m + _BEYOND_M)
+        strays = off <= reach_m or (
             speed_mps < STRAY_MPS and edge is not None and edge.b in held
-            and abs(edge.left_m(x_m, y_m)) <= STRAY_M
+            and abs(edge.left_m(x_m, y_m)) <= reach_m
             and 0.0 <= edge.along_m(x_m, y_m) <= edge.length_m)
         site = roadmap.site
         return strays and roadmap.clear(
