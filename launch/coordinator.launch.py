@@ -8,7 +8,7 @@ from robot_swarm_orch.nodes.launch_actions import (
 
 ARGUMENTS = {
     'node_id': ('c1', 'id of this coordinator; must be in voters unless join:=true'),
-    'voters': ('c1,c2,c3', 'comma-separated ids of all coordinators; three or five'),
+    'voters': ('c1,c2,c3', 'comma-separated ids of all coordinators; one, three or five'),
     'join': ('false', 'wait to be added to a running cluster (swarm coordinators add) instead of '
              'bootstrapping one; applies only while data_dir is empty'),
     'cluster_id': CLUSTER_ID,

@@ -151,7 +151,8 @@ class Why(ReasonTable):
         'move it back onto its lane, or recover it where it is')
     JOINS_OUTSIDE = POSE_OUTSIDE.variant(
         'is stopped: it cannot join at {position}, outside the nodes reserved for it ({nodes})',
-        remedy='move it there, or recover it where it is ({swarm:recover {who}})')
+        remedy='drive it there by hand ({swarm:manual {who}}); if it stands on another node, '
+               'recover it there ({swarm:recover {who}})')
     POSE_ERROR = Row(ERROR, 'is stopped: {why}', 'is stopped: it is unsure of its position',
                      'relocalize it (set an initial pose, or drive it manually past landmarks); '
                      'it then continues automatically',

@@ -59,6 +59,9 @@ class EdgeNode(RosBases, LinkedHost):
         """Make the robots; in real time, an emergency stop does not wait for their tick."""
         self._open_link(self._stop_from_link)
         super().build()
+        if not self._options.robots:
+            self.get_logger().info(f'started on site {self.site_id}: `swarm why {self._robots[0]} '
+                                   f'--site {self.site_id}` says what the robot waits for')
         link = self._ears.stop_link
         direct, relays = link.direct_inboxes(self._hosted), link.relay_inboxes()
         self._stop_wakeups = DIRECT_WAKEUPS_MAX  # none before the first tick

@@ -121,7 +121,8 @@ def _add_reading(act, is_check=False):
         help='footprint radius of a loaded robot, in meters (default: '
         f'{chosen.footprint_radius:g}; less, with a note, if an Open-RMF map needs that)')
     add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METERS',
-        help='maximum localization error of a robot, in meters (default: %(default)g)')
+        help='the largest position_error_m of the robots, as `swarm robot check` measures it, in '
+        'meters (default: %(default)g)')
     add('--spacing', type=a_positive, default=0.0, metavar='METERS',
         help='distance between neighboring grid nodes, or the cell size of a .map, in meters '
         '(default: the minimum distance between two robots)')

@@ -28,6 +28,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 # Each coordinator tells its word once a second; who is silent for longer is not there [s].
 _ALL_WORDS_S, _EACH_S = 2.5, 1.2
 _AT_NODE_M = 0.3
+_REPORT_S = 1.0  # a robot that is running is heard within this time
 _MEET_S = 0.3  # from the first coordinator that offers the service to the last
 _WITH_ROBOT = (OrderState.ASSIGNED, OrderState.PICKING, OrderState.CARRYING, OrderState.DROPPING,
                OrderState.SETTING_DOWN, OrderState.WORKING, OrderState.IN_DOUBT)
@@ -79,7 +80,15 @@ def enrol_robot(client: FleetClient, options) -> int:
     robot, node = options.robot, _node_of(client, options, site)
     print(f'{robot} at {node_label(site, node)}: ', end='')
     status = act(client, options, Enrolment(robot, node, operator()))
-    if status == 0:
+    if status != 0:
+        return status
+    client.port.want_reports(True)
+    client.wait(_REPORT_S, lambda: client.port.last_report(robot)[0] is not None)
+    report = client.port.last_report(robot)[0]
+    if report is not None and site is not None and (away := _away_from(site, node, report)):
+        print(f'But {robot} {away}. It cannot join until you drive it there (`swarm manual '
+              f'{robot}`), or correct its pose.')
+    else:
         print(f'{robot} may now drive. It stays stopped until it gets an order or you run `swarm '
               f'resume --robot {robot}`.')
     return status
@@ -100,11 +109,19 @@ def _node_of(client, options, site) -> int:
                           '--site-file or a node number')
     report = _report_of(client, options.robot, options.timeout)
     node = site.node_near(report.pose.x_m, report.pose.y_m)
-    off_m = hypot(site.xy[node][0] - report.pose.x_m, site.xy[node][1] - report.pose.y_m)
-    if off_m > _AT_NODE_M:
-        raise ConfigError(f'{options.robot} reports a position {off_m:.2f} m from the nearest '
-                          f'node, {site.node_names[node]}: move it there, or specify the node')
+    if away := _away_from(site, node, report):
+        raise ConfigError(f'{options.robot} {away}, the nearest node: drive it there by hand, '
+                          'then enroll it')
     return node
+
+
+def _away_from(site, node, report) -> str:
+    """Return how far a robot is from a node, and where both are; '' if it is at the node."""
+    (x_m, y_m), pose = site.xy[node], report.pose
+    off_m = hypot(x_m - pose.x_m, y_m - pose.y_m)
+    return '' if off_m <= _AT_NODE_M else (
+        f'reports the position ({pose.x_m:.2f}, {pose.y_m:.2f}), which is {off_m:.2f} m from '
+        f'{site.node_names[node]} at ({x_m:.2f}, {y_m:.2f})')
 
 
 def site_of_fleet(client, options) -> Optional[Site]:

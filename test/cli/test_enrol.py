@@ -1,0 +1,41 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`swarm enrol` says where a robot has to stand."""
+
+from types import SimpleNamespace
+
+import pytest
+
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from robot_swarm_orch.cli.verbs import coordinator_verbs  # noqa: E402,I100
+from robot_swarm_orch.errors import ConfigError  # noqa: E402
+from robot_swarm_orch.site import load_site  # noqa: E402
+from robot_swarm_orch.types import Pose  # noqa: E402
+
+SITE = load_site({'name': 'lane', 'nodes': {'a': [0, 0], 'b': [6, 0]}, 'edges': [['a', 'b']]})
+
+
+@pytest.fixture
+def enrol(monkeypatch, capsys):
+    monkeypatch.setattr(coordinator_verbs, 'site_of_fleet', lambda *_: SITE)
+    monkeypatch.setattr(coordinator_verbs, 'act', lambda *_: 0)
+
+    def run(node, x_m):
+        report = None if x_m is None else SimpleNamespace(pose=Pose(x_m, 0.0, 0.0))
+        client = SimpleNamespace(wait=lambda _, holds: holds(), port=SimpleNamespace(
+            want_reports=lambda _: None, last_report=lambda _: (report, 0.0)))
+        coordinator_verbs.enrol_robot(client, SimpleNamespace(robot='r1', node=node, timeout=1.0))
+        return capsys.readouterr().out
+    return run
+
+
+@pytest.mark.parametrize('node, x_m', [('', 5.8), ('b', 5.8), ('b', None)])
+def test_a_robot_at_its_node_or_switched_off_may_drive(enrol, node, x_m):
+    assert 'may now drive' in enrol(node, x_m)
+
+
+def test_a_robot_beside_its_node_is_told_where_that_is(enrol):
+    said = enrol('b', 5.2)
+    assert '0.80 m from b at (6.00, 0.00)' in said and 'may now drive' not in said
+    with pytest.raises(ConfigError, match=r'0\.80 m from b at \(6\.00, 0\.00\)'):
+        enrol('', 5.2)
