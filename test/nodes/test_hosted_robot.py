@@ -91,7 +91,7 @@ class Rig:
                                      zones=Outlet())
         self.seen, self.answer, self.now_s = [], Outputs(t.STANDSTILL), 0.0
         self.event_log = EventLog('rig')
-        agent = SimpleNamespace(robot='r001', tick=self._tick, config=RobotConfig(),
+        agent = SimpleNamespace(robot='r001', tick=self._tick, config=RobotConfig(), driver=None,
                                 book=SimpleNamespace(mode=t.Mode.AUTOMATIC, boot_id=1),
                                 uses_cmd_vel=uses_cmd_vel, stand=self._stand, rides_m=(),
                                 reckoner=Reckoner(RobotConfig()))

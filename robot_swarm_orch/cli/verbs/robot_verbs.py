@@ -61,8 +61,8 @@ def check_robot(options: argparse.Namespace) -> int:
     print(f'Wrote {out}.' + bool(report.unmeasured) * (
         f' NOT MEASURED, and left out: {", ".join(report.unmeasured)}.'))
     if error_m := report.parameters.get('position_error_m'):
-        print(f'It needs a site with at least `swarm map import --footprint-radius '
-              f'{options.footprint:g} --pose-error {error_m:g}`.')
+        print(f'Import its map with at least --footprint-radius {options.footprint:g} '
+              f'--pose-error {error_m:g}.')
     return 0
 
 

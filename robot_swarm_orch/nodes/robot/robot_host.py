@@ -94,9 +94,9 @@ class RobotHost(BodyHost[Robot]):
         too_large = next(filter(None, (why_too_large(self._config, self.site, robot)
                                        for robot in self._robots)), '')
         check(not too_large, f'this robot is {too_large}; correct the parameters if it is '
-              'smaller, or make the site for its size (`swarm map import --footprint-radius '
-              f'{self._config.footprint_radius_m:g} --pose-error '
-              f'{self._config.position_error_m:g}`)')
+              'smaller, or import the map again with --footprint-radius '
+              f'{self._config.footprint_radius_m:g} '
+              f'--pose-error {self._config.position_error_m:g}')
 
     def _due(self, shared: Shared, now_s: float) -> Sequence[Robot]:
         """Return the robots that tick now, and hear what is shared."""
