@@ -26,8 +26,6 @@ from robot_swarm_orch.evaluation.demo.truth import read_truth, Truth
 
 _STAND_INS_PER_PROCESS = 34
 _METRICS_PORT = 9400
-# A real coordinator does not wait for the robots' CPUs. Without root, `nice` only warns.
-_OWN_CORES = 'nice', '-n', '-5'
 _LEASE_STOPS = re.compile(r'safe_stop_total\{[^}]*"lease"[^}]*\} (\S+)')
 
 
@@ -94,11 +92,9 @@ class Deployment:
 
     def _start(self, spec: ProcessSpec, host: str, environment: Dict[str, str],
                release: str = '') -> None:
-        priority = _OWN_CORES if spec.kind == 'coordinator' else ()
-
         def command(spec: ProcessSpec, parameter_file: str) -> List[str]:
             return self.network.hosts[host].command(  # `python -m` prefers the working directory
-                [*priority, 'env', '-C', release or '.', *module_command(spec, parameter_file)])
+                ['env', '-C', release or '.', *module_command(spec, parameter_file)])
         if release:  # with the DDS profile that it shipped
             environment = {**environment, **{
                 key: str(Path(release, 'config', Path(environment[key]).name))

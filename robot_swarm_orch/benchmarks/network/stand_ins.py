@@ -9,6 +9,7 @@ and knows only what arrives on them.
 
 from itertools import zip_longest
 from multiprocessing.connection import Connection
+import os
 import secrets
 import socket
 import time
@@ -19,6 +20,7 @@ from diagnostic_msgs.msg import DiagnosticArray, DiagnosticStatus, KeyValue
 from robot_swarm_orch.benchmarks.harness import quiet_collector
 from robot_swarm_orch.benchmarks.network.base import Bodies, STEP_S
 from robot_swarm_orch.bringup import FleetPlan
+from robot_swarm_orch.bringup.plan import EDGE_NICE
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import MemoryJournal
@@ -142,6 +144,7 @@ def run_stand_ins(pipe: Connection, plan: FleetPlan, hosts: Mapping[str, Host],
     def figures() -> Document:
         return {**metrics.counters, **{one.robot: one.stops[Reason.LEASE.name] for one in robots}}
     quiet_collector()
+    os.nice(EDGE_NICE)
     for step in bodies.steps(pipe, figures):
         with pace:
             if step % _STEPS_PER_SECOND == 0:
