@@ -4,8 +4,7 @@
 A relay's side of the link: the sessions of its robots.
 
 A relay sends only to robots that it has just heard, so one that is switched off costs nothing. It
-admits new sessions one at a time, because each may open DDS endpoints, and the leases of the other
-robots wait for that.
+admits new sessions at a limited rate, because each may open DDS endpoints.
 """
 
 from math import inf
@@ -153,7 +152,7 @@ class LinkServer:
     def _admit(self, datagram: Datagram, now_s: float) -> Optional[Session]:
         if now_s < self._admitted_s or len(self.sessions) >= SESSIONS_MAX:
             return None
-        self._admitted_s = now_s + 1.0 / ADMISSIONS_PER_S
+        self._admitted_s = max(self._admitted_s, now_s - 0.1) + 1.0 / ADMISSIONS_PER_S
         address, robot = self._offers.pop(datagram.token)
         session = Session(datagram.token, robot, address, datagram.key_id, now_s)
         self.sessions[session.token] = session

@@ -189,13 +189,13 @@ def test_after_a_long_outage_no_second_brings_back_more_than_half_of_the_fleet()
 
 
 def test_a_fleet_comes_back_spread_over_time_and_relays():
-    """A hundred robots have sessions again within five seconds."""
+    """A hundred robots have sessions again within four seconds."""
     air = Air([f'r{number}' for number in range(100)]).run(4.0)
     air.now_s += SESSION_S + 10.0
     air.down = {'c1', 'c2'}
     air.run(1.5).down.clear()
     assert 0 < len(air.run(1.0).relays['c1'].sessions) <= 1.15 * ADMISSIONS_PER_S
-    air.run(4.0)
+    air.run(3.0)
     assert not any(air.status(robot).troubles() for robot in air.robots)
     assert min(Counter(air.status(robot).relay for robot in air.robots).values()) in range(35, 51)
 
