@@ -385,9 +385,8 @@ class Desk:
             elif not robot:
                 await self.stops()  # shows which robots run release 0.1
             act = self._stops.for_all_releases(act)
-        released, call = {(robot, name) for name in act.ends or ()}, object()
-        self._repeated = {other: stop for other, stop in self._repeated.items()
-                          if stop not in released}
+        await self._end_repeats({(robot, name) for name in act.ends or ()})
+        call = object()
         if act.active:
             self._repeated[call] = robot, stop_id(act)
         self.want_reports(True)
@@ -412,6 +411,14 @@ class Desk:
             self._repeated.pop(call, None)
             self.want_reports(False)
         return obeys
+
+    async def _end_repeats(self, released):
+        """Stop repeating some stops, and let their last copies arrive before the release does."""
+        kept = {call: stop for call, stop in self._repeated.items() if stop not in released}
+        until_s = self._timeout_s() + STOP_AGAIN_S * (len(kept) < len(self._repeated))
+        self._repeated = kept
+        while self._timeout_s() < until_s:
+            await self._sleep(STOP_LOOK_S)
 
     def _obeys(self, act, robot, since_s):
         """Return for each robot that is meant whether it confirms an act, None if unheard."""

@@ -23,7 +23,9 @@ from robot_swarm_orch.gateway.order_tools import REJECTED
 
 # The module of each task. Only one is imported: that of the preview takes half a second.
 _MODULES = {'preview': 'preview', 'example': 'export', 'export': 'export', 'table': 'export'}
-_NICENESS = 10  # coordinators may share this machine
+# Coordinators may share this machine. Beside a busy one, this leaves the quarter of a core that
+# the timeout in `gateway/sheet_worker.py` assumes.
+_NICENESS = 5
 
 
 def _use_zone(name: str) -> None:
@@ -43,7 +45,7 @@ def _limit_memory(memory_mb: int) -> None:
 
 def main() -> int:
     """Return 0 with the result, or REJECTED with the reason."""
-    os.nice(_NICENESS)
+    os.nice(max(0, _NICENESS - os.nice(0)))
     signal.setitimer(signal.ITIMER_PROF, float(sys.argv[2]))  # its signal ends the process
     task, zone, arguments = pickle.load(sys.stdin.buffer)
     run = getattr(import_module(f'{__package__}.{_MODULES[task]}'), task)

@@ -169,7 +169,7 @@ def _answer(line: str, memory_mb: int) -> str:
 def main() -> int:
     """Answer until nobody asks any more."""
     memory_mb, niceness = map(int, sys.argv[1:] or (MEMORY_BYTES_MAX // 10 ** 6, 10))
-    os.nice(niceness)
+    os.nice(max(0, niceness - os.nice(0)))
     used = psutil.Process().memory_info()
     _allow(used.vms - used.rss + memory_mb * 10 ** 6)
     for line in sys.stdin:
