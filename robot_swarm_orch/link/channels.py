@@ -68,13 +68,14 @@ LIVE_STOPS = FLEET_STOP, ROBOT_STOP
 STOPS = Channel(1, 'robot_stops', 4, 2)
 REPORT = Channel(2, 'robot_report', 1, 2)
 STATE = Channel(4, 'robot_state', 1)
+LOOK_REQUEST = Channel(8, 'look_request', 1)
 
 UPLINK: Mapping[str, Channel] = {channel.topic: channel for channel in (
     STOPS, REPORT, Channel(3, 'command_ack', 16, 2), STATE,
     Channel(5, 'bid', 1),
     Channel(6, 'floor_news', 4),
     Channel(7, 'safety_state', 1, is_reliable=True, is_urgent=False, is_history=True),
-    Channel(8, 'look_request', 1),
+    LOOK_REQUEST,
     Channel(9, 'models', 1, is_reliable=True, is_urgent=False, is_history=True),
     Channel(10, 'sensor_view', 1, is_urgent=False),
     Channel(11, 'diagnostics', 1, is_reliable=True, is_urgent=False))}

@@ -105,7 +105,7 @@ class RelayNode(Host):
         for session in streaming:
             if session.has_resumed:
                 proxies[session.robot].resume(session)
-            proxies[session.robot].forward()
+            proxies[session.robot].forward(everything=False)
         self._steps += 1
         for proxy in list(proxies.values())[self._steps % _STANDBY_STEPS::_STANDBY_STEPS]:
             proxy.forward()
@@ -159,6 +159,8 @@ class RelayNode(Host):
         elif channel.is_history:
             self._proxies[robot].publish_latched(channel, message.data)
         else:
+            if channel is channels.LOOK_REQUEST:
+                self._proxies[robot].expect_answers()
             self._outlets[channel].send(message.data)
 
     def gather(self) -> None:

@@ -118,6 +118,28 @@ def test_a_decision_during_which_the_lead_is_lost_is_dropped(monkeypatch):
     assert max(group.terms()) > term
 
 
+def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypatch):
+    group, look, spent_s, decisions_s = SlowGroup(robots=6), DropPlaces._drop_for, [0.0], []
+    group.replicas[group.leader]._parts.clock = lambda: spent_s[0]
+
+    def slowly(places, *given):
+        spent_s[0] += 0.1
+        return look(places, *given)
+
+    def timed(tasking, *given, decide=Tasking.decide):
+        began_s, decided = spent_s[0], decide(tasking, *given)
+        decisions_s.append(spent_s[0] - began_s)
+        return decided
+    monkeypatch.setattr(DropPlaces, '_drop_for', slowly)
+    monkeypatch.setattr(Tasking, 'decide', timed)
+    names = [f'o{number}' for number in range(6)]
+    for name in names:
+        group.submit(move(name))
+    state = group.replicas[group.leader].state
+    group.run(until=lambda: all(getattr(state.order(name), 'robot', '') for name in names))
+    assert 0.0 < max(decisions_s) < 0.35
+
+
 def test_a_new_leader_has_read_the_edges_of_the_site_before(monkeypatch):
     group = SlowGroup()
     monkeypatch.delattr(Units, '__init__')

@@ -29,6 +29,7 @@ SWAP_S = 15.0
 """Time that a change of robots at a place takes, besides their trips."""
 
 _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
+_REGIONS_EXPLAINED = 4  # the most numerous ones; each costs a route search
 _CULPRITS = 2  # a summary names no more
 _SUMMARY_MAX = 170  # characters, so that it fits into a status with what is said around it
 
@@ -158,6 +159,11 @@ class Availability(RobotFacts):
 
     # Reasons
 
+    def has_route(self, robot: str, place: str, after: str = '', sightings: bool = True) -> bool:
+        """Return whether open lanes lead to a place; to find out why not takes much longer."""
+        start = self.site.places[after].node if after else self.node(robot)
+        return bool(self.lanes(robot, sightings).usable_from(start)[self.site.places[place].node])
+
     def why_unreachable(self, robot: str, place: str, after: str = '',
                         sightings: bool = True) -> str:
         """
@@ -176,13 +182,14 @@ class Availability(RobotFacts):
             return OrderReason.PLACE_OBSTRUCTED(place=place,
                                                 robot=keeper.names[keeper.blocked[node]])
         if not robot:
-            return why_none(self.why_unreachable(names[0], place, after)
-                            for names in self.regions()
-                            if node not in self.site.barred_to(names[0]))
+            robots = [names[0] for names in self.regions()
+                      if node not in self.site.barred_to(names[0])]
+            return '' if any(self.has_route(one, place, after) for one in robots) else why_none(
+                self.why_unreachable(one, place, after) for one in robots[:_REGIONS_EXPLAINED])
+        if self.has_route(robot, place, after, sightings):
+            return ''
         start = self.site.places[after].node if after else self.node(robot)
         lanes = self.lanes(robot, sightings)
-        if lanes.usable_from(start)[node]:
-            return ''
         key = lanes, lanes.reach.component(start), place
         if key not in self._reasons:
             self.parts.show_life()  # many failed robots cut a site into many regions

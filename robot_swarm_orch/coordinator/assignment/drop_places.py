@@ -103,16 +103,23 @@ class DropPlaces:
         if self._view.is_uniform:
             return frozenset()
         drop, why_not = self._drop_for(order, round_)
-        return frozenset(name for names in self._view.regions() if not why_not
-                         and self._why_not_with(order, names[0], drop, round_) for name in names)
+        first = order.place('pick') if order.leg_kind == OrderKind.MOVE else drop
+        return frozenset(name for names in self._view.regions() if not why_not and (
+            first and not self._view.has_route(names[0], first)
+            or self._why_not_with(order, names[0], drop, round_)) for name in names)
 
-    def look_again(self, orders):
-        """Return (those that could begin now, events about the others) of orders that are held."""
+    def look_again(self, orders, in_time=iter):
+        """
+        Return (those that could begin now, events about the others) of orders that are held.
+
+        in_time(orders): yields those that there is time for.
+        """
         free, round_ = [], Round()
         if orders and not self._view.is_uniform and not self._view.regions():
             return [], []  # nothing is known of what robots can reach
         # Only as many are let go as a place group has places, so the most urgent come first.
-        for order in sorted(orders, key=lambda order: -order.priority * bool(order.place_groups)):
+        for order in in_time(sorted(
+                orders, key=lambda order: -order.priority * bool(order.place_groups))):
             why_not = self._drop_for(order, round_)[1]
             if why_not:
                 round_.decided += self._wait(order, why_not)

@@ -50,6 +50,9 @@ _OFFERS = 3
 _REGROUPED, _ADAPT_S = 200, 1.0
 # Idle robots top up their batteries while less than this share of the fleet works.
 _LOW_LOAD = 0.4
+# No lease is renewed during a decision. After this share of a lease, further orders are left to
+# the next one: each takes long to check while failed robots cut the site into many regions.
+_DECISION_SHARE = 0.1
 
 
 class Tasking:
@@ -87,7 +90,7 @@ class Tasking:
                                      self._starts.nodes_of)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
-        self._adapt_s = -inf
+        self._adapt_s, self._due_s = -inf, inf
         self._stations = frozenset(parts.site.stations)
         self._held = HeldOrders(state)
         self._call = None
@@ -148,7 +151,7 @@ class Tasking:
             if self._energy.adapt(self._forecast.in_service(), 1.0 / most, view.routes('')):
                 self._outdated.update(dict.fromkeys(self._backlog.order_ids()))
             self._outdated.update(dict.fromkeys(self._starts.unable))
-        for order_id in list(islice(self._outdated, _REGROUPED)):
+        for order_id in self._in_time(list(islice(self._outdated, _REGROUPED))):
             del self._outdated[order_id]
             self._parts.show_life()
             if order_id in self._backlog:
@@ -203,6 +206,7 @@ class Tasking:
 
     def decide(self, excluded=()) -> list:
         """Return the events that give robots something to do, by the view as it is now."""
+        self._due_s = self._parts.clock() + _DECISION_SHARE * self._parts.config.lease_s
         state, idle = self._state, self.idle(excluded)
         self._forecast.update()
         self._schedule.begin()
@@ -285,7 +289,8 @@ class Tasking:
         parts, rules = self._parts, self.rules
         free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
         able = [robot for robot in free if robot.name not in self.charging.plan.busy]
-        again, decided = self._drop_places.look_again(self._in_turn(self._held.due()))
+        again, decided = self._drop_places.look_again(self._in_turn(self._held.due()),
+                                                      self._in_time)
         held = self._held.ids.difference(order.order_id for order in again)
         self._dead_ends.count(self._urgency_s)
         queues = self._queues(held)
@@ -297,8 +302,8 @@ class Tasking:
             left = [robot.name for robot in able if robot.name not in given]
             decided += self._take_over(given, whys, asked, left, round_)
         if round_.waiting and not self._view.is_uniform:  # a closure seldom cuts off only one
-            for order in self._in_turn(self._backlog.of_highest_priority(
-                    _TAKERS, asked | round_.waiting)):
+            for order in self._in_time(self._in_turn(self._backlog.of_highest_priority(
+                    _TAKERS, asked | round_.waiting))):
                 if self._drop_places.why_cut_off(order, '') and self._drop_places.why_not(order):
                     self._drop_places.begin(order, round_)
         decided += round_.decided
@@ -331,11 +336,11 @@ class Tasking:
                                             self.charging.plan.topping_up, has_time)
             asked.update(robot_of)
             is_held_back = False
-            for order in self._in_turn(self._matching.planned):
+            for order in self._in_time(self._in_turn(self._matching.planned)):
                 if self._drop_places.why_not(order):  # it waits for a place, not for that robot
                     self._drop_places.begin(order, round_)
                     asked.add(order.order_id)
-            for order in self._cheapest_first(robot_of):
+            for order in self._in_time(self._cheapest_first(robot_of)):
                 name, why = robot_of[order.order_id]
                 wait = self._appointments.wait(name, order)
                 if self._is_unable(name, order, round_):
@@ -348,7 +353,7 @@ class Tasking:
                     self._dead_ends.add(order, self._urgency_s(order))
                     self._schedule.add(name, order)
                     given[name], whys[order.order_id] = order, why
-            if not is_held_back:
+            if not is_held_back or self._parts.clock() > self._due_s:
                 break
             robots = [robot for robot in robots
                       if robot.name not in given and robot.name not in self.resting.early]
@@ -441,6 +446,13 @@ class Tasking:
         return sorted({robot.name for robot in idle}.union(
             order.robot for order in map(state.live.get, state.engaged)
             if order.state == saga.State.DROPPING))
+
+    def _in_time(self, orders):
+        """Yield orders until this decision is overdue, but always the first one."""
+        for order in orders:
+            yield order
+            if self._parts.clock() > self._due_s:
+                return
 
     def _time_box(self):
         """Return what says whether there is time left to improve an allocation that begins now."""

@@ -47,6 +47,7 @@ class RobotProxy:
             channel: endpoints.inbox(node, topics.BY_KEY[channel.topic], robot=robot)
             for channel in (channels.AUTHORITY, channels.COMMAND, channels.LOOK_ANSWER,
                             channels.VIEW_REQUEST)}
+        self._urgent = {channels.AUTHORITY: None, channels.COMMAND: None}
         self.stops = StopHistory()
         self._latched: Dict[Channel, Outlet] = {}
 
@@ -55,20 +56,24 @@ class RobotProxy:
         for message in self.stops:
             send_to((session,), channels.ROBOT_STOP_HISTORY, message)
 
+    def expect_answers(self) -> None:
+        """Note that the robot offloads inference, whose results have a deadline."""
+        self._urgent[channels.LOOK_ANSWER] = None
+
     def is_matched(self, now_s: float) -> bool:
         """Return whether the leader's messages for the robot should arrive by now."""
         return now_s - self._opened_s >= _MATCHING_S
 
-    def forward(self) -> None:
-        """Queue what has arrived for the robot."""
+    def forward(self, everything: bool = True) -> None:
+        """Queue what has arrived for the robot, or only what cannot wait for a few steps."""
         for is_live, message in stop_messages(self._stops_in):
             if is_live:
                 send_to(self.sessions, channels.ROBOT_STOP, message)
             with suppress(WireError):  # the robot could not read it either
                 if self.stops.add(read_message(message.data, _STOP).source, message):
                     send_to(self.sessions, channels.ROBOT_STOP_HISTORY, message)
-        for channel, inbox in self._inboxes.items():
-            for data, sent_ns in inbox.all_stamped():
+        for channel in self._inboxes if everything else self._urgent:
+            for data, sent_ns in self._inboxes[channel].all_stamped():
                 send_to([one for one in self.sessions if one.is_streaming], channel,
                         Message(data, sent_ns))
 
