@@ -21,6 +21,8 @@
       <transport_descriptor>
         <transport_id>one_host_udp</transport_id>
         <type>UDPv4</type>
+        <!-- Room for camera images, as far as net.core.rmem_max allows. -->
+        <receiveBufferSize>4194304</receiveBufferSize>
         <maxInitialPeersRange>119</maxInitialPeersRange>
         <interfaceWhiteList>
           <address>127.0.0.1</address>

@@ -13,6 +13,8 @@
       <transport_descriptor>
         <transport_id>robot_udp</transport_id>
         <type>UDPv4</type>
+        <!-- Room for camera images, as far as net.core.rmem_max allows. -->
+        <receiveBufferSize>4194304</receiveBufferSize>
         <!-- Packets for an unreachable host must not block the node. -->
         <non_blocking_send>true</non_blocking_send>
         <interfaceWhiteList>

@@ -35,24 +35,26 @@
     leaderless_warn_s: 1.0  # warning threshold for the time without a known leader [s]; 0.0 to 600.0
     leaderless_error_s: 5.0  # error threshold for the time without a known leader [s]; 0.0 to 600.0
     # Model and workers for offloaded inference.
-    model: ''  # ONNX model for offloaded inference, larger than those on the robots; empty: the bundled model
+    model: ''  # installed model or ONNX file for offloaded inference, larger than those on the robots; empty: the bundled model
     batch: 8  # maximum number of images sent to a worker in one batch; 1 to 256
     ray: ''  # Ray cluster for inference: host:port, auto for the one running on this machine, or local to start one; empty: run inference in this process
     ray_cpu_workers: 1  # number of Ray workers with one CPU core each; 0 to 1024
     ray_gpu_workers: 0  # number of Ray workers with one GPU each; 0 to 1024
-    # Camera mounting and third-party detector models.
+    # Camera mounting and detector models; at its default, a setting is left to the model.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane
-    camera_head: ''  # output layout of the camera model: boxes, objectness, final, detr, detr_final or classes; empty: from its metadata, else from the output shape
+    camera_head: ''  # output layout of the camera model: boxes, objectness, final, classes, detr, detr_final, yolox, nanodet, nanodet_plus, fastestdet, transformers; empty: from its description or metadata, else from the output shape
     camera_scale: 'unit'  # pixel normalization for models with float input: unit (0 to 1), signed (-1 to 1), imagenet (ImageNet mean and standard deviation) or none (0 to 255)
     camera_input_px: 0  # input image size for a model with dynamic input; 0: from its metadata [px]; 0 to 4096
     camera_sure: 0.35  # confidence threshold for a detection; 0.01 to 0.99
     camera_overlap: 0.5  # non-maximum suppression threshold: of two boxes of one class that overlap more, only the more confident one is kept; 0.05 to 0.95
     camera_sees_m: 4.0  # range of the detector, measured from the center of the robot [m]; 0.5 to 50.0
     camera_person_m: 0.8  # a person within this distance beside the lane also blocks it [m]; 0.0 to 5.0
+    camera_person_stop_m: 0.7  # the robot stops this much farther from a person than from an object, so that the camera still sees enough of them [m]; 0.0 to 5.0
     camera_forward_m: 0.45  # position of the camera lens ahead of the center of the base [m]; -5.0 to 5.0
     camera_height_m: 0.55  # height of the camera lens above the floor [m]; 0.02 to 10.0
     camera_pitch_rad: 0.349  # downward pitch of the camera [rad]; -1.5707963267948966 to 1.5707963267948966
-    camera_field_rad: 1.047  # vertical field of view of the camera [rad]; 0.05 to 3.0
+    camera_field_rad: 1.047  # vertical field of view of a camera that publishes no camera_info [rad]; 0.05 to 3.0
     camera_signers: ''  # file of public SSH keys (Ed25519); only models signed with one of them are loaded; empty: signatures are not checked
     camera_providers: ['CPUExecutionProvider']  # ONNX Runtime execution providers; the first available one is used
+    camera_threads: 1  # number of CPU threads for one inference; only large models gain from more; 1 to 64

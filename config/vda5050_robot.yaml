@@ -80,27 +80,33 @@
     laser_yaw_rad: 0.0  # lidar mounting yaw, counterclockwise from forward [rad]; -3.15 to 3.15
     laser_upside_down: false  # the lidar is mounted upside down
     laser_body_deg: []  # sectors of the scan that the robot's own body blocks, each as FROM:TO in degrees counterclockwise in the lidar's frame; they count as blind
-    camera_model: ''  # ONNX model that checks the lane ahead for obstacles; empty: the bundled model
+    camera_model: ''  # model that checks the lane ahead: a name from `swarm model list`, or an ONNX file; empty: the bundled model, which is for simulation only
     docking: 'payload'  # what docks the robot: payload (its payload device) or nav2 (Nav2's docking server, with its cmd_vel remapped to cmd_vel_dock)
     nav2_dock_types: []  # with docking nav2 and several dock_plugins: each dock's type as DOCK:TYPE, which the docking server needs to undock after its restart
     confirmed_defaults: []  # parameters whose default you have verified for this robot, such as brake_mps2; a real robot warns about all others that safety relies on
-    # Camera mounting and third-party detector models.
+    # Camera mounting and detector models; at its default, a setting is left to the model.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane
-    camera_head: ''  # output layout of the camera model: boxes, objectness, final, detr, detr_final or classes; empty: from its metadata, else from the output shape
+    camera_head: ''  # output layout of the camera model: boxes, objectness, final, classes, detr, detr_final, yolox, nanodet, nanodet_plus, fastestdet, transformers; empty: from its description or metadata, else from the output shape
     camera_scale: 'unit'  # pixel normalization for models with float input: unit (0 to 1), signed (-1 to 1), imagenet (ImageNet mean and standard deviation) or none (0 to 255)
     camera_input_px: 0  # input image size for a model with dynamic input; 0: from its metadata [px]; 0 to 4096
     camera_sure: 0.35  # confidence threshold for a detection; 0.01 to 0.99
     camera_overlap: 0.5  # non-maximum suppression threshold: of two boxes of one class that overlap more, only the more confident one is kept; 0.05 to 0.95
     camera_sees_m: 4.0  # range of the detector, measured from the center of the robot [m]; 0.5 to 50.0
     camera_person_m: 0.8  # a person within this distance beside the lane also blocks it [m]; 0.0 to 5.0
+    camera_person_stop_m: 0.7  # the robot stops this much farther from a person than from an object, so that the camera still sees enough of them [m]; 0.0 to 5.0
     camera_forward_m: 0.45  # position of the camera lens ahead of the center of the base [m]; -5.0 to 5.0
     camera_height_m: 0.55  # height of the camera lens above the floor [m]; 0.02 to 10.0
     camera_pitch_rad: 0.349  # downward pitch of the camera [rad]; -1.5707963267948966 to 1.5707963267948966
-    camera_field_rad: 1.047  # vertical field of view of the camera [rad]; 0.05 to 3.0
+    camera_field_rad: 1.047  # vertical field of view of a camera that publishes no camera_info [rad]; 0.05 to 3.0
     camera_signers: ''  # file of public SSH keys (Ed25519); only models signed with one of them are loaded; empty: signatures are not checked
     camera_providers: ['CPUExecutionProvider']  # ONNX Runtime execution providers; the first available one is used
-    # CPU budget for camera inference.
+    camera_threads: 1  # number of CPU threads for one inference; only large models gain from more; 1 to 64
+    # Camera inputs, and the CPU budget for inference.
+    camera_compressed: false  # subscribe to JPEG or PNG images on camera/image_raw/compressed instead
+    camera_depth: false  # use camera/depth/image_raw to measure distances, and to stop for anything above the floor
+    camera_depth_top_m: 1.8  # height of the loaded robot: what depth images show above it is no obstacle [m]; 0.1 to 10.0
+    camera_keep_frames: 0  # number of recent images with uncertain detections to keep in data_dir; they show people, so 0 keeps none; 0 to 10000
     camera_lighter: []  # lighter ONNX models, best first, to fall back to when camera_model is too slow
     camera_look_s: 0.0  # time budget for inference on one image; 0: half of the control period [s]; 0.0 to 1.0
     camera_offload: false  # offload inference to a perception node when the onboard model is uncertain

@@ -15,7 +15,7 @@ compares incarnations first.
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import NamedTuple, Optional, Tuple, TYPE_CHECKING
+from typing import Any, NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm
@@ -424,11 +424,16 @@ class Scan:
 
 @dataclass(frozen=True)
 class Image:
-    """A camera image: uint8 pixels (rows, columns[, channels]) and their ROS encoding."""
+    """
+    A camera image: uint8 pixels (rows, columns[, channels]) and their ROS encoding.
+
+    geometry: the camera's lens and pose; None: as the `camera_*` parameters say.
+    """
 
     pixels: 'np.ndarray'
     encoding: str
     taken_s: float
+    geometry: Any = None
 
 
 @dataclass(frozen=True)
@@ -440,7 +445,9 @@ class Sight:
     the result over several images. `clear_at` is the robot's pose when an image last showed the
     lane clear for `lane_m` ahead of its center; None if none has. `what`: the object in the lane,
     if the model identifies it. `trouble`: why later images are unusable; '' while they are usable.
-    `people`: positions of people in the latest image [m; map frame].
+    `people`: positions of people in the latest image [m; map frame]. `obstacles`: the nearest
+    points above the floor that depth images show [m; map frame]; they stay in view from
+    `obstacles_from_m` ahead of the robot's center on.
     """
 
     taken_s: float
@@ -452,6 +459,8 @@ class Sight:
     what: str = ''
     trouble: str = ''
     people: Tuple[Tuple[float, float], ...] = ()
+    obstacles: Tuple[Tuple[float, float], ...] = ()
+    obstacles_from_m: float = 0.0
 
 
 BARS = ' blocks the lane from '

@@ -101,6 +101,29 @@ class PerceptionOptions:
                               'the format of config/robot.yaml (default: built-in values)', 'YAML')
 
 
+@benchmark('approach', 'fleet.approaches', 'swarm-bench-approach')
+@dataclass(frozen=True)
+class ApproachOptions:
+    """
+    Whether robots stop for photographs of people, or for forks in depth images.
+
+    Robots drive over DDS with photographs as their camera images. First nothing is in their way,
+    then people are. Without --people, forks 8 cm high appear in the images of a noisy depth
+    camera, whose pitch is 2 degrees off.
+    """
+
+    model: str = option('--model', 'floor', 'installed model, or ONNX file', 'MODEL')
+    people: str = option('--people', '', 'PNG files of standing people, cut out (default: none)',
+                         'DIR')
+    backgrounds: str = option('--backgrounds', '', 'photographs without people (default: a '
+                              'pattern)', 'DIR')
+    approaches: Count = option('--approaches', 100, 'number of approaches')
+    free_s: Seconds = option('--free', 600.0, 'time with nothing in the way, of all robots '
+                             'together')
+    robots: Count = _robots(5)
+    seed: int = _seed('people, forks and noise')
+
+
 @benchmark('offload', 'fleet.offload', 'swarm-bench-offload')
 @dataclass(frozen=True)
 class OffloadOptions:

@@ -95,7 +95,7 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'shards': ('administer.shards.add_shards', 'run several sites on this machine from one file'),
     'keys': ('administer.keys.add_keys',
              'create, rotate and revoke keys for message authentication'),
-    'model': ('administer.models.add_model', 'sign, verify and roll out camera models'),
+    'model': ('administer.models.add_model', 'install, score, sign and roll out camera models'),
     'gateway': ('administer.gateway.add_gateway',
                 'serve the HTTP API and web UI for a running fleet'),
     'user': ('administer.users.add_user', 'manage the users who can sign in to the web UI'),

@@ -24,6 +24,8 @@ Rules, the most restrictive wins:
     as it was last seen clear: how near the obstacle is nobody knows, but it was not in there. Of
     another lane than that ahead nothing was seen. With a required camera the rule holds always.
     Without a fresh and usable image the robot is slow, whatever else holds.
+-   *Depth*: as the scan, with what a depth camera shows above the floor. Before what lies within
+    the base the margin is the camera's, or more, so that it stays in view.
 -   *People*: near where a robot of the fleet has just seen somebody, all are slow.
 -   *Yaw rate*: never above `yaw_rate_radps`, whichever driver asks (`limit_yaw`).
 
@@ -58,6 +60,7 @@ _TURNS_M = _BREADTH_M + 0.02
 """Who stops so far from something can still turn there, by a noisy laser too [m]."""
 
 _BEYOND_ANY_SCAN_M = 1000.0
+_ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 # A camera that looked in a direction this far off saw another lane [rad].
 _SAME_LANE_RAD = 0.17
 # So near to where a person was seen robots are slow [m].
@@ -192,7 +195,7 @@ class Limiter:
         self._rules = (self._scan, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
-            self._rules += (self._camera, self._blind_camera)
+            self._rules += (self._camera, self._depth, self._blind_camera)
         if config.camera_required:
             self._stand_rules += ((Reason.STALE_CAMERA,
                                    lambda s, c: camera_fault(s.sight, s.control_s, c)),)
@@ -309,12 +312,15 @@ class Limiter:
         return hidden_ahead_m(sectors, way, radius, radius + _BREADTH_M)
 
     def _ahead_m(self, scan, ranges, turn, radius):
+        """Return how far the footprint may go along the corridor before it meets a scan point."""
+        return self._corridor_m(*self._points(scan, ranges), turn, radius)
+
+    def _corridor_m(self, x, y, turn, radius):
         """
-        Return how far the footprint may go along the corridor before it meets a scan point.
+        Return the same for any points, which `turn` brings into the frame of the corridor.
 
         Of a point at the side a robot that stops short of it can still turn.
         """
-        x, y = self._points(scan, ranges)
         along, left = x * cos(turn) - y * sin(turn), x * sin(turn) + y * cos(turn)
         hit = (np.abs(left) < radius + _BREADTH_M) & (along > 0.0)
         left = left[hit]
@@ -354,6 +360,24 @@ class Limiter:
                 if sight.what else f'lane blocked ({sight.sure:.2f})')
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
                 word, False)
+
+    def _depth(self, s):
+        """Return (speed, reason, detail, stand) by what a depth camera shows above the floor."""
+        config, pose = self.config, s.body.pose
+        if s.sight is None or not s.sight.obstacles or s.wanted.speed_mps <= 0.0:
+            return config.speed_mps, Reason.DETECTION, '', False
+        x, y = (np.array(s.sight.obstacles) - (pose.x_m, pose.y_m)).T
+        if s.base.corner is not None and s.base.turns_soon(pose):
+            ahead = s.base.room_m(pose, x, y, config.footprint_radius_m + _TURNS_M)
+        else:
+            ahead = self._corridor_m(x, y, -self._way(s), config.footprint_radius_m)
+        margin = config.scan_margin_m
+        if ahead < s.base.to_stop_m(pose.x_m, pose.y_m):
+            margin = max(margin, config.camera_margin_m,
+                         s.sight.obstacles_from_m - config.footprint_radius_m)
+        room = min(ahead, _BEYOND_ANY_SCAN_M) - margin
+        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
+                _ABOVE_FLOOR, False)
 
     def _blind_camera(self, s):
         """Return (speed, reason, detail, stand) by whether the camera sees at all."""

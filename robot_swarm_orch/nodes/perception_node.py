@@ -50,6 +50,7 @@ class PerceptionNode(Host):
         self._given: Dict[int, List[Tuple[Asked, float]]] = {}  # by worker, with when it is due
         self._outlets: Dict[str, Outlet] = {}  # robot -> where it hears answers
         self._lost = 0
+        self._took_s = self._allowed_s = 0.0  # for one picture, and by the last question
         self._asked_in = self.endpoints.inbox(self, topics.LOOK_REQUEST)
         self._took = self.metrics.histogram('look_s')
         ears = WaitSet(self.context, [self._asked_in], bell=self._bell)
@@ -89,6 +90,7 @@ class PerceptionNode(Host):
             waited_s = max(0.0, 1e-9 * (time.time_ns() - told['received_timestamp']))
             due_s = time.monotonic() + asked.left_s - waited_s - WAY_BACK_S
             self._placing.put([Job(due_s, (asked, due_s))])
+            self._allowed_s = asked.left_s
             self.metrics.count('looks.asked')
 
     def _end(self, done: Done) -> None:
@@ -99,6 +101,7 @@ class PerceptionNode(Host):
             return
         self._placing.ended(done.worker, done.took_s, len(questions))
         self._took.observe(done.took_s)
+        self._took_s = done.took_s / len(questions)
         for (asked, due_s), look in zip(questions, done.looks):
             if look is None:
                 self.metrics.count('looks.unreadable')
@@ -118,6 +121,15 @@ class PerceptionNode(Host):
             Answer(asked.robot, asked.seq, self._crew.name, look.inference_s, look.seen),
             asked.header))
         self.metrics.count('looks.answered')
+
+    def troubles(self) -> list:
+        """Return a warning while the model is too slow for the robots' deadline."""
+        if not (self.active and min(self._took_s, self._took.quantile(0.5) or 0.0)
+                > self._allowed_s > 0.0):
+            return []
+        return [(1, f'{self._crew.name} takes {self._took_s:.2f} s for an image, but robots wait '
+                 f'{self._allowed_s:.2f} s: set `deadline_s: {3.0 * self._took_s:.2f}` in their '
+                 'camera_offload_rules')]
 
     def health(self) -> tuple:
         """Return who looks with which model."""

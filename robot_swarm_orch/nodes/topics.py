@@ -327,11 +327,22 @@ IMAGE = Topic(
     'image', 'camera/image_raw', 'sensor_msgs/msg/Image', 'camera -> edge', _best_effort(1),
     'Camera images, subscribed with `camera: true`: rgb8, bgr8, mono8, rgba8 or bgra8. Only the '
     'latest is used.')
+COMPRESSED_IMAGE = Topic(
+    'compressed_image', 'camera/image_raw/compressed', 'sensor_msgs/msg/CompressedImage',
+    'camera -> edge', _best_effort(1),
+    'JPEG or PNG images, subscribed instead of the raw ones with `camera_compressed: true`.')
 CAMERA_INFO = Topic(
-    'camera_info', 'camera/camera_info', 'sensor_msgs/msg/CameraInfo', 'camera -> people',
-    _reliable(1), 'Camera calibration, sent with each simulated image; both name the frame '
-    '`<robot>/camera`. Optional: only the visualization uses it, to place '
-    'detections, and subscribes best effort.', heard=_best_effort(1))
+    'camera_info', 'camera/camera_info', 'sensor_msgs/msg/CameraInfo', 'camera -> edge',
+    _reliable(1), 'Camera calibration; without it, `camera_field_rad` counts. The simulator sends '
+    'it with each image, in the frame `<robot>/camera`. The edge node and the visualization '
+    'subscribe best effort.', heard=_best_effort(1))
+DEPTH_IMAGE = Topic(
+    'depth_image', 'camera/depth/image_raw', 'sensor_msgs/msg/Image', 'camera -> edge',
+    _best_effort(1), 'Depth images, subscribed with `camera_depth: true`: 16UC1 in millimeters or '
+    '32FC1 in meters. Only the latest is used.')
+DEPTH_INFO = Topic(
+    'depth_info', 'camera/depth/camera_info', 'sensor_msgs/msg/CameraInfo', 'camera -> edge',
+    _best_effort(1), 'Calibration of the depth camera, without which its images are not used.')
 BATTERY_STATE = Topic(
     'battery_state', 'battery_state', 'sensor_msgs/msg/BatteryState', 'base -> edge',
     _best_effort(1), 'Battery state. Only the latest message is used.')

@@ -66,7 +66,7 @@ DEPENDENCIES = (
     Dependency('xacro', 'xacro', '2.0', 'xacro'),
     Dependency('ray', 'ray', '2.9', 'ray'),
     Dependency('mujoco', 'mujoco', '3.1', 'training'),
-    Dependency('onnx', 'onnx', '1.15', 'training'),
+    Dependency('onnx', 'onnx', '1.15', 'camera training'),
     Dependency('torch', 'torch', '2.1', 'training'),
 )
 

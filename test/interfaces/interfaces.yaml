@@ -639,6 +639,9 @@ parameters:
     camera_classes: string_array, default [''], read-only
     camera_clear_at: double, default 0.3, 0.01 to 0.99, read-only
     camera_clear_frames: integer, default 3, 1 to 100, read-only
+    camera_compressed: bool, default False, read-only
+    camera_depth: bool, default False, read-only
+    camera_depth_top_m: double, default 1.8, 0.1 to 10.0, read-only
     camera_field_rad: double, default 1.047, 0.05 to 3.0, read-only
     camera_forward_m: double, default 0.45, -5.0 to 5.0, read-only
     camera_frozen_frames: integer, default 5, 1 to 1000, read-only
@@ -646,6 +649,7 @@ parameters:
     camera_height_m: double, default 0.55, 0.02 to 10.0, read-only
     camera_ignores: string_array, default ['robot'], read-only
     camera_input_px: integer, default 0, 0 to 4096, read-only
+    camera_keep_frames: integer, default 0, 0 to 10000, read-only
     camera_lighter: string_array, default [''], read-only
     camera_look_s: double, default 0.0, 0.0 to 1.0, read-only
     camera_margin_m: double, default 0.5, 0.0 to 5.0, may change
@@ -654,6 +658,7 @@ parameters:
     camera_offload_rules: string, default '', read-only
     camera_overlap: double, default 0.5, 0.05 to 0.95, read-only
     camera_person_m: double, default 0.8, 0.0 to 5.0, read-only
+    camera_person_stop_m: double, default 0.7, 0.0 to 5.0, read-only
     camera_pitch_rad: double, default 0.349, -1.5707963267948966 to 1.5707963267948966, read-only
     camera_providers: string_array, default ['CPUExecutionProvider'], read-only
     camera_required: bool, default False, read-only
@@ -662,6 +667,7 @@ parameters:
     camera_signers: string, default '', read-only
     camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
     camera_sure: double, default 0.35, 0.01 to 0.99, read-only
+    camera_threads: integer, default 1, 1 to 64, read-only
     cmd_vel_stamped: bool, default True, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only
@@ -899,6 +905,9 @@ parameters:
     camera_classes: string_array, default [''], read-only
     camera_clear_at: double, default 0.3, 0.01 to 0.99, read-only
     camera_clear_frames: integer, default 3, 1 to 100, read-only
+    camera_compressed: bool, default False, read-only
+    camera_depth: bool, default False, read-only
+    camera_depth_top_m: double, default 1.8, 0.1 to 10.0, read-only
     camera_field_rad: double, default 1.047, 0.05 to 3.0, read-only
     camera_forward_m: double, default 0.45, -5.0 to 5.0, read-only
     camera_frozen_frames: integer, default 5, 1 to 1000, read-only
@@ -906,6 +915,7 @@ parameters:
     camera_height_m: double, default 0.55, 0.02 to 10.0, read-only
     camera_ignores: string_array, default ['robot'], read-only
     camera_input_px: integer, default 0, 0 to 4096, read-only
+    camera_keep_frames: integer, default 0, 0 to 10000, read-only
     camera_lighter: string_array, default [''], read-only
     camera_look_s: double, default 0.0, 0.0 to 1.0, read-only
     camera_margin_m: double, default 0.5, 0.0 to 5.0, may change
@@ -914,6 +924,7 @@ parameters:
     camera_offload_rules: string, default '', read-only
     camera_overlap: double, default 0.5, 0.05 to 0.95, read-only
     camera_person_m: double, default 0.8, 0.0 to 5.0, read-only
+    camera_person_stop_m: double, default 0.7, 0.0 to 5.0, read-only
     camera_pitch_rad: double, default 0.349, -1.5707963267948966 to 1.5707963267948966, read-only
     camera_providers: string_array, default ['CPUExecutionProvider'], read-only
     camera_required: bool, default False, read-only
@@ -922,6 +933,7 @@ parameters:
     camera_signers: string, default '', read-only
     camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
     camera_sure: double, default 0.35, 0.01 to 0.99, read-only
+    camera_threads: integer, default 1, 1 to 64, read-only
     cmd_vel_stamped: bool, default True, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only

@@ -29,6 +29,7 @@ from robot_swarm_orch.nodes.messages.robot_wire import (
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg
 from robot_swarm_orch.nodes.params import EdgeParams
+from robot_swarm_orch.nodes.robot.assumptions import OF_CAMERA
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
@@ -51,7 +52,7 @@ class Box:
     """A subscription or a publisher that a test fills and empties."""
 
     def __init__(self):
-        self.queue, self.parts = [], (self,)
+        self.queue, self.parts, self.name = [], (self,), ''
 
     def all(self):
         """Return what has come since."""
@@ -121,7 +122,8 @@ class InputRig(Rig):
             0, self.site.hash, first_drawing(self.site)), 'fleet', 'c1')
         if config.camera:
             self.hosted.camera = SimpleNamespace(look=lambda seen, now_s: self.sight,
-                                                 options=DetectorOptions())
+                                                 options=DetectorOptions(), warnings=list,
+                                                 assumed=lambda: OF_CAMERA)
 
     def box(self, key):
         """Return the box of a topic."""

@@ -42,14 +42,14 @@ SPARED = RobotConfig(camera=True, scan_required=False)
 class Seeing(InputRig):
     """A robot on a street with a camera, whose messages a test spoils."""
 
-    def __init__(self, model, config=NEEDED):
+    def __init__(self, model, config=NEEDED, effort=EffortOptions(), **more):
         """Look with a model."""
         super().__init__(config)
         self.box(topics.DETECTIONS.key).listeners = 0
         host = SimpleNamespace(endpoints=self.boxes, wire=self.wire, metrics=Metrics(),
                                event_log=self.event_log)
-        self.hosted.camera = LaneCamera('r1', config, [model], DetectorOptions(), EffortOptions(),
-                                        None, host)
+        self.hosted.camera = LaneCamera('r1', config, [model], DetectorOptions(), effort, None,
+                                        host, **more)
         self.spoil, self.kept, self.is_silent = None, None, False
         self._noise = np.random.default_rng(3)
 

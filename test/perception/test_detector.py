@@ -10,6 +10,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.onboard.description import Description
 from robot_swarm_orch.perception.onboard.detector import Detector, Thing
 from robot_swarm_orch.perception.onboard.ground_projection import Mount, on_floor
 from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
@@ -111,7 +112,7 @@ def test_pixels_become_what_a_model_was_trained_on(tmp_path, scale, low, high):
     for value, told in ((0, low), (255, high)):
         one = detector(path, camera_classes=NAMES, camera_scale=scale)
         one.look(Image(np.full((320, 320, 3), value, np.uint8), 'rgb8', 1.0))
-        assert one._tensor[0, 0, 0, 0] == pytest.approx(told, abs=1e-5)
+        assert one._input.feed['images'][0, 0, 0, 0] == pytest.approx(told, abs=1e-5)
 
 
 @pytest.mark.parametrize('said', [[0.0, 5.0, 1.0], [0.0, 1.0, 0.0]])
@@ -177,12 +178,12 @@ def test_what_is_seen_at_the_horizon_has_no_place():
 class Saying:
     """A detector that sees what the test says."""
 
-    tells_places, options = True, DetectorOptions()
+    tells_places, options, faint, settings = True, DetectorOptions(), (), Description()
 
     def __init__(self):
         self.things, self.number = [], 0
 
-    def look(self, image):
+    def look(self, image, zooms):
         self.number += 1
         return self.things
 

@@ -23,6 +23,7 @@ from robot_swarm_orch.nodes.messages.camera_wire import write_image
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
+from robot_swarm_orch.perception.onboard.offload_rules import Rule
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Image
 from robot_swarm_orch.util.metrics import Metrics
@@ -31,7 +32,7 @@ from std_msgs.msg import Header
 ROBOT, EDGE, PERCEPTION = 'r001', 'edge_r001', 'perception'
 SLOW_S = 0.2
 _PERIOD_S, _PICTURES = 0.1, 20
-_RULES = 'rules: {always: {below: 1.0}}\n'
+_RULES = 'rules: {always: {below: 1.0, deadline_s: %g}}\n'
 _PERSON = {'label': 'person', 'confidence': 0.99, 'x_max': 320.0, 'y_max': 320.0,
            'distance': float('nan')}
 
@@ -58,18 +59,19 @@ class OffloadRig:
     """Runs the processes and the camera; `answers`: 'none', 'slow', 'garbage' or 'prompt'."""
 
     def __init__(self, folder: Path, domain: int, environment: Dict[str, str],
+                 deadline_s: float = Rule.deadline_s, camera_model: str = '',
                  **perception: object):
         """Prepare all of it, and start nothing. perception: parameters of that node."""
         folder.mkdir(parents=True, exist_ok=True)
         rules = folder / 'rules.yaml'
-        rules.write_text(_RULES, encoding='utf-8')
+        rules.write_text(_RULES % deadline_s, encoding='utf-8')
         site = load_site(default_site_file())
         plan = FleetPlan(
             default_site_file(), str(folder), robots=(ROBOT,), coordinators=(), simulate=False,
             site_id=site.name, domain=domain, perception=True, perception_parameters=perception,
             robot_parameters={'camera': True},
             edge_parameters={'pose_source': 'pose', 'laser_from_tf': False, 'camera_offload': True,
-                             'camera_offload_rules': str(rules)})
+                             'camera_offload_rules': str(rules), 'camera_model': camera_model})
         self.supervisor = Supervisor(processes(plan), folder, environment)
         self._context = Context()
         self._context.init(domain_id=domain)
@@ -82,9 +84,9 @@ class OffloadRig:
         self._health = self._endpoints.inbox(self._node, topics.DIAGNOSTICS)
         self._ears = WaitSet(self._context, [self._asked])
         rng = np.random.default_rng(1)  # an even floor: the lane model takes it for clear
-        self._pictures = [rng.integers(112, 128, (120, 160, 3), np.uint8)
-                          for _ in range(_PICTURES)]
-        for picture in self._pictures:
+        self.pictures = [rng.integers(112, 128, (120, 160, 3), np.uint8)
+                         for _ in range(_PICTURES)]
+        for picture in self.pictures:
             picture[:22] += 40  # a far wall; without any edge the camera would count as blind
         self._sent, self._due_s = 0, time.monotonic()
         self._later: List[Tuple[float, Detections]] = []
@@ -130,7 +132,7 @@ class OffloadRig:
         self._sent += 1
         header = Header(stamp=self._node.get_clock().now().to_msg(), frame_id='camera')
         self._images.send(write_image(
-            Image(self._pictures[self._sent % _PICTURES], 'rgb8', 0.0), header))
+            Image(self.pictures[self._sent % len(self.pictures)], 'rgb8', 0.0), header))
 
     def _answer(self, asked: LookRequest) -> None:
         """Answer in place of a perception node."""

@@ -16,9 +16,10 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
+from robot_swarm_orch.perception.model_loading import read_to_sign
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, next_plan, Plan, read_plan, Rollout, to_text, way_back)
-from robot_swarm_orch.perception.onnx_runtime import check_whole
+from robot_swarm_orch.perception.onnx_runtime import model_file
 from robot_swarm_orch.security.file_signatures import private_key, signature_of
 from robot_swarm_orch.util.error_messages import explained
 from std_msgs.msg import String
@@ -80,7 +81,7 @@ def status(client: FleetClient, options: argparse.Namespace) -> int:
 
 def push(client: FleetClient, options: argparse.Namespace) -> int:
     """Let a few robots try a new model, and all have it if it is good."""
-    model = _model(options.model, options.place)
+    model = _model(str(model_file(options.model)), options.place)
     heard = _Listener(client, options.timeout)
     return _say(options, heard, next_plan(
         heard.rollout, client.machine_ns() // 1_000_000, client.site_id, model,
@@ -98,7 +99,7 @@ def _model(path: str, place: str) -> Model:
     """Return the model in a file, which robots find at a place; ConfigError if it is not there."""
     place = place or str(Path(path).resolve())
     with explained(f'cannot read {path} and {place}', OSError, ValueError):
-        content = Path(path).read_bytes()
+        content = read_to_sign(Path(path))
         if '://' in place:
             with urlopen(place, timeout=10.0) as answer:
                 there = answer.read(len(content) + 1)
@@ -106,7 +107,6 @@ def _model(path: str, place: str) -> Model:
             there = content
     if there != content:
         raise ConfigError(f'{place} differs from {path}')
-    check_whole(content, path)
     return Model(Path(path).stem[:60], sha256(content).hexdigest(), len(content), place)
 
 

@@ -15,7 +15,9 @@ OF_BASE = ('brake_mps2', 'watchdog_s', 'actuation_delay_s', 'footprint_radius_m'
            'position_error_m', 'yaw_acceleration_radps2')
 OF_LOCALIZATION = ('odom_drift', 'localisation_error_m')
 OF_LIDAR = ('laser_x_m', 'laser_y_m', 'laser_yaw_rad', 'laser_upside_down')
-OF_CAMERA = ('camera_forward_m', 'camera_height_m', 'camera_pitch_rad', 'camera_field_rad')
+OF_CAMERA_POSE = ('camera_forward_m', 'camera_height_m', 'camera_pitch_rad')
+OF_CAMERA_LENS = ('camera_field_rad',)
+OF_CAMERA = (*OF_CAMERA_POSE, *OF_CAMERA_LENS)
 CONFIRMABLE = (*OF_BASE, *OF_LOCALIZATION, *OF_LIDAR, *OF_CAMERA)
 
 

@@ -249,7 +249,8 @@ class HostedRobot(FleetRobot):
         defaults = {**assumptions.defaults_in(self.agent.config, assumptions.OF_BASE),
                     **assumptions.defaults_in(options, names)}
         if self.camera is not None:
-            defaults.update(assumptions.defaults_in(self.camera.options, assumptions.OF_CAMERA))
+            defaults.update(assumptions.defaults_in(self.camera.options, self.camera.assumed()))
+            yield from self.camera.warnings()
         yield assumptions.unconfirmed_warning(defaults, options.confirmed_defaults)
         yield self._laser.mounting.warning
         if source.is_static and not options.odom_is_map_pose:

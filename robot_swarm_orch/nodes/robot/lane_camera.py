@@ -5,22 +5,33 @@
 from concurrent.futures import Future, wait
 from dataclasses import replace
 from math import inf
+from pathlib import Path
 from time import monotonic, perf_counter
-from typing import Any, NamedTuple, Optional, Sequence, Tuple, Union
+from typing import Any, List, NamedTuple, Optional, Sequence, Union
 
 from builtin_interfaces.msg import Time
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.camera_wire import read_image_bytes, write_detections
+from robot_swarm_orch.nodes.messages.camera_wire import (
+    Frame, read_compressed_frame, read_frame, write_detections)
+from robot_swarm_orch.nodes.robot.assumptions import OF_CAMERA_LENS, OF_CAMERA_POSE
+from robot_swarm_orch.nodes.robot.camera_calibration import Calibration, Locate
+from robot_swarm_orch.nodes.robot.depth_camera import DepthCamera
 from robot_swarm_orch.nodes.robot.inference_thread import thread_of
+from robot_swarm_orch.nodes.robot.uncertain_frames import UncertainFrames
 from robot_swarm_orch.perception.onboard.cpu_budget import CpuBudget
+from robot_swarm_orch.perception.onboard.depth import DepthObstacles
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.frozen_images import why_blind
+from robot_swarm_orch.perception.onboard.ground_projection import Geometry
 from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
 from robot_swarm_orch.perception.onboard.model_fallback import ModelFallback
+from robot_swarm_orch.perception.onboard.offload_client import doubts
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
+from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image, Odometry, Sight
 from std_msgs.msg import Header
 
@@ -30,12 +41,33 @@ def eye_of(model: Union[LaneModel, Detector], config: RobotConfig) -> Any:
     return (LaneGuard if isinstance(model, Detector) else LaneWatch)(model, config)
 
 
+class _Result(NamedTuple):
+    """What came of an image; without a sight it was left out, or has some trouble."""
+
+    trouble: str
+    image: Optional[Image] = None
+    sight: Optional[Sight] = None
+    inference_s: float = 0.0
+
+
+def _evaluate(frame: Frame, geometry: Geometry, seen: Optional[Odometry],
+              ladder: ModelFallback) -> _Result:
+    """Decode, check and judge an image; this runs in the inference thread."""
+    try:
+        image = replace(frame.decode(), geometry=geometry)
+    except WireError as error:
+        return _Result(SafetyDetail.REJECTED(fault=str(error)))
+    trouble, model = why_blind(image), ladder.watch.model
+    if trouble:
+        return _Result(trouble)
+    return _Result('', image, ladder.look(image, seen), model.inference_s)
+
+
 class _Inference(NamedTuple):
     """An image that was handed to the inference thread."""
 
-    image: Image
     watch: Any
-    future: 'Future[Tuple[Optional[Sight], float]]'  # None: left out; the model's time [s]
+    future: 'Future[_Result]'
     began: float  # by `perf_counter`
     control_s: float
     is_awaited: bool  # it did not have to queue behind another robot's
@@ -52,11 +84,13 @@ class LaneCamera:
 
     def __init__(self, robot: str, config: RobotConfig,
                  models: Sequence[Union[LaneModel, Detector]], eye: DetectorOptions,
-                 effort: EffortOptions, node: Any, host: Any):
+                 effort: EffortOptions, node: Any, host: Any, locate: Optional[Locate] = None,
+                 data_dir: str = ''):
         """
         Open the topics; ConfigError if a model does not look far enough for the robot.
 
-        models: the best first. host: gives endpoints, wire, metrics and event_log.
+        models: the best first. host: gives endpoints, wire, metrics and event_log. locate: see
+        `Calibration`.
         """
         self.look_s = effort.camera_look_s or 0.5 * config.tick_s  # longer is too long
         self.ladder = ModelFallback(
@@ -64,7 +98,25 @@ class LaneCamera:
             CpuBudget(len(models), self.look_s, config.camera_stale_s), perf_counter)
         self.options = eye
         self._robot, self._wire, self._seq = robot, host.wire, 0
-        self._images_in = host.endpoints.inbox(node, topics.IMAGE, robot=robot)
+        self._read = read_compressed_frame if effort.camera_compressed else read_frame
+
+        def open_camera(images: topics.Topic, info: topics.Topic) -> Any:
+            images_in, info_in = (host.endpoints.inbox(node, topic, robot=robot)
+                                  for topic in (images, info))
+            return images_in, Calibration(info_in, images_in.name, host.wire, eye.mount, locate)
+        self._images_in, self._calibration = open_camera(
+            topics.COMPRESSED_IMAGE if effort.camera_compressed else topics.IMAGE,
+            topics.CAMERA_INFO)
+        self._depth: Optional[DepthCamera] = None
+        if effort.camera_depth:
+            depths_in, calibration = open_camera(topics.DEPTH_IMAGE, topics.DEPTH_INFO)
+            self._depth = DepthCamera(depths_in, calibration, DepthObstacles(
+                config.footprint_radius_m, eye.camera_sees_m, effort.camera_depth_top_m),
+                config, host)
+        check(bool(data_dir) or not effort.camera_keep_frames,
+              'camera_keep_frames is set, but data_dir is not: name a folder for the images')
+        self._frames = None if not effort.camera_keep_frames else UncertainFrames(
+            Path(data_dir, f'{robot}.frames'), effort.camera_keep_frames)
         self._detections_out = host.endpoints.outlet(node, topics.DETECTIONS)
         self._metrics, self._event_log = host.metrics, host.event_log
         self._perception = self._metrics.histogram('perception_s')
@@ -93,12 +145,29 @@ class LaneCamera:
     def eye(self, eye: Any) -> None:
         self.ladder.best = eye
 
+    def assumed(self) -> List[str]:
+        """Return the parameters that count because neither TF nor CameraInfo replaces them."""
+        cameras = [self._calibration, *([self._depth.calibration] if self._depth else ())]
+        return [*OF_CAMERA_POSE * (not all(one.has_pose for one in cameras)),
+                *OF_CAMERA_LENS * (self._calibration.lens is None)]
+
+    def warnings(self) -> List[str]:
+        """Return what keeps a real camera from protecting people."""
+        models = self.ladder.models
+        return [text for text in (
+            *(model.warning for model in models),
+            *self._calibration.warnings(PERSON in models[0].classes and not models[0].warning),
+            *(self._depth.calibration.warnings(False) if self._depth else ()),
+            self._frames.trouble if self._frames else '') if text]
+
     def look(self, seen: Optional[Odometry], control_s: float) -> Optional[Sight]:
         """
         Return the newest word of the camera, None before the first image.
 
         `seen` is the robot's odometry, None if unknown; `control_s` the ROS time now [s].
         """
+        if self._depth is not None:
+            self._depth.look(seen)
         self._deadline_s = monotonic() + self._wait_s
         if self._running is not None:
             self._finish(self._running, control_s)
@@ -106,7 +175,7 @@ class LaneCamera:
             if self._offload is not None and self.sight is not None:
                 self._heed(self.sight)
             self._start(seen, control_s)
-        return self.sight
+        return self.sight if self._depth is None else self._depth.added_to(self.sight, control_s)
 
     def _start(self, seen: Optional[Odometry], control_s: float) -> None:
         """Evaluate the newest image, if there is one and it shows something."""
@@ -116,15 +185,15 @@ class LaneCamera:
             return
         self._came_s = control_s
         began = perf_counter()
-        image = self._wire.hear(read_image_bytes, data)
-        trouble = (SafetyDetail.REJECTED(fault=self._wire.refused) if image is None
-                   else why_blind(image))
-        if trouble:
-            self._be_blind(trouble)
+        frame = self._wire.hear(self._read, data)
+        if frame is None:
+            self._be_blind(SafetyDetail.REJECTED(fault=self._wire.refused))
             return
+        geometry = self._calibration.geometry(frame.frame_id, frame.columns, frame.rows)._replace(
+            obstacles=self._depth and self._depth.seen_at(seen, frame.taken_s))
         ladder, watch, is_idle = self.ladder, self.ladder.watch, self._thread.is_idle
-        future = self._thread.submit(lambda: (ladder.look(image, seen), watch.model.inference_s))
-        self._running = _Inference(image, watch, future, began, control_s, is_idle)
+        future = self._thread.submit(lambda: _evaluate(frame, geometry, seen, ladder))
+        self._running = _Inference(watch, future, began, control_s, is_idle)
         self._finish(self._running, control_s)
 
     def _finish(self, running: _Inference, control_s: float) -> None:
@@ -141,15 +210,18 @@ class LaneCamera:
         if running.future.exception() is not None:
             self._be_blind(f'{name} failed: {running.future.exception()}')
             return
-        sight, inference_s = running.future.result()
-        if sight is None:
+        trouble, image, sight, inference_s = running.future.result()
+        if image is None:
+            self._be_blind(trouble)
+        elif sight is None:
             self._metrics.count('images_left_out')
         else:
-            self._take(sight, running, inference_s, control_s)
+            self._take(image, sight, running, inference_s, control_s)
 
-    def _take(self, sight: Sight, done: _Inference, inference_s: float, control_s: float) -> None:
+    def _take(self, image: Image, sight: Sight, done: _Inference, inference_s: float,
+              control_s: float) -> None:
         """Go by a new result, count it and publish it."""
-        known, image, watch = self.sight, done.image, done.watch
+        known, watch = self.sight, done.watch
         self._frames_to_recover = max(0, self._frames_to_recover - 1)
         if self._frames_to_recover and known is not None:
             sight = replace(sight, trouble=known.trouble)
@@ -166,6 +238,8 @@ class LaneCamera:
         header = self._header(image)
         if self._offload is not None:
             self._offload.ask(image, watch, sight, known, header)
+        if self._frames is not None:
+            self._frames.offer(image, doubts(watch, sight, image, self.options))
         self._tell(image, watch, inference_s, header)
 
     def _in_silence(self, control_s: float) -> None:
@@ -176,10 +250,10 @@ class LaneCamera:
 
     def _heed(self, known: Sight) -> None:
         """Go by what a perception node has seen, too."""
-        self.sight = self._offload.hear(known)
-        if self.sight is not known:
-            self.ladder.watch.resume(self.sight)
-            self._metrics.count('lanes_blocked')
+        self.sight, hold_s = self._offload.hear(known)
+        if hold_s is not None:
+            self.ladder.watch.resume(self.sight, hold_s)
+            self._metrics.count('lanes_blocked', not known.blocked)
 
     def _note_step(self) -> None:
         """Count a step on the ladder, and write it down."""

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Non-blocking client for offloaded inference of one robot's camera images."""
 
+from dataclasses import replace
 import random
 import secrets
 import time
-from typing import Mapping, Optional
+from typing import Mapping, Optional, Tuple
 
 from rclpy.node import Node
 from rclpy.utilities import get_rmw_implementation_identifier
@@ -58,9 +59,13 @@ class Offload:
         self._knows_arrival = (host.endpoints.link is not None
                                or 'cyclonedds' not in get_rmw_implementation_identifier())
 
-    def hear(self, sight: Sight) -> Sight:
-        """Return what is known of the lane, with what has been answered in time."""
-        now_s = time.monotonic()
+    def hear(self, sight: Sight) -> Tuple[Sight, Optional[float]]:
+        """
+        Return what is known of the lane, with what has been answered in time.
+
+        If an answer blocks the lane, also for how long: until the next one can be there [s].
+        """
+        now_s, hold_s = time.monotonic(), None
         for msg, told in self._in.all_told():
             answer = self._wire.hear(read_answer, msg)
             if answer is None or answer.robot != self._robot:
@@ -73,11 +78,14 @@ class Offload:
                 continue
             self._metrics.count('offloads.answered')
             self._trip.observe(took_s)
-            sight = heeded(sight, question, answer.seen, self._eye, self._config)
+            careful = heeded(replace(sight, blocked=False), question, answer.seen, self._eye,
+                             self._config)
+            if careful.blocked:
+                sight, hold_s = sight if sight.blocked else careful, 2.0 * took_s
         if self._look.gives_up(now_s):
             self._metrics.count('offloads.missed')
         self._note_circuit()
-        return sight
+        return sight, hold_s
 
     def ask(self, image: Image, watch: object, sight: Sight, before: Optional[Sight],
             header: Header) -> None:

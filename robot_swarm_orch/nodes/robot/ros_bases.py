@@ -2,13 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Shared code of nodes that host robots with a ROS interface to the mobile base."""
 
+from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any, Optional, Sequence, TYPE_CHECKING
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.node import Node
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
+from robot_swarm_orch.nodes.robot.assumptions import defaults_in, OF_CAMERA_POSE
 from robot_swarm_orch.nodes.robot.body_host import BodyHost
 from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers
 from robot_swarm_orch.nodes.robot.connection_checks import wiring_of, wiring_troubles
@@ -80,16 +84,26 @@ class RosBases(BodyHost[Any]):
             self._lane_model = load_model(
                 self._trusted(self._options.camera_model, 'camera_model'), self._eye)
         return LaneCamera(robot, self._config, [self._lane_model, *self._lighter_models],
-                          self._eye, self._effort, node, self)
+                          self._eye, self._effort, node, self, self._locate(), self._data_dir)
+
+    def _locate(self) -> Any:
+        """Return what finds a camera in TF; None in a simulation, or if parameters state it."""
+        options = self._options
+        unstated = defaults_in(self._eye, OF_CAMERA_POSE).keys() - options.confirmed_defaults
+        if options.robots or len(unstated) < len(OF_CAMERA_POSE):
+            return None
+        with suppress(ConfigError):  # without tf2_msgs, the defaults count and are warned of
+            return partial(self.transforms().above_floor, options.base_frame)
+        return None
 
     def _trusted(self, path: str, kept: str) -> str:
         """Return the model to load: as asked for, or the last one that was signed, as `kept`."""
-        from robot_swarm_orch.perception.onnx_runtime import OWN_DETECTORS
+        from robot_swarm_orch.perception.onnx_runtime import model_file, OWN_DETECTORS
         signers = self._eye.camera_signers
         if not (path and signers) or path in OWN_DETECTORS:  # came with this package
             return path
         from robot_swarm_orch.security.file_signatures import last_good, read_keys, verify
-        keys = read_keys(signers)
+        keys, path = read_keys(signers), str(model_file(path))
         if not self._data_dir:  # then nothing is kept
             verify(path, keys)
             return path

@@ -94,7 +94,8 @@ class EdgeParams:
         (), "sectors of the scan that the robot's own body blocks, each as FROM:TO in degrees "
         "counterclockwise in the lidar's frame; they count as blind")
     camera_model: str = param(
-        '', 'ONNX model that checks the lane ahead for obstacles; empty: the bundled model')
+        '', 'model that checks the lane ahead: a name from `swarm model list`, or an ONNX file; '
+        'empty: the bundled model, which is for simulation only')
     docking: str = param(
         'payload', "what docks the robot: payload (its payload device) or nav2 (Nav2's docking "
         'server, with its cmd_vel remapped to cmd_vel_dock)')

@@ -64,6 +64,12 @@ class TfListener:
         x_m, y_m, _, x, y, z, w = found[0]
         return x_m, y_m, (x, y, z, w)
 
+    def above_floor(self, base: str, frame: str) -> Optional[Transform]:
+        """Return a part in `base_footprint`, or else in the base; None as in `mounting`."""
+        prefix, slash, _ = base.rpartition('/')
+        found = self._find(f'{prefix}{slash}base_footprint', frame) or self._find(base, frame)
+        return found and found[0]
+
     def _find(self, target: str, source: str) -> Optional[Tuple[Transform, List[float]]]:
         target, source = target.lstrip('/'), source.lstrip('/')
         found = tree_with(self._own, self._shared, target, source).find(target, source)

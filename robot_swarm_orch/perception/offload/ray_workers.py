@@ -9,12 +9,12 @@ from time import perf_counter
 from typing import Any, Callable, Deque, List, Optional, Sequence
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.perception.model_loading import read_with_description
 from robot_swarm_orch.perception.offload.inference import Inference, InferenceJob
 from robot_swarm_orch.perception.offload.settings import PerceptionParams
 from robot_swarm_orch.perception.offload.workers import Done
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onnx_runtime import model_file, open_session
-from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.ray_pool import connect
 
 _GPU = 'CUDAExecutionProvider'
@@ -51,9 +51,7 @@ class RayWorkers:
     def __init__(self, options: DetectorOptions, params: PerceptionParams,
                  ring: Callable[[], None]):
         """Make the workers; ConfigError if the cluster lacks room for them, or the model fails."""
-        file = model_file(params.model)
-        with file_errors(f'cannot read the model {file}'):
-            content = file.read_bytes()
+        content = read_with_description(model_file(params.model))
         self._ray, self._ring = connect(params.ray), ring
         model, make = self._ray.put(content), self._ray.remote(Worker)
         on_gpu = replace(options, camera_providers=(_GPU, *options.camera_providers))

@@ -12,8 +12,8 @@ class PerceptionParams:
     """Model and workers for offloaded inference."""
 
     model: str = param(
-        '', 'ONNX model for offloaded inference, larger than those on the robots; empty: the '
-        'bundled model')
+        '', 'installed model or ONNX file for offloaded inference, larger than those on the '
+        'robots; empty: the bundled model')
     batch: int = param(8, 'maximum number of images sent to a worker in one batch', 1, 256)
     ray: str = param(
         '', 'Ray cluster for inference: host:port, auto for the one running on this machine, or '

@@ -7,7 +7,7 @@ from typing import Optional, Sequence, Tuple
 
 import cv2
 
-from robot_swarm_orch.perception.onboard.detector import Thing
+from robot_swarm_orch.perception.onboard.ground_projection import Geometry, Thing
 from robot_swarm_orch.perception.onboard.letterbox import Letterbox
 from robot_swarm_orch.types import Image
 
@@ -34,6 +34,7 @@ class Crop:
     scale: float            # pixels of the picture for one of the image
     size: Tuple[int, int]   # its own rows and columns
     image: Tuple[int, int]  # those of the image
+    geometry: Optional[Geometry] = None  # of the image
 
     def is_filled_by(self, box: Sequence[float]) -> bool:
         """Return whether a box is the whole picture: then it says that, and not where."""
@@ -67,7 +68,7 @@ class Scissors:
             done, data = cv2.imencode('.jpg', picture, (cv2.IMWRITE_JPEG_QUALITY, quality))
             if done and len(data) <= PICTURE_BYTES:
                 return Crop(data.tobytes(), left, top, self._letterbox.scale, picture.shape[:2],
-                            (high, wide))
+                            (high, wide), image.geometry)
         return None
 
 

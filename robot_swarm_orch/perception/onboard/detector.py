@@ -3,78 +3,95 @@
 """
 Runs any ONNX object detector: which objects are in an image, and how far away they are.
 
-Its input is one picture, rows first or channels first, bytes or fractions. What its outputs mean
-follows from its metadata, or from their shape and the number of classes (`output_layouts.py`).
+Each setting comes from the first of these that has it: a parameter that differs from its default,
+the model's description, its metadata, the family that its outputs belong to, and the default.
 """
 
-from dataclasses import dataclass
-from math import inf, isfinite
+from dataclasses import replace
+from math import isfinite
 from pathlib import Path
-from typing import Any, Callable, List, Mapping, Sequence, Tuple, Union
+from typing import Any, Callable, List, Mapping, Sequence, Union
 import zlib
 
 import numpy as np
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.perception.onboard.ground_projection import Mount, on_floor
-from robot_swarm_orch.perception.onboard.labels import labels_of
-from robot_swarm_orch.perception.onboard.letterbox import Letterbox
+from robot_swarm_orch.perception.onboard.description import Description
+from robot_swarm_orch.perception.onboard.ground_projection import geometry_of, Thing as Thing
+from robot_swarm_orch.perception.onboard.labels import COCO, labels_of
+from robot_swarm_orch.perception.onboard.model_input import ModelInput
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
-from robot_swarm_orch.perception.onboard.output_decoding import head_of
+from robot_swarm_orch.perception.onboard.output_decoding import head_of, OutputDecoder
+from robot_swarm_orch.perception.onboard.published_heads import published_head, PublishedHead
 from robot_swarm_orch.types import Image
 
-_MEAN, _SPREAD = np.array((0.485, 0.456, 0.406)), np.array((0.229, 0.224, 0.225))
-_FLOATS = {'tensor(float)': np.float32, 'tensor(float16)': np.float16, 'tensor(uint8)': np.uint8}
-# What each channel is multiplied with, and what is taken off then; None: nothing is.
-_SCALES: Mapping[str, Any] = {
-    'none': (None, None), 'unit': (np.full(3, 1.0 / 255.0, np.float32), None),
-    'signed': (np.full(3, 2.0 / 255.0, np.float32), np.ones(3, np.float32)),
-    'imagenet': (np.float32(1.0 / (255.0 * _SPREAD)), np.float32(_MEAN / _SPREAD))}
 _WARM_UPS = 2
-
-
-@dataclass(frozen=True)
-class Thing:
-    """
-    Something that a camera saw: its box [px of the image], and where it touches the floor [m].
-
-    ahead_m: of the robot's centre; infinite: beyond what can be told. right_m, left_m: how far it
-    reaches to each side of the robot's heading, left being positive.
-    """
-
-    label: str
-    sure: float
-    box: Tuple[float, float, float, float]
-    ahead_m: float = inf
-    right_m: float = 0.0
-    left_m: float = 0.0
+_DEFAULTS = Description(channels='rgb', scale=DetectorOptions.camera_scale, fit='center',
+                        threshold=DetectorOptions.camera_sure,
+                        overlap=DetectorOptions.camera_overlap)
+# A detection is faint from this share of the threshold on.
+_FAINT = 0.75
+# A zoomed view has more false alarms, so its threshold is nearer to 1 by this share.
+_ZOOMED = 0.25
+# A box that ends below this share of the view may go on beyond it.
+_CUT_OFF = 0.93
 
 
 class Detector:
-    """One model, warm and with its buffers; ConfigError if nobody knows what it says."""
+    """
+    One model, warm and with its buffers; ConfigError if nobody knows what it says.
+
+    settings: all that it runs with. faint: what the last image showed just below the threshold.
+    warning: why it may not detect people; set by whoever loads it.
+    """
+
+    warning = ''
 
     def __init__(self, session: Any, clock: Callable[[], float],
                  path: Union[str, Path] = 'the model',
-                 options: DetectorOptions = DetectorOptions()):
+                 options: DetectorOptions = DetectorOptions(),
+                 description: Description = Description()):
         """Check a session of ONNX Runtime, or what acts like one; `clock` times inference [s]."""
         self._session, self._clock, self._path, self.options = session, clock, path, options
         about = dict(session.get_modelmeta().custom_metadata_map)
-        self.classes = labels_of(options.camera_classes, about, path)
-        self.name = str(about.get('name') or about.get('description') or
+        told = options.description.over(description)
+        self.name = str(told.name or about.get('name') or about.get('description') or
                         getattr(path, 'stem', path)).strip()[:60]
+        self.classes = labels_of(options.camera_classes or told.classes, about, path)
         self.inference_s = 0.0
-        self._input, rows, columns, self._is_planar, kind = _input_of(
-            session, path, options.camera_input_px or _side_in(about))
-        self._letterbox = Letterbox(rows, columns)
-        shape = (1, 3, rows, columns) if self._is_planar else (1, rows, columns, 3)
-        self._tensor: np.ndarray = np.zeros(shape, kind)
-        self._scale, self._shift = _SCALES['none' if kind is np.uint8 else options.camera_scale]
-        self._feed = {self._input: self._tensor}
-        self._head = head_of(self._run(), len(self.classes), options.camera_head, path, about,
-                             (columns, rows))
+        self.faint: List[Thing] = []
+        self._input = ModelInput(session, path, told.input_px or _side_in(about))
+        self._head = self._head_for(self._run(), told.head, about)
+        usual = getattr(self._head, 'usual', Description(head=self._head.kind))
+        self.settings = replace(told, classes=self.classes).over(usual).over(_DEFAULTS)
+        self._select(self.settings.detects)
+        self._input.prepare(self.settings)
         for _ in range(_WARM_UPS):
             self._run()
+
+    def _head_for(self, blank: Sequence[np.ndarray], kind: str,
+                  about: Mapping[str, str]) -> Union[PublishedHead, OutputDecoder]:
+        size_px, named, path = self._input.size_px, len(self.classes), self._path
+        is_ultralytics = not kind and ('task' in about or 'head' in about)
+        head = None if is_ultralytics else published_head(blank, size_px, named, kind, path)
+        if head is None:
+            return head_of(blank, named, kind, path, about, size_px)
+        if not named and head.classes == len(COCO):
+            self.classes = COCO
+        check(head.classes == len(self.classes),
+              f'{path} is a {head.kind} model with {head.classes} classes, but {named or "none"} '
+              'are named: list them in its description or in camera_classes, or put its '
+              'config.json beside it')
+        return head
+
+    def _select(self, wanted: Sequence[str]) -> None:
+        unknown = [name for name in wanted if name not in self.classes]
+        check(not unknown, f'{self._path} is to detect {", ".join(unknown)}, but has no such '
+              'class: correct `detects` in its description')
+        self._wanted = frozenset(wanted or self.classes)
+        if isinstance(self._head, PublishedHead):
+            self._head.prepare(self.settings)
 
     @property
     def tells_places(self) -> bool:
@@ -83,24 +100,36 @@ class Detector:
 
     def fit(self, image: Image) -> Image:
         """Return an image as the model will see it."""
-        return self._letterbox.fit(image)
+        return self._input.fit(image)
 
-    def look(self, image: Image) -> List[Thing]:
-        """Return what is in an image, the nearest first; ConfigError on odd outputs."""
-        self._letterbox.fit(image)
-        self._fill()
-        output = self._run()[0].astype(np.float32, copy=False)  # sums of halves overflow
-        if not isfinite(float(output.sum())):
-            raise ConfigError(f'the output of {self._path} is not finite')
+    def look(self, image: Image, zooms: bool = False) -> List[Thing]:
+        """
+        Return what is in an image, the nearest first; ConfigError on odd outputs.
+
+        zooms: look only at the far lane, where people then have more pixels.
+        """
         high, wide = np.shape(image.pixels)[:2]
+        geometry = image.geometry or geometry_of(self.options.mount, wide, high)
+        left, top, right, low = geometry.lane_window(wide, high) if zooms else (0, 0, wide, high)
+        self._input.fill(replace(image, pixels=image.pixels[top:low, left:right]) if zooms
+                         else image)
+        outputs = self._run()
+        if not all(isfinite(float(output.sum())) for output in outputs):
+            raise ConfigError(f'the output of {self._path} is not finite')
         if not self.tells_places:
-            return self._judge(output[0], wide, high)
-        options = self.options
-        mount, in_image = options.mount, self._letterbox.in_image
-        things = [thing_in(mount, self._label(number), sure, in_image(box), wide, high) for
-                  number, sure, box in self._head.read(output, options.camera_sure,
-                                                       options.camera_overlap)]
-        return sorted(things, key=lambda thing: thing.ahead_m)
+            return self._judge(outputs[0][0], wide, high)
+        threshold = self.settings.threshold + _ZOOMED * zooms * (1.0 - self.settings.threshold)
+        things = []
+        for number, sure, box in self._head.find(outputs, self._input.size_px, _FAINT * threshold,
+                                                 self.settings.overlap):
+            if (label := self._label(number)) in self._wanted:
+                x0, y0, x1, y1 = self._input.letterbox.in_image(box)
+                thing = geometry.thing(label, sure, (x0 + left, y0 + top, x1 + left, y1 + top),
+                                       wide, high)
+                things.append(replace(thing, may_be_nearer=y1 > _CUT_OFF * (low - top)))
+        things.sort(key=lambda thing: thing.ahead_m)
+        self.faint = [thing for thing in things if thing.sure < threshold]
+        return [thing for thing in things if thing.sure >= threshold]
 
     def _judge(self, scores: np.ndarray, wide: int, high: int) -> List[Thing]:
         """Return the likeliest class of the whole image."""
@@ -117,62 +146,18 @@ class Detector:
                               f'{len(self.classes)} classes')
         return self.classes[number]
 
-    def _fill(self) -> None:
-        """Bring the fitted picture into the model's input."""
-        pixels = self._letterbox.pixels
-        target = self._tensor[0]
-        if self._is_planar:
-            pixels = pixels.transpose(2, 0, 1)
-        if self._scale is None:
-            target[:] = pixels
-            return
-        axes = (3, 1, 1) if self._is_planar else (1, 1, 3)
-        np.multiply(pixels, self._scale.reshape(axes), out=target, casting='same_kind')
-        if self._shift is not None:
-            target -= self._shift.reshape(axes)
-
     def _run(self) -> List[np.ndarray]:
         began = self._clock()
-        outputs = self._session.run(None, self._feed)
+        outputs = self._session.run(None, self._input.feed)
         self.inference_s = self._clock() - began
-        return outputs
+        return [output.astype(np.float32, copy=False) for output in outputs]  # halves overflow
 
     def print_of_input(self) -> int:
         """Return a checksum of what the model saw last."""
-        return zlib.crc32(self._letterbox.pixels.data)
-
-
-def thing_in(mount: Mount, label: str, sure: float, box: Sequence[float], wide: int,
-             high: int) -> Thing:
-    """Return a thing by its box in an image: it stands where the lower edge of that is."""
-    x0, y0, x1, y1 = box
-    low = min(y1, float(high))
-    ahead_m, left_m = on_floor(mount, max(0.0, x0), low, wide, high)
-    _, right_m = on_floor(mount, min(x1, float(wide)), low, wide, high)
-    return Thing(label, sure, (x0, y0, x1, y1), ahead_m, right_m, left_m)
+        return zlib.crc32(self._input.letterbox.pixels.data)
 
 
 def _side_in(about: Mapping[str, str]) -> int:
     """Return the side of a model's pictures as its metadata tell it [px], 0 if they do not."""
     digits = ''.join(sign if sign.isdigit() else ' ' for sign in about.get('imgsz', '')).split()
     return int(digits[0]) if digits else 0
-
-
-def _input_of(session: Any, path: Union[str, Path],
-              side_px: int) -> Tuple[str, int, int, bool, type]:
-    """Return name, rows, columns, whether channels come first, and the type of a model's input."""
-    inputs = session.get_inputs()
-    said = f'{path} has the inputs {[(one.name, one.type, one.shape) for one in inputs]}'
-    check(len(inputs) == 1 and len(inputs[0].shape) == 4 and inputs[0].type in _FLOATS,
-          f'{said}: it must take one image, [1, 3, rows, columns] or [1, rows, columns, 3]')
-    shape = list(inputs[0].shape)
-    # Where an exporter left all sides open, colours come first, as in PyTorch.
-    is_planar = shape[1] == 3 or not any(isinstance(side, int) for side in shape[1:])
-    check(is_planar or shape[3] == 3, f'{said}: no dimension has three color channels')
-    check(not isinstance(shape[0], int) or shape[0] == 1,
-          f'{said}: its batch size is {shape[0]}, and must be 1')
-    sides = shape[2:] if is_planar else shape[1:3]
-    if not all(isinstance(side, int) and side > 0 for side in sides):
-        check(side_px > 0, f'{said}: it accepts any image size; set one in camera_input_px')
-        sides = [side_px, side_px]
-    return inputs[0].name, sides[0], sides[1], is_planar, _FLOATS[inputs[0].type]

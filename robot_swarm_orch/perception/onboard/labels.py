@@ -9,6 +9,17 @@ from typing import Dict, Mapping, Sequence, Tuple, Union
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.text_files import read_text
 
+COCO = tuple(name.strip() for name in """
+    person, bicycle, car, motorcycle, airplane, bus, train, truck, boat, traffic light,
+    fire hydrant, stop sign, parking meter, bench, bird, cat, dog, horse, sheep, cow, elephant,
+    bear, zebra, giraffe, backpack, umbrella, handbag, tie, suitcase, frisbee, skis, snowboard,
+    sports ball, kite, baseball bat, baseball glove, skateboard, surfboard, tennis racket, bottle,
+    wine glass, cup, fork, knife, spoon, bowl, banana, apple, sandwich, orange, broccoli, carrot,
+    hot dog, pizza, donut, cake, chair, couch, potted plant, bed, dining table, toilet, tv, laptop,
+    mouse, remote, keyboard, cell phone, microwave, oven, toaster, sink, refrigerator, book, clock,
+    vase, scissors, teddy bear, hair drier, toothbrush""".split(','))
+"""The 80 classes of the COCO data set, on which published detectors are trained."""
+
 
 def labels_of(told: Sequence[str], about: Mapping[str, str],
               path: Union[str, Path]) -> Tuple[str, ...]:

@@ -9,11 +9,13 @@ person counts from farther off. The robot relies on no more than `camera_sees_m`
 
 from math import cos, sin
 from typing import List, Optional, Sequence, Tuple
+import zlib
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.detector import Detector, Thing
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import pose_at, Verdict
+from robot_swarm_orch.perception.onboard.tracking import Tracker
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image, Odometry, Pose, Sight
 
@@ -21,6 +23,10 @@ from robot_swarm_orch.types import Image, Odometry, Pose, Sight
 _BREADTH_M = 0.05
 # Of the things in an image so many are looked at for people: the nearest.
 _PEOPLE_MAX = 8
+# Things are tracked up to this many times `camera_sees_m`, so that they are confirmed by then.
+_TRACKED_RANGES = 2.0
+_STEP = 8  # between the pixels that tell whether an image is new
+_NOWHERE = Pose(0.0, 0.0, 0.0)
 
 
 class LaneGuard(Verdict):
@@ -31,27 +37,49 @@ class LaneGuard(Verdict):
         super().__init__(model.options.camera_sees_m, config)
         self.model = model
         self.things: List[Thing] = []       # of the last image, the nearest first
+        self.faint: List[Thing] = []
+        self._tracker = Tracker(config.camera_block_frames, config.camera_clear_frames)
+        self._is_in_doubt = self._zooms = False
+
+    @property
+    def wonders(self) -> bool:
+        """Return whether the last image spoke against the verdict."""
+        return self._is_in_doubt
 
     def look(self, image: Image, seen: Optional[Odometry]) -> Sight:
         """Return the verdict after one more image; `seen`: the odometry as last heard."""
-        model = self.model
-        self.things = model.look(image)
-        frozen = self._frost.look(model.print_of_input(), seen)
-        thing = nearest_in_lane(self.things, model.options, self._config)
-        self._decide((thing is not None) != self._blocked)
+        model, options = self.model, self.model.options
+        self.things, self.faint = model.look(image, self._zooms), model.faint
+        frozen = self._frost.look(zlib.crc32(image.pixels[::_STEP, ::_STEP].tobytes())
+                                  if model.settings.zoom else model.print_of_input(), seen)
+        pose = _NOWHERE if seen is None else pose_at(seen, image.taken_s)
+        shown, tracked = nearest_in_lane(self.things, options, self._config), None
+        if model.tells_places:
+            tracked = nearest_in_lane(self._tracker.update(
+                image.taken_s, pose, self._to_track(self.things), self._to_track(self.faint)),
+                options, self._config)
+        # Besides tracks, a classifier and what other models have seen block the lane.
+        if self._blocked or not model.tells_places:
+            self._decide(self._blocked != (shown is not None and tracked is None), image.taken_s)
+        blocked = self._blocked or tracked is not None
+        self._is_in_doubt = blocked != (shown is not None)
+        self._zooms = model.settings.zoom and not (self._zooms or shown or seen is None)
+        thing = nearest_in_lane([one for one in (shown, tracked) if one], options, self._config)
         if seen is None:
             self._clear_at = None
-        elif frozen:
-            pass
-        elif thing is not None and model.tells_places:
-            self._lane_m, self._clear_at = thing.ahead_m, pose_at(seen, image.taken_s)
-        elif thing is None and not self._blocked:
-            self._lane_m = model.options.camera_sees_m
-            self._clear_at = pose_at(seen, image.taken_s)
+        elif not frozen and thing is not None and model.tells_places:
+            self._lane_m, self._clear_at = clear_m(thing, options), pose
+        elif not frozen and thing is None and not blocked:
+            self._lane_m, self._clear_at = options.camera_sees_m, pose
         return Sight(
-            image.taken_s, self._blocked, 0.0 if thing is None else thing.sure, self._lane_m,
+            image.taken_s, blocked, 0.0 if thing is None else thing.sure, self._lane_m,
             self._clear_at, frozen, what='' if thing is None else thing.label,
-            people=() if seen is None or frozen else self._people(pose_at(seen, image.taken_s)))
+            people=() if seen is None or frozen else self._people(pose))
+
+    def _to_track(self, things: Sequence[Thing]) -> List[Thing]:
+        options = self.model.options
+        return [thing for thing in things if thing.label not in options.camera_ignores
+                and thing.ahead_m < _TRACKED_RANGES * options.camera_sees_m]
 
     def _people(self, pose: Pose) -> Tuple[Tuple[float, float], ...]:
         """Return where people stand, seen from a pose [m; map frame]: the nearest three."""
@@ -63,13 +91,17 @@ class LaneGuard(Verdict):
             for left_m in (0.5 * (thing.left_m + thing.right_m),))
 
 
+def clear_m(thing: Thing, options: DetectorOptions) -> float:
+    """Return up to where the lane counts as clear before a thing, from the robot's center."""
+    return thing.ahead_m - options.camera_person_stop_m * (thing.label == PERSON)
+
+
 def nearest_in_lane(things: Sequence[Thing], options: DetectorOptions,
                     config: RobotConfig) -> Optional[Thing]:
-    """Return the first thing that is in the lane, None if that is clear as far as it counts."""
+    """Return the thing in the lane that stops the robot first, None if there is none in range."""
     half_m = config.footprint_radius_m + _BREADTH_M
-    for thing in things:
-        aside_m = half_m + (options.camera_person_m if thing.label == PERSON else 0.0)
-        if (thing.label not in options.camera_ignores and thing.right_m < aside_m
-                and thing.left_m > -aside_m and thing.ahead_m < options.camera_sees_m):
-            return thing
-    return None
+    return min((thing for thing in things
+                for aside_m in [half_m + options.camera_person_m * (thing.label == PERSON)]
+                if thing.label not in options.camera_ignores and thing.right_m < aside_m
+                and thing.left_m > -aside_m and clear_m(thing, options) < options.camera_sees_m),
+               key=lambda thing: clear_m(thing, options), default=None)

@@ -20,13 +20,15 @@ PADDING = 114
 class Letterbox:
     """One buffer, made once and used again: `pixels` is (rows, columns, 3), uint8, RGB."""
 
-    def __init__(self, rows: int, columns: int, pixels: Optional[np.ndarray] = None):
-        """Make the buffer, or use one."""
-        self.rows, self.columns = rows, columns
+    def __init__(self, rows: int, columns: int, pixels: Optional[np.ndarray] = None,
+                 fit: str = 'center'):
+        """Make the buffer, or use one; fit: one of `description.FITS`."""
+        self.rows, self.columns, self._fit = rows, columns, fit
         self.pixels: np.ndarray = (
             np.empty((rows, columns, 3), np.uint8) if pixels is None else pixels)
         self.pixels[:] = PADDING
         self.scale = 1.0                       # pixels of the model for one of the image
+        self._scales = 1.0, 1.0                # the same along x and y, if they differ
         self.top = self.left = 0               # where the image begins
         self.inner = self.pixels               # the part that holds the image
         self._shape: Optional[Tuple[Tuple[int, ...], str]] = None
@@ -34,9 +36,10 @@ class Letterbox:
         self._stage: np.ndarray = self.pixels  # until `_prepare` allocates it
         # Two pixels for each of the model's, if the image has that many.
         self._double: Optional[np.ndarray] = None
+        self._sampling = cv2.INTER_LINEAR
 
     def fit(self, image: Image) -> Image:
-        """Scale an image into the middle of the buffer, and turn it to RGB; return that part."""
+        """Scale an image into the buffer, and turn it to RGB; return that part."""
         if image is not self._image:
             self._scale(image)
             self._image = image
@@ -57,10 +60,7 @@ class Letterbox:
                                 interpolation=cv2.INTER_NEAREST)
         turn = ENCODINGS[image.encoding][1]
         target = inner if turn is None else stage
-        # Averaging is right for smaller; for larger it would repeat pixels, so blend there.
-        shrinks = pixels.shape[0] >= rows
-        cv2.resize(pixels, (columns, rows), dst=target,
-                   interpolation=cv2.INTER_AREA if shrinks else cv2.INTER_LINEAR)
+        cv2.resize(pixels, (columns, rows), dst=target, interpolation=self._sampling)
         if turn is not None:
             cv2.cvtColor(stage, turn, dst=inner)
 
@@ -68,19 +68,31 @@ class Letterbox:
         """Make the buffers for images of another shape or encoding."""
         high, wide = shape[:2]
         self.scale = min(self.rows / high, self.columns / wide)
-        rows, columns = max(1, round(high * self.scale)), max(1, round(wide * self.scale))
-        self.top, self.left = (self.rows - rows) // 2, (self.columns - columns) // 2
+        whole = int if self._fit == 'corner' else round  # YOLOX rounds down
+        rows, columns = max(1, whole(high * self.scale)), max(1, whole(wide * self.scale))
+        self._scales = self.scale, self.scale
+        if self._fit in ('stretch', 'aspect'):
+            rows, columns = self.rows, self.columns
+            self._scales = columns / wide, rows / high
+        self.top, self.left = (0, 0) if self._fit == 'corner' else (
+            (self.rows - rows) // 2, (self.columns - columns) // 2)
         self.pixels[:] = PADDING
         self.inner = self.pixels[self.top:self.top + rows, self.left:self.left + columns]
         channels = ENCODINGS[encoding][0]
         colours = (channels,) if channels > 1 else ()
         self._stage = np.empty((rows, columns) + colours, np.uint8)
+        ratio, is_centered = min(high / rows, wide / columns), self._fit == 'center'
         self._double = (np.empty((2 * rows, 2 * columns) + colours, np.uint8)
-                        if min(high // rows, wide // columns) > 2 else None)
+                        if ratio >= (3.0 if is_centered else 4.5) else None)
+        # Averaging would repeat the pixels of a smaller image. The publishers of models with the
+        # other fits interpolate, which is five times faster.
+        averages = self._double is not None or is_centered and high >= rows
+        self._sampling = cv2.INTER_AREA if averages else cv2.INTER_LINEAR
         self._shape = (shape, encoding)
 
     def in_image(self, box: Sequence[float]) -> Tuple[float, float, float, float]:
         """Return a box (x, y, x, y) of the model's input as pixels of the image."""
-        left, top, scale = self.left, self.top, self.scale
+        left, top, (x_scale, y_scale) = self.left, self.top, self._scales
         x0, y0, x1, y1 = box
-        return ((x0 - left) / scale, (y0 - top) / scale, (x1 - left) / scale, (y1 - top) / scale)
+        return ((x0 - left) / x_scale, (y0 - top) / y_scale, (x1 - left) / x_scale,
+                (y1 - top) / y_scale)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Model fallback: holds a robot's camera models and picks one for each image."""
 
-from typing import Callable, Optional, Sequence
+from typing import Any, Callable, List, Optional, Sequence
 
 from robot_swarm_orch.perception.onboard.cpu_budget import CpuBudget
 from robot_swarm_orch.perception.onboard.model_swap import Watch
@@ -28,6 +28,11 @@ class ModelFallback:
         if self.watch is self._watches[0]:
             self.watch = watch
         self._watches[0] = watch
+
+    @property
+    def models(self) -> List[Any]:
+        """Return the models of all watches, the best first."""
+        return [watch.model for watch in self._watches]
 
     def look(self, image: Image, seen: Optional[Odometry]) -> Optional[Sight]:
         """Return what to make of the lane after one more image; None: it was left out."""

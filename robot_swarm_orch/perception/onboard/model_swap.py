@@ -33,7 +33,7 @@ class Watch(Protocol):
     def wonders(self) -> bool:
         """Return whether recent images contradict the current verdict."""
 
-    def resume(self, sight: Sight) -> None:
+    def resume(self, sight: Sight, hold_s: float = 0.0) -> None:
         """Continue from the verdict of another model."""
 
     def look(self, image: Image, seen: Optional[Odometry]) -> Sight:

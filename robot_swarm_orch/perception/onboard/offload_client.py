@@ -16,8 +16,8 @@ import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.crop import Crop
-from robot_swarm_orch.perception.onboard.detector import Thing, thing_in
-from robot_swarm_orch.perception.onboard.lane_guard import nearest_in_lane
+from robot_swarm_orch.perception.onboard.ground_projection import geometry_of, Thing
+from robot_swarm_orch.perception.onboard.lane_guard import clear_m, nearest_in_lane
 from robot_swarm_orch.perception.onboard.offload_rules import Rule
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import BLOCKED
@@ -97,7 +97,8 @@ def doubts(watch: object, sight: Sight, image: Image, options: DetectorOptions) 
     if things is None:      # a lane model, which judges the whole image
         high, wide = np.shape(image.pixels)[:2]
         return [Thing('lane', max(sight.sure, 1.0 - sight.sure), (0.0, 0.0, wide, high), 0.0)]
-    return [thing for thing in things if thing.label not in options.camera_ignores]
+    return [thing for thing in (*things, *getattr(watch, 'faint', ()))
+            if thing.label not in options.camera_ignores]
 
 
 def heeded(sight: Sight, question: OffloadRequest,
@@ -110,13 +111,14 @@ def heeded(sight: Sight, question: OffloadRequest,
     stays so, and it gets no more room than it had before the image in question.
     """
     things = [_thing(question.crop, label, sure, box, options) for label, sure, box in seen]
-    thing = nearest_in_lane(sorted(things, key=lambda one: one.ahead_m), options, config)
+    thing = nearest_in_lane(things, options, config)
     if thing is None or sight.blocked:
         return sight
     before = question.before or replace(sight, clear_at=None)
     return replace(
         sight, blocked=True, sure=thing.sure, what='' if thing.label == BLOCKED else thing.label,
-        lane_m=min(thing.ahead_m or inf, before.lane_m, sight.lane_m), clear_at=before.clear_at)
+        lane_m=min(clear_m(thing, options) if thing.ahead_m else inf, before.lane_m, sight.lane_m),
+        clear_at=before.clear_at)
 
 
 def _thing(crop: Crop, label: str, sure: float, box: Sequence[float],
@@ -125,4 +127,5 @@ def _thing(crop: Crop, label: str, sure: float, box: Sequence[float],
     high, wide = crop.image
     if crop.is_filled_by(box):
         return Thing(label, sure, (0.0, 0.0, wide, high), 0.0)
-    return thing_in(options.mount, label, sure, crop.in_image(box), wide, high)
+    geometry = crop.geometry or geometry_of(options.mount, wide, high)
+    return geometry.thing(label, sure, crop.in_image(box), wide, high)

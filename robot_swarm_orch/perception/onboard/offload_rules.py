@@ -34,7 +34,7 @@ class Rule:
     within_m: float = param(
         _ANYWHERE_M, 'consider only detections within this distance [m]', 0.0, _ANYWHERE_M)
     every_s: float = param(0.0, 'minimum interval between requests [s]', 0.0, 3600.0)
-    deadline_s: float = param(0.03, 'deadline after which a result is discarded [s]', 0.001, 1.0)
+    deadline_s: float = param(0.03, 'deadline after which a result is discarded [s]', 0.001, 5.0)
 
     def __post_init__(self) -> None:
         """Check ranges."""

@@ -17,19 +17,27 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.onboard.output_layouts import Layout, layout_of, task_of
 
-HEADS = ('boxes', 'objectness', 'final', 'classes', 'detr', 'detr_final')
-"""The kinds of outputs, as the parameter `camera_head` names them."""
-
 # So many of the surest boxes are compared with each other.
-_MOST = 300
+MOST_BOXES = 300
 # Farther apart than any two pixels: boxes of different classes never cover each other [px].
 _APART_PX = 10_000.0
 # If no coordinate of any box is larger, they are fractions or offsets in a grid, not pixels.
-_NO_PIXELS = 8.0
+NO_PIXELS = 8.0
 # Quantisation may put scores this far outside 0 to 1, and class numbers this far off an integer.
 _ROUNDING = 0.02
 # On a blank image, class scores reach this value for less than this share of the anchors.
 _FAINT = 0.1
+
+Box = Tuple[float, float, float, float]
+"""Left, top, right and bottom [px]."""
+
+
+def overlap_of(one: Box, other: Box) -> float:
+    """Return the intersection of two boxes over their union."""
+    common = (max(0.0, min(one[2], other[2]) - max(one[0], other[0]))
+              * max(0.0, min(one[3], other[3]) - max(one[1], other[1])))
+    areas = sum((box[2] - box[0]) * (box[3] - box[1]) for box in (one, other))
+    return common and common / (areas - common)
 
 
 class Found(NamedTuple):
@@ -37,7 +45,7 @@ class Found(NamedTuple):
 
     number: int
     sure: float
-    box: Tuple[float, float, float, float]
+    box: Box
 
 
 class OutputDecoder:
@@ -50,6 +58,11 @@ class OutputDecoder:
         self._layout, self._path = layout or Layout(kind), path
         self._size_px = np.array(size_px * 2, np.float32)
 
+    def find(self, outputs: Sequence[np.ndarray], size_px: Tuple[int, int], sure: float,
+             overlap: float) -> List[Found]:
+        """Return the same as `read`, with the arguments of a `PublishedHead`."""
+        return self.read(outputs[0], sure, overlap)
+
     def read(self, output: np.ndarray, sure: float, overlap: float) -> List[Found]:
         """Return what is seen at least `sure`, without duplicates; ConfigError on odd values."""
         rows, layout = output[0].T if self._is_turned else output[0], self._layout
@@ -60,12 +73,12 @@ class OutputDecoder:
         if not len(keep):
             return []
         self._check_units(rows)
-        if len(keep) > _MOST and not layout.is_final:
-            keep = keep[np.argpartition(-scores[keep], _MOST)[:_MOST]]
+        if len(keep) > MOST_BOXES and not layout.is_final:
+            keep = keep[np.argpartition(-scores[keep], MOST_BOXES)[:MOST_BOXES]]
         boxes = self._boxes(rows[keep]).tolist()
         if not layout.is_final:
-            return _without_doubles(boxes, scores[keep].tolist(),
-                                    by_class[keep].argmax(axis=1).tolist(), sure, overlap)
+            return without_doubles(boxes, scores[keep].tolist(),
+                                   by_class[keep].argmax(axis=1).tolist(), sure, overlap)
         return [Found(round(number), score, (x - 0.5 * wide, y - 0.5 * high, x + 0.5 * wide,
                                              y + 0.5 * high))
                 for number, score, (x, y, wide, high)
@@ -102,9 +115,9 @@ class OutputDecoder:
         """Raise ConfigError unless boxes are in the unit of the layout."""
         most = float(rows[:, :4].max())
         if self._layout.is_normalised:
-            self._expect(most <= _NO_PIXELS, 'its boxes are not fractions of the image')
+            self._expect(most <= NO_PIXELS, 'its boxes are not fractions of the image')
         else:
-            self._expect(not 0.0 < most <= _NO_PIXELS,
+            self._expect(not 0.0 < most <= NO_PIXELS,
                          'its boxes are not in pixels, but fractions (as in detr and detr_final) '
                          'or grid offsets')
 
@@ -131,8 +144,8 @@ class OutputDecoder:
                               'the layout in camera_head')
 
 
-def _without_doubles(boxes: List[List[float]], scores: List[float], classes: List[int],
-                     sure: float, overlap: float) -> List[Found]:
+def without_doubles(boxes: List[List[float]], scores: List[float], classes: List[int],
+                    sure: float, overlap: float) -> List[Found]:
     """Return things by centre and size, but for boxes that a surer one of their class covers."""
     import cv2  # late: robots without a camera import this module for its option names
     corners = [(x - 0.5 * wide, y - 0.5 * high, wide, high) for x, y, wide, high in boxes]
@@ -151,7 +164,7 @@ def head_of(outputs: Sequence[np.ndarray], classes: int, kind: str, path: Union[
     """
     Return how to read a model's outputs; ConfigError if they fit nothing known.
 
-    outputs: for a blank image. classes: how many names are known, 0: none. kind: one of HEADS if a
+    outputs: for a blank image. classes: how many names are known, 0: none. kind: the layout if a
     person has said so, '' to find out. about: its metadata. size_px: width, height of its input.
     """
     task = task_of(about, kind, path)

@@ -71,9 +71,9 @@ class EncounterLog:
         if frame is None or agent is None or frame.blocked_by != PERSON:
             return
         seen = min((thing for thing in frame.things if thing.label == PERSON),
-                   key=lambda thing: abs(thing.left_m + thing.right_m))
-        if self._log_once(name, 'detects a person',
-                          f', {seen.ahead_m:.1f} m ahead (score {seen.sure:.2f})'):
+                   key=lambda thing: abs(thing.left_m + thing.right_m), default=None)
+        if seen and self._log_once(name, 'detects a person',
+                                   f', {seen.ahead_m:.1f} m ahead (score {seen.sure:.2f})'):
             self._frame = self._frame or frame
         if agent.safety.reason == Reason.DETECTION and abs(world.v[index]) < STILL_MPS:
             away_m = min(self._gaps_m(one)[index] for one in world.obstacles)

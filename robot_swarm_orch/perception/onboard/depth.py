@@ -1,0 +1,164 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds what stands above the floor in depth images, whatever it is.
+
+The floor is fitted in each image, since a pitch error of 2 degrees lifts it by 10 cm at 3 m. The
+result is the nearest obstacle in each direction, like a laser scan of all heights.
+"""
+
+from math import cos, radians, sin, tan
+from typing import NamedTuple, Optional, Tuple
+
+import cv2
+import numpy as np
+
+from robot_swarm_orch.perception.onboard.ground_projection import Geometry
+from robot_swarm_orch.types import Pose
+
+_COLUMNS = 200  # about so many are looked at
+# An obstacle is this high [m], and by that share of its distance more.
+_HEIGHT_M, _HEIGHT_SHARE = 0.035, 0.005
+# The floor may be tilted and raised by so much against the camera's stated pose.
+_TILTS = np.linspace(-tan(radians(4.0)), tan(radians(4.0)), 29, dtype=np.float32)[:, None]
+_RAISED_M, _ON_FLOOR_M = 0.07, 0.02
+_SAMPLES, _FLOOR_SAMPLES_MIN = 1500, 150
+_VALID_MIN = 0.1  # share of the pixels that must have a depth
+# What has left the view is remembered while it is this near to the robot's center, for so long.
+_MEMORY_M, _MEMORY_S, _CELL_M = 2.0, 30.0, 0.05
+# Depth cameras measure nothing nearer than this [m].
+_NEAREST_M = 0.3
+_SPARE_M = 0.2  # between an obstacle and the edge of the view, for errors of pitch and braking
+
+
+class DepthImage(NamedTuple):
+    """Distances along the view, in units of `unit_m`; 0, NaN and infinity stand for none."""
+
+    values: np.ndarray
+    unit_m: float
+    taken_s: float
+
+
+def _rotation(pose: Pose) -> np.ndarray:
+    c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
+    return np.array(((c, -s), (s, c)))
+
+
+def seen_from(points: np.ndarray, pose: Pose) -> np.ndarray:
+    """Return points of the map in the frame of a robot."""
+    return np.asarray((points - (pose.x_m, pose.y_m)) @ _rotation(pose))
+
+
+class DepthObstacles:
+    """
+    One camera's obstacles on the map: `fresh` those of the last image, `known` with remembered.
+
+    They are (x, y) rows [m]. `from_m`: from how far ahead of the robot's center on they stay in
+    view.
+    """
+
+    def __init__(self, radius_m: float, range_m: float, top_m: float):
+        """Ignore what is inside the robot's radius, beyond a range, or above its top."""
+        self._radius_m, self._range_m, self._top_m = radius_m, range_m, top_m
+        self._rays: Tuple[object, np.ndarray] = None, np.empty(0)
+        self._floor: np.ndarray = np.zeros(3, np.float32)  # its height is (x, y, 1) times this
+        self._points: np.ndarray = np.empty((0, 4))  # x, y, height, when seen
+        self.fresh: np.ndarray = np.empty((0, 2))
+        self.from_m = 0.0
+
+    @property
+    def known(self) -> np.ndarray:
+        """Return the fresh obstacles, and those that have left the view."""
+        return self._points[:, :2]
+
+    def look(self, image: DepthImage, geometry: Geometry, pose: Pose) -> str:
+        """Take an image from a pose of the robot; return why it is unusable, or ''."""
+        found = self._nearest(image, geometry)
+        if found is None:
+            return 'most of the depth image is empty: the lens is covered, or too near to a wall'
+        self.fresh = found[:, :2] @ _rotation(pose).T + (pose.x_m, pose.y_m)
+        self._points = np.vstack((
+            np.column_stack((self.fresh, found[:, 2], np.full(len(found), image.taken_s))),
+            self._out_of_view(geometry, pose, image.taken_s)))
+        return ''
+
+    def _nearest(self, image: DepthImage, geometry: Geometry) -> Optional[np.ndarray]:
+        """Return (x, y, height) of the nearest obstacle in each direction, seen from the robot."""
+        step = max(1, round(max(image.values.shape) / _COLUMNS))
+        depth_m = cv2.medianBlur(np.float32(image.unit_m) * np.nan_to_num(
+            image.values[::step, ::step].astype(np.float32), posinf=0.0, neginf=0.0), 3)
+        is_valid = depth_m > 0.0
+        if np.count_nonzero(is_valid) < _VALID_MIN * is_valid.size:
+            return None
+        x, y, z = (ray * depth_m + at for ray, at in zip(
+            self._rays_of(geometry, image.values.shape, step), geometry.pose.position))
+        is_valid &= x < self._range_m
+        self._fit_floor(x, y, z, is_valid)
+        height = z - (self._floor[0] * x + self._floor[1] * y + self._floor[2])
+        squared = x * x + y * y
+        is_obstacle = (is_valid & (height > _HEIGHT_M + _HEIGHT_SHARE * x) & (height < self._top_m)
+                       & (squared > self._radius_m ** 2))
+        # Noise makes single pixels. What is real has a neighbor in both directions.
+        is_obstacle &= cv2.boxFilter(is_obstacle.view(np.uint8), -1, (3, 3), normalize=False) >= 4
+        squared[~is_obstacle] = np.inf
+        _, _, up = geometry.pose.axes
+        if abs(up[0]) > abs(up[1]):  # the camera lies on its side
+            x, y, height, squared = x.T, y.T, height.T, squared.T
+        columns = np.flatnonzero(np.isfinite(squared.min(axis=0)))
+        rows = squared[:, columns].argmin(axis=0)
+        return np.column_stack([values[rows, columns] for values in (x, y, height)])
+
+    def _rays_of(self, geometry: Geometry, shape: Tuple[int, ...], step: int) -> np.ndarray:
+        """Return x, y and z in the robot's frame of each sampled pixel, at a depth of 1 m."""
+        key = geometry.lens, geometry.pose.axes, shape
+        if self._rays[0] != key:
+            rows, columns = np.mgrid[:shape[0]:step, :shape[1]:step] + 0.5
+            flat = geometry.lens.ray_array(
+                np.column_stack((columns.ravel() / shape[1], rows.ravel() / shape[0])))
+            rays = np.array(geometry.pose.axes) @ np.vstack((flat.T, np.ones(len(flat))))
+            self._rays = key, rays.reshape(3, *rows.shape).astype(np.float32)
+            x_m, _, z_m = geometry.pose.position
+            falls = float((-rays[2] / np.maximum(rays[0], 1e-3)).max())
+            blind_m = max(_NEAREST_M, z_m / max(falls, 1e-3))
+            self.from_m = x_m + min(blind_m + _SPARE_M, _MEMORY_M)
+        return self._rays[1]
+
+    def _fit_floor(self, x: np.ndarray, y: np.ndarray, z: np.ndarray,
+                   is_valid: np.ndarray) -> None:
+        """Fit the floor to the points near it; keep the last fit if too little of it is seen."""
+        near = np.flatnonzero(is_valid & (np.abs(z) < _RAISED_M + _TILTS[-1, 0] * x))
+        near = near[::1 + len(near) // _SAMPLES]
+        if len(near) < _FLOOR_SAMPLES_MIN:
+            return
+        terms = np.column_stack((x.flat[near], y.flat[near], np.ones(len(near), np.float32)))
+        heights, bins = z.flat[near], round(2.0 * _RAISED_M / _ON_FLOOR_M)
+        # Least squares alone would take a pallet in. So each tilt and height gets a vote first.
+        level = np.clip((heights - _TILTS * terms[:, 0] + _RAISED_M) / _ON_FLOOR_M + 1.0, 0,
+                        bins + 1).astype(int) + (bins + 2) * np.arange(len(_TILTS))[:, None]
+        votes = np.bincount(level.ravel(), minlength=(bins + 2) * len(_TILTS)).reshape(
+            len(_TILTS), -1)[:, 1:-1]
+        tilt, raised = np.unravel_index(votes.argmax(), votes.shape)
+        floor = np.array((_TILTS[tilt, 0], 0.0, (raised + 0.5) * _ON_FLOOR_M - _RAISED_M))
+        for _ in range(3):
+            is_floor = np.abs(heights - terms @ floor) < _ON_FLOOR_M
+            if np.count_nonzero(is_floor) < _FLOOR_SAMPLES_MIN:
+                return
+            inliers = terms[is_floor]
+            floor += np.linalg.solve(inliers.T @ inliers + np.eye(3),
+                                     inliers.T @ (heights[is_floor] - inliers @ floor))
+        self._floor = floor.astype(np.float32)
+
+    def _out_of_view(self, geometry: Geometry, pose: Pose, now_s: float) -> np.ndarray:
+        """Return the earlier obstacles near the robot that this image cannot show."""
+        points, lens = self._points, geometry.lens
+        here = seen_from(points[:, :2], pose)
+        heights = points[:, 2] + here @ self._floor[:2] + self._floor[2]
+        right, down, depth = ((np.column_stack((here, heights)) - geometry.pose.position)
+                              @ np.array(geometry.pose.axes)).T
+        is_in_view = depth > _NEAREST_M
+        for offset, focal, center in ((right, lens.fx, lens.cx), (down, lens.fy, lens.cy)):
+            is_in_view &= np.abs(offset * focal + (center - 0.5) * depth) < 0.5 * depth
+        kept = points[~is_in_view & (np.hypot(*here.T) < self._radius_m + _MEMORY_M)
+                      & (np.abs(now_s - points[:, 3]) < _MEMORY_S)]
+        cells = np.round(kept[:, :2] / _CELL_M)
+        return np.asarray(kept[np.unique(cells[:, 0] + 1j * cells[:, 1], return_index=True)[1]])

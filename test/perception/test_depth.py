@@ -1,0 +1,73 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Obstacles in rendered depth images, with noise and a camera that is not quite as stated."""
+
+from math import pi, radians
+
+import numpy as np
+import pytest
+from robot_swarm_orch.perception.onboard.depth import DepthImage, DepthObstacles
+from robot_swarm_orch.perception.onboard.ground_projection import geometry_of, Mount
+from robot_swarm_orch.sim.hardware.depth_rendering import Block, DepthRenderer, forks
+from robot_swarm_orch.types import Pose
+
+SIZE = 424, 240
+STATED = geometry_of(Mount(), *SIZE)
+
+
+def camera(seed):
+    """Return a renderer whose pitch is 2 degrees and whose height is 3 cm off, and its finder."""
+    sign = (-1) ** seed
+    true = Mount(height_m=0.55 + 0.03 * (-1) ** (seed // 2), pitch_rad=radians(20.0 + 2.0 * sign))
+    return (DepthRenderer(geometry_of(true, *SIZE), *SIZE, np.random.default_rng(seed)),
+            DepthObstacles(0.75, 4.0, 1.8))
+
+
+def look(renderer, finder, blocks, x_m=0.0, time_s=0.0):
+    """Return the known obstacles after an image from a place on the x axis."""
+    values = renderer.render(block._replace(x_m=block.x_m - x_m) for block in blocks)
+    assert not finder.look(DepthImage(values, 1e-3, time_s), STATED, Pose(x_m, 0.0, 0.0))
+    return finder.known
+
+
+@pytest.mark.parametrize('seed', range(20))
+def test_forks_are_found_within_15_cm_and_a_bare_floor_is_clear(seed):
+    rng, eye = np.random.default_rng(seed), camera(seed)
+    assert not len(look(*eye, []))
+    for away_m in (3.0, 2.5, 2.0, 1.7):
+        blocks = forks(away_m, rng.uniform(-0.2, 0.2), rng.uniform(0.0, pi))
+        assert look(*eye, blocks)[:, 0].min() == pytest.approx(
+            min(block.nearest_m for block in blocks), abs=0.15)
+
+
+@pytest.mark.parametrize('block', [Block(3.0, 0.0, 0.0, 3.0, 4.0, 0.144),
+                                   Block(1.7, 0.0, 0.0, 0.4, 9.0, 3.0)], ids=['pallets', 'wall'])
+def test_what_fills_the_view_is_not_taken_for_the_floor(block):
+    assert look(*camera(0), [block])[:, 0].min() == pytest.approx(1.5, abs=0.15)
+
+
+def test_an_obstacle_is_remembered_below_the_view_and_forgotten_where_it_is_seen_gone():
+    eye, box = camera(0), Block(2.0, 0.0, 0.0, 0.1, 0.3, 0.08)
+    assert len(look(*eye, [box])) and not len(look(*eye, []))
+    look(*eye, [box])
+    assert look(*eye, [box], 1.3, 1.0)[:, 0].min() == pytest.approx(1.95, abs=0.1)
+    assert not len(eye[1].fresh) and not len(look(*eye, [], 1.3, 40.0))
+
+
+@pytest.mark.parametrize('value', [0.0, np.nan, np.inf, -np.inf])
+def test_an_image_without_depths_is_not_a_clear_lane(value):
+    image = DepthImage(np.full(SIZE[::-1], value, np.float32), 1.0, 0.0)
+    assert 'empty' in DepthObstacles(0.75, 4.0, 1.8).look(image, STATED, Pose(0.0, 0.0, 0.0))
+
+
+def test_depth_corrects_the_distance_of_a_box_unless_it_shows_only_the_background():
+    true, eye = geometry_of(Mount(pitch_rad=radians(22.0)), *SIZE), camera(0)
+    _, down, depth = np.subtract((3.5, 0.0, 0.0), true.pose.position) @ np.array(true.pose.axes)
+    box = 195.0, 0.0, 229.0, SIZE[1] * (0.5 + true.lens.fy * down / depth)
+
+    def distance(obstacles):
+        return STATED._replace(obstacles=obstacles).thing('box', 0.9, box, *SIZE).ahead_m
+    assert distance(None) > 4.2
+    points = look(*eye, [Block(3.7, 0.0, 0.0, 0.4, 0.5, 1.0)])
+    assert distance(points) == pytest.approx(3.5, abs=0.15)
+    assert distance(np.array([(9.0, 0.0)] * 5)) == distance(None)
