@@ -75,7 +75,7 @@
     people_mps: 0.5  # speed limit near a position where any robot recently detected a person [m/s]; 0.05 to 5.0
     camera_block_at: 0.5  # probability at or above which a camera image counts as showing a blocked lane; 0.01 to 0.99
     camera_clear_at: 0.3  # probability below which a camera image counts as showing a clear lane; 0.01 to 0.99
-    camera_block_frames: 2  # number of consecutive camera images needed to mark a lane as blocked; 1 to 100
+    camera_block_frames: 2  # number of camera images needed to mark a lane as blocked; consecutive ones for a classifier; 1 to 100
     camera_clear_frames: 3  # number of consecutive camera images needed to mark a blocked lane as clear; 1 to 100
     camera_frozen_frames: 5  # number of consecutive identical images, while moving, after which the camera counts as frozen; 1 to 1000
     peer_margin_m: 0.1  # safety margin between the footprints of neighboring robots [m]; 0.0 to 2.0

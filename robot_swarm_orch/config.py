@@ -135,7 +135,8 @@ class RobotConfig:
     camera_clear_at: float = param(
         0.3, 'probability below which a camera image counts as showing a clear lane', 0.01, 0.99)
     camera_block_frames: int = param(
-        2, 'number of consecutive camera images needed to mark a lane as blocked', 1, 100)
+        2, 'number of camera images needed to mark a lane as blocked; consecutive ones for a '
+        'classifier', 1, 100)
     camera_clear_frames: int = param(
         3, 'number of consecutive camera images needed to mark a blocked lane as clear', 1, 100)
     camera_frozen_frames: int = param(

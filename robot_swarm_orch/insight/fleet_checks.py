@@ -210,8 +210,15 @@ def robots(facts: Facts) -> List[Finding]:
 
 
 def cameras(facts: Facts) -> List[Finding]:
-    """Look for robots that stand for want of camera images, or because they never change."""
-    return _by_kind(facts.picture, lambda kind: 'camera' in kind)
+    """Look for cameras that stop their robots, are blind, or may not detect people."""
+    robots: Dict[str, List[str]] = {}
+    for _, process in sorted(facts.picture.processes.items()):
+        for word in map(Diagnosis.read, process.words):
+            if word.code is Diagnosis.CAMERA:
+                robots.setdefault(word.args['trouble'], []).append(word.args['robot'])
+    return _by_kind(facts.picture, lambda kind: 'camera' in kind) + [
+        Finding(Level.WARN, f'{listed(names)}: the camera {trouble}', 'see docs/how_to/cameras.md')
+        for trouble, names in robots.items()]
 
 
 def _by_kind(picture: Picture, is_wanted: Callable[[str], bool]) -> List[Finding]:
@@ -276,7 +283,7 @@ def processes(facts: Facts) -> List[Finding]:
     for name, process in sorted(facts.picture.processes.items()):
         state, *words = map(Diagnosis.read, process.words)
         others = [word for word in words if word not in of_links
-                  and word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL)]
+                  and word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL, Diagnosis.CAMERA)]
         if process.level > 0 and (others or not words):
             text, codes = '; '.join([state, *others]), {word.code for word in (state, *others)}
             remedy = next((_REMEDIES[code] for code in _REMEDIES if code in codes), 'see its log')

@@ -18,10 +18,12 @@ from robot_swarm_orch.perception.onnx_runtime import (
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 
 _GET = 'run `swarm model get fastestdet` and set `camera_model: fastestdet`'
-SYNTHETIC = ('the camera model {name} knows only rendered images, and PROTECTS NOBODY on a real '
+SYNTHETIC = ('camera model {name} knows only rendered images, and PROTECTS NOBODY on a real '
              f'camera: {_GET}')
-UNCHECKED = ('the camera model {name} was never checked on a photograph of a person with these '
-             'settings: run `swarm model add {path}`')
+_UNCHECKED = ('camera model {name} was never checked on a photograph of a person with these '
+              'settings: run `swarm model add {path}`')
+_NO_PEOPLE = ('camera model {name} reports no class `person`, so it was never checked on a '
+              f'photograph of one: name that class in its description, or {_GET}')
 
 
 def load_model(path: Union[str, Path], options: DetectorOptions) -> Union[LaneModel, Detector]:
@@ -37,17 +39,18 @@ def load_model(path: Union[str, Path], options: DetectorOptions) -> Union[LaneMo
     session = session_of(data, file, options.camera_providers, options.camera_threads)
     if session.get_modelmeta().custom_metadata_map.get('kind') == 'lane':
         lane = LaneModel(session, perf_counter, file)
-        lane.warning = SYNTHETIC.format(name=lane.name) * is_bundled(data)
+        lane.warning = (SYNTHETIC if is_bundled(data) else _NO_PEOPLE).format(name=lane.name)
         return lane
     weights, inside = description_files.split(data, file)
     description = (None if is_signed else description_files.beside(file)) or inside
     model = Detector(session, perf_counter, file, options, description or Description())
     if is_bundled(data):
         model.warning = SYNTHETIC.format(name=model.name)
-    elif PERSON in model.classes and not (
-            model.settings.checked
-            and model.settings.checked == description_files.digest_of(weights, model.settings)):
-        model.warning = UNCHECKED.format(name=model.name, path=file)
+    elif PERSON not in (model.settings.detects or model.classes):
+        model.warning = _NO_PEOPLE.format(name=model.name)
+    elif not (model.settings.checked
+              and model.settings.checked == description_files.digest_of(weights, model.settings)):
+        model.warning = _UNCHECKED.format(name=model.name, path=file)
     return model
 
 

@@ -17,6 +17,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.model_rollout import MODEL_BYTES_MAX
 from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.spelling import did_you_mean
 
 _OWN = Path(__file__).resolve().parents[1] / 'models'
 LANE_MODEL = _OWN / 'lane.onnx'
@@ -42,8 +43,9 @@ def model_file(path) -> Path:
     if not name or '/' in name or name.endswith('.onnx') or Path(name).is_file():
         return Path(name or LANE_MODEL).expanduser()
     file = models_folder() / f'{name}.onnx'
-    check(file.is_file(), f'no model {name} is installed in {file.parent}: run `swarm model get '
-          f'{name}`, or name an ONNX file')
+    check(file.is_file(), f'no model {name} is installed in {file.parent}: install it with `swarm '
+          'model get` (see `swarm model list`), or name an ONNX file' + did_you_mean(
+              name, [one.stem for one in file.parent.glob('*.onnx')]))
     return file
 
 

@@ -140,6 +140,13 @@ def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypa
     assert 0.0 < max(decisions_s) < 0.35
 
 
+def test_slow_decisions_come_to_each_held_order_in_turn():
+    group = SlowGroup()
+    tasking = group.replicas[group.leader]._leader.tasking
+    tasking._due_s = -1.0
+    assert [list(tasking._in_rotation([1, 2, 3])) for _ in range(4)] == [[1], [2], [3], [1]]
+
+
 def test_a_new_leader_has_read_the_edges_of_the_site_before(monkeypatch):
     group = SlowGroup()
     monkeypatch.delattr(Units, '__init__')

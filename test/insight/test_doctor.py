@@ -8,7 +8,7 @@ import socket
 
 from insight_values import machine, picture, RAMP, report, safety
 import pytest
-from robot_swarm_orch.insight import doctor
+from robot_swarm_orch.insight import doctor, fleet_checks
 from robot_swarm_orch.insight.group import is_discovered
 from robot_swarm_orch.insight.machine import (
     Interface, interfaces, leftover_segments, Machine, multicast_echo,
@@ -219,6 +219,14 @@ def test_a_frozen_camera_is_a_finding_of_its_own():
                    safeties={'r1': safety(Reason.STALE_CAMERA, 'frozen: always the same image')})
     finding = found('cameras', healthy(picture=seen))
     assert 'r1 is stopped: its camera is frozen' in finding.text
+
+
+def test_a_camera_that_protects_nobody_is_a_finding_of_its_own_with_the_command_to_run():
+    warning = 'model floor 1 PROTECTS NOBODY on a real camera: run `swarm model get fastestdet`'
+    facts = healthy(picture=picture(report('r1'), processes={
+        '/r1/edge': Process('/r1/edge', 1, f'1 robot; r1: its camera {warning}')}))
+    assert found('cameras', facts).text == f'r1: the camera {warning}'
+    assert not fleet_checks.processes(facts)
 
 
 def test_what_a_process_says_of_itself_is_passed_on():

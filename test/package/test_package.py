@@ -30,9 +30,10 @@ ROSDEP_KEYS = {
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
 # pyvrp is the peer of one benchmark, and only type checkers import typing_extensions.
 OPTIONAL = {'action_msgs', 'aio_pika', 'authlib', 'bond', 'cryptography', 'fastapi', 'httptools',
-            'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnxruntime',
-            'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt', 'pyrvo', 'pyvrp',
-            'ray', 'shtab', 'starlette', 'typing_extensions', 'uvicorn', 'websockets', 'xacro'}
+            'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnx',
+            'onnxruntime', 'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt',
+            'pyrvo', 'pyvrp', 'ray', 'shtab', 'starlette', 'typing_extensions', 'uvicorn',
+            'websockets', 'xacro'}
 # How files that programs read are parsed, by the end of their names.
 PARSERS = {'.xml': ElementTree.parse, '.json': lambda path: json.loads(path.read_text()),
            '.yaml': lambda path: list(yaml.safe_load_all(path.read_text()))}

@@ -51,13 +51,37 @@ def test_an_obstacle_is_remembered_below_the_view_and_forgotten_where_it_is_seen
     assert len(look(*eye, [box])) and not len(look(*eye, []))
     look(*eye, [box])
     assert look(*eye, [box], 1.3, 1.0)[:, 0].min() == pytest.approx(1.95, abs=0.1)
-    assert not len(eye[1].fresh) and not len(look(*eye, [], 1.3, 40.0))
+    assert not len(eye[1].fresh) and len(look(*eye, [], 1.3, 400.0))
+    assert not len(look(*eye, [], 0.0, 401.0))
+
+
+def test_a_robot_ahead_leaves_nothing_behind_when_it_drives_on():
+    eye, ahead = camera(0), Block(2.6, 0.0, 0.0, 1.0, 0.8, 1.2)
+    for step in range(14):
+        look(*eye, [ahead], 0.1 * step, 0.1 * step)
+    assert not len(look(*eye, [], 1.3, 5.0))
+
+
+def test_a_level_camera_that_is_stated_to_look_down_is_blind():
+    renderer = DepthRenderer(geometry_of(Mount(pitch_rad=0.0), *SIZE), *SIZE,
+                             np.random.default_rng(0))
+    image = DepthImage(renderer.render(forks(2.0, 0.0, 0.0)), 1e-3, 0.0)
+    assert 'too low' in camera(0)[1].look(image, STATED, Pose(0.0, 0.0, 0.0))
+
+
+def test_an_obstacle_is_not_gone_because_its_pixels_have_no_depth():
+    (renderer, finder), box = camera(0), Block(2.0, 0.0, 0.0, 0.3, 0.3, 0.3)
+    look(renderer, finder, [box])
+    values = renderer.render([box])
+    values[:120, 170:250] = 0
+    assert not finder.look(DepthImage(values, 1e-3, 1.0), STATED, Pose(0.0, 0.0, 0.0))
+    assert len(finder.known) and not len(finder.fresh)
 
 
 @pytest.mark.parametrize('value', [0.0, np.nan, np.inf, -np.inf])
 def test_an_image_without_depths_is_not_a_clear_lane(value):
     image = DepthImage(np.full(SIZE[::-1], value, np.float32), 1.0, 0.0)
-    assert 'empty' in DepthObstacles(0.75, 4.0, 1.8).look(image, STATED, Pose(0.0, 0.0, 0.0))
+    assert 'no depth' in DepthObstacles(0.75, 4.0, 1.8).look(image, STATED, Pose(0.0, 0.0, 0.0))
 
 
 def test_depth_corrects_the_distance_of_a_box_unless_it_shows_only_the_background():

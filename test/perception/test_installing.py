@@ -101,6 +101,14 @@ def test_a_wrong_description_is_refused_with_the_cause(folder, capsys, wrong, wo
     assert not (folder / 'installed').exists()
 
 
+def test_a_capital_letter_skips_no_check_and_a_model_without_people_says_so(folder):
+    (folder / 'red.yaml').write_text('{classes: [Person], scale: none}')
+    assert add() == 2
+    (folder / 'red.yaml').write_text('classes: [Mensch]')
+    assert add() == 0 and 'no class `person`' in load_model('red', OPTIONS).warning
+    assert add('--name', 'fastestdet') == 2
+
+
 def test_a_description_as_windows_saves_it_is_read(folder):
     (folder / 'red.yaml').write_bytes('classes: [person]\r\nthreshold: 0.5\r\n'.encode('utf-16'))
     assert load_model('red.onnx', OPTIONS).settings.threshold == 0.5
@@ -145,7 +153,7 @@ def publisher(folder, monkeypatch):
 
 @pytest.mark.parametrize('source', [(), ('--from', '.')])
 def test_a_published_model_is_resized_and_installed_with_its_license(publisher, capsys, source):
-    with pytest.raises(ConfigError, match='swarm model get fastestdet'):
+    with pytest.raises(ConfigError, match='swarm model get'):
         load_model('fastestdet', OPTIONS)
     assert main(['model', 'get', 'fastestdet', '--photo', 'photo.png', *source]) == 0
     assert 'BSD-3-Clause' in capsys.readouterr().out

@@ -54,12 +54,20 @@ def test_hits_misses_and_false_alarms_are_counted_and_drawn(score, tmp_path, cap
     facts = json.loads(capsys.readouterr().out)
     person = facts['classes']['person']
     assert {band: (row['labelled'], row['found']) for band, row in person['by_height'].items()
-            } == {'over 1/4': (2, 1), 'over 1/2': (2, 1), '1/8 to 1/4': (1, 0)}
+            } == {'all over 1/4': (2, 1), 'over 1/2': (2, 1), '1/8 to 1/4': (1, 0)}
     assert sum(row['labelled'] for row in person['by_distance'].values()) == 3
     assert (person['false_alarms'], person['images_without'], person['false_alarms_in_those'],
             facts['blind_images']) == (2, 1, 1, 3)
     assert [cv2.imread(path).shape[1] for path in facts['pictures']] == [400, 400]
     assert score() == 0 and '50.0%' in capsys.readouterr().out
+
+
+def test_labels_and_class_names_are_found_outside_the_folder_of_images(score, tmp_path, capsys):
+    yolo(tmp_path / 'set')
+    assert score(images='set/images') == 0 and '50.0%' in capsys.readouterr().out
+    (tmp_path / 'set' / 'labels').rename(tmp_path / 'set' / 'other')
+    assert score('--labels', f'{tmp_path}/set/other', images='set/images') == 0
+    assert '50.0%' in capsys.readouterr().out
 
 
 @pytest.mark.parametrize('line', ['1 120 40 80 240', '5 0.5 0.5 0.1 0.1', '1 0,5 0,5 0,1 0,1'])

@@ -6,8 +6,9 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.perception.onboard.description import Description
+from robot_swarm_orch.perception.onboard.offload_client import more_careful
 from robot_swarm_orch.types import Motion, Odometry, Pose
-from test_detector import guard, PICTURE, thing
+from test_detector import guard, look, PICTURE, thing
 
 PERSON = thing('person', 3.0, -0.3, 0.3)
 
@@ -69,8 +70,17 @@ def test_every_second_image_is_zoomed_until_the_whole_one_shows_something():
     assert zoomed == [False, True, False, True, False, False, False, False]
 
 
-def test_a_lane_that_a_slow_model_found_blocked_stays_so_until_its_next_answer():
-    watch, _ = guard()
-    watch.resume(replace(film('.')[0], blocked=True), hold_s=1.0)
-    sights = [watch.look(replace(PICTURE, taken_s=0.125 * number), None) for number in range(14)]
-    assert [sight.blocked for sight in sights] == [True] * 10 + [False] * 4
+def test_many_things_beside_the_lane_do_not_hide_a_person_in_it():
+    watch, model = guard()
+    model.things = [*(thing('box', 1.0 + 0.01 * number, 2.0 + number, 2.2 + number)
+                      for number in range(60)), PERSON]
+    assert look(watch, 2).blocked
+
+
+def test_of_two_blocked_lanes_the_one_that_ends_nearer_counts():
+    clear, answered = film('.')[0], film('PP')[-1]
+    moved = replace(answered, clear_at=Pose(1.0, 0.0, 0.0))
+    for own, lane_m in ((clear, 2.3), (replace(moved, lane_m=1.5), 2.3),
+                        (replace(moved, lane_m=1.0), 1.0)):
+        sight = more_careful(own, answered)
+        assert sight.blocked and sight.lane_m == pytest.approx(lane_m)

@@ -18,13 +18,15 @@ from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.scoring.datasets import read_folder, Sample
 from robot_swarm_orch.perception.scoring.score import labels_by, OVERLAP_MIN, Score
+from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import file_errors
-from robot_swarm_orch.util.wording import aligned
+from robot_swarm_orch.util.wording import aligned, first_few
 
 _LABELER_PX = 800
 _PROGRESS_S = 2.0
+_CLASSES_MAX = 6
 
 
 def _tell(text: str) -> None:
@@ -37,7 +39,7 @@ def _detector(name: str, options: DetectorOptions) -> Detector:
         raise ConfigError(f'{name} is a classifier, and gives no boxes to compare: name a '
                           'detector')
     if model.warning:
-        _tell(f'warning: {model.warning}')
+        _tell(f'warning: the {model.warning}')
     return model
 
 
@@ -48,7 +50,8 @@ def _samples(options: argparse.Namespace, model: Detector) -> Tuple[Iterable[Sam
         from robot_swarm_orch.nodes.commissioning.bag_images import images_in
         return (Sample(name, pixels.view) for name, pixels
                 in images_in(path, options.topic, options.every, _tell)), '', 0
-    samples, form = read_folder(path, model.classes)
+    samples, form = read_folder(path, model.classes,
+                                Path(options.labels).expanduser() if options.labels else None)
     return samples, form, len(samples)
 
 
@@ -100,7 +103,9 @@ def _lines(facts: Document) -> Iterator[str]:
         yield f'a robot would count {facts["blind_images"]} of these images as blind'
     if not facts['classes']:
         yield "none of the model's classes was labelled or detected: compare their names"
-    for kind, one in facts['classes'].items():
+    kinds = sorted(facts['classes'], key=lambda kind: kind != PERSON)
+    for kind in kinds[:_CLASSES_MAX]:
+        one = facts['classes'][kind]
         yield f'\n{kind}, found if the boxes overlap by {OVERLAP_MIN:g} (IoU)'
         for key, title in (('by_height', 'height in the image'), ('by_distance', 'distance')):
             rows = [(band, str(row['labelled']), str(row['found']), f'{row["recall"]:.1%}')
@@ -109,7 +114,9 @@ def _lines(facts: Document) -> Iterator[str]:
                 (title, 'labelled', 'found', 'recall'), *rows)], (1, 2, 3)) if rows else ()
         empty = one['images_without']
         yield f'  false alarms: {one["false_alarms"]}' + (
-            f'; {one["false_alarms_in_those"] / empty:.3f} per image in the {empty} without any'
-            if empty else '')
+            f', of which {one["false_alarms_in_those"]} in the {empty} images without a {kind} '
+            f'({one["false_alarms_in_those"] / empty:.3f} per image)' if empty else '')
+    if kinds[_CLASSES_MAX:]:
+        yield f'\n--json also gives {first_few(kinds[_CLASSES_MAX:], 5)}'
     if facts['pictures']:
         yield f'\nwrote {" and ".join(facts["pictures"])}'

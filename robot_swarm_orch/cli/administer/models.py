@@ -74,6 +74,8 @@ def _add_score(acts: Subcommands) -> None:
     add('model', metavar='MODEL', help=_MODEL)
     add('images', metavar='IMAGES', help='folder of images, with labels in YOLO or COCO format or '
         'without any; or an MCAP file')
+    add('--labels', default='', metavar='PATH', help='COCO file, or folder of YOLO files, if they '
+        'are not among the images (default: none)')
     add('--labeler', default=LABELER, metavar='MODEL',
         help='large model that labels images without labels (default: %(default)s)')
     add('--params-file', default='', metavar='YAML', help='robot parameters, whose camera pose '
@@ -164,7 +166,7 @@ def _add(options: argparse.Namespace) -> int:
 def _report(installed: Any, options: argparse.Namespace) -> int:
     settings = installed.settings
     print(f'read as {settings.head}, with the scale {settings.scale} and {settings.channels}')
-    print('it has no class `person`, so it was not checked, and does not protect people'
+    print('it reports no class `person`, so it was not checked, and does not protect people'
           if installed.confidence is None else
           f'it finds the person in the photograph (confidence {installed.confidence:.2f})')
     print(f'installed {installed.file}; use it with `camera_model: '

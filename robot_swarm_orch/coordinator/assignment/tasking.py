@@ -90,7 +90,7 @@ class Tasking:
                                      self._starts.nodes_of)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
-        self._adapt_s, self._due_s = -inf, inf
+        self._adapt_s, self._due_s, self._rotation = -inf, inf, 0
         self._stations = frozenset(parts.site.stations)
         self._held = HeldOrders(state)
         self._call = None
@@ -290,7 +290,7 @@ class Tasking:
         free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
         able = [robot for robot in free if robot.name not in self.charging.plan.busy]
         again, decided = self._drop_places.look_again(self._in_turn(self._held.due()),
-                                                      self._in_time)
+                                                      self._in_rotation)
         held = self._held.ids.difference(order.order_id for order in again)
         self._dead_ends.count(self._urgency_s)
         queues = self._queues(held)
@@ -340,7 +340,9 @@ class Tasking:
                 if self._drop_places.why_not(order):  # it waits for a place, not for that robot
                     self._drop_places.begin(order, round_)
                     asked.add(order.order_id)
-            for order in self._in_time(self._cheapest_first(robot_of)):
+            for order in self._cheapest_first(robot_of):
+                if given and self._is_overdue():
+                    break
                 name, why = robot_of[order.order_id]
                 wait = self._appointments.wait(name, order)
                 if self._is_unable(name, order, round_):
@@ -353,7 +355,7 @@ class Tasking:
                     self._dead_ends.add(order, self._urgency_s(order))
                     self._schedule.add(name, order)
                     given[name], whys[order.order_id] = order, why
-            if not is_held_back or self._parts.clock() > self._due_s:
+            if not is_held_back or given and self._is_overdue():
                 break
             robots = [robot for robot in robots
                       if robot.name not in given and robot.name not in self.resting.early]
@@ -447,12 +449,22 @@ class Tasking:
             order.robot for order in map(state.live.get, state.engaged)
             if order.state == saga.State.DROPPING))
 
+    def _is_overdue(self):
+        return self._parts.clock() > self._due_s
+
     def _in_time(self, orders):
         """Yield orders until this decision is overdue, but always the first one."""
         for order in orders:
             yield order
-            if self._parts.clock() > self._due_s:
+            if self._is_overdue():
                 return
+
+    def _in_rotation(self, orders):
+        """Do the same, beginning where the last decision ran out of time."""
+        first, count = self._rotation % max(1, len(orders)), 0
+        for count, order in enumerate(self._in_time(orders[first:] + orders[:first]), 1):
+            yield order
+        self._rotation = first + count if count < len(orders) else 0
 
     def _time_box(self):
         """Return what says whether there is time left to improve an allocation that begins now."""

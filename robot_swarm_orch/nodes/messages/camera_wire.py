@@ -126,7 +126,7 @@ def read_lens_bytes(data: bytes, is_rectified: bool) -> Optional[Lens]:
         refuse(msg, 'distortion_model', f'{msg.distortion_model[:40]!r} with {len(distortion)} '
                f'coefficients is not supported; use one of {", ".join(_DISTORTIONS)}')
     return Lens(fx / wide, fy / high, (cx + 0.5 - left) / wide, (cy + 0.5 - top) / high,
-                distortion, msg.distortion_model == 'equidistant')
+                distortion, msg.distortion_model == 'equidistant' and len(distortion) == 4)
 
 
 def write_image(value: Image, header) -> ImageMsg:

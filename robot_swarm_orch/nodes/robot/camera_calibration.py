@@ -46,8 +46,8 @@ class Calibration:
         if found is not None:
             pose = pose_of_frame(found)
             self._fault = '' if pose.position[2] >= _HEIGHT_MIN_M and pose.axes[0][2] > 0.0 else (
-                f'TF has {frame[:80]} below the floor or facing backwards, so it is not used: '
-                'correct the URDF')
+                f'camera frame {frame[:80]} is below the floor or facing backwards in TF, so it '
+                'is not used: correct the URDF')
             self._poses = {} if self._fault else {frame: pose}
         self._geometry = Geometry(self.lens or self._mount.lens(columns, rows),
                                   self._poses.get(frame) or self._mount.pose())
@@ -60,6 +60,7 @@ class Calibration:
             (ahead, _, up), = self._geometry.rays(((0.5, 0.0),))
             top_m = self._geometry.pose.position[2] + _AT_M * up / max(ahead, 1e-6)
             if top_m < _CHEST_M:
-                found.append(f'its camera sees only the lowest {max(top_m, 0.0):.1f} m of a '
-                             f'person {_AT_M:g} m away, and will miss many: tilt it up')
+                found.append(f'camera sees only the lowest {max(top_m, 0.0):.1f} m of a '
+                             f'person {_AT_M:g} m away, and will miss many: tilt it up, or '
+                             'correct its pose')
         return [text for text in found if text]

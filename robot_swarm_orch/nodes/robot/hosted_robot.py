@@ -250,7 +250,9 @@ class HostedRobot(FleetRobot):
                     **assumptions.defaults_in(options, names)}
         if self.camera is not None:
             defaults.update(assumptions.defaults_in(self.camera.options, self.camera.assumed()))
-            yield from self.camera.warnings()
+            yield from (f'its {text}' for text in self.camera.warnings())
+        elif options.camera_model:
+            yield 'its camera is not used, although camera_model is set: set camera: true'
         yield assumptions.unconfirmed_warning(defaults, options.confirmed_defaults)
         yield self._laser.mounting.warning
         if source.is_static and not options.odom_is_map_pose:

@@ -85,12 +85,12 @@ class LaneCamera:
     def __init__(self, robot: str, config: RobotConfig,
                  models: Sequence[Union[LaneModel, Detector]], eye: DetectorOptions,
                  effort: EffortOptions, node: Any, host: Any, locate: Optional[Locate] = None,
-                 data_dir: str = ''):
+                 data_dir: str = '', is_stated: bool = False):
         """
         Open the topics; ConfigError if a model does not look far enough for the robot.
 
         models: the best first. host: gives endpoints, wire, metrics and event_log. locate: see
-        `Calibration`.
+        `Calibration`. is_stated: the parameters give the pose of the color camera, not TF.
         """
         self.look_s = effort.camera_look_s or 0.5 * config.tick_s  # longer is too long
         self.ladder = ModelFallback(
@@ -100,16 +100,16 @@ class LaneCamera:
         self._robot, self._wire, self._seq = robot, host.wire, 0
         self._read = read_compressed_frame if effort.camera_compressed else read_frame
 
-        def open_camera(images: topics.Topic, info: topics.Topic) -> Any:
+        def open_camera(images: topics.Topic, info: topics.Topic, find: Optional[Locate]) -> Any:
             images_in, info_in = (host.endpoints.inbox(node, topic, robot=robot)
                                   for topic in (images, info))
-            return images_in, Calibration(info_in, images_in.name, host.wire, eye.mount, locate)
+            return images_in, Calibration(info_in, images_in.name, host.wire, eye.mount, find)
         self._images_in, self._calibration = open_camera(
             topics.COMPRESSED_IMAGE if effort.camera_compressed else topics.IMAGE,
-            topics.CAMERA_INFO)
+            topics.CAMERA_INFO, None if is_stated else locate)
         self._depth: Optional[DepthCamera] = None
         if effort.camera_depth:
-            depths_in, calibration = open_camera(topics.DEPTH_IMAGE, topics.DEPTH_INFO)
+            depths_in, calibration = open_camera(topics.DEPTH_IMAGE, topics.DEPTH_INFO, locate)
             self._depth = DepthCamera(depths_in, calibration, DepthObstacles(
                 config.footprint_radius_m, eye.camera_sees_m, effort.camera_depth_top_m),
                 config, host)
@@ -175,7 +175,8 @@ class LaneCamera:
             if self._offload is not None and self.sight is not None:
                 self._heed(self.sight)
             self._start(seen, control_s)
-        return self.sight if self._depth is None else self._depth.added_to(self.sight, control_s)
+        sight = self._offload.held(self.sight) if self._offload and self.sight else self.sight
+        return sight if self._depth is None else self._depth.added_to(sight, control_s)
 
     def _start(self, seen: Optional[Odometry], control_s: float) -> None:
         """Evaluate the newest image, if there is one and it shows something."""
@@ -250,10 +251,8 @@ class LaneCamera:
 
     def _heed(self, known: Sight) -> None:
         """Go by what a perception node has seen, too."""
-        self.sight, hold_s = self._offload.hear(known)
-        if hold_s is not None:
-            self.ladder.watch.resume(self.sight, hold_s)
-            self._metrics.count('lanes_blocked', not known.blocked)
+        if self._offload.hear(known) and not known.blocked:
+            self._metrics.count('lanes_blocked')
 
     def _note_step(self) -> None:
         """Count a step on the ladder, and write it down."""

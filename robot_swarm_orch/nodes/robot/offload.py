@@ -6,7 +6,7 @@ from dataclasses import replace
 import random
 import secrets
 import time
-from typing import Mapping, Optional, Tuple
+from typing import Mapping, Optional
 
 from rclpy.node import Node
 from rclpy.utilities import get_rmw_implementation_identifier
@@ -15,7 +15,8 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.offload_wire import read_answer, write_question
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.perception.onboard.crop import Scissors
-from robot_swarm_orch.perception.onboard.offload_client import doubts, heeded, OffloadClient
+from robot_swarm_orch.perception.onboard.offload_client import (
+    doubts, heeded, more_careful, OffloadClient)
 from robot_swarm_orch.perception.onboard.offload_rules import read_rules
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.types import Image, Sight
@@ -24,6 +25,7 @@ from std_msgs.msg import Header
 
 # After so many questions in a row without an answer in time, none for a while [s].
 FAILURES, OPEN_S, LONGEST_S = 3, 2.0, 60.0
+_HOLD_S = 0.3  # for the next image, and the next tick
 
 
 def round_trip_s(info: Mapping[str, int], asked_ns: int, knows_arrival: bool) -> float:
@@ -56,16 +58,22 @@ class Offload:
         self._trip = self._metrics.histogram('offload_s')
         self._metrics.count('offload_open', 0)
         self._was_closed, self._sent_ns = True, 0
+        self._blocked: Optional[Sight] = None
+        self._until_s = 0.0
         self._knows_arrival = (host.endpoints.link is not None
                                or 'cyclonedds' not in get_rmw_implementation_identifier())
 
-    def hear(self, sight: Sight) -> Tuple[Sight, Optional[float]]:
-        """
-        Return what is known of the lane, with what has been answered in time.
+    def held(self, sight: Sight) -> Sight:
+        """Return a sight that is blocked while the last answer says so."""
+        if self._blocked is None or time.monotonic() > self._until_s:
+            return sight
+        return more_careful(sight, self._blocked)
 
-        If an answer blocks the lane, also for how long: until the next one can be there [s].
-        """
-        now_s, hold_s = time.monotonic(), None
+    def hear(self, sight: Sight) -> bool:
+        """Take in what has been answered in time; return whether that newly blocks the lane."""
+        now_s = time.monotonic()
+        was_blocked = self._blocked is not None and now_s <= self._until_s
+        self._blocked = self._blocked if was_blocked else None
         for msg, told in self._in.all_told():
             answer = self._wire.hear(read_answer, msg)
             if answer is None or answer.robot != self._robot:
@@ -80,12 +88,13 @@ class Offload:
             self._trip.observe(took_s)
             careful = heeded(replace(sight, blocked=False), question, answer.seen, self._eye,
                              self._config)
-            if careful.blocked:
-                sight, hold_s = sight if sight.blocked else careful, 2.0 * took_s
+            self._blocked = careful if careful.blocked else None
+            # Until the next answer can be there.
+            self._until_s = now_s + question.rule.every_s + question.rule.deadline_s + _HOLD_S
         if self._look.gives_up(now_s):
             self._metrics.count('offloads.missed')
         self._note_circuit()
-        return sight, hold_s
+        return self._blocked is not None and not was_blocked
 
     def ask(self, image: Image, watch: object, sight: Sight, before: Optional[Sight],
             header: Header) -> None:

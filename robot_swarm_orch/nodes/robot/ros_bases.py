@@ -83,14 +83,20 @@ class RosBases(BodyHost[Any]):
                 for number, path in enumerate(self._effort.camera_lighter, 1)]
             self._lane_model = load_model(
                 self._trusted(self._options.camera_model, 'camera_model'), self._eye)
+            self.get_logger().info(f'camera model: {self._lane_model.name}')
         return LaneCamera(robot, self._config, [self._lane_model, *self._lighter_models],
-                          self._eye, self._effort, node, self, self._locate(), self._data_dir)
+                          self._eye, self._effort, node, self, self._locate(), self._data_dir,
+                          self._states_camera_pose())
+
+    def _states_camera_pose(self) -> bool:
+        """Return whether a parameter says where the color camera is."""
+        unstated = defaults_in(self._eye, OF_CAMERA_POSE).keys() - self._options.confirmed_defaults
+        return len(unstated) < len(OF_CAMERA_POSE)
 
     def _locate(self) -> Any:
-        """Return what finds a camera in TF; None in a simulation, or if parameters state it."""
+        """Return what finds a camera in TF; None in a simulation, or if none is to be found."""
         options = self._options
-        unstated = defaults_in(self._eye, OF_CAMERA_POSE).keys() - options.confirmed_defaults
-        if options.robots or len(unstated) < len(OF_CAMERA_POSE):
+        if options.robots or self._states_camera_pose() and not self._effort.camera_depth:
             return None
         with suppress(ConfigError):  # without tf2_msgs, the defaults count and are warned of
             return partial(self.transforms().above_floor, options.base_frame)

@@ -47,5 +47,5 @@ class UncertainFrames:
                         data.tobytes(), 0o600)
             self.trouble = ''
         except OSError as error:
-            self.trouble = (f'cannot keep camera images in {self._folder}: {error.strerror}. Free '
-                            'disk space, or set camera_keep_frames: 0')
+            self.trouble = (f'camera images cannot be kept in {self._folder}: {error.strerror}. '
+                            'Free disk space, or set camera_keep_frames: 0')

@@ -44,6 +44,7 @@ def get(name: str, folder: Optional[Path], source: Optional[Path], photo: Option
     with importing(f'converting {name} needs the package onnx: {pip_install("onnx")}'):
         from robot_swarm_orch.perception.installation.detr_graph import detr_to_onnx
         from robot_swarm_orch.perception.installation.input_size import resized
+    source = source.parent if source and source.is_file() else source
     weights, *configuration = (obtain(file, source, progress) for file in entry.files)
     description = replace(entry.description, name=name)
     if entry.size_px:
@@ -60,8 +61,10 @@ def add(file: Path, name: str, folder: Optional[Path], photo: Optional[Path]) ->
     check_whole(data, file)
     weights, inside = description_files.split(data, file)
     description = description_files.beside(file) or inside or Description()
-    return _install(bytes(weights), replace(description, name=name or file.stem), file, folder,
-                    photo)
+    name = name or file.stem
+    check(name not in CATALOG or description.source == CATALOG[name].description.source,
+          f'{name} is the name of a published model: choose another one with --name')
+    return _install(bytes(weights), replace(description, name=name), file, folder, photo)
 
 
 def _install(weights: bytes, description: Description, origin: Path, folder: Optional[Path],
@@ -70,7 +73,7 @@ def _install(weights: bytes, description: Description, origin: Path, folder: Opt
     check(bool(re.fullmatch(r'\w[\w.-]{0,59}', name)) and name not in OWN_DETECTORS,
           f'{name!r} cannot be the name of a model: choose one with --name, of up to 60 letters, '
           f'digits, dots and hyphens, other than {" and ".join(OWN_DETECTORS)}')
-    check(not is_bundled(weights), SYNTHETIC.format(name=origin))
+    check(not is_bundled(weights), f'the {SYNTHETIC.format(name=origin)}')
     session = session_of(weights, origin)
 
     def load(settings: Description) -> Detector:
@@ -87,7 +90,10 @@ def _install(weights: bytes, description: Description, origin: Path, folder: Opt
     file = folder / f'{name}.onnx'
     with file_errors(f'cannot write the model {file}'):
         folder.mkdir(parents=True, exist_ok=True)
-        with staged(file, description_files.joined(weights, settings)), staged(
+        data = description_files.joined(weights, settings)
+        is_new = not file.is_file() or file.read_bytes() != data
+        with staged(file, data), staged(
                 file.with_suffix('.yaml'), description_files.to_yaml(settings).encode()):
-            pass
+            if is_new:  # its signature is that of the model before
+                Path(f'{file}.sig').unlink(missing_ok=True)
     return Installed(file, settings, confidence)

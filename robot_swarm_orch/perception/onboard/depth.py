@@ -8,7 +8,7 @@ result is the nearest obstacle in each direction, like a laser scan of all heigh
 """
 
 from math import cos, radians, sin, tan
-from typing import NamedTuple, Optional, Tuple
+from typing import NamedTuple, Tuple
 
 import cv2
 import numpy as np
@@ -23,12 +23,23 @@ _HEIGHT_M, _HEIGHT_SHARE = 0.035, 0.005
 _TILTS = np.linspace(-tan(radians(4.0)), tan(radians(4.0)), 29, dtype=np.float32)[:, None]
 _RAISED_M, _ON_FLOOR_M = 0.07, 0.02
 _SAMPLES, _FLOOR_SAMPLES_MIN = 1500, 150
-_VALID_MIN = 0.1  # share of the pixels that must have a depth
-# What has left the view is remembered while it is this near to the robot's center, for so long.
-_MEMORY_M, _MEMORY_S, _CELL_M = 2.0, 30.0, 0.05
+# So much of the lane must have a depth. No more points than that may lie far below the floor.
+_LANE_VALID_MIN, _BELOW_MAX, _BELOW_M = 0.3, 0.3, 0.15
+_SIDE_MIN_PX = 24
+# What cannot be seen any more is remembered this near to the robot [m]. In the lane that is for
+# good, elsewhere and where its pixel has no depth it is for a while [s].
+_MEMORY_M, _MEMORY_S, _CELL_M = 2.0, 3.0, 0.05
+# A point this near to a fresh one [m], and that much higher or lower, is on the same upright face.
+_FACE_M, _FACE_HEIGHT_M = 0.15, 0.1
+# Something has gone if so many points within that distance have [m].
+_GONE_POINTS, _GONE_M = 20, 0.5
 # Depth cameras measure nothing nearer than this [m].
 _NEAREST_M = 0.3
 _SPARE_M = 0.2  # between an obstacle and the edge of the view, for errors of pitch and braking
+
+_EMPTY = 'most of the lane has no depth: the lens is covered, or the floor is too shiny or dark'
+_BELOW = ('the depth image shows the floor too low: correct the pose of the depth camera in TF, '
+          'or camera_pitch_rad and camera_height_m')
 
 
 class DepthImage(NamedTuple):
@@ -49,6 +60,22 @@ def seen_from(points: np.ndarray, pose: Pose) -> np.ndarray:
     return np.asarray((points - (pose.x_m, pose.y_m)) @ _rotation(pose))
 
 
+def _is_told_of(hidden: np.ndarray, checked: np.ndarray, fresh: np.ndarray) -> np.ndarray:
+    """
+    Return which hidden points belong to something whose visible part is there, or has gone.
+
+    Otherwise the foot of a robot ahead would stay behind when that drives on. checked: earlier
+    points that were measured again.
+    """
+    def within(points: np.ndarray, others: np.ndarray, reach_m: float) -> np.ndarray:
+        return np.asarray((np.abs(points[:, None, 0] - others[:, 0]) < reach_m)
+                          & (np.abs(points[:, None, 1] - others[:, 1]) < reach_m))
+    gone = checked[~within(checked, fresh, _FACE_M).any(axis=1)]
+    is_upright = np.abs(hidden[:, None, 2] - fresh[:, 2]) > _FACE_HEIGHT_M
+    return np.asarray((within(hidden, fresh, _FACE_M) & is_upright).any(axis=1)
+                      | (within(hidden, gone, _GONE_M).sum(axis=1) >= _GONE_POINTS))
+
+
 class DepthObstacles:
     """
     One camera's obstacles on the map: `fresh` those of the last image, `known` with remembered.
@@ -60,7 +87,7 @@ class DepthObstacles:
     def __init__(self, radius_m: float, range_m: float, top_m: float):
         """Ignore what is inside the robot's radius, beyond a range, or above its top."""
         self._radius_m, self._range_m, self._top_m = radius_m, range_m, top_m
-        self._rays: Tuple[object, np.ndarray] = None, np.empty(0)
+        self._prepared: object = None
         self._floor: np.ndarray = np.zeros(3, np.float32)  # its height is (x, y, 1) times this
         self._points: np.ndarray = np.empty((0, 4))  # x, y, height, when seen
         self.fresh: np.ndarray = np.empty((0, 2))
@@ -73,28 +100,31 @@ class DepthObstacles:
 
     def look(self, image: DepthImage, geometry: Geometry, pose: Pose) -> str:
         """Take an image from a pose of the robot; return why it is unusable, or ''."""
-        found = self._nearest(image, geometry)
-        if found is None:
-            return 'most of the depth image is empty: the lens is covered, or too near to a wall'
-        self.fresh = found[:, :2] @ _rotation(pose).T + (pose.x_m, pose.y_m)
-        self._points = np.vstack((
-            np.column_stack((self.fresh, found[:, 2], np.full(len(found), image.taken_s))),
-            self._out_of_view(geometry, pose, image.taken_s)))
-        return ''
-
-    def _nearest(self, image: DepthImage, geometry: Geometry) -> Optional[np.ndarray]:
-        """Return (x, y, height) of the nearest obstacle in each direction, seen from the robot."""
+        if min(image.values.shape) < _SIDE_MIN_PX:
+            return f'the depth image is too small: each side needs at least {_SIDE_MIN_PX} pixels'
         step = max(1, round(max(image.values.shape) / _COLUMNS))
         depth_m = cv2.medianBlur(np.float32(image.unit_m) * np.nan_to_num(
             image.values[::step, ::step].astype(np.float32), posinf=0.0, neginf=0.0), 3)
+        self._prepare(geometry, image.values.shape, step)
         is_valid = depth_m > 0.0
-        if np.count_nonzero(is_valid) < _VALID_MIN * is_valid.size:
-            return None
-        x, y, z = (ray * depth_m + at for ray, at in zip(
-            self._rays_of(geometry, image.values.shape, step), geometry.pose.position))
-        is_valid &= x < self._range_m
-        self._fit_floor(x, y, z, is_valid)
+        if np.count_nonzero(is_valid & self._is_lane) <= _LANE_VALID_MIN * self._is_lane.sum():
+            return _EMPTY
+        x, y, z = (ray * depth_m + at for ray, at in zip(self._rays, geometry.pose.position))
+        is_near = is_valid & (x < self._range_m)
+        self._fit_floor(x, y, z, is_near)
         height = z - (self._floor[0] * x + self._floor[1] * y + self._floor[2])
+        if np.count_nonzero(is_near & (height < -_BELOW_M)) > _BELOW_MAX * is_near.sum():
+            return _BELOW
+        found = self._nearest(x, y, height, is_near, geometry)
+        self.fresh = found[:, :2] @ _rotation(pose).T + (pose.x_m, pose.y_m)
+        self._points = np.vstack((
+            np.column_stack((self.fresh, found[:, 2], np.full(len(found), image.taken_s))),
+            self._remembered(geometry, pose, image.taken_s, is_valid, found)))
+        return ''
+
+    def _nearest(self, x: np.ndarray, y: np.ndarray, height: np.ndarray, is_valid: np.ndarray,
+                 geometry: Geometry) -> np.ndarray:
+        """Return (x, y, height) of the nearest obstacle in each direction, seen from the robot."""
         squared = x * x + y * y
         is_obstacle = (is_valid & (height > _HEIGHT_M + _HEIGHT_SHARE * x) & (height < self._top_m)
                        & (squared > self._radius_m ** 2))
@@ -108,20 +138,21 @@ class DepthObstacles:
         rows = squared[:, columns].argmin(axis=0)
         return np.column_stack([values[rows, columns] for values in (x, y, height)])
 
-    def _rays_of(self, geometry: Geometry, shape: Tuple[int, ...], step: int) -> np.ndarray:
-        """Return x, y and z in the robot's frame of each sampled pixel, at a depth of 1 m."""
-        key = geometry.lens, geometry.pose.axes, shape
-        if self._rays[0] != key:
-            rows, columns = np.mgrid[:shape[0]:step, :shape[1]:step] + 0.5
-            flat = geometry.lens.ray_array(
-                np.column_stack((columns.ravel() / shape[1], rows.ravel() / shape[0])))
-            rays = np.array(geometry.pose.axes) @ np.vstack((flat.T, np.ones(len(flat))))
-            self._rays = key, rays.reshape(3, *rows.shape).astype(np.float32)
-            x_m, _, z_m = geometry.pose.position
-            falls = float((-rays[2] / np.maximum(rays[0], 1e-3)).max())
-            blind_m = max(_NEAREST_M, z_m / max(falls, 1e-3))
-            self.from_m = x_m + min(blind_m + _SPARE_M, _MEMORY_M)
-        return self._rays[1]
+    def _prepare(self, geometry: Geometry, shape: Tuple[int, ...], step: int) -> None:
+        """Find each sampled pixel's x, y and z at a depth of 1 m, and which ones show the lane."""
+        if self._prepared == (geometry.lens, geometry.pose, shape):
+            return
+        self._prepared = geometry.lens, geometry.pose, shape
+        rows, columns = np.mgrid[:shape[0]:step, :shape[1]:step] + 0.5
+        flat = geometry.lens.ray_array(
+            np.column_stack((columns.ravel() / shape[1], rows.ravel() / shape[0])))
+        rays = np.array(geometry.pose.axes) @ np.vstack((flat.T, np.ones(len(flat))))
+        self._rays = rays.reshape(3, *rows.shape).astype(np.float32)
+        x_m, y_m, z_m = geometry.pose.position
+        ahead_m, left_m = self._rays[:2] * z_m / np.maximum(-self._rays[2], 1e-6)
+        self._is_lane = (x_m + ahead_m < self._range_m) & (np.abs(y_m + left_m) < self._radius_m)
+        blind_m = max(_NEAREST_M, float(ahead_m[self._is_lane].min(initial=_MEMORY_M)))
+        self.from_m = x_m + min(blind_m + _SPARE_M, _MEMORY_M)
 
     def _fit_floor(self, x: np.ndarray, y: np.ndarray, z: np.ndarray,
                    is_valid: np.ndarray) -> None:
@@ -148,17 +179,25 @@ class DepthObstacles:
                                      inliers.T @ (heights[is_floor] - inliers @ floor))
         self._floor = floor.astype(np.float32)
 
-    def _out_of_view(self, geometry: Geometry, pose: Pose, now_s: float) -> np.ndarray:
-        """Return the earlier obstacles near the robot that this image cannot show."""
+    def _remembered(self, geometry: Geometry, pose: Pose, now_s: float, is_valid: np.ndarray,
+                    fresh: np.ndarray) -> np.ndarray:
+        """Return the earlier obstacles near the robot of which this image says nothing."""
         points, lens = self._points, geometry.lens
         here = seen_from(points[:, :2], pose)
         heights = points[:, 2] + here @ self._floor[:2] + self._floor[2]
         right, down, depth = ((np.column_stack((here, heights)) - geometry.pose.position)
                               @ np.array(geometry.pose.axes)).T
-        is_in_view = depth > _NEAREST_M
-        for offset, focal, center in ((right, lens.fx, lens.cx), (down, lens.fy, lens.cy)):
-            is_in_view &= np.abs(offset * focal + (center - 0.5) * depth) < 0.5 * depth
-        kept = points[~is_in_view & (np.hypot(*here.T) < self._radius_m + _MEMORY_M)
-                      & (np.abs(now_s - points[:, 3]) < _MEMORY_S)]
+        shares = np.array([center + focal * offset / np.maximum(depth, _NEAREST_M) for (
+            offset, focal, center) in ((down, lens.fy, lens.cy), (right, lens.fx, lens.cx))]).T
+        is_in_view = (depth > _NEAREST_M) & (np.abs(shares - 0.5) < 0.5).all(axis=1)
+        is_kept = np.abs(now_s - points[:, 3]) < _MEMORY_S
+        rows, columns = (shares[is_in_view] * is_valid.shape).astype(int).T
+        is_kept[is_in_view] &= ~is_valid[rows, columns]
+        hidden = np.flatnonzero(~is_in_view & (np.abs(here[:, 1]) < self._radius_m))
+        if len(hidden):
+            is_kept[hidden] = ~_is_told_of(np.column_stack((here, points[:, 2]))[hidden],
+                                           here[is_in_view & ~is_kept], fresh)
+        kept = points[is_kept & (np.hypot(*here.T) < self._radius_m + _MEMORY_M)
+                      & (np.hypot(*here.T) > 0.5 * self._radius_m)]
         cells = np.round(kept[:, :2] / _CELL_M)
         return np.asarray(kept[np.unique(cells[:, 0] + 1j * cells[:, 1], return_index=True)[1]])

@@ -10,7 +10,7 @@ the model's description, its metadata, the family that its outputs belong to, an
 from dataclasses import replace
 from math import isfinite
 from pathlib import Path
-from typing import Any, Callable, List, Mapping, Sequence, Union
+from typing import Any, Callable, List, Mapping, Sequence, Tuple, Union
 import zlib
 
 import numpy as np
@@ -24,6 +24,7 @@ from robot_swarm_orch.perception.onboard.model_input import ModelInput
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.output_decoding import head_of, OutputDecoder
 from robot_swarm_orch.perception.onboard.published_heads import published_head, PublishedHead
+from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image
 
 _WARM_UPS = 2
@@ -58,7 +59,8 @@ class Detector:
         told = options.description.over(description)
         self.name = str(told.name or about.get('name') or about.get('description') or
                         getattr(path, 'stem', path)).strip()[:60]
-        self.classes = labels_of(options.camera_classes or told.classes, about, path)
+        self.classes = _spelled(labels_of(options.camera_classes or told.classes, about, path))
+        told = replace(told, detects=_spelled(told.detects))
         self.inference_s = 0.0
         self.faint: List[Thing] = []
         self._input = ModelInput(session, path, told.input_px or _side_in(about))
@@ -155,6 +157,11 @@ class Detector:
     def print_of_input(self) -> int:
         """Return a checksum of what the model saw last."""
         return zlib.crc32(self._input.letterbox.pixels.data)
+
+
+def _spelled(classes: Sequence[str]) -> Tuple[str, ...]:
+    """Return class names, with that of people as the safety rules know it."""
+    return tuple(PERSON if name.lower() == PERSON else name for name in classes)
 
 
 def _side_in(about: Mapping[str, str]) -> int:

@@ -60,14 +60,14 @@ class Lens(NamedTuple):
 
     def rays(self, shares: Points) -> Points:
         """Return (x / z, y / z) in the optical frame of points of the image."""
-        if any(self.distortion):
+        if any(self.distortion) or self.is_fisheye:
             return list(self.ray_array(np.array(shares)).tolist())
         return [((x - self.cx) / self.fx, (y - self.cy) / self.fy) for x, y in shares]
 
     def ray_array(self, shares: np.ndarray) -> np.ndarray:
         """Return the same for many points, for which NumPy is faster."""
         flat = (shares - (self.cx, self.cy)) / (self.fx, self.fy)
-        if any(self.distortion):
+        if any(self.distortion) or self.is_fisheye:
             import cv2  # late: robots without a camera import this module for its option names
             module: Any = cv2.fisheye if self.is_fisheye else cv2
             flat = module.undistortPoints(flat[:, None], np.eye(3), np.array(self.distortion))

@@ -39,6 +39,7 @@ class LaneGuard(Verdict):
         self.things: List[Thing] = []       # of the last image, the nearest first
         self.faint: List[Thing] = []
         self._tracker = Tracker(config.camera_block_frames, config.camera_clear_frames)
+        self.is_shown = False               # whether the last image alone has one in the lane
         self._is_in_doubt = self._zooms = False
 
     @property
@@ -56,13 +57,14 @@ class LaneGuard(Verdict):
         shown, tracked = nearest_in_lane(self.things, options, self._config), None
         if model.tells_places:
             tracked = nearest_in_lane(self._tracker.update(
-                image.taken_s, pose, self._to_track(self.things), self._to_track(self.faint)),
-                options, self._config)
+                image.taken_s, pose, self._to_track(self.things), self._to_track(self.faint),
+                self._zooms), options, self._config)
         # Besides tracks, a classifier and what other models have seen block the lane.
         if self._blocked or not model.tells_places:
-            self._decide(self._blocked != (shown is not None and tracked is None), image.taken_s)
+            self._decide(self._blocked != (shown is not None and tracked is None))
         blocked = self._blocked or tracked is not None
-        self._is_in_doubt = blocked != (shown is not None)
+        self.is_shown = shown is not None
+        self._is_in_doubt = blocked != self.is_shown
         self._zooms = model.settings.zoom and not (self._zooms or shown or seen is None)
         thing = nearest_in_lane([one for one in (shown, tracked) if one], options, self._config)
         if seen is None:
@@ -77,9 +79,11 @@ class LaneGuard(Verdict):
             people=() if seen is None or frozen else self._people(pose))
 
     def _to_track(self, things: Sequence[Thing]) -> List[Thing]:
+        """Return the nearest things in the lane, and then those beside it."""
         options = self.model.options
-        return [thing for thing in things if thing.label not in options.camera_ignores
-                and thing.ahead_m < _TRACKED_RANGES * options.camera_sees_m]
+        return sorted((thing for thing in things if thing.label not in options.camera_ignores
+                       and thing.ahead_m < _TRACKED_RANGES * options.camera_sees_m),
+                      key=lambda thing: not _is_in_line(thing, options, self._config))
 
     def _people(self, pose: Pose) -> Tuple[Tuple[float, float], ...]:
         """Return where people stand, seen from a pose [m; map frame]: the nearest three."""
@@ -96,12 +100,16 @@ def clear_m(thing: Thing, options: DetectorOptions) -> float:
     return thing.ahead_m - options.camera_person_stop_m * (thing.label == PERSON)
 
 
+def _is_in_line(thing: Thing, options: DetectorOptions, config: RobotConfig) -> bool:
+    aside_m = (config.footprint_radius_m + _BREADTH_M
+               + options.camera_person_m * (thing.label == PERSON))
+    return thing.right_m < aside_m and thing.left_m > -aside_m
+
+
 def nearest_in_lane(things: Sequence[Thing], options: DetectorOptions,
                     config: RobotConfig) -> Optional[Thing]:
     """Return the thing in the lane that stops the robot first, None if there is none in range."""
-    half_m = config.footprint_radius_m + _BREADTH_M
-    return min((thing for thing in things
-                for aside_m in [half_m + options.camera_person_m * (thing.label == PERSON)]
-                if thing.label not in options.camera_ignores and thing.right_m < aside_m
-                and thing.left_m > -aside_m and clear_m(thing, options) < options.camera_sees_m),
+    return min((thing for thing in things if thing.label not in options.camera_ignores
+                and _is_in_line(thing, options, config)
+                and clear_m(thing, options) < options.camera_sees_m),
                key=lambda thing: clear_m(thing, options), default=None)

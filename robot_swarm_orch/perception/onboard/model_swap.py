@@ -33,7 +33,7 @@ class Watch(Protocol):
     def wonders(self) -> bool:
         """Return whether recent images contradict the current verdict."""
 
-    def resume(self, sight: Sight, hold_s: float = 0.0) -> None:
+    def resume(self, sight: Sight) -> None:
         """Continue from the verdict of another model."""
 
     def look(self, image: Image, seen: Optional[Odometry]) -> Sight:
@@ -104,7 +104,7 @@ class ModelSwap:
             return
         before = self._old.look(image, seen)
         self._compared += 1
-        self._differ += _sees_something(before) != _sees_something(sight)
+        self._differ += _sees_something(self._old, before) != _sees_something(self.new, sight)
         self._old_late += self._old.model.inference_s > terms.late_s
         if self._differ > terms.may_differ * terms.images / _EVERY:
             self.verdict = (f'it differs from the old model on {self._differ} of {self._compared} '
@@ -122,6 +122,6 @@ class ModelSwap:
                 f'{self._differ} of {self._compared}' if self._terms else '')
 
 
-def _sees_something(sight: Sight) -> bool:
+def _sees_something(watch: Watch, sight: Sight) -> bool:
     """Return whether there is something in the lane, by the last image alone."""
-    return bool(sight.what) or sight.sure >= 0.5
+    return getattr(watch, 'is_shown', bool(sight.what) or sight.sure >= 0.5)

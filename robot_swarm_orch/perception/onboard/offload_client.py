@@ -9,7 +9,7 @@ circuit breaker a service that fails is asked more and more rarely.
 """
 
 from dataclasses import dataclass, replace
-from math import inf
+from math import cos, inf, sin
 from typing import Dict, List, Optional, Sequence, Tuple
 
 import numpy as np
@@ -119,6 +119,17 @@ def heeded(sight: Sight, question: OffloadRequest,
         sight, blocked=True, sure=thing.sure, what='' if thing.label == BLOCKED else thing.label,
         lane_m=min(clear_m(thing, options) if thing.ahead_m else inf, before.lane_m, sight.lane_m),
         clear_at=before.clear_at)
+
+
+def more_careful(own: Sight, answered: Sight) -> Sight:
+    """Return a robot's newest sight, with a blocked lane of an earlier one unless it is nearer."""
+    here, there = own.clear_at, answered.clear_at
+    if own.blocked and (here is None or there is not None and own.lane_m + (
+            (here.x_m - there.x_m) * cos(there.yaw_rad)
+            + (here.y_m - there.y_m) * sin(there.yaw_rad)) <= answered.lane_m):
+        return own
+    return replace(own, blocked=True, sure=answered.sure, what=answered.what,
+                   lane_m=answered.lane_m, clear_at=there)
 
 
 def _thing(crop: Crop, label: str, sure: float, box: Sequence[float],

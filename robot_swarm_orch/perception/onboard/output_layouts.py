@@ -96,7 +96,7 @@ def layout_of(shape: List[int], classes: int, kind: str, about: Mapping[str, str
                       if key in about)
     found = (f'{path} has outputs of shape {shape}' + f' ({named})' * bool(named)
              + f', and {classes or "no"} classes are named')
-    check(classes > 0, f'{found}: list them in camera_classes')
+    check(classes > 0, f'{found}: list them in camera_classes, or as `classes` in its description')
     fits = [(layout, axis == 1) for layout in _candidates(about, task, kind)
             for axis in ((2,) if layout.is_final else (2, 1))
             if shape[axis] == layout.values(classes)

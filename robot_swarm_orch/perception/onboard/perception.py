@@ -129,7 +129,7 @@ class Verdict:
         check_lane(lane_m, config)
         self._config, self._frost = config, FrozenImages(config)
         self._blocked, self._streak = False, 0
-        self._lane_m, self._held_s = lane_m, (0.0, 0.0)
+        self._lane_m = lane_m
         self._clear_at: Optional[Pose] = None
 
     @property
@@ -137,16 +137,15 @@ class Verdict:
         """Return whether the last image spoke against the verdict."""
         return self._streak > 0
 
-    def resume(self, sight: Sight, hold_s: float = 0.0) -> None:
-        """Go on from what another model has found out; a blocked lane stays so for `hold_s`."""
-        self._held_s = sight.taken_s, sight.taken_s + hold_s * sight.blocked
+    def resume(self, sight: Sight) -> None:
+        """Go on from what another watch of this robot has found out."""
         self._blocked, self._streak = sight.blocked, 0
         self._lane_m, self._clear_at = sight.lane_m, sight.clear_at
 
-    def _decide(self, is_against: bool, taken_s: float) -> None:
+    def _decide(self, is_against: bool) -> None:
         """Change the verdict after enough images in a row that speak against it."""
-        config, is_held = self._config, self._held_s[0] <= taken_s < self._held_s[1]
-        self._streak = self._streak + 1 if is_against and not is_held else 0
+        config = self._config
+        self._streak = self._streak + 1 if is_against else 0
         needed = config.camera_clear_frames if self._blocked else config.camera_block_frames
         if self._streak >= needed:
             self._blocked, self._streak = not self._blocked, 0
@@ -170,7 +169,7 @@ class LaneWatch(Verdict):
         sure = self.model.blocked_probability(image)
         frozen = self._frost.look(self.model.print_of_input(), seen)
         self._decide(sure < self._config.camera_clear_at if self._blocked
-                     else sure >= self._config.camera_block_at, image.taken_s)
+                     else sure >= self._config.camera_block_at)
         if seen is None:
             self._clear_at = None
         elif not (self._blocked or frozen) and sure < self._config.camera_block_at:

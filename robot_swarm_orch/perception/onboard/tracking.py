@@ -82,11 +82,15 @@ class Tracker:
         self._tracks: List[_Track] = []
 
     def update(self, now_s: float, pose: Pose, things: Sequence[Thing],
-               faint: Sequence[Thing]) -> List[Thing]:
-        """Take the detections of an image, the nearest first; return the confirmed things."""
+               faint: Sequence[Thing], is_partial: bool = False) -> List[Thing]:
+        """
+        Take the detections of an image, the most important first; return the confirmed things.
+
+        is_partial: only a part of the image was searched, so it counts as no miss.
+        """
         missed = [(track, track.seen_from(pose)) for track in self._tracks]
         for track in self._tracks:
-            track.misses += 1
+            track.misses += not is_partial
         for is_sure, thing in [*((True, one) for one in things[:_TRACKS_MAX]),
                                *((False, one) for one in faint[:_TRACKS_MAX])]:
             near = [(apart, index) for index, (track, known) in enumerate(missed)
@@ -104,7 +108,7 @@ class Tracker:
                 self._tracks.append(_Track(thing, pose, now_s, now_s, now_s))
         kept = [(track, thing) for track in self._tracks if self._is_alive(track, now_s)
                 and (thing := track.seen_from(pose)).ahead_m > 0.0]
-        kept = sorted(kept, key=lambda one: one[1].ahead_m)[:2 * _TRACKS_MAX]
+        kept = sorted(kept, key=lambda one: one[0].misses)[:3 * _TRACKS_MAX]
         self._tracks = [track for track, _ in kept]
         return [thing for track, thing in kept if track.hits >= self._hits]
 

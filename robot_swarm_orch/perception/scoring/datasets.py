@@ -18,6 +18,8 @@ from robot_swarm_orch.util.text_files import read_text
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 _SUFFIXES = ('.jpg', '.jpeg', '.png', '.bmp', '.webp')
+# The classes of a part of a data set are named in one of these files, so many folders up.
+_NAME_FILES, _PARENTS = ('data.yaml', 'dataset.yaml', 'config.yaml', 'classes.txt'), 2
 
 
 class Label(NamedTuple):
@@ -36,21 +38,39 @@ class Sample(NamedTuple):
     labels: Optional[Sequence[Label]] = None
 
 
-def read_folder(folder: Path, classes: Sequence[str]) -> Tuple[List[Sample], str]:
-    """Return the images, and the format of their labels or ''; classes: if the folder has none."""
-    check(folder.is_dir(), f'{folder} is neither a folder nor an .mcap file')
-    files = [path for path in sorted(folder.rglob('*')) if not any(
+def _files_in(folder: Path) -> List[Path]:
+    return [path for path in sorted(folder.rglob('*')) if not any(
         part.startswith(('.', '__MACOSX')) for part in path.relative_to(folder).parts)]
+
+
+def read_folder(folder: Path, classes: Sequence[str],
+                elsewhere: Optional[Path] = None) -> Tuple[List[Sample], str]:
+    """
+    Return the images, and what their labels are, or '' without any.
+
+    classes: for YOLO files that come without names. elsewhere: a file or folder with the labels.
+    """
+    check(folder.is_dir(), f'{folder} is neither a folder nor an .mcap file')
+    files = _files_in(folder)
     images = [path for path in files if path.suffix.lower() in _SUFFIXES]
     check(bool(images), f'{folder} has no images: expected {", ".join(_SUFFIXES)} files')
+    if elsewhere is not None:
+        files = _files_in(elsewhere) if elsewhere.is_dir() else [elsewhere]
     labels: Dict[Path, List[Label]] = {}
     for path in files:
         if path.suffix.lower() == '.json':
             labels.update(_coco(path, images))
     form = 'COCO' if labels else ''
-    if not labels and any(map(_yolo_file, images)):
-        names = _yolo_names(files) or classes
-        labels, form = {image: _yolo(image, names) for image in images}, 'YOLO'
+    by_name = {path.name: path for path in files}
+    texts = {image: by_name.get(f'{image.stem}.txt') if elsewhere else _yolo_file(image)
+             for image in images}
+    if not labels and any(texts.values()):
+        above = [path for parent in (elsewhere or folder).resolve().parents[:_PARENTS]
+                 for name in _NAME_FILES if (path := parent / name).is_file()]
+        names = _yolo_names([*files, *above])
+        labels = {image: _yolo(path, names or classes) for image, path in texts.items()}
+        form = 'YOLO' if names else "YOLO, with the model's class numbers for lack of a data.yaml"
+    check(bool(form) or elsewhere is None, f'{elsewhere} has no labels of the images in {folder}')
     return [Sample(str(image.relative_to(folder)), partial(read_photo, image), labels.get(image))
             for image in images if image in labels or not labels], form
 
@@ -58,7 +78,7 @@ def read_folder(folder: Path, classes: Sequence[str]) -> Tuple[List[Sample], str
 def _coco(path: Path, images: Sequence[Path]) -> Dict[Path, List[Label]]:
     """Return the labels of the images that a file lists; none if it is another kind of JSON."""
     text = read_text(path, 'label file')
-    if '"annotations"' not in text:
+    if '"annotations"' not in text or '"segments_info"' in text:  # the latter: panoptic
         return {}
     by_name = defaultdict(list)
     for image in images:
@@ -106,9 +126,9 @@ def _yolo_names(files: Sequence[Path]) -> Sequence[str]:
     return ()
 
 
-def _yolo(image: Path, names: Sequence[str]) -> List[Label]:
-    """Return the labels of an image; one without a file shows nothing."""
-    path, labels = _yolo_file(image), []
+def _yolo(path: Optional[Path], names: Sequence[str]) -> List[Label]:
+    """Return the labels in a file; an image without one shows nothing."""
+    labels = []
     for number, line in enumerate(read_text(path, 'label file').splitlines() if path else (), 1):
         if not line.strip():
             continue

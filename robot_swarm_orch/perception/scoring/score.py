@@ -19,7 +19,7 @@ from robot_swarm_orch.types import Image
 from robot_swarm_orch.util.documents import Document
 
 OVERLAP_MIN = 0.5
-LARGE = 'over 1/4'
+LARGE = 'all over 1/4'
 
 _SIZES = ((0.5, 'over 1/2'), (0.25, '1/4 to 1/2'), (0.125, '1/8 to 1/4'), (0.0, 'up to 1/8'))
 _DISTANCES = ((6.0, 'over 6 m'), (4.0, '4 to 6 m'), (2.0, '2 to 4 m'), (0.0, 'up to 2 m'))
