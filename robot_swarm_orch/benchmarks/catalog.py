@@ -120,7 +120,7 @@ class ApproachOptions:
     approaches: Count = option('--approaches', 100, 'number of approaches')
     free_s: Seconds = option('--free', 600.0, 'time with nothing in the way, of all robots '
                              'together')
-    robots: Count = _robots(5)
+    robots: Count = _robots(8)
     seed: int = _seed('people, forks and noise')
 
 

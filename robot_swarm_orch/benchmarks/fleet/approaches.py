@@ -48,7 +48,7 @@ _PERIOD_S, _PATIENCE_S = 0.1, 120.0
 _EDGE_M, _LANES_APART_M = 2.5, 8.0
 _APPEARS_M = 7.0  # ahead of the robot's center
 _CRUISING_MPS = 0.95 * _CONFIG.speed_mps
-_STANDS_S = 1.2  # an approach ends when the robot has stood so long
+_STANDS_S = 1.2, 5.0  # an approach ends when the robot has stood so long: near, and far away
 _PITCH_ERROR_RAD = radians(2.0)
 _DEPTH_PX = 320, 240
 
@@ -109,9 +109,8 @@ class _Robot:
 
     def _judge(self) -> None:
         self._gap_m = min(self._gap_m, self._front_m - self._x_m - _CONFIG.footprint_radius_m)
-        is_there = self.speed_mps < STILL_MPS and self._gap_m < 0.5 * _APPEARS_M
-        self._stands_s = self._stands_s + _PERIOD_S if is_there else 0.0
-        if self._gap_m <= 0.0 or self._stands_s >= _STANDS_S:
+        self._stands_s = self._stands_s + _PERIOD_S if self.speed_mps < STILL_MPS else 0.0
+        if self._gap_m <= 0.0 or self._stands_s >= _STANDS_S[self._gap_m > 0.5 * _APPEARS_M]:
             self.gaps_m.append(self._gap_m)
             self._front_m, self._person, self._forks = inf, None, []
 
@@ -207,6 +206,8 @@ def _drive(robots: List[_Robot], options: ApproachOptions, supervisor: Superviso
         now = done, int(sum(robot.free_s for robot in robots) / 60.0)
         if now != told:
             told, progress_s = now, due_s
-            tell(f'{now[1]} minutes of free driving, {done} of {options.approaches} approaches')
+            tell(f'{now[1]} minutes of free driving with {sum(one.stops for one in robots)} '
+                 f'stops, {done} of {options.approaches} approaches with '
+                 f'{sum(gap_m <= 0.0 for one in robots for gap_m in one.gaps_m)} contacts')
         if due_s > progress_s + _PATIENCE_S:
             raise BenchFailed(f'no approach ended within {_PATIENCE_S:g} s: see the logs')
