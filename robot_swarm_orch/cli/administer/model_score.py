@@ -18,7 +18,6 @@ from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.scoring.datasets import read_folder, Sample
 from robot_swarm_orch.perception.scoring.score import labels_by, OVERLAP_MIN, Score
-from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import file_errors
@@ -103,7 +102,7 @@ def _lines(facts: Document) -> Iterator[str]:
         yield f'a robot would count {facts["blind_images"]} of these images as blind'
     if not facts['classes']:
         yield "none of the model's classes was labelled or detected: compare their names"
-    kinds = sorted(facts['classes'], key=lambda kind: kind != PERSON)
+    kinds = list(facts['classes'])
     for kind in kinds[:_CLASSES_MAX]:
         one = facts['classes'][kind]
         yield f'\n{kind}, found if the boxes overlap by {OVERLAP_MIN:g} (IoU)'

@@ -15,6 +15,7 @@ from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
 from robot_swarm_orch.perception.onboard.output_decoding import Box, overlap_of
 from robot_swarm_orch.perception.scoring.contact_sheet import ContactSheet
 from robot_swarm_orch.perception.scoring.datasets import Label
+from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.types import Image
 from robot_swarm_orch.util.documents import Document
 
@@ -87,7 +88,8 @@ class Score:
     def facts(self) -> Document:
         """Return the figures, for the classes that were labelled or detected."""
         classes = {}
-        for kind, counts in sorted(self._counts.items()):
+        for kind, counts in sorted(self._counts.items(),
+                                   key=lambda one: (one[0] != PERSON, one[0])):
             recall = {key: {band: {'labelled': total, 'found': counts[band, True],
                                    'recall': counts[band, True] / total}
                             for band in bands
