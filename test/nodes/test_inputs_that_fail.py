@@ -33,6 +33,8 @@ from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from std_msgs.msg import Bool, Header  # noqa: E402
 
 from input_rig import BEAMS, InputRig  # noqa: E402,I100
+from test_broken_eyes import model  # noqa: E402,F401
+from test_camera_inputs import SeeingDepth  # noqa: E402
 
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'safety.md'
 HEARERS = ('edge', 'robot', 'robots', 'robots of the zone', 'everybody', 'all')
@@ -184,7 +186,8 @@ def answered(**fields):
         offload = Offload('r1', CAMERA, DetectorOptions(), '', None, SimpleNamespace(
             endpoints=rig.boxes, wire=rig.wire, metrics=Metrics(), event_log=rig.event_log))
         picture = t.Image(np.zeros((48, 64, 3), np.uint8), 'rgb8', 0.0)
-        rig.hosted.camera = SimpleNamespace(look=lambda seen, now_s: offload.hear(rig.sight))
+        rig.hosted.camera = SimpleNamespace(look=lambda seen, now_s: (
+            offload.hear(rig.sight), offload.held(rig.sight))[1])
         offload.ask(picture, None, replace(rig.sight, sure=0.4), rig.sight, Header())
         asked = rig.box('look_request').newest()
         rig.box(key).send(person(asked, **fields))
@@ -208,6 +211,7 @@ POSES = [NOT_A_NUMBER, OTHER_FRAME, JUMP, changed(pose__covariance=[9.0] * 36), 
 ODOMETRIES = [NOT_A_NUMBER, OTHER_FRAME, changed(header__stamp=later), frozen(), JUMP,
               changed(twist__twist__linear__x=inf)]
 TF = {'pose_source': 'tf'}
+ALL_CAMERAS = {'config': CAMERA}
 NOBODY = Act(lambda rig, key: None)
 FOREIGN = changed(site_id='south')
 # Topic -> (how it falls silent, its kinds of nonsense, options of the rig). A kind is an Act, or
@@ -237,6 +241,12 @@ CASES = {
     'scan': (silent, SCANS, {}),
     'image': (silent, [silent, lambda sight: t.Sight(sight.taken_s, False, 0.0, 9.0,
                                                      sight.clear_at, True)], {'config': CAMERA}),
+    'compressed_image': (silent, [changed(data=b'GIF89a'), changed(data=lambda data: data[:200])],
+                         ALL_CAMERAS),
+    'camera_info': (silent, [changed(k=[nan] * 9)], ALL_CAMERAS),
+    'depth_image': (silent, [changed(encoding='rgb8'), changed(data=bytes(2 * 160 * 120)),
+                             frozen()], ALL_CAMERAS),
+    'depth_info': (silent, [changed(k=[nan] * 9)], ALL_CAMERAS),
     'battery_state': (silent, [changed(percentage=85.0)], {}),
     'load_state': (at_work(silent), [at_work(changed(robot_id='r2')),
                                      at_work(changed(status=77))], {}),
@@ -247,9 +257,10 @@ CASES = {
 }
 
 
-def outcome(key, kind, options):
+def outcome(key, kind, options, detector):
     """Return what a robot stands for in the end, None while it drives on."""
-    rig = InputRig(**options).drive()
+    rig = (SeeingDepth(detector, **options) if options is ALL_CAMERAS
+           else InputRig(**options)).drive()
     if isinstance(kind, Act):
         kind.do(rig, key)
     else:
@@ -262,13 +273,13 @@ def outcome(key, kind, options):
 
 @pytest.mark.extended(only='look|news|site|view|bids|models|status|stops|robot_state|command')
 @pytest.mark.parametrize('topic', HEARD, ids=lambda topic: topic.key)
-def test_a_robot_does_what_the_table_says_when_an_input_fails(topic):
+def test_a_robot_does_what_the_table_says_when_an_input_fails(topic, model):  # noqa: F811
     """Each reason of a cell is met, and none that it does not name."""
     silence, nonsense, options = CASES[topic.key]
     cells = table()[topic.template.replace('{', '<').replace('}', '>')]
     for cell, kinds in zip(cells, ([silence], nonsense)):
         said = set(re.findall(r'`([A-Z_]{3,})`', cell))
-        found = {outcome(topic.key, kind, options) for kind in kinds}
+        found = {outcome(topic.key, kind, options, model) for kind in kinds}
         assert found == (said or {None}), (cell, found)
 
 

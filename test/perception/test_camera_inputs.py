@@ -13,7 +13,7 @@ from test_broken_eyes import model, NEEDED, Seeing, SPARED  # noqa: F401
 from rclpy.serialization import serialize_message  # noqa: I100
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import (
-    read_depth_bytes, read_lens_bytes, write_image)
+    read_depth_bytes, read_image_bytes, read_lens_bytes, write_image)
 from robot_swarm_orch.nodes.messages.wire_checks import time_msg
 from robot_swarm_orch.nodes.robot.uncertain_frames import UncertainFrames
 from robot_swarm_orch.nodes.simulation.camera_feed import camera_info
@@ -127,11 +127,12 @@ def test_depths_are_read_in_each_encoding(encoding, kind, value):
 
 
 class SeeingDepth(Seeing):
-    """A robot with a depth camera, before `blocks` on the map."""
+    """A robot with compressed color images and a depth camera, before `blocks` on the map."""
 
     def __init__(self, detector, config):
-        super().__init__(detector, config, EffortOptions(camera_depth=True))
-        self.blocks, self.sends = [], {topics.DEPTH_IMAGE, topics.DEPTH_INFO}
+        super().__init__(detector, config,
+                         EffortOptions(camera_depth=True, camera_compressed=True))
+        self.blocks = []
         self._renderer = DepthRenderer(geometry_of(Mount(pitch_rad=0.385), 160, 120), 160, 120,
                                        np.random.default_rng(1))
 
@@ -141,9 +142,14 @@ class SeeingDepth(Seeing):
         header = Header(stamp=time_msg(self.clock_ahead_s + seen.taken_s))
         image = self._renderer.render(block._replace(x_m=block.x_m - seen.pose.x_m)
                                       for block in self.blocks)
-        for topic, msg in ((topics.DEPTH_INFO, camera_info(header, 120, 160)),
-                           (topics.DEPTH_IMAGE, write_image(Image(image, '16UC1', 0.0), header))):
-            if topic in self.sends:
+        color = read_image_bytes(self.box(topics.IMAGE.key).newest()).pixels
+        for topic, msg in (
+                (topics.COMPRESSED_IMAGE, CompressedImage(
+                    header=header, data=cv2.imencode('.png', color)[1].tobytes())),
+                (topics.CAMERA_INFO, camera_info(header, 48, 64)),
+                (topics.DEPTH_INFO, camera_info(header, 120, 160)),
+                (topics.DEPTH_IMAGE, write_image(Image(image, '16UC1', 0.0), header))):
+            if (msg := self.fail.get(topic.key, lambda same: same)(msg)) is not None:
                 self.box(topic.key).queue.append(serialize_message(msg))
 
 
@@ -162,7 +168,7 @@ def test_a_robot_stops_before_forks_and_goes_on_when_they_are_gone(model):  # no
                                                (topics.DEPTH_INFO, 'no calibration')])
 def test_a_robot_that_needs_its_camera_stands_without_depth(model, missing, word):  # noqa: F811
     rig = SeeingDepth(model, NEEDED)
-    rig.sends.remove(missing)
+    rig.fail[missing.key] = lambda _: None
     rig.run(3.0)
     assert rig.agent.safety.reason == Reason.STALE_CAMERA and word in troubles(rig)
 

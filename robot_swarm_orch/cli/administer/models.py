@@ -50,7 +50,7 @@ def _add_installing(acts: Subcommands) -> None:
                          'can be downloaded'))
     getting = add_command(acts, 'get', _get, summary='download a published detector, check it and '
                           'install it')
-    getting.add_argument('name', metavar='NAME', choices=CATALOG, help=', '.join(CATALOG))
+    getting.add_argument('name', metavar='NAME', choices=[*CATALOG], help=', '.join(CATALOG))
     getting.add_argument('--from', dest='source', metavar='DIR',
                          help="folder with the publisher's files, for a robot without internet "
                          '(default: download them)')
