@@ -69,6 +69,7 @@ class ClusterOptions:
     own: Mapping[str, RobotConfig] = field(default_factory=dict, hash=False)
     start_plugin: Callable[[str], Runner] = PluginProcess
     watchdog_from_stamp: bool = False  # bases time out by a command's stamp, not by its arrival
+    signed: bool = False      # message authentication (`signed_network.py`)
 
     def __post_init__(self):
         """Check relations."""
