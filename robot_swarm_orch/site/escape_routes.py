@@ -7,20 +7,22 @@ Parses the escape routes, refuges and fire panels of a site file.
 
 Robots cross an escape route and do not rest in it. When there is an alarm they go to a refuge.
 Without `refuges` that is any place that is in no escape route. Fire panels are devices that guard
-no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble}}`.
+no doorway: `devices: {hall_panel: {kind: alarm, silent: trouble, area: hall}}`.
 """
 
 from dataclasses import replace
+from functools import lru_cache
 from typing import Dict, FrozenSet, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import check_known, listed
 from robot_swarm_orch.site.model import PlaceKind, Site, with_curves
+from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.util.documents import Json
-from robot_swarm_orch.util.spelling import as_name
+from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 _FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}; both keys are optional'
-_PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}'
+_PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}, with an optional area'
 _KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}
 
 
@@ -36,10 +38,34 @@ def panels_of(devices: Mapping[Json, Json]) -> Tuple[Dict[str, bool], Dict[Json,
             others[name] = drawn
             continue
         silent = drawn.get('silent', 'alarm')
-        if not set(drawn) <= {'kind', 'silent'} or silent not in ('alarm', 'trouble'):
+        if not set(drawn) <= {'kind', 'silent', 'area'} or silent not in ('alarm', 'trouble'):
             raise SiteError(f'the fire panel {name} is {drawn!r}: it must be {_PANEL_FORM}')
         panels[as_name(name)] = silent == 'alarm'
     return panels, others
+
+
+def panel_areas_of(devices: Mapping[Json, Json], site: Site) -> Dict[str, str]:
+    """Return the area of each fire panel that does not watch the whole site."""
+    areas = {as_name(name): str(as_name(drawn['area'])) for name, drawn in devices.items()
+             if as_name(name) in site.panels and 'area' in drawn}
+    for panel, area in areas.items():
+        if part_named(area, site) is None:
+            raise SiteError(f'the fire panel {panel} has the unknown area {area[:80]!r}'
+                            + (did_you_mean(area, part_names(site))
+                               or ': name an area, or a level at which a lift stops'))
+    return areas
+
+
+@lru_cache(maxsize=8)
+def alarm_nodes(site: Site, areas: FrozenSet[str]) -> FrozenSet[int]:
+    """
+    Return the nodes that alarms in some areas cover; all, if the site lacks one of the areas.
+
+    A door or lift with a node there is covered whole, so such a lift serves no floor.
+    """
+    parts = [part_named(name, site) for name in areas]
+    nodes = frozenset(node for part in parts for node in (part.nodes if part else site.points))
+    return nodes.union(*(one.nodes for one in site.devices if not nodes.isdisjoint(one.nodes)))
 
 
 def with_escape(site: Site, drawn: Mapping[str, Json]) -> Site:

@@ -1,7 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Resolves names to sets of nodes: areas, aisles, and the stretch between two places.
+Resolves names to sets of nodes: areas, floors, aisles, and the stretch between two places.
+
+*Floors* have the names that lifts give to their levels.
 
 *Areas* are drawn and named in the site file. *Aisles* nobody has to draw: an aisle is a stretch of
 streets from one crossing to the next with storage places on it, or in dead ends beside it. It is
@@ -33,7 +35,7 @@ _PLACES_MIN = 2  # fewer along a stretch make no aisle
 def part_named(name: str, site: Site) -> Optional[Area]:
     """Return the part of the floor that a name means, None if it means none."""
     name = composed(name)
-    area = next((area for area in site.areas if area.name == name), None)
+    area = next((area for area in (*site.areas, *floors_of(site)) if area.name == name), None)
     if area is not None:
         return area
     if name.startswith(_AISLE) and name in aisle_names(site):
@@ -48,13 +50,23 @@ def part_named(name: str, site: Site) -> Optional[Area]:
 
 
 def part_names(site: Site) -> Tuple[str, ...]:
-    """Return all names of areas and aisles."""
-    return tuple(dict.fromkeys((*(area.name for area in site.areas), *aisle_names(site))))
+    """Return all names of areas, floors and aisles."""
+    return tuple(dict.fromkeys((*(area.name for area in (*site.areas, *floors_of(site))),
+                                *aisle_names(site))))
+
+
+@lru_cache(maxsize=4)
+def floors_of(site: Site) -> Tuple[Area, ...]:
+    """Return the levels at which lifts stop, except for those whose name an area has."""
+    drawn = {area.name for area in site.areas}
+    return tuple(Area(name, frozenset(node for node, level in site.levels.items()
+                                      if level == name))
+                 for name in dict.fromkeys(site.levels.values()) if name not in drawn)
 
 
 def named_parts(site: Site) -> Tuple[Area, ...]:
     """
-    Return all areas and aisles, `aisle_07` before `aisle_07_1`, which is a part of it.
+    Return all areas, floors and aisles, `aisle_07` before `aisle_07_1`, which is a part of it.
 
     What has two names, since an aisle has but one part, is called by the shorter one.
     """
@@ -63,7 +75,7 @@ def named_parts(site: Site) -> Tuple[Area, ...]:
     for name, aisle in aisle_names(site).items():
         if name not in drawn:
             aisles.setdefault(aisle.nodes, aisle)
-    return (*site.areas, *aisles.values())
+    return (*site.areas, *floors_of(site), *aisles.values())
 
 
 @lru_cache(maxsize=4)
