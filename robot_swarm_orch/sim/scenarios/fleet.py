@@ -10,8 +10,9 @@ from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
 import numpy as np
 from robot_swarm_orch.coordinator.outputs import Outputs
 from robot_swarm_orch.coordinator.replica import Replica
+from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.operator_commands import Enrolment, GroupAct, Stranding
+from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_json
@@ -64,6 +65,7 @@ class ScenarioFleet(MixedCluster):
         self._unsent: Deque[Order] = deque()
         self._commands: Deque[Tuple[Command, OnAnswer]] = deque()
         self._is_commanding = False
+        self._confirm_s = self.script.confirm_every_s or inf
         self._term = 0
         self._view: Optional[FleetView] = None
         self._lease: Optional[Lease] = None
@@ -100,6 +102,7 @@ class ScenarioFleet(MixedCluster):
 
     def serve_client(self) -> None:
         """Send the leader what it has not received yet."""
+        self._confirm_waits()
         leader = self.leader()
         if leader is None:
             return
@@ -117,6 +120,15 @@ class ScenarioFleet(MixedCluster):
         elif self._commands and not self._is_commanding:
             self._is_commanding = True
             replica.operate(steady_s, self._commands[0][0], self._term)
+
+    def _confirm_waits(self) -> None:
+        """Every `confirm_every_s`, confirm each order that waits for a person."""
+        if self.now_s < self._confirm_s or self._commands:
+            return
+        self._confirm_s = self.now_s + self.script.confirm_every_s
+        for name in map(self.current, self._open):
+            if name in self.statuses and (wait := wait_in(self.statuses[name].reason)):
+                self.command(Confirmation(name, wait), lambda rejection: None)
 
     def _carry_out(self, name: str, outputs: Outputs) -> None:
         super()._carry_out(name, outputs)

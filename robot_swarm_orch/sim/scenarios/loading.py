@@ -27,7 +27,7 @@ SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
-         'people', 'camera_model')
+         'people', 'camera_model', 'authentication', 'confirm_every_s')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -84,7 +84,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
             (folder / camera_model.replace('\\', '/')).absolute())
     script = Script(options, robots, orders, events,
                     parse_expectations(top, names, events, duration_s), parse_people(top),
-                    camera_model)
+                    camera_model, top.number('confirm_every_s', 0.0))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

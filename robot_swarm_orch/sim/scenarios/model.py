@@ -104,6 +104,7 @@ class Script:
     expectations: Tuple[Expectation, ...]
     people: Tuple[Obstacle, ...] = ()
     camera_model: str = CAMERA_MODEL
+    confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
 
 
 @dataclass(frozen=True, eq=False)

@@ -73,6 +73,7 @@ def _options(top: Section, site: Site) -> ClusterOptions:
     check_fleet(robot, coordinator)
     return ClusterOptions(
         robot=robot, coordinator=coordinator, orders=False, scans=lidar,
+        signed=top.flag('authentication'),
         step_s=top.number('step_s', ClusterOptions.step_s),
         network=top.section('network', parameter_names(NetworkOptions())).applied_to(
             NetworkOptions()),
