@@ -8,7 +8,7 @@ step is taken once what it needs is ready.
 """
 
 from math import inf
-from typing import Callable, Dict, List, Optional, Tuple, Union
+from typing import Callable, Dict, Iterable, List, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -32,9 +32,13 @@ _HURRY_S, _HURRIES_S, _CALM_S = 1.0, 10.0, 60.0
 
 
 def proposal(act: SiteChange, now: Drawing,
-             why_not_change: Callable[[Drawing, str], str] = lambda now, text: ''
-             ) -> Tuple[Optional[events.SiteProposed], str]:
-    """Return (the event of an act, ''), or (None, why not). why_not_change: a background job."""
+             why_not_change: Callable[[Drawing, str], str] = lambda now, text: '',
+             robots: Iterable[str] = ()) -> Tuple[Optional[events.SiteProposed], str]:
+    """
+    Return (the event of an act, ''), or (None, why not).
+
+    why_not_change: a background job. robots: the names of the fleet's robots.
+    """
     text = packed(act.text)
     if len(text) > SIZE_MAX:
         return None, (f'the site file has {len(text) >> 10} KiB, compressed: more than the '
@@ -43,7 +47,7 @@ def proposal(act: SiteChange, now: Drawing,
     if why_not:
         return None, why_not
     try:
-        coming = next_drawing(now, text)
+        coming = next_drawing(now, text, robots)
         changes = changes_between(now, coming)
     except SiteError as error:
         return None, str(error)

@@ -24,6 +24,7 @@ from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.late_commands import StoppingRoom
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.docking.supervisor import DockingSupervisor
+from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.journal import Journal
@@ -41,6 +42,7 @@ from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
+from robot_swarm_orch.edge.site_fit import config_on, why_not_on
 from robot_swarm_orch.edge.site_versions import VersionCache
 from robot_swarm_orch.edge.steering import Steering
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
@@ -80,9 +82,8 @@ class RobotAgent:
         `company` is what the process knows of robots in free zones, `board` of what lies on the
         floor; None: it hosts this one only.
         """
-        if site.polygon_of(robot_id) is not None:
-            config = replace(config, footprint_radius_m=site.footprint_of(robot_id),
-                             follow_closely=False)
+        self._given = config
+        config = config_on(site, robot_id, config)
         self.robot, self.site, self.config = robot_id, site, config
         self.peers = peers
         self.rng = rng if rng is not None else Random(boot_id)
@@ -92,20 +93,17 @@ class RobotAgent:
         self.book = AuthorityBook(robot_id, site.hash, boot_id)
         self.clock = LeaseClock(robot_id, _journal_term(journal))
         self.runner = TaskRunner(robot_id, config, journal, self.clock, boot_id)
-        self.docking = (DockingSupervisor(robot_id, site, config, journal, self.runner)
-                        if site.docks else None)
+        self.docking: Optional[DockingSupervisor] = None
+        self._journal, self._docks_on = journal, None
+        self._follow_docks()
         self.allegiance = ClusterBinding(self.runner.group_id)
         self.reckoner = Reckoner(config)
         self.driver = driver if driver is not None else Follower(config, self.reckoner)
         self.guide = DriverLimits(driver, config) if driver is not None else None
+        if why_unable := why_not_on(site, robot_id, config, driver, self.guide):
+            raise ConfigError(why_unable)
         self._polygons = (PolygonLimiter(config, site, robot_id, self.uses_cmd_vel)
                           if site.has_polygons else None)
-        if site.polygon_of(robot_id) and not (
-                self.uses_cmd_vel or getattr(driver, 'keeps_orientation', False)):
-            raise ConfigError(
-                f'{robot_id} cannot have a polygon footprint, since {type(driver).__name__} does '
-                'not use cmd_vel and its turns cannot be limited: give its type a '
-                'footprint_radius_m instead')
         self._true_yaw_rad = 0.0  # of the front, whichever end leads
         self.limiter = self._polygons or Limiter(config)
         gear = (DrivingDirection(config, self.reckoner, self.limiter)
@@ -114,25 +112,15 @@ class RobotAgent:
                                      and driver is None and gear is None
                                      and not site.driving_of(robot_id).restricts_motion)
         self.charts: Optional[VersionCache] = None  # given by the host, where the site may change
-        self._avoidance = avoidance
-        self.where = RoadmapPosition(site, floor_of(robot_id, site, config, company, avoidance),
+        self.company, self._avoidance = company or Company(site, config, avoidance), avoidance
+        self.where = RoadmapPosition(site,
+                                     floor_of(robot_id, site, config, self.company, avoidance),
                                      config, self.book, self.following, self.guide)
         self._holding = ReservedNodes(config, self.book, self.where, self.following, self.clock,
                                       self.guide)
-        if self.floor is not None and not self.uses_cmd_vel:
-            raise ConfigError(
-                f'{robot_id} cannot use a site with free zones: collision avoidance steers '
-                f'through cmd_vel, and {type(driver).__name__} does not use that')
-        if not self._may_meet_lifts(site):
-            raise ConfigError(
-                f'{robot_id} cannot use lifts, since its driver does not use cmd_vel: keep it on '
-                'its level, with areas that are `only` for other robots; or, for a VDA 5050 '
-                'vehicle, give each level an entry in `maps` in the vehicles file')
         self._steering = Steering(robot_id, config, self.where, self.reckoner, self.limiter, gear,
                                   self.uses_cmd_vel)
-        if why_unable := self._steering.why_unable(site):
-            raise ConfigError(f'{robot_id} cannot use this site: {why_unable}')
-        self._steering.adopt(site)
+        self._steering.adopt(site, self.limiter)
         self._follower = None if driver is None else Follower(config, self.reckoner)
         self.counters = Counters()
         self.safety = Safety(0.0, Reason.JOINING, True)
@@ -170,11 +158,6 @@ class RobotAgent:
         """Return what chooses the leading end; None if that is always the front."""
         return self._steering.gear
 
-    def _may_meet_lifts(self, site: Site) -> bool:
-        """Return whether the robot can ride in lifts, or is not to get into any."""
-        return self.guide is None or self.uses_cmd_vel or self.guide.can_ride(site) or all(
-            device.cabin <= site.barred_to(self.robot) for device in site.devices)
-
     @property
     def rides_m(self) -> Tuple[Tuple[float, float], ...]:
         """Return how far (x, y) the lift may take it in which it stands; () in none."""
@@ -192,6 +175,8 @@ class RobotAgent:
 
     def tick(self, inputs: Inputs) -> Outputs:
         """Take one control step: called every `tick_s` with all that is new."""
+        if self._docks_on is not self.site:
+            self._follow_docks()
         docking = self.docking
         if docking is None:
             return self._drive(inputs)
@@ -203,6 +188,17 @@ class RobotAgent:
                      self.where.standing_at if docking.is_engaged else self._steering.ready_at,
                      self._leaves(), may_move)
         return docking.say(inputs.now_s, outputs)
+
+    def _follow_docks(self) -> None:
+        """Take the docks of the version in force, as soon as the robot is not at a dock."""
+        site, docking = self.site, self.docking
+        if (docking is not None and docking.is_engaged and self.book.mode != Mode.JOINING
+                or site.following is not None):
+            return
+        if site.docks or docking is not None:
+            self.docking = DockingSupervisor(self.robot, site, self.config, self._journal,
+                                             self.runner)
+        self._docks_on = site
 
     def _leaves(self) -> bool:
         """Return whether the robot's route leads away from where it is."""
@@ -302,20 +298,36 @@ class RobotAgent:
             return
         if self.book.mode == Mode.JOINING:
             self._begin_anew(fenced=False)  # what it has said of itself is no longer true
-        self.site, floor = chart.site, self.floor
-        self.book.go_over(chart.site.hash)
+        site, floor = chart.site, self.floor
+        self.site, self.config = site, config_on(site, self.robot, self._given)
+        self.book.go_over(site.hash)
         self.way.change_planner(chart.planner)
-        if floor is not None:
-            floor.company.know(chart.site)
-            floor = floor_of(self.robot, chart.site, self.config, floor.company, self._avoidance)
-        self._steering.adopt(chart.site)
-        self.where.go_over(chart.site, floor)
+        self.company.know(site)
+        if floor is None:
+            floor = floor_of(self.robot, site, self.config, self.company, self._avoidance)
+        else:
+            floor.adopt(site, self.config)
+        if site.has_polygons or self._polygons is not None:
+            config = replace(self.limiter.config,
+                             footprint_radius_m=self.config.footprint_radius_m)
+            self._polygons = (PolygonLimiter(config, site, self.robot, self.uses_cmd_vel)
+                              if site.has_polygons else None)
+            self.limiter = self._polygons or Limiter(config)
+        self._steering.adopt(site, self.limiter)
+        drawn = site.following or site  # curves and moving block end before the new rules begin
+        if drawn.polygon_of(self.robot) or drawn.driving_of(self.robot).restricts_motion:
+            self.following.disable()
+        if drawn.has_polygons or drawn.driving_of(self.robot).restricts_motion:
+            self.where.stop_at_corners()
+        self.where.go_over(site, floor)
 
     def _may_go_over(self, site, seen):
         """Return whether the robot fits another version of the site, and is on what that has."""
-        return (seen is not None and not why_too_large(self.config, site, self.robot)
-                and not self._steering.why_unable(site)
-                and self._may_meet_lifts(site) and self.where.is_also_on(site, seen))
+        drawn = site.following or site
+        config = config_on(drawn, self.robot, self._given)
+        return (seen is not None and not why_too_large(config, drawn, self.robot)
+                and not why_not_on(drawn, self.robot, config, self.driver, self.guide)
+                and self.where.is_also_on(site, seen))
 
     def _choose_mode(self, inputs, seen):
         """Follow the person's switch, and a pose that is not known well enough."""
@@ -446,9 +458,13 @@ class RobotAgent:
             self.following.lead(inputs.now_s, body, where.track, where.committed, self.safety)
             if self.runner.order_id and self.runner.goal < 0:
                 self.way.advice.forget()  # it has arrived for work, and must stay for that
+            steering, is_empty = self._steering, _is_empty(inputs)
+            if steering.empty_only or self.way.closed:
+                self.way.closed = frozenset() if is_empty else steering.empty_only
+            self.way.is_back = steering.is_back
             self.way.lead(inputs.now_s, body, where.track, where.committed, where.standing_at,
                           book.held, self.runner.goal, self.safety, book.heir_of)
-            self._steering.avoid_closed_lanes(where.track)
+            steering.avoid_closed_lanes(where.track, is_empty)
             if self.way.no_way and self.where.standing_at >= 0 and not (
                     inputs.scan is None or self.safety.stopped):  # as by a laser that is silent
                 self._look_round(inputs, body)
@@ -506,7 +522,7 @@ class RobotAgent:
                        if wanted.speed_mps > 0.0 and self.where.zone() is None else ())
         if self._polygons is not None:
             self._polygons.locate(self.where, self.book.held, inputs.odometry, self._true_yaw_rad,
-                                  inputs.load is not None and not inputs.load.carrying)
+                                  _is_empty(inputs))
         self.safety = self.limiter.limit(s)
         return self.safety
 
@@ -594,6 +610,11 @@ class RobotAgent:
         if self._steering.is_misaligned:
             errors += ('misaligned',)
         return errors if self.docking is None else errors + self.docking.errors()
+
+
+def _is_empty(inputs):
+    """Return whether the robot is known to carry no load."""
+    return inputs.load is not None and not inputs.load.carrying
 
 
 def _journal_term(journal):

@@ -3,20 +3,19 @@
 """Decides which end of a robot leads, and makes it keep to the site's rules for its type."""
 
 from math import pi
-from typing import Optional
+from typing import FrozenSet, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
-from robot_swarm_orch.edge.control.orientation import (
-    apply_rules, PlaceHeading, PrescribedDirection, why_unable)
+from robot_swarm_orch.edge.control.orientation import apply_rules, PlaceHeading, PrescribedDirection
 from robot_swarm_orch.edge.control.polygon_direction import PolygonDirection
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, Lane
 from robot_swarm_orch.types import Motion, Odometry, Scan, STANDSTILL
 
 
@@ -25,7 +24,7 @@ class Steering:
     The direction of travel and the headings of one robot.
 
     gear: chooses the leading end; None if that is always the front. rules: None unless the site
-    prescribes something for this robot.
+    prescribes something for this robot. empty_only: the lanes that it cannot drive with a load.
     """
 
     def __init__(self, robot: str, config: RobotConfig, where: RoadmapPosition, reckoner: Reckoner,
@@ -36,21 +35,20 @@ class Steering:
         self._heading = PlaceHeading(uses_cmd_vel)
         self.gear = gear
         self.rules: Optional[DrivingRules] = None
+        self.empty_only: FrozenSet[Lane] = frozenset()
 
-    def why_unable(self, site: Site) -> str:
-        """Return why the robot cannot keep to a site's lane orientations; '' if it can."""
-        return why_unable(site.driving_of(self._robot), self._config) if self._uses_cmd_vel else ''
-
-    def adopt(self, site: Site) -> None:
+    def adopt(self, site: Site, limiter: Limiter) -> None:
         """Drive by a site's headings, lane orientations and no-turn nodes."""
-        rules, limiter = site.driving_of(self._robot), self._limiter
-        self.rules = rules if rules.restricts_motion or rules.headings else None
+        rules, self._limiter = site.driving_of(self._robot), limiter
+        self.empty_only = frozenset(lane for lane in rules.empty_only if site.is_edge(*lane))
+        self.rules = rules if rules.loaded.restricts_motion or rules.headings else None
         if not self._uses_cmd_vel:
             return
         if isinstance(limiter, PolygonLimiter) and site.polygon_of(self._robot) is not None:
             self.gear = PolygonDirection(self._config, self._reckoner, limiter, rules,
                                          self.is_back)
-        elif rules.restricts_motion or isinstance(self.gear, PrescribedDirection):
+        elif (rules.restricts_motion or isinstance(self.gear, PrescribedDirection)
+              or self.gear is not None and site.free_zones):
             self.gear = PrescribedDirection(self._config, self._reckoner, limiter, rules,
                                             self.is_back)
             self._where.stop_at_corners()
@@ -84,19 +82,20 @@ class Steering:
                                  body.pose.yaw_rad + pi * self.is_back,
                                  body.motion.yaw_rate_radps, is_working)
 
-    def avoid_closed_lanes(self, track: Track) -> None:
+    def avoid_closed_lanes(self, track: Track, is_empty: bool) -> None:
         """End the track before a lane that the robot cannot drive, whoever advised it."""
-        if self.rules is None or not self.rules.closed:
+        if self.rules is None:
             return
-        for index in range(self._where.committed, len(track.nodes) - 1):
-            if not self.rules.is_open(*track.nodes[index:index + 2]):
+        closed = (self.rules if is_empty else self.rules.loaded).closed
+        for index in range(self._where.committed, len(track.nodes) - 1) if closed else ():
+            if track.nodes[index:index + 2] in closed:
                 track.nodes = track.nodes[:index + 1]
                 return
 
     def shape(self, base: Base, track: Track) -> None:
         """Put the prescribed yaws into a base."""
         if self.rules is not None:
-            apply_rules(self.rules, base, track)
+            apply_rules(self.rules, base, track, self.is_back)
 
     def takes_over(self, body: Odometry, base: Base, track: Track, scan: Optional[Scan]) -> bool:
         """Return whether our follower replaces a driver: to reverse, or to turn at a place."""

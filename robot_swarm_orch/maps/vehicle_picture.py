@@ -37,6 +37,8 @@ def draw_vehicle_rules(axes: 'Axes', site: Site) -> None:
           (beside(*lane) for lane, offset in offsets if offset == pi), 1.2)
     lines('driven sideways', '#00838f',
           (beside(*lane) for lane, offset in offsets if offset not in (0.0, pi)), 1.2)
+    lines('only without a load', '#6a1b9a',
+          ((at[a], at[b]) for one in rules for a, b in one.empty_only), 3.0)
     lines('docking path', '#ef6c00',
           (_dock(complex(*dock.start_m), complex(*dock.way_m)) for dock in site.docks.values()),
           2.0)

@@ -27,6 +27,8 @@ def facts(site: Site) -> List[str]:
         'no-turn nodes': len({node for one in rules for node in one.fixed_yaws}),
         'lanes driven backwards or sideways': len(
             {frozenset(lane) for one in rules for lane, offset in one.offsets.items() if offset}),
+        'lanes for empty robots only': len(
+            {frozenset(lane) for one in rules for lane in one.empty_only}),
         'docks': len(site.docks)}
     found = ', '.join(f'{what}: {count}' for what, count in counts.items() if count)
     return [*lines, found] if found else lines

@@ -16,7 +16,7 @@ cost.
 from collections import OrderedDict
 from copy import copy
 from math import atan2, inf, pi, sqrt
-from typing import Collection, Mapping, Optional, Sequence, Tuple
+from typing import Collection, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -147,6 +147,16 @@ def turn_costs_s(angles: np.ndarray, robot: RobotConfig) -> np.ndarray:
     return np.minimum(round_s[np.searchsorted(distinct, turns)], stops_s)
 
 
+def _setting_out_s(graph: ArcGraph, robot: RobotConfig, node: int, yaw_rad: float) -> List[float]:
+    """Return the time lost on each arc from a node: by turning, or by reversing in an aisle."""
+    arcs = graph.arcs_from(node)
+    times_s = [turn_time_s(heading - yaw_rad, robot) for heading in graph.heading[arcs].tolist()]
+    if graph.reversing_s is None:
+        return times_s
+    return [time_s + reversing_s * (time_s > 0.0)
+            for time_s, reversing_s in zip(times_s, graph.reversing_s[arcs].tolist())]
+
+
 class RouteTable:
     """
     What every route to one goal costs, and the routes themselves.
@@ -187,10 +197,7 @@ class RouteTable:
 
     def _first_arc(self, node, yaw_rad):
         """Return `_best` of a robot that has to turn first."""
-        graph = self._graph
-        headings = graph.heading[graph.arcs_from(node)].tolist()
-        return self._best(node, np.array([turn_time_s(heading - yaw_rad, self._robot)
-                                          for heading in headings]))
+        return self._best(node, np.array(_setting_out_s(self._graph, self._robot, node, yaw_rad)))
 
     def cost_s(self, node: int, yaw_rad: float) -> float:
         """Return the cost from standing at a node with a heading [s]; inf if there is no way."""
@@ -347,8 +354,8 @@ class Planner:
 
     def ways_out(self, node: int, yaw_rad: float) -> Tuple[Tuple[int, float], ...]:
         """Return the arcs from a node, each with the time to turn to it on the spot [s]."""
-        return tuple((arc, turn_time_s(self.graph.heading.item(arc) - yaw_rad, self.robot))
-                     for arc in self.graph.arcs_from(node).tolist())
+        return tuple(zip(self.graph.arcs_from(node).tolist(),
+                         _setting_out_s(self.graph, self.robot, node, yaw_rad)))
 
     def costs_s(self, goals: Sequence[int], nodes: np.ndarray,
                 yaws_rad: np.ndarray) -> np.ndarray:

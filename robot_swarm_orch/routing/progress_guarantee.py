@@ -64,7 +64,7 @@ def check_progress(site: Site, robots: int) -> Verdict:
             f'replace the free zones with lanes: {some(zone.name for zone in site.free_zones)}',))
     if robots <= 1:
         return Verdict(True, 'a single robot meets no other')
-    closed = frozenset(lane for rules in site.driving.values() for lane in rules.closed)
+    closed = frozenset(lane for rules in site.driving.values() for lane in rules.loaded.closed)
     verdict = _check_moves(site, robots, closed)
     if verdict.holds or not closed or not _check_moves(site, robots, frozenset()).holds:
         return verdict

@@ -52,6 +52,8 @@ class ArcGraph:
     first[arc] and those after it, and cost the turns in turn_s[row[arc]:row[arc + 1]].
     """
 
+    reversing_s = None  # what each arc out of a two-way aisle costs more if it has to be reversed
+
     def __init__(self, site, speed_mps, turn_costs_s):
         """Lay out a site's arcs; turn_costs_s(angles): what turning on the way costs [s]."""
         count = site.node_count  # none lead to conflict nodes, yet words may name them
@@ -120,6 +122,10 @@ class ArcGraph:
         turns[np.isin(arcs, self._rides) | np.isin(self.before, self._rides)] = 0.0
         other.turn_s = np.where(np.isinf(self.turn_s), inf, turns)
         other._ways = (*self._ways[:-1], other.turn_s)
+        if rules.either_way:
+            slower = max(0.0, 1.0 / rules.backwards_mps - 1.0 / speed_mps)
+            other.reversing_s = np.asarray([slower * _to_aisle_end_m(site, rules, *lane)
+                                            for lane in lanes])
         return other
 
     def slowest_of(self, graphs):
@@ -198,6 +204,17 @@ class ArcGraph:
         for a, b in blocked_edges:
             cost[self.arc(a, b)] = inf
         return cost
+
+
+def _to_aisle_end_m(site, rules, a, b):
+    """Return how far it is from a node of a two-way aisle, through b, to where a robot turns."""
+    way_m, seen = 0.0, {a}
+    while a in rules.either_way and b is not None:
+        way_m += site.edge_length_m(a, b) * site.is_street(a, b)
+        seen.add(b)
+        a, b = b, next((c for c in site.successors[b]
+                        if c not in seen and rules.is_open(b, c)), None)
+    return way_m
 
 
 class BucketSearch:

@@ -9,7 +9,7 @@ from typing import Callable, FrozenSet, Iterable, List, Mapping, Tuple
 import numpy as np
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import Site
-from robot_swarm_orch.site.versions import Drawing, site_of
+from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 
 Way = Tuple[int, int]
 """(from, to)."""
@@ -21,7 +21,8 @@ class Changes:
     The two versions, and what one has that the other has not.
 
     gone, added: nodes. closed, opened: ways that may be driven. places: names of the former
-    version's places that go, come to lie elsewhere, or become of another kind.
+    version's places that go, come to lie elsewhere, or become of another kind. reshaped: ways that
+    stay, on which robots get another body yaw.
     """
 
     old: Site
@@ -31,23 +32,26 @@ class Changes:
     closed: FrozenSet[Way]
     opened: FrozenSet[Way]
     places: Tuple[str, ...]
+    reshaped: FrozenSet[Way] = frozenset()
 
     @property
     def closing(self) -> Tuple[Way, ...]:
-        """Return the ways that go, but for those that lead out of nodes that go."""
-        return tuple(sorted(way for way in self.closed if way[0] not in self.gone))
+        """Return the ways that robots must leave, but for those out of nodes that go."""
+        return tuple(sorted(way for way in self.closed | self.reshaped if way[0] not in self.gone))
 
 
 def changes_between(now: Drawing, coming: Drawing) -> Changes:
     """Return what `coming` changes, which `versions.next_drawing` made of `now`."""
     old, new = site_of(now, now), site_of(coming, now)
     old_ways, new_ways = _ways(old), _ways(new)
+    reshaped = (old_ways & new_ways) - _ways(
+        site_of(coming, now, Ways.SHARED)) if new.has_polygons else frozenset()
     return Changes(
         old, new, frozenset(old.points).difference(new.points),
         frozenset(new.points).difference(old.points), old_ways - new_ways, new_ways - old_ways,
         tuple(sorted(name for name, place in old.places.items() if name not in new.places
                      or (place.kind, place.node) != (new.places[name].kind,
-                                                     new.places[name].node))))
+                                                     new.places[name].node))), reshaped)
 
 
 def _ways(site: Site) -> FrozenSet[Way]:
@@ -73,7 +77,9 @@ def _of_nodes(changes: Changes) -> List[str]:
     def way_m(name: str) -> float:
         return float(np.hypot(*(new.xy[moved[name]] - old.xy[was[name]])))
     return [*_line('moved nodes', (f'{name} by {way_m(name):.2f} m'
-                                   for name in sorted(moved))),
+                                   for name in sorted(moved) if way_m(name) > 0.0)),
+            *_line('nodes that robots must leave while their rules change',
+                   (name for name in sorted(moved) if way_m(name) == 0.0)),
             *_line('removed nodes', sorted(was.keys() - moved.keys())),
             *_line('new nodes', sorted(new.node_names[node] for node in changes.added
                                        if new.node_names[node] not in moved))]
@@ -140,7 +146,8 @@ def _of_rest(changes: Changes) -> List[str]:
                          for site in (old, new))
         lines += _line(f'removed from {words}', sorted(was_in - is_in))
         lines += _line(f'added to {words}', sorted(is_in - was_in))
-    for words, part in (('fire panels', 'panels'), ('place groups', 'place_groups'),
+    for words, part in (('fire panels', 'panels'), ('areas of fire panels', 'panel_areas'),
+                        ('place groups', 'place_groups'), ('docks', 'docks'),
                         ('assigned places', 'assigned'), ('buttons', 'buttons')):
         lines += changed(f'changed {words}', attrgetter(part))
 
@@ -151,11 +158,14 @@ def _of_rest(changes: Changes) -> List[str]:
     lines += _line('lanes with a changed speed limit', sorted(
         {' - '.join(sorted(way)) for way in slower.keys() | faster.keys()
          if slower.get(way) != faster.get(way)}))
+    lines += changed('changed free zones', lambda site: {
+        zone.name: (zone.polygon, zone.speed_mps, set(zone.points.values()))
+        for zone in site.free_zones})
     if old.robot_kinds != new.robot_kinds:
         lines.append('the robot types change')
     if ({kind: rules.content for kind, rules in old.driving.items()}
             != {kind: rules.content for kind, rules in new.driving.items()}):
-        lines.append('headings, lane orientations or no-turn nodes change')
+        lines.append('headings, lane orientations, no-turn nodes or empty-only lanes change')
     if old.load_kinds != new.load_kinds:
         lines.append('the load types change')
     if (old.racks.shape, old.racks.tolist()) != (new.racks.shape, new.racks.tolist()):

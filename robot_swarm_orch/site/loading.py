@@ -20,7 +20,7 @@ from robot_swarm_orch.site.checks import (
 from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
 from robot_swarm_orch.site.devices import check_devices, check_rides, devices_of, origins_of
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
-from robot_swarm_orch.site.escape_routes import panels_of, with_escape
+from robot_swarm_orch.site.escape_routes import panel_areas_of, panels_of, with_escape
 from robot_swarm_orch.site.format import (
     errors_in, kind_of, nodes_of, number_of, part, places_of, racks_of, some, speeds_of)
 from robot_swarm_orch.site.free_zones import (
@@ -35,6 +35,8 @@ from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.descriptions import with_own_footprints
 from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
+from robot_swarm_orch.site.vehicles.load_lanes import with_load_lanes
 from robot_swarm_orch.site.vehicles.swept_bodies import swept_bodies_of
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.site.workflow.assigned_places import assigned_of
@@ -51,7 +53,8 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
              'loads': {...: {'names': str, 'tools': str, 'places': str}}, 'largest_loads': {},
              'robots': {...: {'names': str, 'description': str}},
              'docking': {...: {'name': str, 'only': str}},
-             'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str}},
+             'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str,
+                               'area': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
@@ -194,18 +197,22 @@ def _build(drawing, site_id) -> Site:
     check_curves(curves)
     check_connected(names, ways)
     check_kinds(names, ways, robots, only)
-    driving = driving_of(drawing, Layout(names, arcs, places, areas, curves), xy, rides, only)
+    layout = Layout(names, arcs, places, areas, curves)
+    driving = driving_of(drawing, layout, xy, rides, only)
     bodies = swept_bodies_of(xy, arcs, robots, only, driving, (untyped_m, error))
+    narrow = {}
     if bodies is None:
         check_streets(names, xy, segments, clearance, racks)
     else:
-        if drawn_zones:
-            raise SiteError('a site with free zones cannot have polygon footprints: give the '
-                            'robot types a footprint_radius_m instead')
         clearance = rooms_of(clearance, len(xy), len(segments))._replace(bodies=bodies)
         check_apart(names, xy, clearance)
         check_streets(names, xy, segments, 2.0 * error, racks[:0])
-        bodies.check_racks(names, racks)
+        narrow = bodies.check_racks(names, racks)
+    zones = zones_of(drawn_zones, spots, names, xy, (radius, error)) if drawn_zones else ()
+    if narrow and not driving:
+        driving = {name: DrivingRules(xy) for name in (*(kind.name for kind in robots), '')}
+    driving = {kind: with_load_lanes(kind, rules, narrow.get(kind, ()), layout, rides, only, zones)
+               for kind, rules in driving.items()}
     locks, conflicts = lock_sets(xy, segments, clearance)
     check_locks(names, segments, arcs, locks, [place.node for place in places.values()], devices)
     locks = with_cabins(locks, devices)
@@ -224,8 +231,7 @@ def _build(drawing, site_id) -> Site:
         sizes = tuple(astuple(kind)[:4] for kind in robots)  # without the description
         site = replace(site, body_yaws=bodies.yaws, untyped_radius_m=untyped_m, hash=bits_of((
             site.hash, untyped_m, sizes)))
-    if drawn_zones:
-        zones = zones_of(drawn_zones, spots, names, xy, (radius, error))
+    if zones:
         site = _with_zones(site, drawing, zones, spots)
     if devices:
         site = _with_devices(site, devices)
@@ -238,6 +244,7 @@ def _build(drawing, site_id) -> Site:
     if docks:
         site = with_docking_space(replace(site, docks=docks, hash=bits_of((site.hash, tuple(
             astuple(docks[place]) for place in sorted(docks))))))
+    site = replace(site, panel_areas=panel_areas_of(part(drawing, 'devices', dict), site))
     escape = part(drawing, 'escape', dict)
     if escape:
         site = with_escape(site, escape)
@@ -271,10 +278,15 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     count, more = site.real_count, len(spots)
     names = site.node_names + tuple(str(spot.name) for spot in spots)
     xy = np.vstack([site.xy[:count], np.asarray([(spot.x_m, spot.y_m) for spot in spots])])
-    check_apart(names, xy, clearance_of(site.robot_kinds, site.only, len(xy), [], (
-        site.footprint_radius_m, site.pose_error_m)))
+    check_apart(names[count:], xy[count:], site.clearance_m)
     streets = [(a, b) for a in range(count) for b in site.successors[a]]
     check_zones(zones, names, xy, segments_of(arc for arc in streets if arc not in site.rides))
+
+    fixed = sorted({names[door] for zone in zones for door in zone.doors
+                    for rules in site.driving.values() if not rules.may_turn(door)})
+    if fixed:
+        raise SiteError('robots must be able to turn at the door of a free zone: remove '
+                        f'{some(fixed)} from `no_turn`', fixed)
 
     def moved(node):
         return node if node < count else node + more
@@ -282,6 +294,14 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     releases = {arc: {moved(node): way_m for node, way_m in release.items()}
                 for arc, release in site._releases.items()}
     lengths, free = dict(site._lengths), zone_arcs(zones)
+    only = dict(site.only)
+    for zone in zones:
+        if all(door in only for door in zone.doors):  # who cannot get in is not sent there
+            only.update(dict.fromkeys(zone.spots, frozenset().union(*map(only.get, zone.doors))))
+        # Robots in a zone count on a whole clearance to whoever has released a door.
+        for a, b in lengths if site.has_polygons else ():
+            if a in zone.doors:
+                releases[a, b][a] = max(releases[a, b][a], min(lengths[a, b], site.clearance_m))
     for a, b in free:
         lengths[a, b] = float(np.hypot(*(xy[b] - xy[a])))
         locks[a, b] = (min(a, b), max(a, b))
@@ -299,7 +319,8 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     content = site.hash, _place_content(places), zone_content(zones)
     return replace(
         site, hash=bits_of(content), node_names=names, xy=full, real_count=len(xy),
-        places=places, pass_cost_s=passing,
+        places=places, pass_cost_s=passing, only=only,
+        driving={kind: replace(rules, xy=full) for kind, rules in site.driving.items()},
         bounds=(min(low_x, *x), min(low_y, *y), max(high_x, *x), max(high_y, *y)),
         _locks=locks, _releases=releases, _lengths=lengths, _place_at=place_at,
         **topology_of(len(full), sorted(streets + free), zones))

@@ -212,27 +212,22 @@ def _candidates(starts, ends, near_m):
     return np.concatenate(found)
 
 
-def release_distances(xy, segments, locks, clearance_m, always=None):
+def release_distances(xy, segments, locks, clearance_m):
     """
     Return, for both directions of each segment, from where each locked node may be let go.
 
     The result maps (a, b) to {node: distance along a->b [m]} for every locked node but b.
 
-    clearance_m: a Clearance. always: what of each lock set whoever drives there surely holds, if
-    that is less: while a site changes, some robots keep to one version and some to the next
-    (`versions.py`).
+    clearance_m: a Clearance.
     """
     if not segments:
         return {}
     lock_of = np.repeat(np.arange(len(locks)), [len(lock) for lock in locks])
     node = np.fromiter(chain.from_iterable(locks), int, len(lock_of))
-    users = sure = _Users(lock_of, node)
-    if always is not None:
-        sure = _Users(np.repeat(np.arange(len(always)), [len(lock) for lock in always]),
-                      np.fromiter(chain.from_iterable(always), int))
+    users = _Users(lock_of, node)
     ends, rooms = np.asarray(segments), rooms_of(clearance_m, len(xy), len(segments))
     ways = [np.concatenate([
-        _release_m(xy, ends, (users, sure), lock_of[part], node[part], direction, rooms)
+        _release_m(xy, ends, users, lock_of[part], node[part], direction, rooms)
         for part in _parts(len(node))]) for direction in (1, -1)]
     forth, back = (iter(way.tolist()) for way in ways)
     result = {}
@@ -277,10 +272,8 @@ def _release_m(xy, ends, users, segment, node, direction, rooms):
     Return the distances along segments after which a robot stays clear of locked nodes.
 
     segment, node: pairs of which the second is locked by the first. Clear of a node means: of
-    itself, and of every segment that locks it but not surely the end that the robot drives to.
-    users: which segments lock a node, and which surely do.
+    itself, and of every segment that locks it but not the end that the robot drives to.
     """
-    users, sure = users
     a, b = ends[segment][:, ::direction].T
     along = xy[b] - xy[a]
     length = np.sqrt((along * along).sum(axis=1))
@@ -296,7 +289,7 @@ def _release_m(xy, ends, users, segment, node, direction, rooms):
         rays[real], xy[node[real]], rooms.segments[segment[real]] + rooms.nodes[node[real]]),
         real, node[real]))
     index, user = users.of(node)
-    avoid = ~sure.lock(user, b[index])
+    avoid = ~users.lock(user, b[index])
     index, user = index[avoid], user[avoid]
     np.maximum.at(last, index, refined(_leaves_capsule(
         rays[index], xy[ends[user, 0]], xy[ends[user, 1]],

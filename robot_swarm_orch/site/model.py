@@ -232,6 +232,9 @@ class Site:
     place_groups: Mapping[str, Tuple[str, ...]] = field(default_factory=dict, repr=False)
     buttons: Mapping[str, Button] = field(default_factory=dict, repr=False)
     assigned: Mapping[str, Tuple[str, ...]] = field(default_factory=dict, repr=False)
+    panel_areas: Mapping[str, str] = field(default_factory=dict)  # of panels that watch one
+    # While a fleet switches versions: the site as it is drawn next, with node ids of its own.
+    following: Optional['Site'] = field(default=None, repr=False)
 
     @property
     def has_polygons(self) -> bool:
@@ -293,10 +296,11 @@ class Site:
         """Return how a robot type may drive and turn; '' for robots without a type."""
         return rules_for(self.driving, kind, self.xy)
 
-    def driving_of(self, robot: str) -> DrivingRules:
+    def driving_of(self, robot: str, loaded: bool = False) -> DrivingRules:
         """Return how a robot may drive and turn, by its name."""
         kind = self.kind_of_robot(robot)
-        return self.driving_of_kind(kind.name if kind else '')
+        rules = self.driving_of_kind(kind.name if kind else '')
+        return rules.loaded if loaded else rules
 
     def barred_to(self, robot: str) -> FrozenSet[int]:
         """Return the nodes where a robot may not be."""

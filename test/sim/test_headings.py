@@ -63,8 +63,7 @@ def test_a_live_change_keeps_the_rules_and_cannot_trap_a_robot():
     now = first_drawing(load_site(AISLE))
     assert site_of(next_drawing(now, load_site({**AISLE, **EAST}).source), now).driving_of(
         'r1').heading_at(3).yaw_rad == 0.0
-    with pytest.raises(SiteError, match='cannot become a no-turn node'):
-        next_drawing(now, load_site({**AISLE, **NO_TURN}).source)
+    assert next_drawing(now, load_site({**AISLE, **NO_TURN}).source).nodes == (0, 1, 4, 5)
 
 
 @pytest.mark.parametrize('rules, start', [(NO_TURN, 'd'), ({**BACKWARDS, **EAST}, 'a')])

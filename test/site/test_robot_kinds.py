@@ -89,7 +89,7 @@ def test_who_may_be_where_is_part_of_what_robots_must_agree_on():
     assert load_site(renamed).hash != SITE.hash
 
 
-def test_a_site_changes_live_but_for_who_may_be_where():
+def test_a_live_change_keeps_who_may_be_where():
     first = first_drawing(SITE)
     longer = changed(nodes={**DRAWING['nodes'], 's30': [9.0, 0.0]},
                      edges=[*DRAWING['edges'], ['s20', 's30']])
@@ -99,6 +99,6 @@ def test_a_site_changes_live_but_for_who_may_be_where():
         site = site_of(following, first, ways)
         assert site.barred_to('FORK-1') == {site.node_named(name) for name in site.node_names
                                             if name.startswith('s')}
-    with pytest.raises(SiteError, match='access by robot type cannot be changed'):
-        next_drawing(first, packed(str(changed(robots={
-            **DRAWING['robots'], 'tote': {'names': 'TOT-*', 'footprint_radius_m': 0.35}}))))
+    larger = next_drawing(first, packed(str(changed(robots={
+        **DRAWING['robots'], 'tote': {'names': 'TOT-*', 'footprint_radius_m': 0.35}}))))
+    assert larger.nodes == SITE.points and site_of(larger, first).footprint_of('TOT-1') == 0.35

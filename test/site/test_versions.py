@@ -9,7 +9,6 @@ import random
 
 from hypothesis import given, settings, strategies as st
 import numpy as np
-import pytest
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import packed, unpacked
@@ -78,7 +77,7 @@ def test_until_all_know_a_version_only_what_both_have_is_driven():
     assert new.hash == shared.hash == both.hash
 
 
-def test_free_zones_stay_as_they_are():
+def test_a_free_zone_keeps_its_ids_unless_it_changes():
     zone = {'polygon': [[-1, 4.3], [7, 4.3], [7, 10], [-1, 10]], 'doors': ['e']}
     drawing = changed(RING, free_zones={'yard': zone}, places={'pad': ['storage', 'yard', 1, 7]})
     now = first_drawing(load_site(drawing))
@@ -86,8 +85,10 @@ def test_free_zones_stay_as_they_are():
     site = site_of(next_drawing(now, text(more)), now)
     assert site.places['pad'].node == load_site(drawing).places['pad'].node
     assert site.free_zone_at(site.places['pad'].node).name == 'yard'
-    with pytest.raises(SiteError, match='free zones cannot be changed'):
-        next_drawing(now, text(changed(drawing, places={'pad': ['storage', 'yard', 2, 7]})))
+    slower = next_drawing(now, text(changed(drawing, free_zones={
+        'yard': {**zone, 'speed_mps': 0.3}})))
+    assert site_of(slower, now).places['pad'].node == now.count
+    assert not site_of(slower, now, Ways.SHARED).free_zones
 
 
 # Who keeps to which version touches nobody

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes that a robot may not enter because of operator commands or site rules."""
 
-from typing import Collection, Dict, FrozenSet, List, Tuple
+from typing import Collection, Dict, FrozenSet, List, Mapping, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.site import Site
@@ -16,10 +17,10 @@ class Restrictions:
     """Answers by what the log says now."""
 
     def __init__(self, site: Site, keeper: Keeper, pauses: Pauses, areas: Areas,
-                 devices: Devices):
+                 devices: Devices, requests: Mapping[int, ReservationRequest]):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._pauses = site, keeper, pauses
-        self._areas, self._devices = areas, devices
+        self._areas, self._devices, self._requests = areas, devices, requests
         self._area_nodes: Dict[str, FrozenSet[int]] = {}  # of areas that are paused, or were
 
     def is_paused(self, number: int) -> bool:
@@ -52,10 +53,12 @@ class Restrictions:
         return self._site.barred_to(self._keeper.names[number])
 
     def closed_to(self, number: int) -> FrozenSet[Tuple[int, int]]:
-        """Return the lanes that a robot's type cannot drive."""
+        """Return the lanes that a robot's type cannot drive, as it is loaded."""
         if not self._site.driving:
             return frozenset()
-        return self._site.driving_of(self._keeper.names[number]).closed
+        request = self._requests.get(number)
+        return self._site.driving_of(self._keeper.names[number],
+                                     request is not None and request.report.carrying).closed
 
     def open_neighbours(self, node: int) -> List[int]:
         """

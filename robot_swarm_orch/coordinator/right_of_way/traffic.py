@@ -110,10 +110,10 @@ class Traffic:
         self._areas = Areas(site, keeper.owner)
         self._by_hand = ManualMode(site)
         self._devices = devices or Devices(site, 0, robot, coordinator, 0.0)
-        limits = self._limits = Restrictions(site, keeper, pauses or Pauses(), self._areas,
-                                             self._devices)
-        self._junction = self._units.junction
         self._wishes = {}
+        limits = self._limits = Restrictions(site, keeper, pauses or Pauses(), self._areas,
+                                             self._devices, self._wishes)
+        self._junction = self._units.junction
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self.waits = WaitGraph(self._wishes, self._claims, self._areas, self._survey)
         graph = MoveGraph(site, robot.speed_mps)

@@ -32,24 +32,29 @@ def why_unable(rules: DrivingRules, config: RobotConfig) -> str:
     if offsets - {0.0, pi}:
         return ('its type drives lanes sideways, but cmd_vel is sent for a differential drive: '
                 'give it a type without sideways_mps')
-    if pi in offsets and config.camera_required:
+    if (pi in offsets or rules.either_way) and config.camera_required:
         return ('it drives lanes backwards, but camera_required is set and the camera faces '
                 'forward: unset that, or give it a type with backwards_mps: 0')
     return ''
 
 
-def apply_rules(rules: DrivingRules, base: Base, track: Track) -> None:
+def apply_rules(rules: DrivingRules, base: Base, track: Track, is_back: bool = False) -> None:
     """End a base's straight section where the orientation changes, and set its final yaws."""
+    def facing_rad(edge: Edge) -> float:  # in a two-way aisle, if it goes on as it drives now
+        return (base.ahead or edge).yaw_rad + pi * is_back
+
+    def offset_rad(edge: Edge) -> float:
+        return rules.offset_rad(edge.a, edge.b, facing_rad(edge))
     way_m = 0.0
     for edge, after in zip(base.edges, base.edges[1:]):
         way_m += edge.length_m
         if after is base.turn_edge:
             break
-        if rules.offset_rad(edge.a, edge.b) != rules.offset_rad(after.a, after.b):
+        if offset_rad(edge) != offset_rad(after):
             base.turn_edge, base.straight_m = after, way_m
             break
-    if base.turn_edge is not None:
-        base.turn_yaw_rad = rules.yaw_rad(base.turn_edge.a, base.turn_edge.b)
+    if (turn := base.turn_edge) is not None:
+        base.turn_yaw_rad = rules.yaw_rad(turn.a, turn.b, facing_rad(turn))
     last = base.edges[-1].b if base.edges else base.node
     if base.next_edge is None and last == track.nodes[-1]:
         base.final_yaw_rad = _final_yaw_rad(rules, last)
@@ -87,30 +92,34 @@ class PrescribedDirection(DrivingDirection):
                     scan: Optional[Scan]) -> bool:
         """Return whether the robot has to stand: to change ends, or because it is misaligned."""
         edge, _ = edge_to_face(self._reckoner.after_delay(body), base)
+        front_rad = body.pose.yaw_rad + pi * self.is_back
         if edge is None:
-            fixed = self.rules.fixed_yaws.get(base.node)
-            self.is_misaligned = fixed is not None and angle_between(
-                body.pose.yaw_rad + pi * self.is_back, fixed) > _MISALIGNED_RAD
+            self.is_misaligned = min((angle_between(front_rad, yaw_rad) for yaw_rad
+                                      in self.rules.yaws_at(base.node)), default=0.0
+                                     ) > _MISALIGNED_RAD
             return self.is_misaligned
-        self._is_due = self._is_backwards(edge) != self.is_back
+        free = [node for node in (edge.a, edge.b) if self.rules.may_turn(node)]
+        turns_at = [node for node in free if len(free) == 2
+                    or track.roadmap.off_node_m(node, body.pose.x_m, body.pose.y_m) <= STRAY_M]
+        if self._keeps_yaw(edge, base, edge.a in turns_at):
+            self._is_due = (angle_between(front_rad, edge.yaw_rad) > 0.5 * pi) != self.is_back
+        else:
+            self._is_due = self._is_backwards(edge) != self.is_back
         self.is_misaligned = (
             not self._is_due and angle_between(edge.yaw_rad, body.pose.yaw_rad) > _MISALIGNED_RAD
-            and not self._may_turn(edge, body, track))
+            and not turns_at)
         return self._is_due or self.is_misaligned
+
+    def _keeps_yaw(self, edge: Edge, base: Base, may_turn_first: bool) -> bool:
+        """Return whether the end leads that points along an edge now, as in a two-way aisle."""
+        return not (may_turn_first or self.rules.either_way.isdisjoint((edge.a, edge.b)))
 
     def _is_backwards(self, edge: Edge) -> bool:
         """Return whether the back leads; also on a closed lane that the robot has rolled onto."""
         for node in (edge.a, edge.b):
-            if not self.rules.may_turn(node):
+            if not (self.rules.may_turn(node) or node in self.rules.either_way):
                 return angle_between(self.rules.fixed_yaws[node], edge.yaw_rad) > 0.5 * pi
         return self.rules.offset_rad(edge.a, edge.b) == pi
-
-    def _may_turn(self, edge: Edge, body: Odometry, track: Track) -> bool:
-        """Return whether the robot is at a node that allows it, or on a lane between two."""
-        free = [node for node in (edge.a, edge.b) if self.rules.may_turn(node)]
-        return len(free) == 2 or any(
-            track.roadmap.off_node_m(node, body.pose.x_m, body.pose.y_m) <= STRAY_M
-            for node in free)
 
 
 class PlaceHeading:

@@ -68,23 +68,31 @@ class _Room:
         return may_be(row, hours, self.config)
 
 
+def _key(zone):
+    return zone.spots, zone.speed_mps
+
+
 class Company:
     """The robots in all free zones of a site, as one process knows them."""
 
     def __init__(self, site, config: RobotConfig, avoidance: AvoidanceConfig = AvoidanceConfig()):
         """Know nobody; nobody drives in a zone before the first view."""
         self.index = 0       # of the newest view
-        self._site, self._hashes = site, {site.hash}
-        self._rooms = {zone.name: _Room(zone, config, avoidance) for zone in site.free_zones}
+        self._config, self._avoidance, self._hashes = config, avoidance, set()
+        self._rooms = {}     # `_key` of a zone, in any version of the site -> its room
         self._said = {}      # robot -> the newest index that it said
+        self.know(site)
 
     def know(self, site) -> None:
-        """Take views by another version of the site as well: zones are as they were."""
+        """Take views by another version of the site as well; a changed zone has new spots."""
         self._hashes.add(site.hash)
+        for zone in site.free_zones:
+            if _key(zone) not in self._rooms:
+                self._rooms[_key(zone)] = _Room(zone, self._config, self._avoidance)
 
     def neighbours(self, zone) -> Neighbours:
         """Return what is known of where the robots in a zone are."""
-        return self._rooms[zone.name].neighbours
+        return self._rooms[_key(zone)].neighbours
 
     def hear_view(self, view: FleetView, now_s: float) -> None:
         """Take in the leader's view, unless a newer one is known."""
@@ -92,13 +100,9 @@ class Company:
             return
         before, self.index = self.index, view.commit_index
         alive = {robot for robot, mode in zip(view.robots, view.modes) if mode != Mode.LOST}
-        members = {name: {} for name in self._rooms}
-        for robot, spot in view.in_zones:
-            zone = self._site.free_zone_at(spot)
-            if zone is not None:
-                members[zone.name][robot] = robot not in alive
-        for name, room in self._rooms.items():
-            room.take(members[name], self.index, before, now_s)
+        for room in self._rooms.values():
+            room.take({robot: robot not in alive for robot, spot in view.in_zones
+                       if spot in room.zone.spots}, self.index, before, now_s)
 
     def hear(self, peer: Peer) -> None:
         """Take in a robot's word about itself."""
@@ -114,7 +118,7 @@ class Company:
 
         The robot itself is among them while its own view is too old.
         """
-        room = self._rooms[zone.name]
+        room = self._rooms[_key(zone)]
         if self.index < since or room.members.get(robot, True):
             return [robot]
         return sorted(other for other, lost in room.members.items()

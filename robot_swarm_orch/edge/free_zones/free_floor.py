@@ -98,12 +98,18 @@ class FreeFloor:
                  avoidance: AvoidanceConfig = AvoidanceConfig()):
         """Be nowhere; `company` is that of the robot's process."""
         self.company = company
-        self._robot, self._site, self._config = robot, site, config
+        self._robot, self._avoidance = robot, avoidance
         self._arrive_m = max(config.arrive_m, _ARRIVE_SHARE * config.position_error_m)
-        self._gap_m = config.footprint_radius_m + avoidance.margin_m
         self._since = {}        # zone -> the index at which a spot of it was given
         self._had_lease = False
         self._at_home = False
+        self.adopt(site, config)
+
+    def adopt(self, site, config: RobotConfig) -> None:
+        """Drive in the zones of a version of the site; a stay in one that remains goes on."""
+        self._site, self._config, robot, avoidance = site, config, self._robot, self._avoidance
+        self._gap_m = config.footprint_radius_m + avoidance.margin_m
+        self._is_polygon = site.polygon_of(robot) is not None
         self._avoiders, self._doors = {}, {}
         for zone in site.free_zones:
             own = replace(config, speed_mps=min(config.speed_mps, zone.speed_mps))
@@ -152,7 +158,7 @@ class FreeFloor:
         if len(nodes) > 1 and nodes[1] in held:
             if nodes[1] in zone.spots:
                 track.nodes, self._at_home = nodes[1:], False
-            elif speed_mps < STILL_MPS and zone.from_m(nodes[1], x, y) <= self._arrive_m:
+            elif speed_mps < STILL_MPS and self._is_at_door(zone.from_m(nodes[1], x, y), seen):
                 track.nodes = nodes[1:]
                 return False, True, 0
         home = track.nodes[0]
@@ -160,6 +166,12 @@ class FreeFloor:
         self._at_home = off_m <= self._arrive_m * (1.4 if self._at_home else 1.0)
         depth_m = zone.depth_m(x, y, held, self._config.position_error_m - seen.pose_error_m)
         return True, depth_m >= 0.0, int(self._is_leaving(track, held, x, y, speed_mps))
+
+    def _is_at_door(self, off_m: float, seen: Odometry) -> bool:
+        """Return whether the robot has left a zone; a polygon must be where it may turn."""
+        config = self._config
+        return off_m <= self._arrive_m and (not self._is_polygon or off_m <= max(
+            config.arrive_m, config.position_error_m - 2.0 * seen.pose_error_m))
 
     def stands_at(self, track, speed_mps: float) -> int:
         """Return the node that the robot stands at, -1 if none."""

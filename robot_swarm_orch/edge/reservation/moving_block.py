@@ -58,6 +58,10 @@ class MovingBlock:
         self._vowed: List[int] = []  # the nodes of which it has just vowed
         book.is_willing = is_able
 
+    def disable(self) -> None:
+        """Follow no robot closely from now on."""
+        self._is_able = self._book.is_willing = False
+
     def is_inside(self, track: Track, held: FrozenSet[int], seen: Odometry) -> bool:
         """Return whether the body is between a node that is held and one whose heir it is."""
         ends = self._ends(track)

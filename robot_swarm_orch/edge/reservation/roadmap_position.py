@@ -151,8 +151,10 @@ class RoadmapPosition:
 
     def is_also_on(self, site: Site, seen: Odometry) -> bool:
         """Return whether body and way are on what another version has, with all held there."""
-        if self.track is None or not self.is_inside or self.zone() is not None:
+        if self.track is None or not self.is_inside:
             return False
+        if self.zone() is not None:  # a zone survives a change as a whole, or not at all
+            return site.free_zone_at(self.track.nodes[0]) is not None
         nodes, held = self.track.nodes[:self.committed + 1], frozenset(self._book.held)
         if not (all(map(site.is_point, nodes)) and all(map(site.joins, nodes, nodes[1:]))):
             return False

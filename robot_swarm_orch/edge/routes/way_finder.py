@@ -7,7 +7,7 @@ It changes what the robot wants, never what it may do. Routes come from `navigat
 leader's word to make way from `advice.py`.
 """
 
-from math import inf
+from math import inf, pi
 from random import Random
 from typing import Container, Optional
 
@@ -47,6 +47,8 @@ class WayFinder:
         self.obstacles = Obstacles(robot, config, peers, notes
                                    or OwnObstacles(robot, ObstacleBoard()))
         self.no_way = False
+        self.closed = frozenset()  # lanes that it cannot drive as it is loaded
+        self.is_back = False       # whether its back leads
         self._robot, self._config = robot, config
         self._navigator, self._peers, self._rng = Navigator(robot, planner), peers, rng
         self._blocked = self._blocked_edges = self._obstructed = frozenset()
@@ -75,6 +77,7 @@ class WayFinder:
     def change_planner(self, planner: Planner) -> None:
         """Plan on another version of the site."""
         self._navigator = Navigator(self._robot, planner)
+        self.closed = frozenset(lane for lane in self.closed if planner.site.is_edge(*lane))
         self._note_edges()
 
     def _note_edges(self) -> None:
@@ -118,6 +121,8 @@ class WayFinder:
             for other, cost_s in self._held_by_others(now_s, body, track, held, safety).items():
                 costs[other] = max(cost_s, costs.get(other, 0.0))
         node, yaw_rad = self.set_out(body, track, committed)
+        if self.is_back and node in track.roadmap.site.driving_of(self._robot).either_way:
+            yaw_rad += pi  # what it costs to drive on depends on where the front points
         route = self._navigator.route(now_s, body, track, committed, yaw_rad, goal, costs,
                                       self._barred())
         self.no_way, self._is_outdated = not route, False
@@ -181,11 +186,12 @@ class WayFinder:
 
     def _in_the_way(self):
         """Return all that a way goes round."""
-        return self._blocked, self._blocked_edges, self.obstacles.edges, self.obstacles.people
+        return (self._blocked, self._blocked_edges, self.obstacles.edges, self.obstacles.people,
+                self.closed)
 
     def _barred(self):
         """Return the edges that no way leads over."""
-        return self._blocked_edges | self.obstacles.edges
+        return self._blocked_edges | self.obstacles.edges | self.closed
 
     def _blocked_costs(self, goal):
         """Return the cost of driving into blocked nodes [s]; the goal may be one."""

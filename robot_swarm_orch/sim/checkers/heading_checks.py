@@ -36,7 +36,7 @@ class HeadingChecker(Checker):
                     self._report(now_s, one.robot, f'works at {one.place} outside its heading',
                                  yaw)
         for index, robot in enumerate(world.robots):
-            if site.driving_of(robot).restricts_motion:
+            if site.driving_of(robot, loaded=True).restricts_motion:
                 self._check_motion(now_s, site, world, index)
 
     def _check_motion(self, now_s: float, site: Site, world: World, index: int) -> None:
@@ -58,9 +58,14 @@ class HeadingChecker(Checker):
             if dx * ex + dy * ey > 0.0 and abs(dx * ey - dy * ex) < _AT_NODE_M * hypot(ex, ey):
                 leaves = speed * (cos(yaw) * ex + sin(yaw) * ey) > 0.0
                 lane = (node, other) if leaves else (other, node)
-                if lane in rules.offsets and _off_rad(yaw, rules.yaw_rad(*lane)) > _STEERING_RAD:
-                    names = ' -> '.join(site.node_names[end] for end in lane)
+                names = ' -> '.join(site.node_names[end] for end in lane)
+                flips = (0.0, pi) if rules.either_way.intersection(lane) else (0.0,)
+                if lane in rules.offsets and all(
+                        _off_rad(yaw + flip, rules.yaw_rad(*lane)) > _STEERING_RAD
+                        for flip in flips):
                     self._report(now_s, robot, f'drives {names} in the wrong orientation', yaw)
+                if lane in rules.empty_only and world.load(index).carrying:
+                    self._report(now_s, robot, f'carries a load along {names}', yaw)
 
     def _report(self, now_s: float, robot: str, what: str, yaw: float) -> None:
         self.report(now_s, f'{robot} {what}, facing {degrees(yaw):.0f} degrees', (robot, what))

@@ -11,6 +11,8 @@ the no-turn nodes next to it:
 3.  One-way lanes, driven forwards.
 4.  The lanes that lead in, driven forwards: robots back out of a dead end.
 
+Where 3 or 4 give opposite yaws, as in an aisle that is open at both ends, both are allowed.
+
 A lane that the type cannot drive with that yaw is closed to it. What remains must connect all
 nodes where the type may be, so that no route, push or plan can strand a robot.
 """
@@ -39,7 +41,7 @@ def driving_of(drawing: Mapping[str, Json], layout: Layout, xy: np.ndarray,
     rides: the ways by lift. only: the types that may be at a node, where not all may.
     """
     declared = declared_in(drawing, layout._replace(lanes=frozenset(layout.lanes)))
-    if not any(one.headings or one.offsets or one.no_turn
+    if not any(one.headings or one.offsets or one.no_turn or one.empty_only
                or (one.backwards_mps, one.sideways_mps) != (Declared.backwards_mps, 0.0)
                for one in declared.values()):
         return {}
@@ -77,6 +79,8 @@ class _Derivation:
         self._offsets: Dict[Lane, float] = {}
         self._closed: Dict[Lane, str] = {}  # with the cause
         self._yaws: Dict[int, float] = {}
+        self._either_way: Set[int] = set()
+        self._empty_only = frozenset(declared.empty_only & self._lanes)
         self._open_at: Dict[int, List[Lane]] = {node: [] for node in self._no_turn}
 
     def rules(self) -> DrivingRules:
@@ -97,12 +101,16 @@ class _Derivation:
                 self._derive(lane)
         self._check_lifts()
         self._check_connected()
+        for lane in self._offsets:
+            if self._either_way.intersection(lane):
+                self._offsets[lane] = 0.0  # derived for one of the two yaws
         # The other direction of a lane with a rule is driven forwards, if it has none itself.
         plain = {(b, a): 0.0 for a, b in self._offsets
                  if (b, a) in self._lanes and (b, a) not in self._closed}
         return DrivingRules(self._xy, {**plain, **self._offsets}, frozenset(self._closed),
                             self._yaws, self._headings, self._speeds.backwards_mps,
-                            self._speeds.sideways_mps)
+                            self._speeds.sideways_mps, frozenset(self._either_way),
+                            self._empty_only)
 
     def _yaw(self, lane: Lane, offset: float) -> float:
         dx, dy = self._xy[lane[1]] - self._xy[lane[0]]
@@ -197,24 +205,30 @@ class _Derivation:
             return  # no lane is left, which the check of connections reports
         for lane in forwards:
             yaw, ends = self._yaw(lane, 0.0), sorted(seen.intersection(lane))
-            if any(angle_between(self._yaws.setdefault(end, yaw), yaw) > STEERED_RAD
-                   for end in ends):
-                raise self._undetermined(group)
+            for end in ends:
+                off = angle_between(self._yaws.setdefault(end, yaw), yaw)
+                if off > STEERED_RAD:
+                    if off < pi - STEERED_RAD or not self._speeds.backwards_mps:
+                        raise self._undetermined(group, off >= pi - STEERED_RAD)
+                    self._either_way.update(group)
             self._spread(ends)
 
-    def _undetermined(self, group: List[int]) -> SiteError:
+    def _undetermined(self, group: List[int], is_two_way: bool = False) -> SiteError:
         return SiteError(
-            f'{self._who} may not turn at {some(map(self._label, group))}, and the lanes do not '
-            'determine which way they face there: make the aisle a straight one-way lane, list it '
-            'in `orientations` with `drive: forwards, back: backwards`, or allow turning',
-            [self._names[node] for node in group])
+            f'{self._who} may not turn at {some(map(self._label, group))}, and ' + (
+                'cannot reverse when two of them meet there: set backwards_mps above 0, make the '
+                'aisle one-way' if is_two_way else
+                'the lanes do not determine which way they face there: make the aisle straight, '
+                'list it in `orientations` with `drive: forwards, back: backwards`')
+            + ', or allow turning', [self._names[node] for node in group])
 
     def _derive(self, lane: Lane) -> None:
         """Open a lane without an orientation in the yaw of its no-turn ends, or close it."""
         ends = [node for node in lane if node in self._yaws]
         offsets = {self._offset_for(lane, self._yaws[node]) for node in ends}
         offset = offsets.pop() if len(offsets) == 1 else None
-        if offset is None or any(self._conflict(node, lane, offset) for node in ends):
+        if (offset is None or any(self._conflict(node, lane, offset) for node in ends)
+                or offset not in (0.0, pi) and self._either_way.intersection(lane)):
             self._closed[lane] = 'needs a turn at ' + ' or '.join(
                 self._names[node] for node in lane if node in self._no_turn)
         elif self._can_drive(lane, offset):

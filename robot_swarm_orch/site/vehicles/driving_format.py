@@ -15,15 +15,18 @@ from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 DRIVING_FORM = {'headings': [{'places': str, 'only': str}],
                 'orientations': [{'along': str, 'drive': str, 'back': str, 'only': str}],
-                'no_turn': [{'nodes': str, 'areas': str, 'only': str}]}
+                'no_turn': [{'nodes': str, 'areas': str, 'only': str}],
+                'empty_only': [{'along': str, 'only': str}]}
 """The keys, and where names stand in them; see util/yaml_files.py."""
 
 _EXAMPLES = {'headings': '{places: [S1, S2], yaw_deg: 90, tolerance_deg: 5}',
              'orientations': '{along: [a, b], drive: forwards, back: backwards}',
-             'no_turn': '{nodes: [a, b]} or {areas: [aisle]}'}
+             'no_turn': '{nodes: [a, b]} or {areas: [aisle]}',
+             'empty_only': '{along: [a, b]}'}
 _KEYS = {'headings': ('places', 'yaw_deg', 'tolerance_deg', 'only'),
          'orientations': ('along', 'drive', 'back', 'only'),
-         'no_turn': ('nodes', 'areas', 'only')}
+         'no_turn': ('nodes', 'areas', 'only'),
+         'empty_only': ('along', 'only')}
 _TOLERANCE_DEG = 5.0
 _CLOSED = 'closed'
 _SLOWEST_MPS = 0.05
@@ -48,6 +51,7 @@ class Declared:
     headings: Dict[int, Heading] = field(default_factory=dict)
     offsets: Dict[Lane, Optional[float]] = field(default_factory=dict)
     no_turn: Set[int] = field(default_factory=set)
+    empty_only: Set[Lane] = field(default_factory=set)
 
 
 class _Entry:
@@ -116,6 +120,9 @@ def declared_in(drawing: Mapping[str, Json], layout: Layout) -> Dict[str, Declar
                     everybody[kind].headings.update(_headings(entry, layout))
                 elif key == 'orientations':
                     everybody[kind].offsets.update(_offsets(entry, layout, number))
+                elif key == 'empty_only':
+                    lanes = list(_lanes(entry, _chain(entry, layout, number), layout, number))
+                    everybody[kind].empty_only.update(lanes, (lane[::-1] for lane in lanes))
                 else:
                     everybody[kind].no_turn.update(_no_turn(entry, layout, number))
     return everybody
@@ -142,12 +149,17 @@ def _headings(entry: _Entry, layout: Layout) -> Dict[int, Heading]:
             for name in entry.names('places', layout.places, 'places outside free zones', layout)}
 
 
+def _chain(entry: _Entry, layout: Layout, number: Mapping[str, int]) -> List[str]:
+    chain = entry.names('along', number, 'nodes', layout)
+    if len(chain) < 2:
+        raise entry.error('`along` needs at least two nodes, in the order in which robots drive')
+    return chain
+
+
 def _offsets(entry: _Entry, layout: Layout,
              number: Mapping[str, int]) -> Dict[Lane, Optional[float]]:
     entry.require('drive', 'back')
-    chain = entry.names('along', number, 'nodes', layout)
-    if len(chain) < 2:
-        raise entry.error('`along` needs at least two nodes, in the order in which `drive` goes')
+    chain = _chain(entry, layout, number)
     result: Dict[Lane, Optional[float]] = {}
     for key, names in (('drive', chain), ('back', chain[::-1])):
         if entry.item.get(key) is not None:

@@ -23,6 +23,8 @@ from robot_swarm_orch.site.vehicles.driving_rules import (
     angle_between, DrivingRules, rules_for, STEERED_RAD)
 
 Lane = Tuple[int, int]
+Spot = Tuple[int, ...]
+"""A node (n,), or a lane (a, b) with a < b."""
 Outline = FrozenSet[Tuple[float, float, float, float]]
 """Arcs about the center of rotation: radius [m], middle and half width [rad], margin [m]."""
 
@@ -47,15 +49,15 @@ class SweptBodies:
         self._xy, self._error_m = xy, sizes[1]
         self.yaws = {kind.name: _yaws(arcs, rules_for(driving, kind.name, xy))
                      for kind in kinds if kind.footprint is not None}
-        everyone = (*kinds, RobotKind('', (), sizes[0]))
+        self._kinds = {kind.name: kind for kind in (*kinds, RobotKind('', (), sizes[0]))}
         self._by_kind = [
-            {kind.name: self._outline(kind, place) for kind in everyone
+            {kind.name: self._outline(kind, place) for kind in self._kinds.values()
              if all(node not in only or kind.name in only[node] for node in place)}
             for place in self._places]
         self._bodies = [self._body(place, frozenset().union(*outlines.values()))
                         for place, outlines in zip(self._places, self._by_kind)]
 
-    def _outline(self, kind: RobotKind, place: Tuple[int, ...]) -> Outline:
+    def _outline(self, kind: RobotKind, place: Tuple[int, ...], loaded: bool = True) -> Outline:
         footprint = kind.footprint
         if footprint is None:
             return frozenset([(kind.footprint_radius_m, 0.0, pi, self._error_m)])
@@ -63,7 +65,7 @@ class SweptBodies:
         return frozenset(
             (hypot(x, y), atan2(y, x) + yaw, pi if yaws is None else footprint.yaw_error_rad,
              self._error_m)
-            for x, y in footprint.empty + footprint.loaded
+            for x, y in (footprint.empty + footprint.loaded if loaded else footprint.empty)
             for yaw in ((0.0,) if yaws is None else yaws))
 
     def _body(self, place: Tuple[int, ...], outline: Outline) -> '_Body':
@@ -81,26 +83,39 @@ class SweptBodies:
         return np.asarray([_clear_from_m(ray, self._bodies[one], self._bodies[two])
                            for ray, one, two in zip(rays, places, others)], dtype=float)
 
-    def check_racks(self, names: Sequence[str], racks: np.ndarray) -> None:
-        """Raise SiteError if a robot could touch a rack on a lane or by turning at a node."""
+    def check_racks(self, names: Sequence[str], racks: np.ndarray) -> Dict[str, List[Spot]]:
+        """
+        Return for each type the nodes and lanes where only its load would touch a rack.
+
+        Raises SiteError if an empty robot could touch one, on a lane or by turning at a node.
+        """
         boxes = [_Body(np.asarray([(x0, y0), (x1, y0), (x1, y1), (x0, y1)]),
                        frozenset([(0.0, 0.0, pi, 0.0)]), 0.0) for x0, y0, x1, y1 in racks]
+
+        def touches(place: Spot, outline: Outline) -> bool:
+            body = self._body(place, outline)
+            reach_m = max((arc[0] for arc in outline), default=0.0) + self._error_m
+            near = ((body.points.max(axis=0) + reach_m > racks[:, :2])
+                    & (body.points.min(axis=0) - reach_m < racks[:, 2:])).all(axis=1)
+            return bool(outline) and any(_overlap_m(body, boxes[rack]) > _RACK_ROUNDING_M
+                                         for rack in np.flatnonzero(near))
         found = []
+        narrow: Dict[str, List[Spot]] = {}
         for place, outlines in zip(self._places, self._by_kind):
             for kind, outline in outlines.items():
-                body = self._body(place, outline)
-                reach_m = max((arc[0] for arc in outline), default=0.0) + self._error_m
-                near = ((body.points.max(axis=0) + reach_m > racks[:, :2])
-                        & (body.points.min(axis=0) - reach_m < racks[:, 2:])).all(axis=1)
-                if outline and any(_overlap_m(body, boxes[rack]) > _RACK_ROUNDING_M
-                                   for rack in np.flatnonzero(near)):
+                if not touches(place, outline):
+                    continue
+                if touches(place, self._outline(self._kinds[kind], place, loaded=False)):
                     found.append((place, kind or 'robots without a type'))
+                else:
+                    narrow.setdefault(kind, []).append(place)
         if found:
             raise SiteError(
                 'the swept footprint, with position and yaw error, touches a rack at: '
                 + some(f'{" - ".join(names[n] for n in place)} ({kind})' for place, kind in found)
                 + ': move the lane or node, forbid turning there, or correct the rack',
                 {names[node] for place, _ in found for node in place})
+        return narrow
 
 
 @dataclass(frozen=True, eq=False)
@@ -114,8 +129,9 @@ class _Body:
 
 def _yaws(arcs: Sequence[Lane], rules: DrivingRules) -> Dict[Tuple[int, ...], Tuple[float, ...]]:
     """Return a type's body yaws on lanes and at no-turn nodes."""
-    driven = [(arc, rules.yaw_rad(*arc)) for arc in arcs if rules.is_open(*arc)]
-    at_node: Dict[int, List[float]] = {node: [yaw] for node, yaw in rules.fixed_yaws.items()}
+    driven = [(arc, rules.yaw_rad(*arc, facing)) for arc in arcs if rules.is_open(*arc)
+              for facing in rules.yaws_at(arc[0]) or (None,)]
+    at_node = {node: list(rules.yaws_at(node)) for node in rules.fixed_yaws}
     for arc, yaw in driven:
         for node in arc:
             at_node.setdefault(node, []).append(yaw)

@@ -1,0 +1,83 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Decides which nodes and lanes of a site survive a live change.
+
+A node survives if it stays where it is, and every robot may go on standing there as it did. Any
+other node is replaced: it is removed, so that robots leave it, and added again under a new id.
+That one rule covers moved nodes, docks, free zones, no-turn nodes and access by robot type.
+"""
+
+from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Set, Tuple
+
+import numpy as np
+from robot_swarm_orch.site.free_zones import FreeZone
+from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.site.vehicles.driving_rules import angle_between, DrivingRules
+
+BodyYaws = Mapping[str, Mapping[Tuple[int, ...], Tuple[float, ...]]]
+"""See `Site.body_yaws`."""
+
+_UM = 1e6  # micrometers in a meter
+_SAME_RAD = 1e-4
+
+
+def kept_nodes(old: Site, new: Site, robots: Iterable[str] = ()) -> Dict[int, int]:
+    """Return {node of the new site: the same node of the old one}, for those that survive."""
+    at = dict(zip(_positions(old), old.points))
+    kept = {node: at[point] for node, point in zip(new.points, _positions(new)) if point in at}
+    if old.docks or new.docks or old.free_zones or new.free_zones:
+        kept = {node: was for node, was in kept.items() if _space(old, was) == _space(new, node)}
+    for before, after in _type_pairs(old, new, robots):
+        barred, will_be_barred = old.barred_by_kind[before], new.barred_by_kind[after]
+        rules, new_rules = old.driving_of_kind(before), new.driving_of_kind(after)
+        unfit, will_be_unfit = _unfit_for_loads(old, rules), _unfit_for_loads(new, new_rules)
+        kept = {node: was for node, was in kept.items() if was in barred or (
+            node not in will_be_barred and (was in unfit or node not in will_be_unfit)
+            and (new_rules.may_turn(node) or not rules.may_turn(was)
+                 and _are_among(rules.yaws_at(was), new_rules.yaws_at(node))))}
+    for zone in new.free_zones:  # survives only as a whole
+        if not kept.keys() >= zone.points.keys():
+            kept = {node: was for node, was in kept.items() if node not in zone.spots}
+    return kept
+
+
+def keeps_yaws(old: BodyYaws, new: BodyYaws, lane: Tuple[int, int]) -> bool:
+    """Return whether each polygon type may go on having its body yaws on a lane (a, b), a < b."""
+    return all(_are_among(old[kind].get(lane, ()), new[kind].get(lane, ()))
+               for kind in old.keys() & new.keys())
+
+
+def _are_among(yaws: Sequence[float], allowed: Sequence[float]) -> bool:
+    return all(any(angle_between(yaw, one) < _SAME_RAD for one in allowed) for yaw in yaws)
+
+
+def _positions(site: Site) -> List[Tuple[int, int]]:
+    return [(x, y) for x, y in np.round(site.xy[:site.real_count] * _UM).astype(np.int64).tolist()]
+
+
+def _space(site: Site, node: int) -> object:
+    """Return the dock or free zone in which a robot may be while it reserves only a node."""
+    zone, place = site.free_zone_at(node), site.place_at(node)
+    dock = site.docks.get(place.name) if place else None
+    return _geometry(zone) if zone else dock and (dock.place, dock.way_m, dock.margin_m, dock.only)
+
+
+def _geometry(zone: FreeZone) -> object:
+    return (zone.name, zone.polygon, zone.speed_mps, zone.clearance_m,
+            sorted(zone.points.values()))
+
+
+def _type_pairs(old: Site, new: Site, robots: Iterable[str]) -> Set[Tuple[str, str]]:
+    """Return the types that a robot may have before and after the change; '' for none."""
+    def type_of(site: Site, robot: str) -> str:
+        kind = site.kind_of_robot(robot)
+        return kind.name if kind else ''
+    return {(name, name) for name in old.barred_by_kind.keys() & new.barred_by_kind.keys()}.union(
+        (type_of(old, robot), type_of(new, robot)) for robot in robots)
+
+
+def _unfit_for_loads(site: Site, rules: DrivingRules) -> FrozenSet[int]:
+    """Return the nodes that a robot with a load cannot leave."""
+    return frozenset(a for a, _ in rules.empty_only
+                     if not any(rules.loaded.is_open(a, b) for b in site.successors[a]))
