@@ -107,6 +107,12 @@ def test_the_remaining_packages_are_added_once_and_nothing_is_rebuilt(set_up):
     assert set_up('setup') == set_up('demo') == []
 
 
+def test_an_emergency_stop_does_not_wait_for_another_commands_set_up(swarm, set_up):
+    set_up('demo')
+    with swarm.locked(swarm.wheels_workplace()[0].folder):
+        assert set_up('estop') == []
+
+
 def test_changed_pins_make_a_new_environment(set_up, checkout):
     """No set counts as installed after that."""
     first = list(set_up('setup'))
