@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm token` makes keys and tokens that a gateway takes, and says what is wrong."""
 
+import errno
 import subprocess
 import sys
 import time
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.gateway.middleware import keys
 from robot_swarm_orch.gateway.middleware.keys import load_keys
 from robot_swarm_orch.gateway.middleware.tokens import BadToken, Verifier
 
@@ -61,6 +63,21 @@ def test_a_mistake_is_named_and_changes_nothing(folder, capsys, arguments, words
     before = {path: path.read_bytes() for path in folder.iterdir()}
     assert main(['token', *arguments]) == 2
     assert words in capsys.readouterr().err
+    assert {path: path.read_bytes() for path in folder.iterdir()} == before
+
+
+@pytest.mark.parametrize('full_at', ('k2.private.json', 'gateway_keys.json'))
+def test_a_full_disk_leaves_the_keys_as_they_were(folder, monkeypatch, full_at):
+    main(['token', 'key', 'k1'])
+    before = {path: path.read_bytes() for path in folder.iterdir()}
+    write = keys.write_whole
+
+    def write_until_full(path, *more):
+        if path.name == full_at:
+            raise OSError(errno.ENOSPC, 'No space left on device', str(path))
+        write(path, *more)
+    monkeypatch.setattr(keys, 'write_whole', write_until_full)
+    assert main(['token', 'key', 'k2']) != 0
     assert {path: path.read_bytes() for path in folder.iterdir()} == before
 
 

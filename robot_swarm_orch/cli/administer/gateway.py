@@ -100,8 +100,12 @@ def _make_key(options) -> int:
     private = Path(options.dir) / f'{options.kid}.private.json'
     check(not private.exists(), f'{private} already exists: choose another KID or remove the file')
     key = make_key(options.kid, options.alg)
-    add_to_set(Path(options.keys), key)
     write_private(private, key)
+    try:
+        add_to_set(Path(options.keys), key)
+    except BaseException:
+        private.unlink()
+        raise
     print(f'{private}: private key for `swarm token issue`; anyone who can read it can issue '
           f"tokens\n{options.keys}: key set for the gateway's keys_file")
     return 0
