@@ -11,6 +11,7 @@ That one rule covers moved nodes, docks, free zones, no-turn nodes and access by
 from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Set, Tuple
 
 import numpy as np
+from numpy.typing import ArrayLike
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.driving_rules import angle_between, DrivingRules
@@ -42,6 +43,12 @@ def kept_nodes(old: Site, new: Site, robots: Iterable[str] = ()) -> Dict[int, in
     return kept
 
 
+def is_beyond_earlier_releases(old: Site, new: Site) -> bool:
+    """Return whether robots of earlier releases would go on with outdated docks or shapes."""
+    return (old.has_polygons or new.has_polygons or old.docks != new.docks
+            or list(map(_geometry, old.free_zones)) != list(map(_geometry, new.free_zones)))
+
+
 def keeps_yaws(old: BodyYaws, new: BodyYaws, lane: Tuple[int, int]) -> bool:
     """Return whether each polygon type may go on having its body yaws on a lane (a, b), a < b."""
     return all(_are_among(old[kind].get(lane, ()), new[kind].get(lane, ()))
@@ -52,8 +59,12 @@ def _are_among(yaws: Sequence[float], allowed: Sequence[float]) -> bool:
     return all(any(angle_between(yaw, one) < _SAME_RAD for one in allowed) for yaw in yaws)
 
 
+def _rounded(points: ArrayLike) -> List[Tuple[int, int]]:
+    return [(x, y) for x, y in np.round(np.multiply(points, _UM)).astype(np.int64).tolist()]
+
+
 def _positions(site: Site) -> List[Tuple[int, int]]:
-    return [(x, y) for x, y in np.round(site.xy[:site.real_count] * _UM).astype(np.int64).tolist()]
+    return _rounded(site.xy[:site.real_count])
 
 
 def _space(site: Site, node: int) -> object:
@@ -64,8 +75,8 @@ def _space(site: Site, node: int) -> object:
 
 
 def _geometry(zone: FreeZone) -> object:
-    return (zone.name, zone.polygon, zone.speed_mps, zone.clearance_m,
-            sorted(zone.points.values()))
+    return (zone.name, _rounded(zone.polygon), zone.speed_mps, zone.clearance_m,
+            sorted(_rounded(list(zone.points.values()))))
 
 
 def _type_pairs(old: Site, new: Site, robots: Iterable[str]) -> Set[Tuple[str, str]]:

@@ -29,7 +29,7 @@ import numpy as np
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.model import Place, Site
-from robot_swarm_orch.site.renewal import kept_nodes, keeps_yaws
+from robot_swarm_orch.site.renewal import is_beyond_earlier_releases, keeps_yaws, kept_nodes
 from robot_swarm_orch.site.streets import segments_of, topology_of
 from robot_swarm_orch.util.codec import register
 
@@ -298,7 +298,10 @@ class _Merged:
 
     def _hash(self) -> int:
         """Return 63 bits over all that authorities rest on, the same for every shape."""
-        return bits_of(tuple((one.plain.hash, one.ids) for one in (self._old, self._new)))
+        content = tuple((one.plain.hash, one.ids) for one in (self._old, self._new))
+        # A robot that cannot follow the change gets another hash, and so no movement authority.
+        return bits_of((content,) if is_beyond_earlier_releases(self._old.plain, self._new.plain)
+                       else content)
 
 
 def _body_yaws(drawn: _Numbered) -> Dict[str, Dict[Tuple[int, ...], Tuple[float, ...]]]:

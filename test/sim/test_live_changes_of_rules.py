@@ -10,7 +10,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.changes import changes_between, in_words
-from robot_swarm_orch.site.loading import packed
+from robot_swarm_orch.site.loading import bits_of, packed
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.site.versions import first_drawing, next_drawing, site_of, Ways
 
@@ -93,6 +93,19 @@ def test_every_shape_reserves_at_least_what_each_drawing_asks_for(after):
                     assert set(drawn.lock_set(a, b)) <= set(site.lock_set(a, b))
                     assert all(site.release_m(a, b)[node] >= way_m
                                for node, way_m in drawn.release_m(a, b).items())
+
+
+@pytest.mark.parametrize('before, after, is_known', (
+    ({}, {'places': {**PLACES, 'U': ['storage', 'd']}}, True), (DOCK, DOCK, True),
+    (with_zone(), with_zone(), True), ({}, DOCK, False), (with_zone(), with_zone(3.0), False),
+    ({}, WIDER, False)))
+def test_a_robot_of_an_earlier_release_takes_only_changes_that_it_can_follow(
+        before, after, is_known):
+    old, new = (load_site({**RING, 'robots': {}, **one}) for one in (before, after))
+    now = first_drawing(old)
+    coming = next_drawing(now, new.source)
+    its_hash = bits_of(((old.hash, tuple(range(old.node_count))), (new.hash, coming.nodes)))
+    assert (site_of(coming, now).hash == its_hash) == is_known
 
 
 def run_through(before, after, robots, first, then):
