@@ -174,8 +174,7 @@ class Cluster:
 
     def _mind(self, name, index, config, journal):
         """Return a robot's agent, and the hardware that it moves."""
-        company = (Company(self.site, self.config_of(name), self.options.avoidance)
-                   if self.site.free_zones else None)
+        company = Company(self.site, self.config_of(name), self.options.avoidance)
         return RobotAgent(name, self.site, config, self._rng.getrandbits(62) | 1,
                           journal, self.planner_of(name), self.peers, company=company,
                           avoidance=self.options.avoidance), Wired(self.world, index)
@@ -549,7 +548,7 @@ class Cluster:
         """Read, decide and publish as an edge node does; yield wherever it could be suspended."""
         program, came = robot.program, self._sense(robot, ranges)
         for word in robot.hear():
-            robot.agent.floor.company.hear(replace(word, heard_s=robot.clock.at(self.now_s)))
+            robot.agent.company.hear(replace(word, heard_s=robot.clock.at(self.now_s)))
         if robot.site is not None:
             robot.agent.charts, robot.site = self.atlas.charts_of(robot.site), None
         words, robot.asked, robot.has_told = robot.take(), None, False
