@@ -8,6 +8,7 @@ vehicle says something once a second rather than twenty times, so a robot ticks 
 for it, or when its next report is due.
 """
 
+from functools import lru_cache
 import time
 from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
@@ -15,8 +16,9 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
-from robot_swarm_orch.nodes.robot.robot_host import RobotHost
+from robot_swarm_orch.nodes.robot.robot_host import RobotHost, TimedPlanner
 from robot_swarm_orch.nodes.vda5050.hosted_vehicle import HostedVehicle
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import config_of
@@ -29,6 +31,8 @@ if TYPE_CHECKING:
 
 # How often to look whether something came: a grant becomes an order update within this [s].
 LOOK_S = 0.025
+_MODELS = 8  # planners that are kept, one for each site version and set of factsheet limits
+_TABLES = 8  # route tables that such a planner keeps for each vehicle
 
 
 class Vda5050Node(RobotHost[HostedVehicle]):
@@ -46,6 +50,8 @@ class Vda5050Node(RobotHost[HostedVehicle]):
         self._robots = tuple(self._entries)
         self._check_size()
         self._broker: Optional['MqttClient'] = None
+        self._limited_planner = lru_cache(_MODELS)(lambda site, config: TimedPlanner(
+            Planner(site, config, _TABLES * len(self._robots)), self.metrics.histogram('route_s')))
 
     @property
     def _period_s(self) -> float:
@@ -72,7 +78,8 @@ class Vda5050Node(RobotHost[HostedVehicle]):
         """Return one robot with its agent."""
         entry = self._entries[robot]
         config = config_of(self._config, entry.options)
-        vehicle = Vehicle(robot, entry.address, self.site, config, entry.options)
+        vehicle = Vehicle(robot, entry.address, self.site, config, entry.options,
+                          self._limited_planner)
         return HostedVehicle(
             self._agent(robot, vehicle, config), vehicle, self.open_node('_edge', f'/{robot}'),
             self.endpoints, self.wire, self.metrics, self._fleet, self, self._send)

@@ -10,22 +10,29 @@ delays messages. A mind that dies leaves the vehicle driving, as in a hall.
 
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta, timezone
+from functools import lru_cache
+from math import pi, sqrt
 from typing import Any, Dict, Iterable, Optional, Sequence, Tuple
 
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.confirmations import TRIGGER
+from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.hardware.obstacles import seen_from
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.vehicle_docking import VehicleDocking
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry
 from robot_swarm_orch.vda5050.device_ids import master_id
 from robot_swarm_orch.vda5050.dialects import Address, VERSIONS
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
+from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 from robot_swarm_orch.vda5050.virtual import Faults, VirtualVehicle
@@ -33,6 +40,7 @@ from robot_swarm_orch.vda5050.virtual import Faults, VirtualVehicle
 _START = datetime(2026, 1, 1, tzinfo=timezone.utc)
 # The broker gives a vehicle up that was silent for so long [s].
 _KEEP_ALIVE_S = 3.0
+_MOVED_M = 1.0  # a body that gets further in one tick was moved by a person
 
 
 class Forks:
@@ -66,14 +74,53 @@ class ThirdParty:
     index: int
     address: Address
     robot: VirtualVehicle
+    maps: VehicleMaps
     orders: Dict[str, str] = field(default_factory=dict)
     kept: Dict[str, MqttMessage] = field(default_factory=dict)  # what the broker retains, by topic
     heard_s: float = 0.0      # when the broker heard it last
     is_lost: bool = False     # the broker has said so
+    at: Optional[complex] = None  # its true position in the last tick [m]
+    carried: complex = 0j     # how far lifts have taken it since it was last localized [m]
 
     def set_faults(self, faults: Faults) -> None:
         """Let the vehicle do wrong this from now on, and nothing else."""
         self.robot.faults = replace(faults)
+
+    def localize(self, world: World) -> Odometry:
+        """
+        Return where the vehicle believes it is, on its own map.
+
+        It notices a lift ride only when it is given its new position. A person who sets it down
+        elsewhere switches it on there.
+        """
+        robot, body = self.robot, world.odometry(self.index)
+        before, self.at = self.at, complex(body.pose.x_m, body.pose.y_m)
+        if before is None or abs(self.at - before) > _MOVED_M:
+            node, self.carried = world.site.node_near(self.at.real, self.at.imag), 0j
+            if self.maps.has_level_of(world.site, node):
+                robot.map_id = self.maps.at(world.site, node).map_id
+            if before is not None:
+                robot.reboot()
+        if robot.moved_to is not None:
+            robot.moved_to, self.carried = None, 0j
+        believed = self.at - self.carried
+        return replace(body, pose=self.maps.by_id[robot.map_id].transform.to_vehicle(
+            replace(body.pose, x_m=believed.real, y_m=believed.imag)))
+
+    def protect(self, world: World, motion: Motion) -> Motion:
+        """Return a motion that is slow enough to stop before what its safety scanner sees."""
+        config, pose = self.robot.config, world.odometry(self.index).pose
+        leading = replace(pose, yaw_rad=pose.yaw_rad + pi * (motion.speed_mps < 0.0))
+        most_mps = config.speed_mps
+        for thing in world.obstacles:
+            ahead_m, left_m = seen_from(leading, thing)
+            reach_m = world.radii_m[self.index] + thing.radius_m + config.scan_margin_m
+            if ahead_m > 0.0 and abs(left_m) < reach_m and thing.is_there(world.time_s) and not (
+                    thing.is_low or thing.is_hidden_from_lidar):
+                most_mps = min(most_mps, stoppable_speed_mps(
+                    ahead_m - sqrt(reach_m ** 2 - left_m ** 2), config.react_s, config.brake_mps2))
+        self.robot.field_violation = bool(motion.speed_mps) and most_mps < STILL_MPS
+        return replace(motion, speed_mps=max(-most_mps, min(most_mps, motion.speed_mps)))
 
 
 class Remote:
@@ -101,23 +148,30 @@ class Remote:
 
 
 class _VehicleAgent(RobotAgent):
-    """An agent whose outputs are amended, as the host of a real vehicle does."""
+    """An agent that is run as the host of a real vehicle runs it."""
 
     vehicle: Vehicle
 
     def tick(self, inputs: Inputs) -> Outputs:
         """Take one control step."""
-        return self.vehicle.amend(super().tick(inputs))
+        vehicle = self.vehicle
+        outputs = super().tick(replace(inputs, manual=vehicle.is_by_hand,
+                                       tools=vehicle.ears.sheet.tools))
+        vehicle.follow(self)
+        return vehicle.amend(outputs)
 
 
 class MixedCluster(Cluster):
     """A fleet of robots of ours and of such that speak VDA 5050."""
 
     def __init__(self, site: Site, robots: int, seed: int, *args: Any, bought: Sequence[str] = (),
-                 options_of: VehicleOptions = VehicleOptions(),
+                 options_of: Optional[VehicleOptions] = None,
                  broker: NetworkOptions = NetworkOptions(), **more: Any):
-        """Set everything up; `bought` names the robots that speak VDA 5050."""
-        self._names, self._options_of = frozenset(bought), options_of
+        """Set everything up; bought: the VDA 5050 vehicles, by default with a map per level."""
+        self._names = frozenset(bought)
+        self._options_of = options_of or VehicleOptions(maps=tuple(
+            MapSettings(level=level) for level in sorted(set(site.levels.values()))))
+        self._limited_planner = lru_cache(None)(Planner)
         self.bought: Dict[str, ThirdParty] = {}
         self.broker = Network(seed + 2, broker)
         super().__init__(site, robots, seed, *args, **more)
@@ -133,7 +187,8 @@ class MixedCluster(Cluster):
         here = self.bought[name]
         for letter in here.kept.values():
             self._post('fleet', name, letter)
-        vehicle = Vehicle(name, here.address, self.site, config, self._options_of)
+        vehicle = Vehicle(name, here.address, self.site, config, self._options_of,
+                          self._limited_planner)
         agent = _VehicleAgent(name, self.site, config, self._rng.getrandbits(62) | 1, journal,
                               self.planner_of(name), self.peers, driver=vehicle)
         agent.vehicle = vehicle
@@ -144,12 +199,19 @@ class MixedCluster(Cluster):
         address = Address('uagv', VERSIONS[index % len(VERSIONS)], 'KIT', name)
         orders: Dict[str, str] = {}
         device = VehicleDocking(self.world, index, Forks(self.world, index, orders))
-        vehicle = VirtualVehicle(address, device.configured(config), self.site.name, device)
-        footprint = self.site.polygon_of(name)
-        if footprint is not None:  # the centered rectangle that reaches to its nearer sides
-            vehicle.size_m = tuple(2.0 * min(max(axis), -min(axis))
-                                   for axis in zip(*footprint.empty))
-        return ThirdParty(index, address, vehicle, orders)
+        maps = VehicleMaps(self.site, self._options_of, config.position_error_m)
+        vehicle = VirtualVehicle(address, config, next(iter(maps.by_id)), device)
+        vehicle.fit(self.site, name)
+        return ThirdParty(index, address, vehicle, maps, orders)
+
+    def _move_world(self) -> None:
+        """Move the world on, and note which vehicles lifts have taken along."""
+        super()._move_world()
+        for index, *way_m in self.doors.rides:
+            here = self.bought.get(self.world.robots[index])
+            if here is not None and here.at is not None:
+                here.at += complex(*way_m)
+                here.carried += complex(*way_m)
 
     def _deliver(self) -> None:
         """Hand over what arrives now, from the brokers too."""
@@ -179,7 +241,15 @@ class MixedCluster(Cluster):
         """Let a vehicle act for one tick."""
         now_s, robot = self.now_s, here.robot
         robot.battery = float(self.world.battery[here.index])
-        self.world.command(here.index, robot.drive(self.world.odometry(here.index), now_s))
+        agent = self.robots[name].agent
+        is_by_hand = name in self.joysticks and agent is not None and agent.is_by_hand
+        if is_by_hand and not robot.is_idle:
+            robot.cancel({})  # as the standard has it when a person takes over
+        robot.mode = 'MANUAL' if is_by_hand else 'AUTOMATIC'
+        motion = robot.drive(here.localize(self.world), now_s)
+        if self.options.scans and self.world.obstacles:
+            motion = here.protect(self.world, motion)
+        self.world.command(here.index, self.joysticks[name] if is_by_hand else motion)
         for letter in robot.tell(now_s, utc):
             self._post('fleet', name, letter)
         if not robot.faults.is_offline:

@@ -5,7 +5,6 @@
 from dataclasses import replace
 from typing import Optional
 
-from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, UNDOCK
@@ -18,13 +17,6 @@ class VehicleDocking:
         """Belong to the robot with this index."""
         self._world, self._index, self._device = world, index, device
         self._maneuver_id = ''
-
-    def configured(self, config: RobotConfig) -> RobotConfig:
-        """Return the vehicle's settings, with the action `undock` if a dock moves robots."""
-        moves = any(dock.distance_m for dock in self._world.site.docks.values())
-        if not moves or UNDOCK in config.tools:
-            return config
-        return replace(config, tools=(*config.tools, UNDOCK))
 
     def request(self, request: LoadRequest) -> None:
         """Start an action; of several docks with the requested name, the nearest is meant."""

@@ -50,6 +50,7 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'actions': ('agvActions', 'agvActions', 'mobileRobotActions'),
     'top_speed': ('speedMax', 'speedMax', 'maximumSpeed'),
     'braking': ('decelerationMax', 'decelerationMax', 'maximumDeceleration'),
+    'top_rate': ('', 'angularSpeedMax', 'maximumAngularSpeed'),
     'geometry': ('agvGeometry', 'agvGeometry', 'mobileRobotGeometry'),
     'envelope': ('polygonPoints', 'polygonPoints', 'vertices'),
     'envelope_name': ('set', 'set', 'envelope2dId'),

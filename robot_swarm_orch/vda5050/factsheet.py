@@ -1,16 +1,19 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Parses a vehicle's factsheet: message limits, supported actions, size, speed and braking."""
+"""Parses a vehicle's factsheet: message limits, supported actions, size and motion limits."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, fields, replace
 from functools import cached_property
 from math import hypot, inf, isfinite
 from typing import FrozenSet, Iterator, List, Mapping, Optional, Sequence, Tuple
 
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.vda5050.dialects import Dialect
 from robot_swarm_orch.vda5050.envelopes import body_of, Envelope, Outline
+
+_LIMITS = ('speed_mps', 'acceleration_mps2', 'brake_mps2', 'yaw_rate_radps')
 
 
 @dataclass(frozen=True)
@@ -37,6 +40,15 @@ class Factsheet:
     instant_actions: Optional[FrozenSet[str]] = None  # None: it lists no action at all
     brake_mps2: float = inf
     largest_envelope: str = ''
+    acceleration_mps2: float = inf
+    yaw_rate_radps: float = inf
+
+    def limit(self, config: RobotConfig) -> RobotConfig:
+        """Return settings whose speed, acceleration, braking and turning are within its own."""
+        return replace(config, **{
+            item.name: max(item.metadata['low'],
+                           min(getattr(self, item.name), getattr(config, item.name)))
+            for item in fields(config) if item.name in _LIMITS})
 
     @cached_property
     def tools(self) -> Tuple[str, ...]:
@@ -84,7 +96,9 @@ def factsheet_of(told: Mapping[str, Json], words: Dialect,
         radius_m=radius_m, largest_envelope=largest,
         outline=tuple(corner for one in body for corner in one.corners),
         speed_mps=_most(physical, words['top_speed']),
-        brake_mps2=_most(physical, words['braking']))
+        brake_mps2=_most(physical, words['braking']),
+        acceleration_mps2=_most(physical, words['acceleration']),
+        yaw_rate_radps=_most(physical, words['top_rate']))
 
 
 def _envelopes(told: Mapping[str, Json], words: Dialect) -> List[Envelope]:

@@ -85,6 +85,7 @@ def factsheet(robot: Any) -> Document:
             words['top_speed']: config.speed_mps, words['slowest']: 0.01,
             words['acceleration']: config.acceleration_mps2, words['braking']: config.brake_mps2,
             words['lowest']: robot.type.height_m, words['highest']: robot.type.height_m,
+            **({words['top_rate']: config.yaw_rate_radps} if words['top_rate'] else {}),
             'length': length_m, 'width': width_m},
         'protocolLimits': {
             words['string_limits']: {words['message_length']: LARGEST_BYTES},

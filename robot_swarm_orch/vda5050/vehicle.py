@@ -10,7 +10,7 @@ vehicle:
 -   Each tick: `program.sense` with `odometry()`, tick the agent with `reading()` and `battery`,
     with `manual=is_by_hand`, hand its load request to `request`, set `is_stopped` to whether an
     emergency stop latches the agent, then send what `tell` returns. The agent's outputs go
-    through `amend`.
+    through `amend`, and the agent itself through `follow`.
 -   Show `troubles()` beside those of the program.
 
 All times are of one clock, that by which odometry ages (`sense`: ros_s). The agent gets the
@@ -23,11 +23,13 @@ docs/how_to/vda5050.md.
 
 from dataclasses import replace
 from datetime import datetime
+from itertools import accumulate
 from math import hypot, inf, pi
-from typing import FrozenSet, Iterator, List, Optional, Tuple
+from typing import Any, Callable, FrozenSet, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
@@ -84,8 +86,13 @@ class Vehicle:
     keeps_orientation = True  # with a polygon footprint, each edge of an order prescribes it
 
     def __init__(self, robot: str, address: Address, site: Site, config: RobotConfig,
-                 options: VehicleOptions = VehicleOptions()):
-        """Know nothing of the vehicle yet; `config` is that of its mind (`options.config_of`)."""
+                 options: VehicleOptions = VehicleOptions(),
+                 planner_for: Optional[Callable[[Site, RobotConfig], Any]] = None):
+        """
+        Know nothing of the vehicle yet; `config` is that of its agent (`options.config_of`).
+
+        planner_for: returns a route planner for the limits of a factsheet.
+        """
         self.robot, self.address, self.options = robot, address, options
         try:
             maps = VehicleMaps(site, options, config.position_error_m)
@@ -101,6 +108,8 @@ class Vehicle:
         self.broker_trouble = ''  # set by the host: what is wrong with its own connection
         self._acts = InstantActions(self._act_id, options.repeat_s)
         self._site, self._config, self._maps = site, config, maps
+        self._planner_for, self._planned_for = planner_for, (site, self.ears.sheet)
+        self._limited = config  # by the factsheet
         self._names = Names(site)
         self._scribe = MessageWriter(address, self._names, maps, options)
         self._last_id = 0
@@ -122,6 +131,17 @@ class Vehicle:
     def go_over(self, site: Site) -> None:
         """Go by another version of the site, in which nodes keep their numbers."""
         self._site = self._names.site = site
+
+    def follow(self, agent: RobotAgent) -> None:
+        """After a tick, take over the agent's site; let it plan and bid by the factsheet."""
+        site, sheet = agent.site, self.ears.sheet
+        self.go_over(site)
+        if self._planner_for is None or (site, sheet) == self._planned_for:
+            return
+        before, self._limited = self._limited, sheet.limit(self._config)
+        self._planned_for = site, sheet
+        if not before == self._limited == self._config:  # else the host's own planner is right
+            agent.way.change_planner(self._planner_for(site, self._limited))
 
     # What it says
 
@@ -317,8 +337,8 @@ class Vehicle:
             self.released.begin(self._new_id(), (
                 start, with_heading(end, self._site.driving_of(self.robot))))
 
-    def _stop(self, a: int, b: int) -> Stop:
-        """Return the stop at the end of a lane."""
+    def _stop(self, a: int, b: int, facing_rad: Optional[float]) -> Stop:
+        """Return the stop at the end of a lane, at whose start the vehicle has some yaw."""
         site = self._site
         always = self.options.always_send_headings or site.polygon_of(self.robot) is not None
         stop = Stop(b, self.options.deviation_m, min(site.speed_mps(a, b), self._top_speed_mps))
@@ -327,7 +347,7 @@ class Vehicle:
         rules, is_goal = site.driving_of(self.robot), self._route[-1:] == (b,)
         if always or rules.restricts_motion or rules.headings and self.ears.sheet.takes(
                 ORIENTATION):
-            return oriented(stop, rules, a, is_goal)
+            return oriented(stop, rules, a, is_goal, facing_rad)
         return with_heading(stop, rules) if is_goal else stop
 
     def _planned(self, end: int, index: int) -> Nodes:
@@ -339,9 +359,9 @@ class Vehicle:
 
     def _horizon(self, message: Tuple[Stop, ...], index: int) -> Tuple[Stop, ...]:
         """Return as much horizon as the vehicle takes behind the released stops of a message."""
-        sheet, end = self.ears.sheet, message[-1].node
-        nodes = self._planned(end, index)
-        stops = tuple(map(self._stop, (end, *nodes), nodes))
+        sheet, end = self.ears.sheet, message[-1]
+        stops = tuple(accumulate(self._planned(end.node, index), initial=end, func=(
+            lambda last, node: self._stop(last.node, node, last.yaw_rad))))[1:]
         # The vehicle's state also lists the `index` released nodes that it has not passed.
         while stops and (index + len(stops) >= sheet.nodes
                          or not self._scribe.fits((*message, *stops), sheet)):
@@ -427,7 +447,8 @@ class Vehicle:
                 self._slow_lane = '' if stops else (
                     f'{self._site.node_names[edge.b]} ({edge.speed_mps:g} m/s)')
                 break
-            stops.append(self._stop(edge.a, edge.b))
+            stops.append(self._stop(edge.a, edge.b,
+                                    stops[-1].yaw_rad if stops else body.pose.yaw_rad))
             room_m += edge.length_m
         while stops and self._is_doorway(stops[-1]):
             stops.pop()

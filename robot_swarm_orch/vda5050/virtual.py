@@ -19,7 +19,8 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.plugins import PayloadDriver
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.types import LoadAction, Motion, Odometry, Pose
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import LoadAction, Motion, Odometry, Pose, UNDOCK
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.vda5050.active_order import ActiveOrder
 from robot_swarm_orch.vda5050.dialects import Address
@@ -86,6 +87,16 @@ class VirtualVehicle(VdaRobot):
         self._was_pressed = False
         self._fatal: Optional[Document] = None  # its entry in `complaints`
         self._listed: Dict[str, int] = {}  # ended instant action -> states that have listed it
+
+    def fit(self, site: Site, robot: str) -> None:
+        """Report the size of a robot's type on a site, and offer to undock."""
+        config, footprint = self.config, site.polygon_of(robot)
+        self.config = replace(
+            config, tools=tuple(dict.fromkeys((*config.tools, UNDOCK))),
+            footprint_radius_m=min(config.footprint_radius_m, site.footprint_of(robot)))
+        # The centered rectangle that reaches to the polygon's nearer sides.
+        self.size_m = tuple(2.0 * min(max(axis), -min(axis))
+                            for axis in zip(*(footprint.empty if footprint else ())))
 
     def reboot(self) -> None:
         """Restart: order, pause, errors and message numbers are lost; body and load stay."""

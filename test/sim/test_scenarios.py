@@ -88,10 +88,7 @@ def plain():
     ({'expect': [{'order': 'go', 'state': 'don'}]}, "did you mean 'done'"),
     ({'expect': [{'order': 'go', 'at': 'dock'}]}, 'at applies to robots'),
     ({'expect': [{'state': 'done', 'from_s': 5, 'by_s': 4}]}, 'before from_s'),
-    ({'robots': {'r1': {'at': 'p1', 'vda5050': True}}, 'site': {
-        **SITE, 'edges': SITE['edges'][:-1],
-        'devices': {'lift': {'kind': 'lift', 'nodes': {'down': 'a3', 'up': 'b3'}}}, 'areas': {}}},
-     'cannot simulate VDA 5050 vehicles in lifts'),
+    ({'robots': {'r1': {'at': 'p1', 'vda5050': True, 'camera': True}}}, 'no camera images'),
 ])
 def test_a_mistake_is_named_with_its_position(keys, message):
     with pytest.raises(ConfigError) as raised:

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """VDA 5050 vehicles with a map for each level ride lifts, which they do not notice themselves."""
 
-from dataclasses import replace
 from math import hypot, radians
 
 from device_trials import fail_and_check, OPTIONS
@@ -10,7 +9,6 @@ import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
-from robot_swarm_orch.types import Pose
 from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.vda5050.navigation.map_transform import MapTransform
 from robot_swarm_orch.vda5050.options import VehicleOptions
@@ -23,33 +21,14 @@ MAPS = tuple(MapSettings(level, level, frame) for level, frame in FRAMES.items()
 LOSSY = NetworkOptions(delay_s_mean=0.02, loss_ratio=0.1, duplicate_ratio=0.1)
 
 
-class DeadReckoning(VirtualVehicle):
-    """Follows its own motion from the last position that it was given, right or wrong."""
+class Counting(VirtualVehicle):
+    """Counts its changes of map, and may disobey them."""
 
-    frame, true, obeys, changes = None, None, True, 0
-
-    def drive(self, body, now_s):
-        if self.true is None:
-            self.map_id = 'upper' if body.pose.y_m > 15.0 else 'ground'
-            self.frame = FRAMES[self.map_id]
-        elif hypot(body.pose.x_m - self.true.x_m, body.pose.y_m - self.true.y_m) > 5.0:  # a ride
-            self._believe(self.body.pose, body.pose)
-        self.true = body.pose
-        return super().drive(replace(body, pose=self.frame.to_vehicle(body.pose)), now_s)
+    obeys, changes = True, 0
 
     def put(self, where):
-        if self.obeys:
-            self.changes += where['mapId'] != self.map_id
-            self.map_id = where['mapId']
-            pose = Pose(where['x'], where['y'], where['theta'])
-            self.body = replace(self.body, pose=pose)
-            self._believe(pose, self.true)
-        return self.obeys
-
-    def _believe(self, pose, true):
-        turn_rad = true.yaw_rad - pose.yaw_rad
-        turned = MapTransform(0.0, 0.0, turn_rad).to_site(pose)
-        self.frame = MapTransform(true.x_m - turned.x_m, true.y_m - turned.y_m, turn_rad)
+        self.changes += self.obeys and where['mapId'] != self.map_id
+        return self.obeys and super().put(where)
 
 
 def fleet_of(robots, bought, seed=1, lifts=(('lift', 1),), maps=MAPS, **more):
@@ -57,7 +36,7 @@ def fleet_of(robots, bought, seed=1, lifts=(('lift', 1),), maps=MAPS, **more):
     fleet = MixedCluster(house(dict(lifts)), robots, seed, OPTIONS, bought=bought,
                          options_of=VehicleOptions(maps=maps), **more)
     for one in fleet.bought.values():
-        one.robot.__class__ = DeadReckoning
+        one.robot.__class__ = Counting
     return fleet
 
 

@@ -173,6 +173,18 @@ def test_files_that_cannot_be_read_are_named():
         MqttClient(MasterConfig(tls=True, tls_ca_file='/nowhere'), [])
 
 
+@pytest.mark.parametrize('starts, words', [
+    ({'agv9': 'station_03'}, "has no 'agv9'"), ({'agv1': ''}, "no place or node ''"),
+    ({'agv1': 'station_03', 'agv2': 'station_03'}, 'agv1 cannot start at')])
+def test_a_start_of_a_virtual_vehicle_is_checked(tmp_path, starts, words):
+    file = tmp_path / 'vehicles.yaml'
+    file.write_text('all: {manufacturer: KIT, version: 2.1}\n'
+                    'vehicles: [{robot: agv1, serial_number: 1}, {robot: agv2, serial_number: 2}]')
+    with pytest.raises(ConfigError, match=words):
+        VirtualFleet(load_site(default_site_file()), read_roster(str(file)), MasterConfig(),
+                     starts=starts)
+
+
 def test_virtual_vehicles_offer_the_actions_that_they_were_started_with(tmp_path):
     file = tmp_path / 'vehicles.yaml'
     file.write_text('vehicles: [{robot: agv1, manufacturer: KIT, version: 2.1, serial_number: 1}]')

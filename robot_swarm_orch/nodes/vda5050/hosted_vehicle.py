@@ -63,7 +63,7 @@ class HostedVehicle(FleetRobot):
         held = len(self.agent.book.held)
         try:
             yield from super().phases(shared)
-            self.vehicle.go_over(self.agent.site)
+            self.vehicle.follow(self.agent)
         finally:
             told = self._say()
         if not self.halted and self.inputs.grants and len(self.agent.book.held) > held and any(

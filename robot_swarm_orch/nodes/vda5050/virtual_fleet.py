@@ -6,6 +6,7 @@ Virtual VDA 5050 vehicles that connect to a real MQTT broker, for testing a flee
     python3 -m robot_swarm_orch.nodes.vda5050.virtual_fleet vehicles.yaml
 
 They stand where robots are placed first on the site: on parking places, then at chargers.
+`--at` puts one elsewhere.
 """
 
 import argparse
@@ -13,10 +14,10 @@ from dataclasses import replace
 from datetime import datetime, timezone
 import sys
 import time
-from typing import Any, Dict, Optional, Sequence, Tuple
+from typing import Any, Dict, Mapping, Optional, Sequence, Tuple
 
 from robot_swarm_orch.about import default_site_file
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose
@@ -38,12 +39,14 @@ class VirtualFleet:
     """Vehicles, their bodies, and one connection for all of them."""
 
     def __init__(self, site: Site, entries: Sequence[Entry], config: MasterConfig, after: int = 0,
-                 actions: Sequence[str] = (), quirks: Sequence[str] = ()):
+                 actions: Sequence[str] = (), quirks: Sequence[str] = (),
+                 starts: Optional[Mapping[str, str]] = None):
         """
         Put them onto the places behind the first `after`; ConfigError.
 
         actions: what they can do besides picking, dropping and charging, by the names of orders.
-        quirks: those of `virtual.QUIRKS` that they have.
+        quirks: those of `virtual.QUIRKS` that they have. starts: the place or node of each
+        vehicle that is to stand elsewhere.
         """
         with importing(HOW_TO_GET):
             from robot_swarm_orch.devices.mqtt_client import MqttClient
@@ -51,15 +54,18 @@ class VirtualFleet:
         self._now_s = 0.0  # of the bodies: it slows down where there is too little to run on
         self._by_topic: Dict[str, VirtualVehicle] = {}
         self.pairs = []
-        for entry, (_, node) in zip(entries, site.place_robots(after + len(entries))[after:]):
-            mind = config_of(self._config, entry.options)
+        nodes = _start_nodes(site, [entry.robot for entry in entries], after, starts or {})
+        for entry in entries:
+            node, mind = nodes[entry.robot], config_of(self._config, entry.options)
             own = VehicleMaps(site, entry.options, mind.position_error_m).at(site, node)
             vehicle = VirtualVehicle(entry.address, mind, own.map_id,
                                      visualization_s=_VISUALIZATION_S, options=entry.options)
+            vehicle.fit(site, entry.robot)
             switches: Dict[str, Any] = dict.fromkeys(quirks, True)
             vehicle.faults = Faults(**switches)
             x_m, y_m = map(float, site.xy[node])
-            pose = own.transform.to_vehicle(Pose(x_m, y_m, 0.0))
+            yaw_rad = site.driving_of(entry.robot).fixed_yaws.get(node, 0.0)
+            pose = own.transform.to_vehicle(Pose(x_m, y_m, yaw_rad))
             self.pairs.append((vehicle, VirtualBody(mind, pose)))
             self._by_topic.update({topic: vehicle for topic in _heard(entry)})
         self._broker = MqttClient(config, map(_heard, entries))
@@ -99,6 +105,24 @@ class VirtualFleet:
                 self._broker.send(letter)
 
 
+def _start_nodes(site: Site, robots: Sequence[str], after: int,
+                 starts: Mapping[str, str]) -> Dict[str, int]:
+    """Return the node on which each vehicle starts; ConfigError."""
+    others = [robot for robot in robots if robot not in starts]
+    placed = site.place_robots(after + len(others))[after:] if others else ()
+    nodes = {robot: node for robot, (_, node) in zip(others, placed)}
+    for robot, name in starts.items():
+        check(robot in robots, f'--at: the vehicles file has no {robot!r}: give ROBOT=PLACE')
+        if (node := site.node_named(name)) is None:
+            raise ConfigError(f'--at: the site has no place or node {name!r}: give ROBOT=PLACE')
+        nodes[robot] = node
+    for robot, node in nodes.items():
+        check(node not in site.barred_to(robot) and list(nodes.values()).count(node) == 1,
+              f'{robot} cannot start at {site.node_names[node]}, which is taken or for other '
+              f'robot types: give --at {robot}=PLACE')
+    return nodes
+
+
 def _heard(entry: Entry) -> Tuple[str, ...]:
     """Return the topics on which a vehicle is told something."""
     return entry.address.topic('order'), entry.address.topic('instantActions')
@@ -117,6 +141,8 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
         '(default: 1883)')
     add('--after', type=int, default=0, metavar='N',
         help='number of start places to leave for other robots (default: %(default)s)')
+    add('--at', action='append', default=[], metavar='ROBOT=PLACE',
+        help='place or node on which a vehicle starts; repeatable')
     add('--action', action='append', default=[], metavar='NAME',
         help='additional action that the vehicles support, such as scan; repeatable')
     add('--quirk', action='append', default=[], choices=QUIRKS,
@@ -125,7 +151,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
     try:
         fleet = VirtualFleet(load_site(options.site), read_roster(options.vehicles), MasterConfig(
             broker=options.broker, broker_port=options.broker_port), options.after,
-            options.action, options.quirk)
+            options.action, options.quirk, dict(one.partition('=')[::2] for one in options.at))
         fleet.run()
     except KeyboardInterrupt:
         pass

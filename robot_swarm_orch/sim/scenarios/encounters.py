@@ -93,7 +93,7 @@ class EncounterLog:
         here = np.array([[fleet.world.x[index], fleet.world.y[index]]])
         if _distance_m(here, spots) < 2.0 * reach_m and not fleet.world.v[index] < STILL_MPS:
             self._passing.pop(name, None)  # it drives past
-        elif _distance_m(fleet.site.xy[nodes[1:]], spots) < reach_m:
+        elif _distance_m(agent.site.xy[nodes[1:]], spots) < reach_m:
             self._passing[name] = nodes[-1]
         elif self._passing.pop(name, None) == nodes[-1]:
             self._log_once(name, 'plans another route')

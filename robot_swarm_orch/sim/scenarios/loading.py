@@ -12,7 +12,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
-from robot_swarm_orch.sim.scenarios.parse_fleet import parse_fleet
+from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
 from robot_swarm_orch.sim.scenarios.parse_sites import parse_changes, parse_site
@@ -69,14 +69,14 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     duration_s = top.number('duration_s', _DURATION_S, 1.0)
     options, robots = parse_fleet(top, site)
     robot_names = tuple(robot.name for robot in robots)
-    sites = parse_changes(site, top.items('events', EVENT_KEYS), folder, duration_s)
+    sites = parse_changes(site, top.items('events', EVENT_KEYS), folder, duration_s, robot_names)
+    check_vehicles(top, robots, [site, *(changed for _, changed in sites.changes)])
     orders = parse_orders(top, sites, robot_names, duration_s,
                           options.coordinator.inspect_places_max)
     names = Names(sites, robot_names, options.coordinator.voters,
                   {timed.order.order_id: timed.at_s for timed in orders},
                   adjacency((one.order.group, one.order.order_id) for one in orders
-                            if one.order.group),
-                  tuple(robot.name for robot in robots if robot.is_vda5050))
+                            if one.order.group))
     events = parse_events(top, names, duration_s)
     camera_model = top.text('camera_model', CAMERA_MODEL)
     if camera_model.lower().endswith('.onnx'):

@@ -55,7 +55,6 @@ class Names:
     coordinators: Tuple[str, ...]
     orders: Dict[str, float]  # id -> time of submission
     groups: Dict[str, List[str]]  # name -> its orders
-    vehicles: Tuple[str, ...]  # the robots that use VDA 5050
 
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
@@ -68,9 +67,6 @@ def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, 
         if event.action != 'move' or _is_under('kill', event, events[:number]):
             continue
         robot = event.target
-        if robot in names.vehicles:
-            raise section.error(f'the simulated vehicle {robot} has no joystick: switch it off '
-                                f'first, with `kill: {robot}`')
         if not _is_under('manual', event, events[:number]):
             raise section.error(f'{robot} drives by itself at {event.at_s:g} s: put `manual: '
                                 f'{robot}` or `kill: {robot}` before move')

@@ -3,9 +3,9 @@
 """Parses the robots and the settings of a scenario."""
 
 from dataclasses import replace
-from itertools import combinations
-from math import dist
-from typing import Collection, Dict, List, Tuple
+from itertools import combinations, product
+from math import pi
+from typing import Collection, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
 from robot_swarm_orch.sim.cluster import ClusterOptions
@@ -140,10 +140,9 @@ def _robot(name: str, section: Section, node: int, site: Site,
         raise section.error(f'{name} is {too_large}')
     is_vda5050 = section.flag('vda5050')
     if is_vda5050 and config.camera:
-        raise section.error('a VDA 5050 vehicle has no simulated camera: set `camera: false`')
-    if is_vda5050 and any(site.barred_to(name).isdisjoint(ride) for ride in site.rides):
-        raise section.error('scenarios cannot simulate VDA 5050 vehicles in lifts: remove '
-                            '`vda5050`, or put the lifts in an area that is `only` for others')
+        if 'camera' in section:
+            raise section.error('VDA 5050 carries no camera images: remove `camera`')
+        config = replace(config, camera=False, camera_required=False)
     with section.locating():
         check_fleet(config, options.coordinator)
         if is_vda5050:
@@ -152,11 +151,22 @@ def _robot(name: str, section: Section, node: int, site: Site,
                       is_vda5050)
 
 
+def check_vehicles(top: Section, robots: Iterable[RobotSetup], sites: Sequence[Site]) -> None:
+    """Reject a vehicle that could not drive on one of the versions of the site."""
+    for name, site in product((robot.name for robot in robots if robot.is_vda5050), sites):
+        if set(site.driving_of(name).offsets.values()) - {0.0, pi}:
+            raise top.error(f'robots: the simulated vehicle {name} has a differential drive, '
+                            'which cannot go sideways: give it a type without sideways_mps')
+        levels = {site.levels[node] for ride in site.rides
+                  if site.barred_to(name).isdisjoint(ride) for node in ride}
+        if unmapped := sorted(levels.difference(sites[0].levels.values())):
+            raise top.error(f'robots: {name} has no map of the level {unmapped[0]}, which a site '
+                            'change adds: put its lifts in an area that is `only` for others')
+
+
 def _check_apart(top: Section, robots: Tuple[RobotSetup, ...], site: Site) -> None:
-    """Reject robots that would touch at the start."""
-    bodies = [(robot, site.xy[robot.node].tolist(),
-               sized(robot.config, site, robot.name).footprint_radius_m) for robot in robots]
-    for (one, here, radius_m), (other, there, other_radius_m) in combinations(bodies, 2):
-        if dist(here, there) < radius_m + other_radius_m:
+    """Reject robots that start on one node; on different nodes of a site they cannot touch."""
+    for one, other in combinations(robots, 2):
+        if one.node == other.node:
             raise top.error(f'robots: {one.name} at {node_name(site, one.node)} and {other.name} '
                             f'at {node_name(site, other.node)} overlap: start them further apart')

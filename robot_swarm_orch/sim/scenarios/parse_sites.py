@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import json
 from os import PathLike
 from pathlib import Path
-from typing import Iterable, Mapping, Tuple
+from typing import Iterable, Mapping, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
@@ -42,7 +42,7 @@ def parse_site(key: str, given: Json, folder: Path) -> Site:
 
 
 def parse_changes(first: Site, events: Iterable[Section], folder: Path,
-                  duration_s: float) -> Sites:
+                  duration_s: float, robots: Sequence[str] = ()) -> Sites:
     """Check each change against the version before it, and put its content into its event."""
     changes, now = [], None
     for at_s, section in sorted(((one.moment('at_s', duration_s), one) for one in events
@@ -51,6 +51,6 @@ def parse_changes(first: Site, events: Iterable[Section], folder: Path,
             site = parse_site('change_site', section.values['change_site'], folder)
             content = section.values['change_site'] = drawing_in(unpacked(site.source))
             before = now or first_drawing(first)
-            now = next_drawing(before, packed(json.dumps(content)))
+            now = next_drawing(before, packed(json.dumps(content)), robots)
             changes.append((at_s, changes_between(before, now).new))
     return Sites(first, tuple(changes))

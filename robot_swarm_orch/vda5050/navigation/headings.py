@@ -3,6 +3,7 @@
 """Puts the site's headings and lane orientations on the nodes and edges of an order."""
 
 from dataclasses import replace
+from typing import Optional
 
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.vda5050.factsheet import Factsheet
@@ -11,11 +12,16 @@ from robot_swarm_orch.vda5050.released_base import Stop
 THETA, ORIENTATION = 'order.nodes.nodePosition.theta', 'order.edges.orientation'
 
 
-def oriented(stop: Stop, rules: DrivingRules, before: int, is_goal: bool) -> Stop:
-    """Return a stop with the body yaw on the lane from `before`, and with a goal's heading."""
-    stop = replace(stop, yaw_rad=rules.yaw_rad(before, stop.node),
-                   orientation_rad=rules.offset_rad(before, stop.node),
-                   speed_mps=min(stop.speed_mps, rules.speed_mps(before, stop.node)))
+def oriented(stop: Stop, rules: DrivingRules, before: int, is_goal: bool,
+             facing_rad: Optional[float] = None) -> Stop:
+    """
+    Return a stop with the body yaw on the lane from `before`, and with a goal's heading.
+
+    facing_rad: the body yaw at `before`, which a vehicle keeps in a two-way aisle.
+    """
+    lane = before, stop.node, facing_rad
+    stop = replace(stop, yaw_rad=rules.yaw_rad(*lane), orientation_rad=rules.offset_rad(*lane),
+                   speed_mps=min(stop.speed_mps, rules.speed_mps(*lane)))
     return with_heading(stop, rules) if is_goal else stop
 
 
