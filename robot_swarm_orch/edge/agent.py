@@ -42,7 +42,7 @@ from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.edge.safety import clamp, is_fresh, Limiter, Situation
-from robot_swarm_orch.edge.site_fit import config_on, why_not_on
+from robot_swarm_orch.edge.site_fit import config_on, forbids_curves, why_not_on
 from robot_swarm_orch.edge.site_versions import VersionCache
 from robot_swarm_orch.edge.steering import Steering
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
@@ -317,7 +317,7 @@ class RobotAgent:
         drawn = site.following or site  # curves and moving block end before the new rules begin
         if drawn.polygon_of(self.robot) or drawn.driving_of(self.robot).restricts_motion:
             self.following.disable()
-        if drawn.has_polygons or drawn.driving_of(self.robot).restricts_motion:
+        if forbids_curves(drawn, self.robot):
             self.where.stop_at_corners()
         self.where.go_over(site, floor)
 
@@ -327,6 +327,7 @@ class RobotAgent:
         config = config_on(drawn, self.robot, self._given)
         return (seen is not None and not why_too_large(config, drawn, self.robot)
                 and not why_not_on(drawn, self.robot, config, self.driver, self.guide)
+                and not (forbids_curves(drawn, self.robot) and self.where.may_be_in_curve)
                 and self.where.is_also_on(site, seen))
 
     def _choose_mode(self, inputs, seen):

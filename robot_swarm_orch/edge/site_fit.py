@@ -18,6 +18,11 @@ def config_on(site: Site, robot: str, config: RobotConfig) -> RobotConfig:
     return replace(config, footprint_radius_m=site.footprint_of(robot), follow_closely=False)
 
 
+def forbids_curves(site: Site, robot: str) -> bool:
+    """Return whether a robot must stop to turn at every corner of a site."""
+    return site.has_polygons or site.driving_of(robot).restricts_motion
+
+
 def why_not_on(site: Site, robot: str, config: RobotConfig, driver: object,
                guide: Optional[DriverLimits]) -> str:
     """Return why a robot with its motion driver cannot work on a site, '' if it can."""

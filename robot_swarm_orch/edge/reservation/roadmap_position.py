@@ -51,6 +51,11 @@ class RoadmapPosition:
         """Turn only on the spot on all tracks that are laid from now on."""
         self._drives_round = False
 
+    @property
+    def may_be_in_curve(self) -> bool:
+        """Return whether the robot drives round corners, and is not at rest on a node."""
+        return self._drives_round and self.standing_at < 0
+
     def zone(self) -> Optional[FreeZone]:
         """Return the free zone that the robot is in, None on the roadmap."""
         return None if self.floor is None else self.floor.zone_of(self.track)
