@@ -22,6 +22,8 @@ ALWAYS = (
     'test/gateway/test_contract.py', 'test/nodes/test_params.py', 'test/nodes/test_smoke.py')
 BUDGET_S = 150.0
 CONTEXT_LINES = 12
+FAILURES_MAX = 5
+"""A check ends after this many failures: tests that wait for a broken fleet take long to fail."""
 
 
 @dataclass(frozen=True)
@@ -35,7 +37,8 @@ class Plan:
 
     def pytest_arguments(self) -> List[str]:
         """Return the arguments that run the plan."""
-        return ['--quiet', '-rfE', f'--style-only={os.pathsep.join(self.changed)}', *self.tests]
+        return ['--quiet', '-rfE', f'--maxfail={FAILURES_MAX}',
+                f'--style-only={os.pathsep.join(self.changed)}', *self.tests]
 
     def summary(self) -> str:
         """Return one line on what is checked, and on what is not."""

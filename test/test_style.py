@@ -18,6 +18,7 @@ ROOT = Path(__file__).resolve().parent.parent
 PATHS = [str(ROOT / name) for name in (
     'bootstrap', 'docs', 'examples', 'launch', 'robot_swarm_orch', 'setup.py',
     'setup_interfaces.py', 'setup_requirements.py', 'swarm', 'test', 'training')]
+LINTERS = ('flake', 'style', 'pep257', 'mccabe')
 
 
 def leave_docstrings_to_pep257(monkeypatch):
@@ -39,7 +40,9 @@ class Sources:
         only = request.config.getoption('--style-only')
         if only is not None:
             files = set(files) & {ROOT / name for name in only.split(os.pathsep)}
-        tools = sorted(f'{tool.name} {tool.version}' for tool in distributions())
+        # Only the linters count: which other packages are visible depends on the earlier tests.
+        tools = sorted({f'{tool.name} {tool.version}' for tool in distributions()
+                        if any(word in tool.name.lower() for word in LINTERS)})
         rules = f'{tools}{(ROOT / "setup.cfg").read_text()}{Path(__file__).read_text()}'.encode()
         self._digests = {str(file): sha256(rules + file.read_bytes()).hexdigest()
                          for file in files}
