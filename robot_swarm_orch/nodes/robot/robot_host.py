@@ -105,8 +105,7 @@ class RobotHost(BodyHost[Robot]):
     def _open(self, io: Node) -> None:
         """Open what the robots share: neighbours, routes, and the words of the fleet."""
         self._peers = PeerTable(self._config.peer_forget_s)
-        self._company = (Company(self.site, self._config, self._avoidance)
-                         if self.site.free_zones else None)
+        self._company = Company(self.site, self._config, self._avoidance)
         self._planner = self._planner_for(self.site)
         self._board, self._site_due_s = ObstacleBoard(), 0.0
         link, radius_m = self.endpoints.link, self._config.peer_radius_m
@@ -168,8 +167,8 @@ class RobotHost(BodyHost[Robot]):
                 frames.flush()
             self._ears.stop_link.publish(now_s, self._hosted)
             places = [robot.place for robot in self._hosted if robot.place]
-            if self._company is not None:
-                for agent in (robot.agent for robot in self._hosted):
+            for agent in (robot.agent for robot in self._hosted):
+                if agent.floor is not None:
                     places += agent.floor.must_hear(agent.track)
             self._fleet.zones.move(places, now_s)
 
