@@ -23,6 +23,8 @@ SUFFIXES = ('.urdf', '.xacro', '.xml')
 _FOLDER = Path(__file__).resolve().parent
 _ELONGATED = 1.7  # length over width, from which a robot is drawn as a forklift
 _SCALE_MIN = 0.02
+_CAMERA_M = 0.45  # ahead of the center, in the bundled files
+_CAMERA_INSET_M = 0.25  # behind the front of a long robot, so that it sees the floor before that
 _reported: Set[str] = set()
 
 
@@ -99,6 +101,12 @@ def description_of(site: _Site, robot_id: str, radius_m: float = 0.0,
                       min(radius_m or allowed_m, allowed_m))
 
 
+def camera_forward_m(polygon: Polygon) -> float:
+    """Return how far ahead of its center a simulated polygon robot has its camera."""
+    front_m = max(x for x, _ in polygon)
+    return min(max(_CAMERA_M, front_m - _CAMERA_INSET_M), front_m)
+
+
 @lru_cache(maxsize=None)
 def _bundled(name: str) -> Description:
     return parse_urdf(xml_in(_FOLDER / f'{name}.urdf'), name, _FOLDER)
@@ -113,10 +121,10 @@ def _own(path: str) -> Union[Description, str]:
         return str(error)
 
 
-def _scaled(name: str, scale: Scale) -> Description:
-    if np.allclose(scale, 1.0, rtol=0.0, atol=1e-9):
+def _scaled(name: str, scale: Scale, camera_m: float = _CAMERA_M) -> Description:
+    if np.allclose((*scale, camera_m / _CAMERA_M), 1.0, rtol=0.0, atol=1e-9):
         return _bundled(name)
-    return parse_urdf(scaled_urdf(_bundled(name).urdf, scale), name, _FOLDER)
+    return parse_urdf(scaled_urdf(_bundled(name).urdf, scale, camera_m), name, _FOLDER)
 
 
 @lru_cache(maxsize=256)
@@ -139,7 +147,7 @@ def _in_polygon(name: str, polygon: Polygon) -> Description:
         name = 'forklift' if length_m >= _ELONGATED * width_m else 'default'
     factors = np.maximum(_extents(polygon) / _extents(_bundled(name).footprint), _SCALE_MIN)
     for _ in range(20):  # where the polygon is not a rectangle, the corners may stick out
-        robot = _scaled(name, Scale(*factors.tolist()))
+        robot = _scaled(name, Scale(*factors.tolist()), camera_forward_m(polygon))
         if fits_into(robot.collisions, polygon):
             break
         factors *= 0.95

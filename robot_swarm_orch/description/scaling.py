@@ -4,8 +4,8 @@
 Scales a bundled robot to another footprint.
 
 Length and width follow the footprint. Heights, the wheels' radius and the mass stay, as in the
-simulated base; only very small robots get lower. The sensor frames never move, since the simulated
-sensors do not depend on a robot's size.
+simulated base; only very small robots get lower. The sensor frames are not scaled: they are where
+the simulated sensors are.
 """
 
 from typing import Iterable, NamedTuple
@@ -16,7 +16,6 @@ import numpy as np
 from robot_swarm_orch.description.urdf import numbers_of
 
 _FULL_HEIGHT_FROM = 1.0 / 3.0  # of the horizontal scale
-_SENSOR_LINKS = ('laser', 'camera_link')
 
 
 class Scale(NamedTuple):
@@ -36,11 +35,13 @@ class Scale(NamedTuple):
         return x_m * (self.front if x_m > 0.0 else self.rear)
 
 
-def scaled_urdf(urdf: str, scale: Scale) -> str:
-    """Return the text of a bundled robot at another size."""
+def scaled_urdf(urdf: str, scale: Scale, camera_m: float) -> str:
+    """Return the text of a bundled robot at another size, with its camera so far ahead."""
     robot = ElementTree.fromstring(urdf)
     for joint in robot.iterfind('joint'):
-        if all(child.get('link') not in _SENSOR_LINKS for child in joint.iterfind('child')):
+        if joint.get('name') == 'camera_joint':
+            _set(joint, 'origin', 'xyz', (camera_m, *numbers_of(joint, 'origin', 'xyz', 3)[1:]))
+        elif joint.get('name') != 'laser_joint':
             _move(joint, scale)
         if joint.find('limit') is not None:
             _set(joint, 'limit', 'upper', [numbers_of(joint, 'limit', 'upper', 1)[0]

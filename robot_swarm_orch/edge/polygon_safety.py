@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The safety limiter on a site with polygon footprints: three rules of `safety.py` in another form.
+The safety limiter on a site with polygon footprints: rules of `safety.py` in another form.
 
 -   *Yaw envelope*: lock sets assume that a polygon robot has the yaw of its lane, except at a node
     where it may turn. Outside that envelope it stops. It drives only onto lanes whose envelope it
@@ -10,6 +10,7 @@ The safety limiter on a site with polygon footprints: three rules of `safety.py`
     before the polygon would meet a point. A turn sweeps new space on all sides, so a robot with a
     blind sector near its body only steers within the envelope.
 -   *Neighbors*: the same corridor, against the outline of each neighbor.
+-   *Depth*: as the scan. *Camera*: distances count from the polygon's front.
 """
 
 from functools import lru_cache
@@ -21,14 +22,15 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m, SMALL_M, unscanned
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
-from robot_swarm_orch.edge.safety import Limiter, scan_detail, Situation
+from robot_swarm_orch.edge.safety import ABOVE_FLOOR, Limiter, scan_detail, Situation
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
+from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import Motion, Odometry, Reason, Safety, Scan
 from scipy.spatial import ConvexHull
 
 # Of yaw_error_rad, the measured yaw may use the first share and is steered within the second.
-_MEASURED_SHARE, _STEERED_SHARE = 0.75, 0.65
+MEASURED_SHARE, _STEERED_SHARE = 0.75, 0.65
 _BREADTH_M = 0.05
 _FAR_M = 1000.0
 _STEP_M = 0.05  # between the points of an outline, and between the poses of a turn
@@ -41,14 +43,14 @@ class PolygonLimiter(Limiter):
 
     def __init__(self, config: RobotConfig, site: Site, robot: str, uses_cmd_vel: bool = True):
         """
-        Work by the footprints of a site, which cannot change while the fleet runs.
+        Work by the footprints of a site.
 
         uses_cmd_vel: False for a vehicle that turns by itself, to the yaw of the lane ahead.
         """
         super().__init__(config)
         self._driving = None if uses_cmd_vel else site.driving_of(robot)
         self._site, self._footprint = site, site.polygon_of(robot)
-        kind = site.kind_of_robot(robot)
+        self._kind = kind = site.kind_of_robot(robot)
         self._yaws = site.body_yaws.get(kind.name, {}) if kind else {}
         self._error_rad = self._footprint.yaw_error_rad if self._footprint else inf
         self._polygon: Polygon = ()
@@ -77,6 +79,9 @@ class PolygonLimiter(Limiter):
         self._lead_rad = true_yaw_rad - seen.pose.yaw_rad
         self._tolerance_m = self.config.position_error_m - seen.pose_error_m
         nodes = where.track.nodes[:2]
+        if where.roadmap.site.free_zone_at(nodes[0]) is not None:  # it has its whole circle there
+            self._node_m, self._tolerance_m = 0.0, inf
+            return
         self._envelope = self._yaws.get(tuple(sorted(nodes)), ())
         for node in nodes:
             off_m = where.roadmap.off_node_m(node, seen.pose.x_m, seen.pose.y_m)
@@ -116,9 +121,9 @@ class PolygonLimiter(Limiter):
     def _is_in_envelope(self, s: Situation, yaw: float) -> bool:
         """Return whether the yaw is allowed here, and a vehicle will not be told to turn back."""
         ahead = s.base.ahead if s.base else None
-        return self._fits(self._envelope, yaw, _MEASURED_SHARE) and (
+        return self._fits(self._envelope, yaw, MEASURED_SHARE) and (
             self._driving is None or ahead is None
-            or abs(wrap_rad(self._driving.yaw_rad(ahead.a, ahead.b) - yaw)) < 0.25 * pi)
+            or abs(wrap_rad(self._driving.yaw_rad(ahead.a, ahead.b, yaw) - yaw)) < 0.25 * pi)
 
     def _fits(self, yaws: Sequence[float], yaw: float, share: float) -> bool:
         return any(abs(wrap_rad(yaw - one)) <= share * self._error_rad for one in yaws)
@@ -127,31 +132,35 @@ class PolygonLimiter(Limiter):
         """Return how far the body may turn to one side within the envelope."""
         offs = (sign * wrap_rad(one - yaw) for one in self._envelope)
         return max((off + _STEERED_SHARE * self._error_rad for off in offs
-                    if abs(off) <= _MEASURED_SHARE * self._error_rad), default=0.0)
+                    if abs(off) <= MEASURED_SHARE * self._error_rad), default=0.0)
+
+    def _rest_yaw_rad(self, yaw: float, rate: float, delay_s: float) -> float:
+        """Return the yaw at which a turn ends if braking begins after a delay."""
+        return yaw + copysign(
+            stop_distance_m(abs(rate), delay_s, self.config.yaw_acceleration_radps2), rate)
 
     def _aligned_mps(self, s: Situation, body: Odometry, yaw: float) -> float:
         """Return the speed that stops the robot before any lane that its yaw does not fit."""
-        config, rate = self.config, body.motion.yaw_rate_radps
-        rests = yaw + copysign(stop_distance_m(
-            abs(rate), config.actuation_delay_s, config.yaw_acceleration_radps2), rate)
-        room_m = 0.0
-        for number, edge in enumerate(s.base.edges if s.base else ()):
+        config, room_m = self.config, 0.0
+        rests = self._rest_yaw_rad(yaw, body.motion.yaw_rate_radps, config.actuation_delay_s)
+        for number, edge in enumerate(filter(None, s.base.edges if s.base else ())):
             yaws = self._yaws.get((min(edge.a, edge.b), max(edge.a, edge.b)), ())
-            if not all(self._fits(yaws, one, _MEASURED_SHARE) for one in (yaw, rests)):
+            if not all(self._fits(yaws, one, MEASURED_SHARE) for one in (yaw, rests)):
                 return stoppable_speed_mps(room_m, config.react_s, config.brake_mps2)
             room_m += edge.length_m
             if number == 0 and s.base:
                 room_m += s.base.slack_m - edge.along_m(body.pose.x_m, body.pose.y_m)
         return inf
 
-    def free_m(self, scan: Scan, way_rad: float) -> float:
-        """Return how far the body, facing that way, may go by the laser alone [m]."""
+    def free_m(self, scan: Scan, way_rad: float, turns: bool = True) -> float:
+        """Return how far the body may go by the laser alone [m]; turns: to face that way first."""
         if not self._polygon:
             return super().free_m(scan, way_rad)
         ranges = np.asarray(scan.ranges_m)
         x, y = self._points(scan, ranges)
-        return min(_travel_m(self._polygon, (x + 1j * y) * _turn(-way_rad), 0.0),
-                   self._unseen_m(scan, ranges, way_rad, 0.0))
+        body_way = 0.0 if turns else way_rad
+        return min(_travel_m(self._polygon, (x + 1j * y) * _turn(body_way - way_rad), body_way),
+                   self._unseen_m(scan, ranges, way_rad, body_way))
 
     def _scan(self, s: Situation) -> Verdict:
         scan, config, body = s.scan, self.config, s.body
@@ -163,12 +172,11 @@ class PolygonLimiter(Limiter):
         x, y = self._points(scan, ranges)
         turned = body.motion.yaw_rate_radps * age
         points = (x + 1j * y) * _turn(-self._lead_rad - turned)
-        near = points[np.abs(points) < config.footprint_radius_m + 2.0 * _BREADTH_M]
+        near = self._avoid_turning_into(points)
         if len(near):
             detail = scan_detail(round(float(np.abs(near).min()), 2))
             if _touches(self._polygon, near).any():
                 return 0.0, Reason.SCAN, detail, True
-            self._rates = [self._turn_radps(near, sign) for sign in (1.0, -1.0)]
             self._turn_detail = detail
         blind_m = self._blind_from_m(scan, ranges)
         if blind_m < config.footprint_radius_m + _BREADTH_M:
@@ -181,6 +189,33 @@ class PolygonLimiter(Limiter):
         room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
+
+    def _depth(self, s: Situation) -> Verdict:
+        if self._polygon and s.body is not None and s.sight is not None and s.sight.obstacles:
+            pose, rate = s.body.pose, s.wanted.yaw_rate_radps
+            could_turn = self._rates[rate < 0.0] > 0.0
+            points = np.array(s.sight.obstacles) @ (1.0, 1j) - complex(pose.x_m, pose.y_m)
+            self._avoid_turning_into(points * _turn(-pose.yaw_rad - self._lead_rad))
+            if could_turn and not (s.wanted.speed_mps or self._rates[rate < 0.0]):
+                return 0.0, Reason.DETECTION, ABOVE_FLOOR, True
+        return super()._depth(s)
+
+    def _body(self) -> Outline:
+        return Outline(self.config.footprint_radius_m, self._polygon)
+
+    def _obstacle_m(self, s: Situation, x: np.ndarray, y: np.ndarray) -> float:
+        if not self._polygon or s.body is None:
+            return super()._obstacle_m(s, x, y)
+        yaw = s.body.pose.yaw_rad + self._lead_rad
+        return _travel_m(self._polygon, (x + 1j * y) * _turn(-yaw), self._way(s) - yaw)
+
+    def _avoid_turning_into(self, points: np.ndarray) -> np.ndarray:
+        """Lower the yaw rates for points in the body's frame; return those within its reach."""
+        near = points[np.abs(points) < self.config.footprint_radius_m + 2.0 * _BREADTH_M]
+        if len(near):
+            self._rates = [min(rate, self._turn_radps(near, sign))
+                           for rate, sign in zip(self._rates, (1.0, -1.0))]
+        return near
 
     def _blind_from_m(self, scan: Scan, ranges: np.ndarray) -> float:
         """Return how near the center something could stand unseen, in any direction."""

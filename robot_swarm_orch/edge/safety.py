@@ -51,6 +51,7 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.monitors.laser_faults import blind_sectors, hidden_ahead_m, unscanned
 from robot_swarm_orch.edge.track.track_geometry import Base
+from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
     Mode, Motion, Odometry, Peer, Reason, Safety, Scan, Sight, STANDSTILL)
 
@@ -60,7 +61,7 @@ _TURNS_M = _BREADTH_M + 0.02
 """Who stops so far from something can still turn there, by a noisy laser too [m]."""
 
 _BEYOND_ANY_SCAN_M = 1000.0
-_ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
+ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 # A camera that looked in a direction this far off saw another lane [rad].
 _SAME_LANE_RAD = 0.17
 # So near to where a person was seen robots are slow [m].
@@ -367,17 +368,24 @@ class Limiter:
         if s.sight is None or not s.sight.obstacles or s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.DETECTION, '', False
         x, y = (np.array(s.sight.obstacles) - (pose.x_m, pose.y_m)).T
-        if s.base.corner is not None and s.base.turns_soon(pose):
-            ahead = s.base.room_m(pose, x, y, config.footprint_radius_m + _TURNS_M)
-        else:
-            ahead = self._corridor_m(x, y, -self._way(s), config.footprint_radius_m)
-        margin = config.scan_margin_m
+        ahead, margin = self._obstacle_m(s, x, y), config.scan_margin_m
         if ahead < s.base.to_stop_m(pose.x_m, pose.y_m):
             margin = max(margin, config.camera_margin_m,
-                         s.sight.obstacles_from_m - config.footprint_radius_m)
+                         s.sight.obstacles_from_m - self._body().reach_m())
         room = min(ahead, _BEYOND_ANY_SCAN_M) - margin
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
-                _ABOVE_FLOOR, False)
+                ABOVE_FLOOR, False)
+
+    def _body(self):
+        """Return the robot's outline as it is loaded."""
+        return Outline(self.config.footprint_radius_m)
+
+    def _obstacle_m(self, s, x, y):
+        """Return how far the footprint may go before it meets points, from its centre [m; map]."""
+        pose, radius = s.body.pose, self.config.footprint_radius_m
+        if s.base.corner is not None and s.base.turns_soon(pose):
+            return s.base.room_m(pose, x, y, radius + _TURNS_M)
+        return self._corridor_m(x, y, -self._way(s), radius)
 
     def _blind_camera(self, s):
         """Return (speed, reason, detail, stand) by whether the camera sees at all."""
@@ -412,9 +420,11 @@ class Limiter:
         pose = s.body.pose
         c, n = cos(way), sin(way)
         x, y = pose.x_m - clear.x_m, pose.y_m - clear.y_m
-        if abs(y * c - x * n) > self.config.footprint_radius_m:
+        body = self._body()
+        right, left = body.sides_m
+        if not right <= y * c - x * n <= left:
             return 0.0
-        return sight.lane_m - self.config.footprint_radius_m - max(0.0, x * c + y * n)
+        return sight.lane_m - body.reach_m(way - clear.yaw_rad) - max(0.0, x * c + y * n)
 
     def _way(self, s):
         """Return the direction of driving: of the edge, or the heading where there is none."""

@@ -161,7 +161,7 @@ def unsigned_plan(rig, key):
             b'\0\0\0\x0bssh-ed25519\0\0\0\x20' + bytes(32)).decode())
         keeper = ModelManager(
             SimpleNamespace(endpoints=rig.boxes, wire=rig.wire, site_id='north'), None, {}, None,
-            DetectorOptions(camera_signers=str(signers)), rig.config, Path(folder))
+            DetectorOptions(camera_signers=str(signers)), Path(folder))
         rig.box(key).send(write_model_word(ModelWord(to_text(plan), 'by nobody')))
         keeper.step()
     assert rig.wire.refusals['String.models']

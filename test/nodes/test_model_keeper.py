@@ -66,12 +66,12 @@ class Hall:
     def start(self, robot):
         """Start a robot's process."""
         config = RobotConfig(camera=True)
-        camera = SimpleNamespace(eye=eye_of(self.own, config), look_s=0.025)
+        camera = SimpleNamespace(eye=eye_of(self.own, config), look_s=0.025, config=config)
         host = SimpleNamespace(
             endpoints=self.air, wire=Wire('north'), site_id='north', metrics=Metrics(),
             event_log=SimpleNamespace(event=lambda *words, **more: None))
         keeper = ModelManager(host, robot, {robot: camera}, self.own,
-                              DetectorOptions(camera_signers=str(self.signers)), config,
+                              DetectorOptions(camera_signers=str(self.signers)),
                               self.folder / robot)
         self.robots[robot] = SimpleNamespace(camera=camera, keeper=keeper, host=host)
 

@@ -176,10 +176,12 @@ def test_a_driver_whose_turns_cannot_be_limited_is_refused():
                    driver=SimpleNamespace(uses_cmd_vel=False))
 
 
-def test_docking_at_a_no_turn_node_needs_room_to_turn():
+def test_docking_at_a_no_turn_node_needs_room_for_the_outline_only():
     drawing = loading.drawing_in(loading.unpacked(_two_lanes(1.3).source))
+    drawing['places'] = {'S': ['station', 'n1']}
+    assert load_site({**drawing, 'docking': {'S': {}}}).lock_set(5, 6) == (5, 6)
     with pytest.raises(SiteError, match='docks at S could touch one at node n6'):
-        load_site({**drawing, 'places': {'S': ['station', 'n1']}, 'docking': {'S': {}}})
+        load_site({**drawing, 'docking': {'S': {'margin_m': 0.1}}})
 
 
 def test_a_forklift_that_faces_back_between_nodes_reverses():
@@ -231,7 +233,7 @@ _CORRIDOR = test_the_corridor_is_as_wide_as_the_polygon
 _TOO_NEAR = test_a_return_too_near_to_measure_stops_the_robot
 _TAPER = test_a_blind_sector_beside_a_tapered_nose_stops_the_robot
 _SENT_BACK = test_a_vehicle_that_turns_by_itself_is_not_sent_back_between_nodes
-_DOCK_ROOM = test_docking_at_a_no_turn_node_needs_room_to_turn
+_DOCK_ROOM = test_docking_at_a_no_turn_node_needs_room_for_the_outline_only
 
 
 @pytest.mark.parametrize('module, rule, mutant, check', (
@@ -250,7 +252,7 @@ _DOCK_ROOM = test_docking_at_a_no_turn_node_needs_room_to_turn
     (polygon_safety, 'if (ranges <= 0.0).any():', 'if False:', _TOO_NEAR),
     (polygon_safety, '_shoulder_m(self._polygon, cos(body_way) < 0.0)', 'front', _TAPER),
     (polygon_safety, 'self._driving is None or', 'True or', _SENT_BACK),
-    (docks, 'dock.margin_m) or any(', 'dock.margin_m) or False and any(', _DOCK_ROOM)))
+    (docks, 'dock) + dock.margin_m', 'dock)', _DOCK_ROOM)))
 def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):
     source, mutated = Path(module.__file__).read_text(), {'__name__': module.__name__}
     assert source.count(rule) == 1
@@ -258,7 +260,7 @@ def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):
     if module is swept_bodies:
         monkeypatch.setattr(loading, 'swept_bodies_of', mutated['swept_bodies_of'])
     elif module is docks:
-        monkeypatch.setattr(docks, '_needs_space', mutated['_needs_space'])
+        monkeypatch.setattr(docks, '_swept_m', mutated['_swept_m'])
     else:
         monkeypatch.setitem(globals(), 'PolygonLimiter', mutated['PolygonLimiter'])
     with pytest.raises((AssertionError, pytest.fail.Exception)):

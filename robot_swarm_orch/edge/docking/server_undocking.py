@@ -8,7 +8,7 @@ it takes the robot for docked. So it is asked only at the dock, where it may hav
 The edge node drives the rest, along the docking space and only where the lidar sees a free floor.
 """
 
-from math import atan2, copysign, pi
+from math import atan2, copysign, cos, pi
 from typing import Callable, Optional
 
 from robot_swarm_orch.config import STILL_MPS
@@ -28,9 +28,14 @@ _AIMED_RAD = 0.5  # it turns in place if the node is further off its axis
 class ServerUndocking:
     """Stands between one undocking maneuver and the server, and looks like a server itself."""
 
-    def __init__(self, maneuver: Maneuver, dock: Dock, seen: Odometry, was_docked: bool):
-        """Begin where the robot is; was_docked: the last maneuver has docked it."""
-        self.maneuver, self._dock = maneuver, dock
+    def __init__(self, maneuver: Maneuver, dock: Dock, seen: Odometry, was_docked: bool,
+                 may_turn: bool = True):
+        """
+        Begin where the robot is.
+
+        was_docked: the last maneuver has docked it. may_turn: in place; else it only steers.
+        """
+        self.maneuver, self._dock, self._may_turn = maneuver, dock, may_turn
         pose = seen.pose
         self.uses_server = was_docked or dock.off_node_m(
             pose.x_m - dock.way_m[0], pose.y_m - dock.way_m[1]) <= _DOCKED_M + seen.pose_error_m
@@ -49,24 +54,27 @@ class ServerUndocking:
                                                                         LoadStatus.DONE):
             return server
         self.uses_server = False
-        off_m = self._dock.off_node_m(seen.pose.x_m, seen.pose.y_m)
-        self._has_arrived |= off_m <= 0.5 * tolerance_m
+        pose, (x_m, y_m) = seen.pose, self._dock.start_m
+        off_m = self._dock.off_node_m(pose.x_m, pose.y_m)
+        bearing = wrap_rad(atan2(y_m - pose.y_m, x_m - pose.x_m) - pose.yaw_rad)
+        is_abeam = off_m <= 0.9 * tolerance_m and abs(off_m * cos(bearing)) <= 0.25 * tolerance_m
+        self._has_arrived |= off_m <= 0.5 * tolerance_m or is_abeam and not self._may_turn
         motion, status = STANDSTILL, LoadStatus.RUNNING
         if not (self._has_arrived or self.maneuver.is_cancelled):
-            motion = self._towards_node(seen, off_m, free_mps) or STANDSTILL
+            motion = self._towards_node(bearing, off_m, free_mps) or STANDSTILL
         elif abs(seen.motion.speed_mps) < STILL_MPS:
             status = LoadStatus.DONE if self._has_arrived else LoadStatus.CANCELLED
         return DockingServerState(LoadReading(action_id, status, False), motion)
 
-    def _towards_node(self, seen: Odometry, off_m: float,
+    def _towards_node(self, bearing: float, off_m: float,
                       free_mps: Callable[[float], float]) -> Optional[Motion]:
         """Return the velocity with the nearer end of the robot ahead; None if that is blocked."""
-        pose, (x_m, y_m) = seen.pose, self._dock.start_m
-        bearing = wrap_rad(atan2(y_m - pose.y_m, x_m - pose.x_m) - pose.yaw_rad)
         is_behind = abs(bearing) > 0.5 * pi
         error = wrap_rad(bearing - pi) if is_behind else bearing
-        speed = min(_SPEED_MPS, _CREEP_MPS + off_m, free_mps(bearing))
+        speed = min(_SPEED_MPS, _CREEP_MPS + off_m,
+                    free_mps(bearing if self._may_turn else pi * is_behind))
         if not speed > 0.0:
             return None
-        return Motion(0.0 if abs(error) > _AIMED_RAD else -speed if is_behind else speed,
+        return Motion(0.0 if self._may_turn and abs(error) > _AIMED_RAD
+                      else -speed if is_behind else speed,
                       copysign(min(_RATE_RADPS, _GAIN_PER_S * abs(error)), error))

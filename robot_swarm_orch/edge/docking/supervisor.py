@@ -5,7 +5,8 @@ Connects docking to a robot's agent: when to dock, when to stop, and what the ag
 
 From the start of docking to the end of undocking the agent sees the robot at rest on the place's
 node. So it keeps that node, and with it the docking space (`site/vehicles/docks.py`). The true
-pose is checked here: a maneuver is cancelled before the robot would leave the space.
+pose is checked here: a maneuver is cancelled before the robot would leave the space, or a polygon
+robot the yaws for which that was reserved.
 """
 
 from dataclasses import replace
@@ -15,16 +16,17 @@ from typing import Optional, Tuple
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.edge.docking.limiter import DockingLimiter
 from robot_swarm_orch.edge.docking.sequence import CLEAR_M, DockingSequence
 from robot_swarm_orch.edge.docking.server_undocking import ServerUndocking
 from robot_swarm_orch.edge.journal import DockState, Journal
 from robot_swarm_orch.edge.ports import DockingServerState, Inputs, Outputs
-from robot_swarm_orch.edge.safety import clamp, is_fresh, limit_yaw, Limiter
+from robot_swarm_orch.edge.safety import clamp, is_fresh, limit_yaw
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.types import (
-    DOCK_FAILED, Mode, Motion, Odometry, Reason, Safety, STANDSTILL, UNDOCK_FAILED)
+    DOCK_FAILED, Mode, Motion, Odometry, Reason, Safety, Scan, STANDSTILL, UNDOCK_FAILED)
 
 _REST_S = 2.0     # a robot docks after it has rested on a charger for this long
 _RETRY_S = 120.0  # and tries again this long after it gave up
@@ -43,13 +45,13 @@ class DockingSupervisor:
                  if not dock.only or kind is not None and kind.name in dock.only}
         self.sequence = DockingSequence(journal, docks, runner.boot_id)
         self._robot, self._config, self._runner = robot, config, runner
-        # A running fleet cannot change its docks, and their nodes keep their positions.
         self._at = {dock.start_m: dock for dock in docks.values()}
         self._chargers = frozenset(site.names_of(PlaceKind.CHARGER)).intersection(docks)
         self._seen: Optional[Odometry] = None
+        self._scan: Optional[Scan] = None
         self._server: Optional[DockingServerState] = None
         self._undocking: Optional[ServerUndocking] = None
-        self._lidar = Limiter(config)
+        self._lidar = DockingLimiter(config, site, robot)
         self._paused: Tuple[str, ...] = ()
         self._rested_s = self._gave_up_s = inf
         self._here: Optional[Dock] = None
@@ -77,7 +79,8 @@ class DockingSupervisor:
     def is_outside(self) -> bool:
         """Return whether the robot has left its docking space."""
         dock, seen = self.sequence.dock, self._seen
-        return dock is not None and seen is not None and not self._fits(dock, seen, 0.0)
+        return dock is not None and seen is not None and not (
+            self._fits(dock, seen, 0.0) and self._lidar.admits(seen.pose.yaw_rad))
 
     def errors(self) -> Tuple[str, ...]:
         """Return the words for the robot's report."""
@@ -101,10 +104,11 @@ class DockingSupervisor:
         if inputs.view is not None:
             self._paused = inputs.view.paused
         seen = self._seen = inputs.odometry
-        self._server = inputs.docking
+        self._server, self._scan = inputs.docking, inputs.scan
         dock = self.sequence.dock
         if dock is None or seen is None:
             return inputs
+        self._lidar.enter(dock, inputs.load is not None and not inputs.load.carrying)
         x_m, y_m, tolerance_m = seen.pose.x_m, seen.pose.y_m, self._tolerance_m(seen)
         at_node = dock.off_node_m(x_m, y_m) <= tolerance_m
         if inputs.docking is not None:
@@ -114,7 +118,7 @@ class DockingSupervisor:
         if tolerance_m >= 0.0:
             has_left = at_node and dock.distance_m > 2.0 * tolerance_m
             if mode == Mode.MANUAL:
-                self.sequence.take_over(self.is_outside or has_left)
+                self.sequence.take_over(not self._fits(dock, seen, 0.0) or has_left)
             elif mode == Mode.JOINING and dock.off_space_m(x_m, y_m) > _MOVED_M:
                 self.sequence.take_over(True)
             elif mode == Mode.JOINING and has_left and self.sequence.state == DockState.DOCKED:
@@ -140,7 +144,8 @@ class DockingSupervisor:
             return 0.0 if config.scan_required else inf
         if scan.frozen or not is_fresh(inputs.control_s - scan.taken_s, config.scan_stale_s):
             return 0.0
-        return stoppable_speed_mps(self._lidar.free_m(scan, way_rad) - config.scan_margin_m,
+        free_m = self._lidar.free_m(scan, way_rad, turns=False)
+        return stoppable_speed_mps(free_m - config.scan_margin_m,
                                    config.scan_stale_s + self._lidar.react_s, config.brake_mps2)
 
     def step(self, now_s: float, site: Site, node: int, leaves: bool, may_move: bool) -> None:
@@ -163,9 +168,12 @@ class DockingSupervisor:
         elif may_move and runner.phase in (Phase.IDLE, Phase.DRIVING, Phase.DOCKING):
             was_docked = sequence.state == DockState.DOCKED
             sequence.advance(now_s, wanted, leaves)
+            if dock is None and sequence.dock is not None:
+                self._lidar.enter(sequence.dock, False)
             if (sequence.maneuver is not None and not sequence.maneuver.docks
                     and self._server is not None and dock is not None and seen is not None):
-                self._undocking = ServerUndocking(sequence.maneuver, dock, seen, was_docked)
+                self._undocking = ServerUndocking(sequence.maneuver, dock, seen, was_docked,
+                                                  self._lidar.may_turn)
         runner.is_docked = sequence.state == DockState.DOCKED
         why = sequence.failure or sequence.stuck
         is_over = sequence.stuck or not self.is_engaged
@@ -203,10 +211,14 @@ class DockingSupervisor:
 
     def _motion(self) -> Motion:
         """Return the server's velocity within the limits, while its maneuver may go on."""
-        maneuver, dock = self.sequence.maneuver, self.sequence.dock
-        if self._server is None or dock is None or maneuver is None or maneuver.is_cancelled:
+        maneuver, dock, seen = self.sequence.maneuver, self.sequence.dock, self._seen
+        if (self._server is None or dock is None or maneuver is None or maneuver.is_cancelled
+                or seen is None):
             return STANDSTILL
-        return clamp(limit_yaw(self._server.motion, self._config.yaw_rate_radps),
+        # A server watches for obstacles itself, and knows which of them is the dock.
+        motion = self._lidar.steer(limit_yaw(self._server.motion, self._config.yaw_rate_radps),
+                                   seen.pose.yaw_rad, self._scan if self._drives_itself else None)
+        return clamp(motion,
                      Safety(min(dock.speed_mps, self._config.speed_mps), Reason.PAYLOAD, False))
 
     def _is_paused(self, site: Site, node: int) -> bool:
@@ -229,6 +241,7 @@ class DockingSupervisor:
                                  config.brake_mps2)
         return self._tolerance_m(seen) < 0.0 or (  # a lost robot is stopped for that reason
             abs(speed_mps) <= _OVERSPEED * dock.speed_mps + STILL_MPS
+            and self._lidar.admits(seen.pose.yaw_rad, seen.motion.yaw_rate_radps)
             and self._fits(dock, seen, stop_m if speed_mps > 0.0 else -stop_m))
 
     def say(self, now_s: float, outputs: Outputs) -> Outputs:

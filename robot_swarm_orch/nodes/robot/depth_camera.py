@@ -15,6 +15,7 @@ from robot_swarm_orch.nodes.robot.camera_calibration import Calibration
 from robot_swarm_orch.perception.onboard.depth import DepthObstacles, seen_from
 from robot_swarm_orch.perception.onboard.frozen_images import FrozenImages
 from robot_swarm_orch.perception.onboard.perception import pose_at
+from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.types import Odometry, Sight
 
 # Depth gives the distances in a color image that was taken within this time of it [s].
@@ -34,8 +35,8 @@ class DepthCamera:
         self._taken_s, self._trouble = -inf, ''
         self._known: Tuple[Tuple[float, float], ...] = ()
 
-    def look(self, seen: Optional[Odometry]) -> None:
-        """Take the newest image, if there is one."""
+    def look(self, seen: Optional[Odometry], polygon: Polygon = ()) -> None:
+        """Take the newest image, if there is one; polygon: the robot's body, () if round."""
         data = self._images_in.newest_bytes()
         if data is None or seen is None:
             return
@@ -45,7 +46,8 @@ class DepthCamera:
             self._trouble = f'depth image rejected: {self._wire.refused}'[:200]
             return
         image, frame = found
-        geometry = self.calibration.geometry(frame, *image.values.shape[::-1])
+        geometry = self.calibration.geometry(frame, *image.values.shape[::-1])._replace(
+            polygon=polygon)
         if self.calibration.lens is None:
             self._trouble = 'no calibration on camera/depth/camera_info'
         elif self._frost.look(hash(image.values[::7, ::7].tobytes()), seen):

@@ -181,8 +181,13 @@ class HostedRobot(FleetRobot):
                 'manual': self._manual,
                 'docking': None if self._docking is None else self._docking.state(),
                 'sight': (None if self.camera is None
-                          else self.camera.look(body, self.program.control_s)),
+                          else self.camera.look(body, self.program.control_s, self._polygon())),
                 'rival': '' if self.rivals is None else self.rivals.look(now_s)}
+
+    def _polygon(self):
+        """Return its polygon, () if it is round; it counts as loaded unless it is known empty."""
+        footprint = self.agent.site.polygon_of(self.robot)
+        return footprint.polygon(self._load is None or self._load.carrying) if footprint else ()
 
     def _heard(self, reason, read, *what):
         """Return a sensor's value, None if it is refused: for that the robot stands soon."""

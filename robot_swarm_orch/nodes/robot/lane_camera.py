@@ -32,6 +32,7 @@ from robot_swarm_orch.perception.onboard.offload_client import doubts
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.perception.onboard.perception import LaneModel, LaneWatch
 from robot_swarm_orch.routing.obstacle_reports import PERSON
+from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.types import Image, Odometry, Sight
 from std_msgs.msg import Header
 
@@ -96,7 +97,7 @@ class LaneCamera:
         self.ladder = ModelFallback(
             [eye_of(model, config) for model in models],
             CpuBudget(len(models), self.look_s, config.camera_stale_s), perf_counter)
-        self.options = eye
+        self.options, self.config = eye, config
         self._robot, self._wire, self._seq = robot, host.wire, 0
         self._read = read_compressed_frame if effort.camera_compressed else read_frame
 
@@ -160,25 +161,27 @@ class LaneCamera:
             *(self._depth.calibration.warnings(False) if self._depth else ()),
             self._frames.trouble if self._frames else '') if text]
 
-    def look(self, seen: Optional[Odometry], control_s: float) -> Optional[Sight]:
+    def look(self, seen: Optional[Odometry], control_s: float,
+             polygon: Polygon = ()) -> Optional[Sight]:
         """
         Return the newest word of the camera, None before the first image.
 
-        `seen` is the robot's odometry, None if unknown; `control_s` the ROS time now [s].
+        `seen` is the robot's odometry, None if unknown; `control_s` the ROS time now [s];
+        `polygon` the robot's body as it is loaded, () if it is round.
         """
         if self._depth is not None:
-            self._depth.look(seen)
+            self._depth.look(seen, polygon)
         self._deadline_s = monotonic() + self._wait_s
         if self._running is not None:
             self._finish(self._running, control_s)
         if self._running is None:
             if self._offload is not None and self.sight is not None:
                 self._heed(self.sight)
-            self._start(seen, control_s)
+            self._start(seen, control_s, polygon)
         sight = self._offload.held(self.sight) if self._offload and self.sight else self.sight
         return sight if self._depth is None else self._depth.added_to(sight, control_s)
 
-    def _start(self, seen: Optional[Odometry], control_s: float) -> None:
+    def _start(self, seen: Optional[Odometry], control_s: float, polygon: Polygon) -> None:
         """Evaluate the newest image, if there is one and it shows something."""
         data = self._images_in.newest_bytes()
         if data is None:
@@ -191,7 +194,7 @@ class LaneCamera:
             self._be_blind(SafetyDetail.REJECTED(fault=self._wire.refused))
             return
         geometry = self._calibration.geometry(frame.frame_id, frame.columns, frame.rows)._replace(
-            obstacles=self._depth and self._depth.seen_at(seen, frame.taken_s))
+            obstacles=self._depth and self._depth.seen_at(seen, frame.taken_s), polygon=polygon)
         ladder, watch, is_idle = self.ladder, self.ladder.watch, self._thread.is_idle
         future = self._thread.submit(lambda: _evaluate(frame, geometry, seen, ladder))
         self._running = _Inference(watch, future, began, control_s, is_idle)

@@ -13,7 +13,6 @@ import time
 from typing import Dict, Mapping, Optional, Union
 
 from rclpy.node import Node
-from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.model_wire import (
@@ -46,14 +45,13 @@ class ModelManager:
     """
 
     def __init__(self, host: Host, node: Node, cameras: Mapping[str, LaneCamera],
-                 own: Union[LaneModel, Detector], eye: DetectorOptions, config: RobotConfig,
-                 folder: Path):
+                 own: Union[LaneModel, Detector], eye: DetectorOptions, folder: Path):
         """
         Go on as the folder has it; own: the model with which the cameras have started.
 
-        host: a lifecycle host, with endpoints, metrics and event log. eye, config: of the robots.
+        host: a lifecycle host, with endpoints, metrics and event log. eye: of the robots.
         """
-        self._host, self._cameras, self._own, self._config = host, cameras, own, config
+        self._host, self._cameras, self._own = host, cameras, own
         self._keys = read_keys(eye.camera_signers)
         self._in = host.endpoints.inbox(node, topics.MODELS)
         self._out = host.endpoints.outlet(node, topics.MODELS)
@@ -147,7 +145,7 @@ class ModelManager:
             if model is None:
                 return
             terms = SwapCriteria(plan.images, plan.may_differ, plan.may_be_late, camera.look_s)
-            camera.eye = ModelSwap(eye_of(model, self._config), getattr(old, 'in_charge', old),
+            camera.eye = ModelSwap(eye_of(model, camera.config), getattr(old, 'in_charge', old),
                                    terms if rollout.tries(robot) else None)
         except ConfigError as error:
             self._refused[robot] = f'{name_of(wanted)} cannot be used: {error}'

@@ -3,6 +3,7 @@
 """Shared code of nodes that host robots with a ROS interface to the mobile base."""
 
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from types import SimpleNamespace
@@ -21,6 +22,7 @@ from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.nodes.robot.pose_sources import transform_lookup
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.topics import CMD_VEL
+from robot_swarm_orch.perception.onboard.ground_projection import simulated_mount
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 
 if TYPE_CHECKING:
@@ -51,8 +53,7 @@ class RosBases(BodyHost[Any]):
         assert self._lane_model is not None
         self._models = ModelManager(
             self, self._io, {robot.robot: robot.camera for robot in self._hosted},
-            self._lane_model, self._eye, self._config,
-            Path(self._data_dir) / f'{self._robots[0]}.models')
+            self._lane_model, self._eye, Path(self._data_dir) / f'{self._robots[0]}.models')
         self.resources.callback(setattr, self, '_models', None)
         self.open_timer(PERIOD_S, self._models.step)
 
@@ -84,8 +85,15 @@ class RosBases(BodyHost[Any]):
             self._lane_model = load_model(
                 self._trusted(self._options.camera_model, 'camera_model'), self._eye)
             self.get_logger().info(f'camera model: {self._lane_model.name}')
-        return LaneCamera(robot, self._config, [self._lane_model, *self._lighter_models],
-                          self._eye, self._effort, node, self, self._locate(), self._data_dir,
+        config, eye, footprint = self._config, self._eye, self.site.polygon_of(robot)
+        if footprint is not None:
+            # The models' range must reach from the front; the width comes with each image.
+            front_m = max(x for x, _ in footprint.empty + footprint.loaded)
+            config = replace(config, footprint_radius_m=max(front_m, 0.05))
+            if self._options.robots and not self._states_camera_pose():
+                eye = replace(eye, camera_forward_m=simulated_mount(footprint).forward_m)
+        return LaneCamera(robot, config, [self._lane_model, *self._lighter_models],
+                          eye, self._effort, node, self, self._locate(), self._data_dir,
                           self._states_camera_pose())
 
     def _states_camera_pose(self) -> bool:

@@ -18,8 +18,8 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.camera_wire import write_image
 from robot_swarm_orch.nodes.simulation.frame_tree import CAMERA_FRAME
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
-from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
-from robot_swarm_orch.types import Image, Pose
+from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, view_of
+from robot_swarm_orch.types import Image
 from sensor_msgs.msg import CameraInfo
 from std_msgs.msg import Header
 
@@ -54,10 +54,7 @@ class CameraFeed:
         index = self._next_heard()
         if index < 0:
             return
-        things = tuple(thing for thing in world.obstacles if thing.is_there(world.time_s))
-        self._job = (index, world.x.copy(), world.y.copy(), world.yaw.copy(),
-                     tuple(world.load(i).carrying for i in range(len(self._outlets))), things,
-                     stamp_ns)
+        self._job = (index, *view_of(world, index), stamp_ns)
         self._wanted.set()
 
     def _next_heard(self) -> int:
@@ -98,13 +95,10 @@ class CameraFeed:
         finally:
             camera.close()
 
-    def _draw_one(self, camera, index, x, y, yaw, loaded, things, stamp_ns):
+    def _draw_one(self, camera, index, pose, view, stamp_ns):
         """Draw and publish what one robot saw at a moment."""
         began = perf_counter()
-        poses = [Pose(float(x[i]), float(y[i]), float(yaw[i])) for i in range(len(x))]
-        me = poses.pop(index)
-        loads = loaded[:index] + loaded[index + 1:]
-        picture = camera.picture(me, View(tuple(zip(poses, loads)), things))
+        picture = camera.picture(pose, view)
         header = Header(frame_id=f'{self._names[index]}/{CAMERA_FRAME}',
                         stamp=Time(sec=stamp_ns // 10 ** 9, nanosec=stamp_ns % 10 ** 9))
         self._outlets[index].send(write_image(Image(picture, 'rgb8', 0.0), header))

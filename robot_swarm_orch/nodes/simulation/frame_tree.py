@@ -31,7 +31,8 @@ class _Wheel(NamedTuple):
 class FrameTree:
     """`static` has the fixed edges; `move` sets `positions`, and `edges` returns the others."""
 
-    def __init__(self, description: Description, map_frame: str, odom_frame: str, base_frame: str):
+    def __init__(self, description: Description, map_frame: str, odom_frame: str, base_frame: str,
+                 mount: Mount = Mount()):
         """Add the frames that the robot's messages name, if the description lacks them."""
         self.urdf = description.urdf
         self._names = map_frame, odom_frame, description.root
@@ -43,7 +44,6 @@ class FrameTree:
         self._moving = [item for item in origins.items() if item[0].kind != 'fixed']
         self.static: List[Edge] = [(joint.parent, joint.child, origin)
                                    for joint, origin in origins.items() if joint.kind == 'fixed']
-        mount = Mount()
         self.static += [edge for edge in (
             (description.base, base_frame, IDENTITY),
             (description.base, OPTICAL_FRAME, _origin(

@@ -25,6 +25,7 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.simulation.frame_tree import CAMERA_FRAME, Edge, FrameTree, IDENTITY
 from robot_swarm_orch.nodes.simulation.settings import SimParams
+from robot_swarm_orch.perception.onboard.ground_projection import simulated_mount
 from robot_swarm_orch.sim.world import World
 from sensor_msgs.msg import JointState
 from std_msgs.msg import Header, String
@@ -105,8 +106,9 @@ class _Robot:
             world, options = self._world, self._options
             description = description_of(world.site, self._name, float(world.radii_m[self._index]),
                                          self._warn)
-            self._tree = FrameTree(description, options.map_frame, options.odom_frame,
-                                   options.base_frame)
+            self._tree = FrameTree(
+                description, options.map_frame, options.odom_frame, options.base_frame,
+                simulated_mount(world.site.polygon_of(self._name)))
         return self._tree
 
     def has_subscribers(self) -> bool:

@@ -7,13 +7,14 @@ The floor is fitted in each image, since a pitch error of 2 degrees lifts it by 
 result is the nearest obstacle in each direction, like a laser scan of all heights.
 """
 
-from math import cos, radians, sin, tan
+from math import cos, hypot, radians, sin, tan
 from typing import NamedTuple, Tuple
 
 import cv2
 import numpy as np
 
 from robot_swarm_orch.perception.onboard.ground_projection import Geometry
+from robot_swarm_orch.site.vehicles.outlines import gaps_to, Outline
 from robot_swarm_orch.types import Pose
 
 _COLUMNS = 200  # about so many are looked at
@@ -36,6 +37,7 @@ _GONE_POINTS, _GONE_M = 20, 0.5
 # Depth cameras measure nothing nearer than this [m].
 _NEAREST_M = 0.3
 _SPARE_M = 0.2  # between an obstacle and the edge of the view, for errors of pitch and braking
+_OWN_M = 0.05  # this near a polygon, a point belongs to the robot or its load
 
 _EMPTY = 'most of the lane has no depth: the lens is covered, or the floor is too shiny or dark'
 _BELOW = ('the depth image shows the floor too low: correct the pose of the depth camera in TF, '
@@ -85,8 +87,9 @@ class DepthObstacles:
     """
 
     def __init__(self, radius_m: float, range_m: float, top_m: float):
-        """Ignore what is inside the robot's radius, beyond a range, or above its top."""
+        """Ignore what is inside the robot's radius or polygon, beyond a range, or above it."""
         self._radius_m, self._range_m, self._top_m = radius_m, range_m, top_m
+        self._body = Outline(radius_m)
         self._prepared: object = None
         self._floor: np.ndarray = np.zeros(3, np.float32)  # its height is (x, y, 1) times this
         self._points: np.ndarray = np.empty((0, 4))  # x, y, height, when seen
@@ -126,8 +129,11 @@ class DepthObstacles:
                  geometry: Geometry) -> np.ndarray:
         """Return (x, y, height) of the nearest obstacle in each direction, seen from the robot."""
         squared = x * x + y * y
-        is_obstacle = (is_valid & (height > _HEIGHT_M + _HEIGHT_SHARE * x) & (height < self._top_m)
-                       & (squared > self._radius_m ** 2))
+        is_obstacle = is_valid & (height > _HEIGHT_M + _HEIGHT_SHARE * x) & (height < self._top_m)
+        is_own = is_obstacle & (squared <= self._body.radius_m ** 2)
+        if geometry.polygon:
+            is_own[is_own] = gaps_to(geometry.polygon, x[is_own] + 1j * y[is_own])[0] < _OWN_M
+        is_obstacle &= ~is_own
         # Noise makes single pixels. What is real has a neighbor in both directions.
         is_obstacle &= cv2.boxFilter(is_obstacle.view(np.uint8), -1, (3, 3), normalize=False) >= 4
         squared[~is_obstacle] = np.inf
@@ -140,9 +146,11 @@ class DepthObstacles:
 
     def _prepare(self, geometry: Geometry, shape: Tuple[int, ...], step: int) -> None:
         """Find each sampled pixel's x, y and z at a depth of 1 m, and which ones show the lane."""
-        if self._prepared == (geometry.lens, geometry.pose, shape):
+        if self._prepared == (geometry.lens, geometry.pose, geometry.polygon, shape):
             return
-        self._prepared = geometry.lens, geometry.pose, shape
+        self._prepared = geometry.lens, geometry.pose, geometry.polygon, shape
+        self._body = Outline(max((hypot(*corner) + _OWN_M for corner in geometry.polygon),
+                                 default=self._radius_m), geometry.polygon)
         rows, columns = np.mgrid[:shape[0]:step, :shape[1]:step] + 0.5
         flat = geometry.lens.ray_array(
             np.column_stack((columns.ravel() / shape[1], rows.ravel() / shape[0])))
@@ -150,9 +158,13 @@ class DepthObstacles:
         self._rays = rays.reshape(3, *rows.shape).astype(np.float32)
         x_m, y_m, z_m = geometry.pose.position
         ahead_m, left_m = self._rays[:2] * z_m / np.maximum(-self._rays[2], 1e-6)
-        self._is_lane = (x_m + ahead_m < self._range_m) & (np.abs(y_m + left_m) < self._radius_m)
+        self._is_lane = (x_m + ahead_m < self._range_m) & self._is_in_line(y_m + left_m)
         blind_m = max(_NEAREST_M, float(ahead_m[self._is_lane].min(initial=_MEMORY_M)))
         self.from_m = x_m + min(blind_m + _SPARE_M, _MEMORY_M)
+
+    def _is_in_line(self, left_m: np.ndarray) -> np.ndarray:
+        right_side_m, left_side_m = self._body.sides_m
+        return (left_m > right_side_m) & (left_m < left_side_m)
 
     def _fit_floor(self, x: np.ndarray, y: np.ndarray, z: np.ndarray,
                    is_valid: np.ndarray) -> None:
@@ -193,11 +205,13 @@ class DepthObstacles:
         is_kept = np.abs(now_s - points[:, 3]) < _MEMORY_S
         rows, columns = (shares[is_in_view] * is_valid.shape).astype(int).T
         is_kept[is_in_view] &= ~is_valid[rows, columns]
-        hidden = np.flatnonzero(~is_in_view & (np.abs(here[:, 1]) < self._radius_m))
+        hidden = np.flatnonzero(~is_in_view & (np.abs(here[:, 1]) < self._body.radius_m))
         if len(hidden):
             is_kept[hidden] = ~_is_told_of(np.column_stack((here, points[:, 2]))[hidden],
                                            here[is_in_view & ~is_kept], fresh)
-        kept = points[is_kept & (np.hypot(*here.T) < self._radius_m + _MEMORY_M)
-                      & (np.hypot(*here.T) > 0.5 * self._radius_m)]
+        away_m = np.hypot(*here.T)
+        is_outside = (gaps_to(geometry.polygon, here @ (1.0, 1j))[0] > 0.0 if geometry.polygon
+                      else away_m > 0.5 * self._radius_m)
+        kept = points[is_kept & is_outside & (away_m < self._body.radius_m + _MEMORY_M)]
         cells = np.round(kept[:, :2] / _CELL_M)
         return np.asarray(kept[np.unique(cells[:, 0] + 1j * cells[:, 1], return_index=True)[1]])

@@ -14,8 +14,10 @@ from typing import Any, NamedTuple, Optional, Sequence, Tuple
 
 import numpy as np
 
+from robot_swarm_orch.description.catalog import camera_forward_m
 from robot_swarm_orch.domain.transforms import compose, Transform
 from robot_swarm_orch.routing.obstacle_reports import PERSON
+from robot_swarm_orch.site.vehicles.footprints import Footprint, Polygon
 
 Points = Sequence[Sequence[float]]
 
@@ -112,12 +114,23 @@ class Mount:
                           ((0.0, -s, c), (-1.0, 0.0, 0.0), (0.0, -c, -s)))
 
 
+def simulated_mount(footprint: Optional[Footprint]) -> Mount:
+    """Return where the camera of a simulated robot sits; footprint: None for a round one."""
+    return Mount(camera_forward_m(footprint.empty)) if footprint else Mount()
+
+
 class Geometry(NamedTuple):
-    """How one image was taken. obstacles: (x, y) of what a depth image shows at that time [m]."""
+    """
+    How one image was taken.
+
+    obstacles: (x, y) of what a depth image shows at that time [m]. polygon: the robot's body as it
+    was loaded; () if it is round.
+    """
 
     lens: Lens
     pose: CameraPose
     obstacles: Optional[np.ndarray] = None
+    polygon: Polygon = ()
 
     def rays(self, shares: Points) -> Points:
         """Return the directions of points of the image, in the robot's frame."""

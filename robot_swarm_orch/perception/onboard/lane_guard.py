@@ -3,8 +3,8 @@
 """
 Computes from detections how far the lane ahead is clear.
 
-Something is in the lane when the floor that it touches lies between the footprint's two sides; a
-person counts from farther off. The robot relies on no more than `camera_sees_m`.
+Something is in the lane when the floor that it touches lies between the two sides of the robot, as
+it is loaded; a person counts from farther off. The robot relies on no more than `camera_sees_m`.
 """
 
 from math import cos, sin
@@ -13,10 +13,12 @@ import zlib
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.detector import Detector, Thing
+from robot_swarm_orch.perception.onboard.ground_projection import Geometry
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import pose_at, Verdict
 from robot_swarm_orch.perception.onboard.tracking import Tracker
 from robot_swarm_orch.routing.obstacle_reports import PERSON
+from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import Image, Odometry, Pose, Sight
 
 # What counts as a hand's breadth [m].
@@ -27,6 +29,8 @@ _PEOPLE_MAX = 8
 _TRACKED_RANGES = 2.0
 _STEP = 8  # between the pixels that tell whether an image is new
 _NOWHERE = Pose(0.0, 0.0, 0.0)
+
+Sides = Tuple[float, float]  # y of the robot's right and left side [m]
 
 
 class LaneGuard(Verdict):
@@ -54,11 +58,12 @@ class LaneGuard(Verdict):
         frozen = self._frost.look(zlib.crc32(image.pixels[::_STEP, ::_STEP].tobytes())
                                   if model.settings.zoom else model.print_of_input(), seen)
         pose = _NOWHERE if seen is None else pose_at(seen, image.taken_s)
-        shown, tracked = nearest_in_lane(self.things, options, self._config), None
+        sides = sides_of(image.geometry, self._config)
+        shown, tracked = nearest_in_lane(self.things, options, sides), None
         if model.tells_places:
             tracked = nearest_in_lane(self._tracker.update(
-                image.taken_s, pose, self._to_track(self.things), self._to_track(self.faint),
-                self._zooms), options, self._config)
+                image.taken_s, pose, self._to_track(self.things, sides),
+                self._to_track(self.faint, sides), self._zooms), options, sides)
         # Besides tracks, a classifier and what other models have seen block the lane.
         if self._blocked or not model.tells_places:
             self._decide(self._blocked != (shown is not None and tracked is None))
@@ -66,7 +71,7 @@ class LaneGuard(Verdict):
         self.is_shown = shown is not None
         self._is_in_doubt = blocked != self.is_shown
         self._zooms = model.settings.zoom and not (self._zooms or shown or seen is None)
-        thing = nearest_in_lane([one for one in (shown, tracked) if one], options, self._config)
+        thing = nearest_in_lane([one for one in (shown, tracked) if one], options, sides)
         if seen is None:
             self._clear_at = None
         elif not frozen and thing is not None and model.tells_places:
@@ -78,12 +83,12 @@ class LaneGuard(Verdict):
             self._clear_at, frozen, what='' if thing is None else thing.label,
             people=() if seen is None or frozen else self._people(pose))
 
-    def _to_track(self, things: Sequence[Thing]) -> List[Thing]:
+    def _to_track(self, things: Sequence[Thing], sides: Sides) -> List[Thing]:
         """Return the nearest things in the lane, and then those beside it."""
         options = self.model.options
         return sorted((thing for thing in things if thing.label not in options.camera_ignores
                        and thing.ahead_m < _TRACKED_RANGES * options.camera_sees_m),
-                      key=lambda thing: not _is_in_line(thing, options, self._config))
+                      key=lambda thing: not _is_in_line(thing, options, sides))
 
     def _people(self, pose: Pose) -> Tuple[Tuple[float, float], ...]:
         """Return where people stand, seen from a pose [m; map frame]: the nearest three."""
@@ -100,16 +105,20 @@ def clear_m(thing: Thing, options: DetectorOptions) -> float:
     return thing.ahead_m - options.camera_person_stop_m * (thing.label == PERSON)
 
 
-def _is_in_line(thing: Thing, options: DetectorOptions, config: RobotConfig) -> bool:
-    aside_m = (config.footprint_radius_m + _BREADTH_M
-               + options.camera_person_m * (thing.label == PERSON))
-    return thing.right_m < aside_m and thing.left_m > -aside_m
+def sides_of(geometry: Optional[Geometry], config: RobotConfig) -> Sides:
+    """Return the sides that the robot had when it took an image."""
+    return Outline(config.footprint_radius_m, geometry.polygon if geometry else ()).sides_m
+
+
+def _is_in_line(thing: Thing, options: DetectorOptions, sides: Sides) -> bool:
+    aside_m = _BREADTH_M + options.camera_person_m * (thing.label == PERSON)
+    return thing.right_m < sides[1] + aside_m and thing.left_m > sides[0] - aside_m
 
 
 def nearest_in_lane(things: Sequence[Thing], options: DetectorOptions,
-                    config: RobotConfig) -> Optional[Thing]:
+                    sides: Sides) -> Optional[Thing]:
     """Return the thing in the lane that stops the robot first, None if there is none in range."""
     return min((thing for thing in things if thing.label not in options.camera_ignores
-                and _is_in_line(thing, options, config)
+                and _is_in_line(thing, options, sides)
                 and clear_m(thing, options) < options.camera_sees_m),
                key=lambda thing: clear_m(thing, options), default=None)

@@ -17,7 +17,7 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.perception.onboard.crop import Crop
 from robot_swarm_orch.perception.onboard.ground_projection import geometry_of, Thing
-from robot_swarm_orch.perception.onboard.lane_guard import clear_m, nearest_in_lane
+from robot_swarm_orch.perception.onboard.lane_guard import clear_m, nearest_in_lane, sides_of
 from robot_swarm_orch.perception.onboard.offload_rules import Rule
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import BLOCKED
@@ -111,7 +111,7 @@ def heeded(sight: Sight, question: OffloadRequest,
     stays so, and it gets no more room than it had before the image in question.
     """
     things = [_thing(question.crop, label, sure, box, options) for label, sure, box in seen]
-    thing = nearest_in_lane(things, options, config)
+    thing = nearest_in_lane(things, options, sides_of(question.crop.geometry, config))
     if thing is None or sight.blocked:
         return sight
     before = question.before or replace(sight, clear_at=None)

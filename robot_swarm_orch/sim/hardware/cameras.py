@@ -16,17 +16,19 @@ belongs to the thread that made it.
 from dataclasses import dataclass
 from math import atan, cos, hypot, sin, tan
 import os
-from typing import Dict, Iterable, Sequence, Tuple
+from typing import Dict, Iterable, Optional, Sequence, Tuple
 
 import numpy as np
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.perception.onboard.ground_projection import Mount
+from robot_swarm_orch.perception.onboard.ground_projection import Mount, simulated_mount
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
-from robot_swarm_orch.sim.hardware.props import draw_obstacle, draw_robot
+from robot_swarm_orch.sim.hardware.props import DEFAULT_ROBOT, draw_obstacle, draw_robot
 from robot_swarm_orch.sim.hardware.scene_shapes import GEOMS_MAX, SCENERY, Stage
+from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.streets import neighbours_of
+from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.missing_packages import pip_install
 
@@ -92,6 +94,19 @@ class View:
     robots: Sequence[Tuple[Pose, bool]] = ()
     obstacles: Sequence[Obstacle] = ()
     marks: Sequence[Tuple[float, float, float]] = ()  # stains on the floor: x, y, radius [m]
+    bodies: Sequence[Outline] = ()  # of the robots, unless all have the default size
+    mount: Optional[Mount] = None  # of the robot that looks, if it differs from the camera's
+
+
+def view_of(world: World, robot: int) -> Tuple[Pose, View]:
+    """Return where a robot of a world is now, and what is around it."""
+    poses = list(map(Pose, world.x.tolist(), world.y.tolist(), world.yaw.tolist()))
+    others = [other for other in range(len(poses)) if other != robot]
+    return poses[robot], View(
+        [(poses[other], world.load(other).carrying) for other in others],
+        [thing for thing in world.obstacles if thing.is_there(world.time_s)], (),
+        [Outline(world.radii_m.item(other), world.polygon(other)) for other in others],
+        simulated_mount(world.site.polygon_of(world.robots[robot])))
 
 
 def _load_mujoco():
@@ -171,7 +186,7 @@ class Camera:
     def picture(self, pose: Pose, view: View) -> np.ndarray:
         """Return what the camera of a robot at `pose` sees: (120, 160, 3) uint8, RGB."""
         look = self.look
-        self._aim(pose)
+        self._aim(pose, view.mount or self.mount)
         self._set_light()
         self._renderer.update_scene(self._data, self._eye)
         self._draw(pose, view)
@@ -201,9 +216,9 @@ class Camera:
                              int(rows.max()) + 1, len(rows))
         return found
 
-    def _aim(self, pose):
+    def _aim(self, pose, mount):
         """Put MuJoCo's free camera onto the robot's nose."""
-        mount, look = self.mount, self.look
+        look = self.look
         pitch = mount.pitch_rad + look.tilt_rad
         c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
         self._at = np.array([pose.x_m + mount.forward_m * c, pose.y_m + mount.forward_m * s,
@@ -243,9 +258,10 @@ class Camera:
         for x, y, radius in view.marks:
             stage.disc(x, y, 0.001, radius, 0.001, (0.12, 0.12, 0.12))
         for stage.owner, (other, loaded) in enumerate(view.robots):
+            body = view.bodies[stage.owner] if view.bodies else DEFAULT_ROBOT
             if hypot(other.x_m - pose.x_m, other.y_m - pose.y_m) > 0.5 \
-                    and self._in_view(other.x_m, other.y_m, 1.0):
-                draw_robot(stage, other, loaded)
+                    and self._in_view(other.x_m, other.y_m, max(1.0, body.radius_m)):
+                draw_robot(stage, other, loaded, body)
         for stage.owner, thing in enumerate(view.obstacles, len(view.robots)):
             if self._in_view(thing.x_m, thing.y_m, thing.radius_m):
                 draw_obstacle(stage, thing, self.look.goods_seed)

@@ -8,26 +8,38 @@ import numpy as np
 
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.scene_shapes import Stage
+from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import Pose
 
 # What people wear over their shirts where robots drive, or anything else.
 _VESTS = ((0.95, 0.9, 0.1), (0.95, 0.45, 0.05))
 _BAND = (0.8, 0.8, 0.82)
 _STRIDE_RAD_PER_M = 4.5  # steps of 0.7 m
+DEFAULT_ROBOT = Outline(0.75)
+# Of that robot: height of the middle, radius, half height [m], and color.
+_LAYERS = ((0.09, 0.62, 0.07, (0.08, 0.08, 0.09)), (0.25, 0.60, 0.09, (0.05, 0.55, 0.55)),
+           (0.36, 0.55, 0.02, (0.9, 0.95, 0.95)))
 
 
-def draw_robot(stage: Stage, pose: Pose, loaded: bool) -> None:
-    """Add a robot of the fleet: a dark skirt, a teal body, a white lamp ring."""
+def draw_robot(stage: Stage, pose: Pose, loaded: bool, body: Outline = DEFAULT_ROBOT) -> None:
+    """Add a robot of the fleet at its size: a dark skirt, a teal body, a white lamp ring."""
+    c, s, yaw = cos(pose.yaw_rad), sin(pose.yaw_rad), pose.yaw_rad
     x, y = pose.x_m, pose.y_m
-    c, s = cos(pose.yaw_rad), sin(pose.yaw_rad)
-    stage.disc(x, y, 0.09, 0.62, 0.07, (0.08, 0.08, 0.09))
-    stage.disc(x, y, 0.25, 0.60, 0.09, (0.05, 0.55, 0.55))
-    stage.disc(x, y, 0.36, 0.55, 0.02, (0.9, 0.95, 0.95))
-    stage.box(x + 0.5 * c, y + 0.5 * s, 0.45, (0.05, 0.12, 0.1), (0.05, 0.05, 0.05),
-              pose.yaw_rad)
+    long = wide = body.radius_m / DEFAULT_ROBOT.radius_m
+    if body.polygon:  # drawn as the rectangle around it
+        low, high = np.min(body.polygon, axis=0), np.max(body.polygon, axis=0)
+        (ahead, left), (long, wide) = 0.5 * (low + high), 0.5 * (high - low) / _LAYERS[0][1]
+        x, y = x + ahead * c - left * s, y + ahead * s + left * c
+    for z, radius, half_height, color in _LAYERS:
+        if body.polygon:
+            stage.box(x, y, z, (radius * long, radius * wide, half_height), color, yaw)
+        else:
+            stage.disc(x, y, z, radius * long, half_height, color)
+    stage.box(x + 0.5 * long * c, y + 0.5 * long * s, 0.45, (0.05, 0.12, 0.1), (0.05, 0.05, 0.05),
+              yaw)
     if loaded:
-        stage.box(x, y, 0.45, (0.5, 0.4, 0.07), (0.55, 0.4, 0.22), pose.yaw_rad)
-        stage.box(x, y, 0.82, (0.45, 0.38, 0.3), (0.6, 0.48, 0.3), pose.yaw_rad)
+        stage.box(x, y, 0.45, (0.5 * long, 0.4 * wide, 0.07), (0.55, 0.4, 0.22), yaw)
+        stage.box(x, y, 0.82, (0.45 * long, 0.38 * wide, 0.3), (0.6, 0.48, 0.3), yaw)
 
 
 def draw_obstacle(stage: Stage, thing: Obstacle, seed: int) -> None:

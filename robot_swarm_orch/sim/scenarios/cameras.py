@@ -8,12 +8,13 @@ import numpy as np
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.onboard.detector import Detector
+from robot_swarm_orch.perception.onboard.ground_projection import geometry_of
 from robot_swarm_orch.perception.onboard.lane_guard import LaneGuard
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
-from robot_swarm_orch.sim.hardware.cameras import Camera, Look, View
+from robot_swarm_orch.sim.hardware.cameras import Camera, HEIGHT_PX, Look, view_of, WIDTH_PX
 from robot_swarm_orch.sim.scenarios.result import Frame
 from robot_swarm_orch.sim.world import World
-from robot_swarm_orch.types import Image, Odometry, Pose, Sight
+from robot_swarm_orch.types import Image, Odometry, Sight
 
 PERIOD_S = 0.2
 """Time between two images of one camera: the lowest rate that a real robot may have."""
@@ -54,19 +55,18 @@ class Cameras:
             self.frames[robot] = Frame(robot, round(image.taken_s, 2), tuple(guard.things),
                                        sight.what if sight.blocked else '', image.pixels)
         elif image is None or now_s - image.taken_s > PERIOD_S - 1e-6:
-            image = Image(self._render(robot), 'rgb8', now_s)
+            image = self._render(robot, now_s)
             self._taken[robot] = image, True
             for receive in self.on_image:
                 receive(image)
         return self._sights.get(robot)
 
-    def _render(self, robot: str) -> np.ndarray:
-        world = self._world
-        robots = [(Pose(float(x_m), float(y_m), float(yaw_rad)), world.load(index).carrying)
-                  for index, (x_m, y_m, yaw_rad) in enumerate(zip(world.x, world.y, world.yaw))]
-        pose, _ = robots.pop(world.index_of[robot])
-        return self._camera.picture(pose, View(robots, [
-            thing for thing in world.obstacles if thing.is_there(world.time_s)]))
+    def _render(self, robot: str, now_s: float) -> Image:
+        index = self._world.index_of[robot]
+        pose, view = view_of(self._world, index)
+        geometry = geometry_of(view.mount or self._camera.mount, WIDTH_PX, HEIGHT_PX)
+        return Image(self._camera.picture(pose, view), 'rgb8', now_s,
+                     geometry._replace(polygon=self._world.polygon(index)))
 
     def close(self) -> None:
         """Free the renderer."""
