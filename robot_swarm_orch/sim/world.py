@@ -28,6 +28,7 @@ from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
+from robot_swarm_orch.sim.hardware.bodies import clearances
 from robot_swarm_orch.sim.hardware.doors import Doors
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
@@ -151,20 +152,12 @@ class World:
         self.options = options
         self.robots = tuple(robot for robot, _ in placement)
         self.index_of = {robot: i for i, robot in enumerate(self.robots)}
-        check(not configs or options.physics == 'kinematic',
-              f'physics {options.physics} cannot simulate robots with different parameters')
         own = [sized((configs or {}).get(robot, config), site, robot) for robot in self.robots]
         self._configs = own if configs else None
         self._capacities = np.asarray([one.battery_drive_h / config.battery_drive_h
                                        for one in own])
         self.radii_m = np.asarray([one.footprint_radius_m for one in own])
-        if options.physics != 'kinematic' and len(set(self.radii_m.tolist())) > 1:
-            raise SiteError(f'physics {options.physics} cannot simulate robots of different '
-                            'sizes: use physics kinematic')
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
-        if options.physics != 'kinematic' and any(self._footprints):
-            raise SiteError(f'physics {options.physics} cannot simulate polygon footprints: use '
-                            'physics kinematic, or give each type a footprint_radius_m')
         self._initial = site, tuple(placement), seed, tuple(obstacles)
         self._start(PHYSICS[options.physics])
 
@@ -183,7 +176,8 @@ class World:
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
         for index, (robot, node) in enumerate(placement if site.driving else ()):
             poses[index, 2] = site.driving_of(robot).fixed_yaws.get(node, poses[index, 2])
-        self.bodies = make_bodies(site, config, options, poses, seed)
+        self.bodies = make_bodies(site, config, options, poses, seed,
+                                  dict(zip(self.robots, self.radii_m.tolist())))
         if self._configs:
             self.bodies.limit_each(self._configs)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
@@ -360,11 +354,11 @@ class World:
 
     def _note_touches(self):
         """Write down each robot whose body begins to touch an obstacle."""
+        poses = np.column_stack([self.x, self.y, self.yaw])
         touching = frozenset(
             robot for thing in self.obstacles if thing.is_there(self.time_s)
-            for robot in np.flatnonzero(
-                np.hypot(self.x - thing.x_m, self.y - thing.y_m)
-                < self.radii_m + thing.radius_m).tolist())
+            for robot in np.flatnonzero(clearances(poses, self.radii_m, self.polygon, (
+                thing.x_m, thing.y_m, thing.radius_m))[0] < 0.0).tolist())
         for robot in sorted(touching - self._touching):
             self.note('touches', robot)
         self._touching = touching

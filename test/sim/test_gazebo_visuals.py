@@ -25,7 +25,8 @@ CONFIG = Path(__file__).resolve().parents[2] / 'config'
 
 def generated(site, folder, robots=3, **options):
     poses = {name: (*site.xy[node], 0.0) for name, node in site.place_robots(robots)}
-    return ElementTree.fromstring(world_sdf(site, poses, Hull(0.75, 150.0, 14.0), 0.02,
+    hulls = dict.fromkeys(poses, Hull(0.75, 150.0, 14.0))
+    return ElementTree.fromstring(world_sdf(site, poses, hulls, 0.02,
                                             assets=Assets(folder, str(folder)), **options))[0]
 
 

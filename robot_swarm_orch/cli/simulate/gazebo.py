@@ -66,10 +66,11 @@ def _world(options: argparse.Namespace) -> int:
               for robot, node in site.place_robots(options.robots)}
     drawn = read_floor(options.walls).walls if options.walls else None
     walls = wall_boxes(drawn) if drawn else []
-    radius_m = site.footprint_radius_m or RobotConfig().footprint_radius_m
+    hulls = {robot: hull_of(Chassis(site.footprint_of(robot) or RobotConfig().footprint_radius_m,
+                                    site.polygon_of(robot))) for robot in robots}
     out = Path(options.out)
     meshes = out.with_name(f'{out.stem}_meshes')
-    text = world_sdf(site, robots, hull_of(Chassis(radius_m)), options.physics_step, walls,
+    text = world_sdf(site, robots, hulls, options.physics_step, walls,
                      more=_read(options.models, models_of) if options.models else '',
                      assets=Assets(meshes, meshes.name), has_lidars=bool(options.models))
     out.write_text(text, encoding='utf-8')

@@ -15,7 +15,6 @@ from typing import Callable, Dict, List, Mapping, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.description import description_of
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.shown import Thing, Transfer
@@ -23,9 +22,10 @@ from robot_swarm_orch.sim.gazebo.visuals.assets import temporary_assets
 from robot_swarm_orch.sim.gazebo.visuals.equipment import DOOR_HEIGHT_M, load_spot
 from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
 from robot_swarm_orch.sim.gazebo.visuals.props import door_leaf
-from robot_swarm_orch.sim.gazebo.visuals.robots import deck_of, LOAD_COLORS, load_visuals
+from robot_swarm_orch.sim.gazebo.visuals.robots import (
+    appearance_of, deck_of, LOAD_COLORS, load_visuals)
 from robot_swarm_orch.sim.gazebo.world import thing_sdf
-from robot_swarm_orch.site import PlaceKind, robot_ids, Site
+from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.types import Mode
 from robot_swarm_orch.viz.roadmap import PLACES
 from robot_swarm_orch.viz.shapes import IDLE, MODES, SEVERE
@@ -35,7 +35,7 @@ _LIGHTS = SEVERE, MODES[Mode.AUTOMATIC], PLACES[PlaceKind.CHARGER][1], IDLE
 _FRAME_S = 0.1  # between two positions of a load
 _STAYS_S = 8.0  # a dropped load, until it is taken away
 _LIFT_M = 0.12  # above the higher of shelf and deck
-_LOADS_MAX = 6
+_LOADS_MAX = 6  # of each size
 _VISIBLE_M, _VISIBLE_RAD = 60.0, 0.7  # from the camera, and from its axis
 _HIDDEN = (0.0, 0.0, -1000.0, 0.0, 0.0)
 
@@ -59,27 +59,31 @@ def load_path(shelf: Sequence[float], deck: Sequence[float], share: float) -> Se
 class Display:
     """What is shown of a simulation besides the poses of its robots."""
 
-    def __init__(self, engine: Engine, site: Site, robots: int, radius_m: float, first: int = 0):
-        """Use a freshly loaded world. first: the robots before it are a user's models."""
-        self._engine, self._radius_m, self._first = engine, radius_m, first
+    def __init__(self, engine: Engine, site: Site, robots: Mapping[str, float], first: int = 0):
+        """
+        Use a freshly loaded world.
+
+        robots: the footprint radius of each. first: the robots before it are a user's models.
+        """
+        self._engine, self._first = engine, first
         self._layout = Layout(site)
         self._doorways = self._layout.doorways()
-        self._descriptions = [description_of(site, name, radius_m) for name in robot_ids(robots)]
-        self._decks = {robot.urdf: deck_of(robot) for robot in set(self._descriptions)}
-        self._load = load_visuals(temporary_assets(), radius_m)
+        self._robots = [appearance_of(site, *robot) for robot in robots.items()]
+        self._load_sizes_m = {f'swarm_load{number}': size_m for number, size_m in enumerate(
+            sorted({robot.load_m for robot in self._robots}) * _LOADS_MAX, 1)}
         self._thing_numbers = count(1)
         self.forget()
 
     def forget(self) -> None:
         """Start again, after Gazebo has loaded the world file."""
-        self._lights = np.full(len(self._descriptions), -1)
+        self._lights = np.full(len(self._robots), -1)
         self._aboard: Dict[int, bool] = {}
         self._placed: Dict[str, Placement] = {}  # every model that was added
         self._things: Dict[Tuple[int, str, float], str] = {}
         self._moving: Dict[int, str] = {}  # the load that each robot is picking or dropping
         self._shelves: Dict[int, Sequence[float]] = {}  # where that load starts or ends
         self._dropped: Dict[str, float] = {}  # until when each stays
-        self._spare = [f'swarm_load{number}' for number in range(_LOADS_MAX, 0, -1)]
+        self._spare = list(reversed(self._load_sizes_m))
         self.next_frame_s = 0.0
 
     def show_lights(self, states: np.ndarray) -> None:
@@ -104,7 +108,8 @@ class Display:
         for robot, name in self._moving.items():
             placement = self._load_at(robot, poses[robot], transfers[robot])
             if name not in self._placed:
-                self._add(name, self._load, placement)
+                self._add(name, load_visuals(temporary_assets(), self._load_sizes_m[name]),
+                          placement)
             moves[name] = placement
         self._move(moves)
         for robot, mass_kg in enumerate(masses_kg):
@@ -117,10 +122,14 @@ class Display:
     def _begin_moves(self, poses: np.ndarray, transfers: Mapping[int, Transfer]) -> None:
         """Give the unused load models to the visible transfers that have none."""
         waiting = self._visible(poses, [one for one in transfers if one not in self._moving])
-        for robot in waiting[:len(self._spare) + len(self._dropped)]:
-            name = (self._spare.pop() if self._spare
-                    else min(self._dropped, key=self._dropped.__getitem__))
-            self._dropped.pop(name, None)
+        for robot in waiting:
+            unused = *reversed(self._spare), *sorted(self._dropped, key=self._dropped.__getitem__)
+            name = next((one for one in unused
+                         if self._load_sizes_m[one] == self._robots[robot].load_m), '')
+            if not name:
+                continue
+            if self._dropped.pop(name, None) is None:
+                self._spare.remove(name)
             self._moving[robot] = name
             x, y, _ = poses[robot].tolist()
             self._shelves[robot] = load_spot(self._layout, transfers[robot].place, (x, y))
@@ -136,7 +145,7 @@ class Display:
         return [robots[index] for index in np.argsort(away_m) if seen[index]]
 
     def _load_at(self, robot: int, pose: np.ndarray, transfer: Transfer) -> Placement:
-        (x, y, yaw), (ahead, z) = pose.tolist(), self._decks[self._descriptions[robot].urdf]
+        (x, y, yaw), (ahead, z) = pose.tolist(), deck_of(self._robots[robot].description)
         deck = x + ahead * cos(yaw), y + ahead * sin(yaw), z
         # The load rests at both ends, so that the last frame shows it there.
         share = min(max(1.25 * transfer.share - 0.125, 0.0), 1.0)

@@ -26,6 +26,12 @@ def cylinder(radius: float, length: float) -> str:
     return f'<cylinder><radius>{radius:.6g}</radius><length>{length}</length></cylinder>'
 
 
+def prism(corners: Iterable[Sequence[float]], height: float) -> str:
+    """Return an upright prism that stands on its origin."""
+    points = ''.join(f'<point>{numbers(corner)}</point>' for corner in corners)
+    return f'<polyline>{points}<height>{height:.6g}</height></polyline>'
+
+
 def mesh(uri: str, scale: Sequence[float] = (1.0, 1.0, 1.0)) -> str:
     """Return a reference to a mesh file."""
     return f'<mesh><uri>{escape(uri)}</uri><scale>{numbers(scale)}</scale></mesh>'
@@ -61,10 +67,10 @@ def document(model: str) -> str:
     return f'<sdf version="1.9">{model}</sdf>'
 
 
-def inertial(mass: float, aside: float, turning: float, middle: float = 0.0) -> str:
-    """Return an inertial, so far ahead [m]: about the axis y as given, else `aside` [kg m^2]."""
+def inertial(mass: float, ixx: float, iyy: float, izz: float, middle: float = 0.0) -> str:
+    """Return an inertial with its moments [kg m^2], so far ahead [m]."""
     return (f'<inertial>{pose((middle, 0.0, 0.0))}<mass>{mass}</mass><inertia>'
-            f'<ixx>{aside:.6g}</ixx><iyy>{turning:.6g}</iyy><izz>{aside:.6g}</izz>'
+            f'<ixx>{ixx:.6g}</ixx><iyy>{iyy:.6g}</iyy><izz>{izz:.6g}</izz>'
             '</inertia></inertial>')
 
 

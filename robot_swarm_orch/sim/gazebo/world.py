@@ -6,10 +6,10 @@ A site as a world of Gazebo (SDFormat): floor, racks, places, and robots that th
 Gazebo goes through all models and links of a world for each model that moves, and through every
 part of it in each step. So what stands still is three models, however large the hall, their detail
 is in meshes (`visuals/`), and all robots are links of one model (`ROBOTS`), which never moves
-itself. A robot is one link without gravity. Its collision shape is a sphere of the
-footprint's radius with its middle as high as all others': so hulls meet where the circles of the
-footprints meet on the floor, and nothing ever tips. They slide along each other without friction,
-and the floor does not touch them.
+itself. A robot is one link without gravity. Its collision shape is a sphere of the footprint's
+radius, or a prism of its polygon's convex hull, with its middle as high as all others': so hulls
+meet where the footprints meet on the floor. They slide along each other without friction, and the
+floor does not touch them.
 """
 
 from functools import lru_cache
@@ -18,7 +18,6 @@ from typing import Dict, Iterable, Mapping, NamedTuple, Optional, Sequence, Tupl
 import xml.etree.ElementTree as ElementTree
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description import description_of
 from robot_swarm_orch.description.files import parse_xml
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
@@ -30,28 +29,34 @@ from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
 from robot_swarm_orch.sim.gazebo.visuals.markings import lane_markings, place_markings
 from robot_swarm_orch.sim.gazebo.visuals.mesh import frame, Mesh
 from robot_swarm_orch.sim.gazebo.visuals.racks import rack, RACK_HEIGHT_M
-from robot_swarm_orch.sim.gazebo.visuals.robots import RobotVisuals
+from robot_swarm_orch.sim.gazebo.visuals.robots import appearance_of, RobotVisuals
 from robot_swarm_orch.sim.gazebo.visuals.window import LIGHT, opening_camera, window
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.footprints import Polygon
+from robot_swarm_orch.site.vehicles.outlines import convex_hull
 from robot_swarm_orch.util.error_messages import explained
 
 _RACK_VARIANTS = 5  # of each size, with different stock
 _BASE_Z_M = 0.15  # of the main link of a robot on wheels
+_PRISM_Z_M, _PRISM_CLEARANCE_M = 0.3, 0.06  # of a hovering prism: its lowest middle, its underside
+# Contacts at a prism's upper or lower edge would tip a hovering robot, and nothing would right it.
+_NO_TIPPING_KGM2 = 1e9
 # Who touches whom: two bodies do if their numbers have a bit in common.
-_TOUCHES_ALL, _TOUCHES_SOLID, TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFF, 0x0003, 0x0002, 0x0001
+_TOUCHES_ALL, _TOUCHES_SOLID, TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFB, 0x0003, 0x0002, 0x0001
+_TOUCHES_TYRES = 0x0004  # only the floor does: a tyre is a ball, wider than a wheel
 _SYSTEMS = (('physics', 'Physics'), ('user-commands', 'UserCommands'),
             ('scene-broadcaster', 'SceneBroadcaster'))
 
 
 class Wheels(NamedTuple):
-    """The two driven wheels of robots; the inertia is that of turning, motor included."""
+    """The two driven wheels of a robot; the inertia is that of turning, motor included."""
 
     track_m: float
     mass_kg: float
     inertia_kgm2: float
     caster_share: float  # of the weight
     grip: float
-    radii_m: Mapping[str, Sequence[float]]  # left and right, by robot
+    radii_m: Sequence[float]  # left and right
 
 
 class Hull(NamedTuple):
@@ -60,20 +65,21 @@ class Hull(NamedTuple):
     radius_m: float
     mass_kg: float
     inertia_kgm2: float
+    polygon: Polygon = ()  # without one, it is round
     wheels: Optional[Wheels] = None  # without any, forces move it
 
 
-def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, step_s: float,
-              walls: Iterable[Sequence[float]] = (), pace: float = 1.0, more: str = '',
-              assets: Optional[Assets] = None, has_lidars: bool = False) -> str:
+def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hulls: Mapping[str, Hull],
+              step_s: float, walls: Iterable[Sequence[float]] = (), pace: float = 1.0,
+              more: str = '', assets: Optional[Assets] = None, has_lidars: bool = False) -> str:
     """
     Return the text of a world file.
 
-    robots: pose (x, y, yaw) [m, m, rad] by name. step_s: of the physics. walls: boxes as middle x,
-    y, yaw, length and width. pace: how much faster than real time Gazebo lets time run; 0: it
-    never waits. more: models and systems of your own, as SDF text. assets: where the mesh files
-    go; by default they last as long as this process. has_lidars: leave out the equipment, which
-    rendered lidars would see although the site does not have it.
+    robots, hulls: pose (x, y, yaw) [m, m, rad] and body by name. step_s: of the physics. walls:
+    boxes as middle x, y, yaw, length and width. pace: how much faster than real time Gazebo lets
+    time run; 0: it never waits. more: models and systems of your own, as SDF text. assets: where
+    the mesh files go; by default they last as long as this process. has_lidars: leave out the
+    equipment, which rendered lidars would see although the site does not have it.
     """
     assets, walls = assets or temporary_assets(), list(walls)
     systems = ''.join(f'<plugin filename="gz-sim-{name}-system" name="gz::sim::systems::{kind}"/>'
@@ -86,7 +92,7 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, ste
         f'{systems}\n'
         + LIGHT + window(opening_camera(site, list(robots.values())))
         + _scenery(site, assets, not walls, not has_lidars) + _walls(walls, assets)
-        + _robots(site, robots, hull, assets) + more + '</world>\n</sdf>\n')
+        + _robots(site, robots, hulls, assets) + more + '</world>\n</sdf>\n')
 
 
 def models_of(text: str) -> str:
@@ -113,7 +119,8 @@ def oil_sdf(spots: Iterable[Sequence[float]], radius: float, grip: float) -> str
     """Return slippery patches as a model: discs that lie a millimetre high; '' without any."""
     return sdf.static_model('oil', [
         f'<collision name="oil{number}">{sdf.pose((x, y, 0.0))}<geometry>'
-        f'{sdf.cylinder(radius, 0.002)}</geometry>{sdf.surface(TOUCHES_FLOOR, grip)}</collision>'
+        f'{sdf.cylinder(radius, 0.002)}</geometry>'
+        f'{sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES, grip)}</collision>'
         for number, (x, y) in enumerate(spots)])
 
 
@@ -131,7 +138,7 @@ def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: b
     x, y = (500.0 * round(0.5 * both / 500.0) for both in (x0 + x1, y0 + y1))
     floor = sdf.static_model('floor', [
         f'<collision name="floor_body">{sdf.pose((x, y, 0.0))}'
-        f'<geometry>{plane}</geometry>{sdf.surface(TOUCHES_FLOOR)}</collision>',
+        f'<geometry>{plane}</geometry>{sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES)}</collision>',
         visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
     return floor + _racks(site, assets) + sdf.static_model('places', [
         visuals(False, marks=place_markings(layout)),
@@ -174,28 +181,44 @@ def _block(name: str, box: Sequence[float]) -> str:
             '</collision>')
 
 
-def _robots(site: Site, robots: Mapping[str, Sequence[float]], hull: Hull, assets: Assets) -> str:
-    """Return all robots, as one model that a link holds where it is; '' without any."""
-    visuals = RobotVisuals(assets, hull.radius_m)
-    looks = {name: visuals.of(description_of(site, name, hull.radius_m),
-                              _BASE_Z_M if hull.wheels else hull.radius_m) for name in robots}
-    if hull.wheels:
-        return ''.join(_rolling(name, pose, hull, hull.wheels, looks[name])
-                       for name, pose in robots.items())
-    return (f'<model name="{ROBOTS}" canonical_link="origin"><self_collide>true</self_collide>'
-            '<link name="origin"><gravity>false</gravity></link>\n'
-            + ''.join(_robot(name, pose, hull, looks[name]) for name, pose in robots.items())
-            + '</model>\n' if robots else '')
+def _robots(site: Site, robots: Mapping[str, Sequence[float]], hulls: Mapping[str, Hull],
+            assets: Assets) -> str:
+    """Return the robots: models on wheels, and links of one model that a link holds in place."""
+    visuals, models, links = RobotVisuals(assets), [], []
+    z_m = max((_PRISM_Z_M if hull.polygon else hull.radius_m for hull in hulls.values()),
+              default=0.0)
+    for name, pose in robots.items():
+        hull = hulls[name]
+        looks = visuals.of(appearance_of(site, name, hull.radius_m),
+                           _BASE_Z_M if hull.wheels else z_m)
+        if hull.wheels:
+            models.append(_rolling(name, pose, hull, hull.wheels, looks))
+        else:
+            links.append(_robot(name, pose, z_m, hull, looks))
+    return ''.join(models) + (
+        f'<model name="{ROBOTS}" canonical_link="origin"><self_collide>true</self_collide>'
+        '<link name="origin"><gravity>false</gravity></link>\n'
+        + ''.join(links) + '</model>\n' if links else '')
 
 
-def _robot(name: str, pose: Sequence[float], hull: Hull, looks: str) -> str:
-    """Return a robot that forces move, as a link."""
-    radius, mass, inertia, _ = hull
+def _robot(name: str, pose: Sequence[float], z_m: float, hull: Hull, looks: str) -> str:
+    """Return a robot that forces move, as a link that hovers at a height."""
+    slides = sdf.surface(_TOUCHES_BODIES, 0.0)
+    tipping = _NO_TIPPING_KGM2 if hull.polygon else hull.inertia_kgm2
     return (
-        f'<link name="{name}">{sdf.pose((*pose[:2], radius), pose[2])}<gravity>false</gravity>'
-        + sdf.inertial(mass, inertia, inertia)
-        + sdf.ball('hull_body', (0.0, 0.0, 0.0), radius, sdf.surface(_TOUCHES_BODIES, 0.0))
+        f'<link name="{name}">{sdf.pose((*pose[:2], z_m), pose[2])}<gravity>false</gravity>'
+        + sdf.inertial(hull.mass_kg, tipping, tipping, hull.inertia_kgm2)
+        + (_upright(hull, 2.0 * (z_m - _PRISM_CLEARANCE_M), slides) if hull.polygon
+           else sdf.ball('hull_body', (0.0, 0.0, 0.0), hull.radius_m, slides))
         + looks + '</link>\n')
+
+
+def _upright(hull: Hull, height: float, contact: str) -> str:
+    """Return a collision prism or cylinder with its middle at the height of its link."""
+    shape, z = ((sdf.prism(convex_hull(hull.polygon), height), -0.5 * height) if hull.polygon
+                else (sdf.cylinder(hull.radius_m, height), 0.0))
+    return (f'<collision name="hull_body">{sdf.pose((0.0, 0.0, z))}<geometry>{shape}</geometry>'
+            f'{contact}</collision>')
 
 
 def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels, looks: str) -> str:
@@ -204,22 +227,21 @@ def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels, looks
 
     It stands on three points, so that each carries its share however the floor is.
     """
-    radius, half, height = hull.radius_m, 0.5 * wheels.track_m, _BASE_Z_M
-    caster = 0.6 * radius
+    half, height = 0.5 * wheels.track_m, _BASE_Z_M
+    caster = 0.6 * max((x for x, _ in hull.polygon), key=abs, default=hull.radius_m)
     mass, middle = hull.mass_kg - 2.0 * wheels.mass_kg, wheels.caster_share * caster
     inertia = (hull.inertia_kgm2 - mass * middle ** 2
                - 2.0 * (wheels.mass_kg * half ** 2 + 0.55 * wheels.inertia_kgm2))
-    slides, rolls = sdf.surface(_TOUCHES_SOLID, 0.0), sdf.surface(_TOUCHES_SOLID, wheels.grip)
+    slides, rolls = sdf.surface(_TOUCHES_SOLID, 0.0), sdf.surface(_TOUCHES_TYRES, wheels.grip)
     parts = [
         f'<link name="base">{sdf.pose((0.0, 0.0, height))}'
-        + sdf.inertial(mass, inertia, inertia, middle)
-        + f'<collision name="hull_body"><geometry>{sdf.cylinder(radius, 0.2)}</geometry>{slides}'
-        '</collision>' + sdf.ball('caster', (caster, 0.0, 0.05 - height), 0.05, slides)
-        + looks + '</link>']
-    for side, y, size in zip(('left', 'right'), (half, -half), wheels.radii_m[name]):
+        + sdf.inertial(mass, inertia, inertia, inertia, middle) + _upright(hull, 0.2, slides)
+        + sdf.ball('caster', (caster, 0.0, 0.05 - height), 0.05, slides) + looks + '</link>']
+    across = 0.55 * wheels.inertia_kgm2
+    for side, y, size in zip(('left', 'right'), (half, -half), wheels.radii_m):
         parts.append(
             f'<link name="{side}_wheel">{sdf.pose((0.0, y, size))}'
-            + sdf.inertial(wheels.mass_kg, 0.55 * wheels.inertia_kgm2, wheels.inertia_kgm2)
+            + sdf.inertial(wheels.mass_kg, across, wheels.inertia_kgm2, across)
             + sdf.ball('tyre', (0.0, 0.0, 0.0), size, rolls)
             + f'</link><joint name="{side}" type="revolute"><parent>base</parent>'
             f'<child>{side}_wheel</child><axis><xyz>0 1 0</xyz></axis></joint>')

@@ -3,13 +3,16 @@
 """
 How the bases of a simulated fleet move: what `World` knows of physics, and the simplest of them.
 
-A backend keeps one array entry for each robot, index i for robot i, and offers:
+A backend is made from the site, the fleet's RobotConfig, the options, the poses, a seed, and the
+footprint radius of each robot by name. It keeps one array entry for each robot, index i for robot
+i, and offers:
 
     x, y, yaw             true pose [m, m, rad; map frame]
     v, w                  true speed along the heading [m/s] and yaw rate [rad/s]
     wheel_v, wheel_w      the same as the wheels have it (encoders), whether they slip or not
     odom_x, odom_y, odom_yaw    the pose that follows from the wheels' turning alone
     advance(dt, v, w)     obey velocities for `dt` seconds, within the limits; return the ways [m]
+    limit_each(configs)   give each robot the limits of its own RobotConfig
     put(robot, pose)      set a robot down elsewhere, at rest
     carry(masses_kg)      the loads that the robots have aboard
     block(circles)        what stands about, (k, 4): x, y, radius, height [m]
@@ -29,11 +32,17 @@ A backend with a user interface of its own (Gazebo) also offers:
 from math import pi
 from operator import attrgetter
 from types import SimpleNamespace
+from typing import Any, Callable, Sequence, Tuple
 
 import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.site.vehicles.footprints import Polygon
+from robot_swarm_orch.site.vehicles.outlines import gaps_to
+
+# No robot gets this much nearer to an obstacle in one step of the physics [m].
+_NEAR_M = 0.25
 
 
 def towards(now, target, up, down):
@@ -48,24 +57,46 @@ def wrapped(yaw):
     return (yaw + pi) % (2.0 * pi) - pi
 
 
-class KinematicBodies:
+def clearances(poses: np.ndarray, radii_m: np.ndarray, polygon_of: Callable[[int], Polygon],
+               circle: Sequence[float]) -> Tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """
+    Return the gaps [m] between robots at poses (n, 3) and a circle (x, y, radius), if it is near.
+
+    Also return the normals of the contacts, out of each robot and in its frame (x + iy), and
+    their lever arms about its center [m].
+    """
+    center = (complex(*circle[:2]) - poses[:, :2] @ (1.0, 1j)) * np.exp(-1j * poses[:, 2])
+    gaps_m, normals = np.abs(center) - radii_m, np.exp(1j * np.angle(center))
+    for robot in np.flatnonzero(gaps_m < circle[2] + _NEAR_M).tolist():
+        if polygon := polygon_of(robot):
+            gaps_m[robot], normals[robot] = gaps_to(polygon, center[robot])
+    return gaps_m - circle[2], normals, (center.conj() * normals).imag
+
+
+class LimitedBodies:
+    """Bases whose acceleration and braking are limited, all alike or each on its own."""
+
+    _limits: Any
+
+    def limit_each(self, configs: Sequence[RobotConfig]) -> None:
+        """Give each base the acceleration and braking of its own RobotConfig."""
+        self._limits = SimpleNamespace(**{
+            name: np.asarray([getattr(config, name) for config in configs])
+            for name in ('acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2')})
+
+
+class KinematicBodies(LimitedBodies):
     """Bases that do exactly as they are told, within their limits, and pass through each other."""
 
     # Wheels that never slip measure the truth.
     wheel_v, wheel_w = property(attrgetter('v')), property(attrgetter('w'))
     odom_x, odom_y, odom_yaw = (property(attrgetter(name)) for name in ('x', 'y', 'yaw'))
 
-    def __init__(self, site, config: RobotConfig, options, poses, seed: int):
+    def __init__(self, site, config: RobotConfig, options, poses, seed: int, robots):
         """Stand at poses (n, 3) [m, m, rad]."""
         self._limits = config
         self.x, self.y, self.yaw = np.array(poses, dtype=float).T.copy()
         self.v, self.w = np.zeros(len(poses)), np.zeros(len(poses))
-
-    def limit_each(self, configs) -> None:
-        """Give each base the acceleration and braking of its own RobotConfig."""
-        self._limits = SimpleNamespace(**{
-            name: np.asarray([getattr(config, name) for config in configs])
-            for name in ('acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2')})
 
     def advance(self, dt: float, target_v, target_w):
         """Integrate one short step with constant accelerations (an arc for each base)."""

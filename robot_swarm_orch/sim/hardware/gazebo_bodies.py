@@ -16,7 +16,7 @@ they do so where Gazebo cannot be told of new bodies, too; there they are for ot
 """
 
 from math import ceil
-from typing import Dict, Iterable, List, Optional, Sequence, Tuple
+from typing import Dict, Iterable, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -26,12 +26,12 @@ from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.display import CHARGING, Display, DRIVING, OFFLINE, RESTING
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.world import Hull, world_sdf
-from robot_swarm_orch.sim.hardware.bodies import wrapped
+from robot_swarm_orch.sim.hardware.bodies import clearances, wrapped
 from robot_swarm_orch.sim.hardware.tyres import Bases, Moving, roll
 from robot_swarm_orch.sim.hardware.wheels import (
     BASE_KG, CASTER_SHARE, Chassis, PhysicsOptions, ROTOR_KGM2, WHEEL_KG, WHEEL_RADIUS_M,
     WheeledBodies)
-from robot_swarm_orch.site import robot_ids, Site
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Pose
 from scipy.spatial import cKDTree
 
@@ -51,7 +51,7 @@ WHEEL_KGM2 = ROTOR_KGM2 + 0.5 * WHEEL_KG * WHEEL_RADIUS_M ** 2
 
 def hull_of(chassis: Chassis) -> Hull:
     """Return what Gazebo has to know of a base; it is always empty there."""
-    return Hull(chassis.radius_m, BASE_KG, chassis.inertia_kgm2())
+    return Hull(chassis.radius_m, BASE_KG, chassis.inertia_kgm2(), chassis.polygon())
 
 
 class GazeboBodies(WheeledBodies):
@@ -62,13 +62,13 @@ class GazeboBodies(WheeledBodies):
     _renders = False  # their lidars
 
     def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
-                 seed: int, engine: Optional[Engine] = None):
+                 seed: int, robots: Mapping[str, float], engine: Optional[Engine] = None):
         """
         Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing.
 
         engine: a running server to reset and use, instead of starting one.
         """
-        super().__init__(site, config, options, poses, seed)
+        super().__init__(site, config, options, poses, seed, robots)
         count = len(self.x)
         self._step_s = options.physics_step_s
         self._wheel_steps = ceil(self._step_s / _WHEEL_STEP_S - 1e-9)
@@ -85,17 +85,17 @@ class GazeboBodies(WheeledBodies):
         self._time_s = self._frozen_s = 0.0
         if engine:
             engine.reset(self._world())
-        self._gazebo: Engine = engine or Engine(self._world(), robot_ids(count), self._DRIVE)
-        self.display = Display(self._gazebo, site, count, self._chassis.radius_m,
-                               len(self._names))
+        self._gazebo: Engine = engine or Engine(self._world(), self._robots, self._DRIVE)
+        self.display = Display(self._gazebo, site, robots, len(self._names))
 
     def _world(self) -> str:
         """Return the world file with the robots where they are."""
-        return self._sdf(dict(zip(robot_ids(len(self.x)), self._at.tolist())))
+        return self._sdf(dict(zip(self._robots, self._at.tolist())))
 
     def _sdf(self, robots: Dict[str, List[float]]) -> str:
         """Return the world file with robots, given by their poses."""
-        return world_sdf(self._site, robots, hull_of(self._chassis), self._step_s, pace=0.0,
+        hulls = dict(zip(self._robots, map(hull_of, self._chassis)))
+        return world_sdf(self._site, robots, hulls, self._step_s, pace=0.0,
                          has_lidars=self._renders)
 
     # Gazebo's controls
@@ -109,9 +109,9 @@ class GazeboBodies(WheeledBodies):
         self._gazebo.show_paused(paused)
 
     def renewed(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
-                seed: int) -> 'GazeboBodies':
+                seed: int, robots: Mapping[str, float]) -> 'GazeboBodies':
         """Return new bodies that take over this Gazebo server."""
-        return type(self)(site, config, options, poses, seed, self._gazebo)
+        return type(self)(site, config, options, poses, seed, robots, self._gazebo)
 
     def _freeze(self) -> None:
         """Keep the robots at rest for a step that Gazebo skipped because a user reset it."""
@@ -149,21 +149,20 @@ class GazeboBodies(WheeledBodies):
         c, s = np.cos(yaw), np.sin(yaw)
         for _ in range(self._wheel_steps):
             after = self._drive(after, target_v, target_w, c, s)
-        self._hold(after, c, s)
+        self._hold(after)
         self._carry_over(after, c, s)
         along, across, turning = (
             BASE_KG / self._step_s * (then - coasting)
             for then, coasting in zip(after, _coasting(self._moving, self._step_s)))
         there = self._gazebo.step(np.column_stack([
-            along * c - across * s, along * s + across * c,
-            turning * self._chassis.inertia_kgm2() / BASE_KG]))
+            along * c - across * s, along * s + across * c, turning * self._inertias_m2]))
         self._find_speeds(there, after)
 
     def _drive(self, now: Moving, target_v: np.ndarray, target_w: np.ndarray, c: np.ndarray,
                s: np.ndarray) -> Moving:
         """Return how bodies would move after a step of the wheels if nothing were in their way."""
         step_s = self._step_s / self._wheel_steps
-        mass = BASE_KG + np.asarray(self._load_kg)
+        mass = BASE_KG + self._load_kg
         push_x, push_y = self._pushed(step_s).T * step_s / mass
         coasting = _coasting(now, step_s)
         pushed = Moving(coasting.along + push_x * c + push_y * s,
@@ -175,26 +174,24 @@ class GazeboBodies(WheeledBodies):
 
     def _bases(self, mass: np.ndarray, c: np.ndarray, s: np.ndarray) -> Bases:
         """Return what the wheels have to move, and what the floor takes of each."""
-        half = 0.5 * self._chassis.track_m
-        left = np.column_stack([-s, c]) * half
+        half = 0.5 * self._tracks_m
+        left = np.column_stack([-s * half, c * half])
         middles = self._at[:, :2]
         grip = self._grip(np.concatenate([middles + left, middles - left])).reshape(2, -1).T
         weight = 0.5 * (1.0 - CASTER_SHARE) * mass + WHEEL_KG
-        return Bases(mass, self._chassis.inertia_kgm2(mass - BASE_KG), half, WHEEL_KGM2,
+        return Bases(mass, mass * self._inertias_m2, half, WHEEL_KGM2,
                      self._radii, grip * weight[:, None] * _GRAVITY_MPS2)
 
-    def _hold(self, after: Moving, c: np.ndarray, s: np.ndarray) -> None:
+    def _hold(self, after: Moving) -> None:
         """Take from speeds what would lead into something that stands about."""
-        for x, y, radius, _ in self._circles:
-            gap = self._at[:, :2] - (x, y)
-            away = np.maximum(np.hypot(*gap.T), 1e-6)
-            out_x, out_y = gap.T / away
-            out = np.stack([out_x * c + out_y * s, out_y * c - out_x * s])
-            room_m = np.maximum(0.0, away - radius - self._chassis.radius_m + _GIVES_M)
-            too_fast = np.minimum(0.0, out[0] * after.along + out[1] * after.across
-                                  + room_m / self._step_s)
-            after.along[:] -= too_fast * out[0]
-            after.across[:] -= too_fast * out[1]
+        for circle in self._circles:
+            gaps_m, out, arms_m = clearances(self._at, self._sizes_m, self._polygon, circle)
+            closing = out.real * after.along + out.imag * after.across + arms_m * after.turning
+            too_fast = np.maximum(0.0, closing - np.maximum(0.0, gaps_m + _GIVES_M) / self._step_s)
+            impulse = too_fast / (1.0 + arms_m ** 2 / self._inertias_m2)  # per mass
+            after.along[:] -= impulse * out.real
+            after.across[:] -= impulse * out.imag
+            after.turning[:] -= impulse * arms_m / self._inertias_m2
 
     def _carry_over(self, after: Moving, c: np.ndarray, s: np.ndarray) -> None:
         """Let robots that were put elsewhere go there in a step, turn in the next, then stand."""
@@ -219,7 +216,7 @@ class GazeboBodies(WheeledBodies):
         c, s = np.cos(middle), np.sin(middle)
         self._moving = Moving(*np.stack([way[:, 0] * c + way[:, 1] * s,
                                          way[:, 1] * c - way[:, 0] * s, turn]) / self._step_s)
-        share = BASE_KG / (BASE_KG + np.asarray(self._load_kg))
+        share = BASE_KG / (BASE_KG + self._load_kg)
         self._felt = Moving(*(then + share * (now - then)
                               for then, now in zip(meant, self._moving)))
         self._at = there.copy()
@@ -243,7 +240,7 @@ class GazeboBodies(WheeledBodies):
         resting = np.flatnonzero(states == RESTING)
         if len(resting):
             away, _ = self._chargers.query(self._at[resting, :2])
-            states[resting[away < self._chassis.radius_m]] = CHARGING
+            states[resting[away < self._sizes_m[resting]]] = CHARGING
         self.display.show_lights(states)
 
     # What others do to the robots

@@ -11,7 +11,7 @@ from collections import deque
 from dataclasses import replace
 from math import ceil, pi
 import time
-from typing import Any, Deque, Dict, List, Optional, Sequence, Tuple
+from typing import Any, Deque, Dict, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -24,7 +24,7 @@ from robot_swarm_orch.sim.gazebo.user_model import UserModel
 from robot_swarm_orch.sim.gazebo.user_world import combined, read_world
 from robot_swarm_orch.sim.hardware.bodies import towards, wrapped
 from robot_swarm_orch.sim.hardware.gazebo_bodies import GazeboBodies
-from robot_swarm_orch.site import robot_ids, Site
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Pose
 
 _STEP_S = 0.005  # longest physics step with a user's model
@@ -37,9 +37,9 @@ class GazeboModels(GazeboBodies):
     _DRIVE = 'models'
 
     def __init__(self, site: Site, config: RobotConfig, options: Any, poses: ArrayLike,
-                 seed: int, engine: Optional[Engine] = None):
+                 seed: int, robots: Mapping[str, float], engine: Optional[Engine] = None):
         """Stand at poses (n, 3) [m, m, rad]; `options`: WorldOptions. Raises ConfigError."""
-        self._start = np.array(poses, dtype=float).reshape(-1, 3)
+        self._start, self._config = np.array(poses, dtype=float).reshape(-1, 3), config
         self._scenery = read_world(options.gazebo_world) if options.gazebo_world else None
         self._model: Optional[UserModel] = None
         self._names: Sequence[str] = ()
@@ -49,14 +49,14 @@ class GazeboModels(GazeboBodies):
                   f'{options.model_robots}, but the fleet has {len(self._start)} robots: lower it')
             self._model = UserModel(options.gazebo_model, options.model_lidar)
             self._model.check_config(config)
-            self._names = robot_ids(len(self._start))[:options.model_robots]
+            self._names = tuple(robots)[:options.model_robots]
             self._model.check_site(site, self._names)
             options = replace(options, physics_step_s=min(options.physics_step_s, _STEP_S))
         self._commands: np.ndarray = np.zeros((2, len(self._names)))  # speeds and yaw rates
         self._odometry = np.zeros((len(self._names), 5))  # x, y, yaw, speed, yaw rate
         self._points: Dict[int, Tuple[float, np.ndarray]] = {}  # time and map points of a scan
         try:
-            super().__init__(site, config, options, poses, seed, engine)
+            super().__init__(site, config, options, poses, seed, robots, engine)
             self._gazebo.relay({})  # a server without a world ends at its first request
         except (NoGazebo, InvariantError) as error:
             find_gazebo()  # raises if that is the cause
@@ -89,7 +89,7 @@ class GazeboModels(GazeboBodies):
         """Obey velocities for `dt` seconds; return how far each robot went [m]."""
         if not self._names:
             return super().advance(dt, target_v, target_w)
-        count, limits = len(self._names), self._limits
+        count, limits = len(self._names), self._config
         able = [not self._is_blind(robot) for robot in range(count)]
         turning = limits.yaw_acceleration_radps2 * dt
         self._commands = np.array([
@@ -127,7 +127,7 @@ class GazeboModels(GazeboBodies):
         """Return whether the lidar of a model has stopped; the robot then brakes."""
         if not self._renders or self._model is None:
             return False
-        oldest_s = self._time_s - self._model.lidar_period_s - self._limits.scan_stale_s
+        oldest_s = self._time_s - self._model.lidar_period_s - self._config.scan_stale_s
         return robot not in self._points or self._points[robot][0] < oldest_s
 
     def replace_scans(self, ranges: np.ndarray, robots: Sequence[int], range_m: float) -> None:

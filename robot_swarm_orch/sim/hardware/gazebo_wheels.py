@@ -8,7 +8,7 @@ loads are seen and weigh nothing; and oil lies where it did at the start.
 """
 
 from dataclasses import replace
-from typing import Dict, List, Optional, Sequence
+from typing import Dict, List, Mapping, Optional, Sequence
 
 import numpy as np
 from numpy.typing import ArrayLike
@@ -31,20 +31,20 @@ class GazeboWheels(GazeboBodies):
     _DRIVE = 'wheels'
 
     def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
-                 seed: int, engine: Optional[Engine] = None):
+                 seed: int, robots: Mapping[str, float], engine: Optional[Engine] = None):
         """Stand at poses (n, 3) [m, m, rad]; raises NoGazebo where Gazebo is missing."""
         step_s = min(options.physics_step_s, _STEP_S)
         super().__init__(site, config, replace(options, physics_step_s=step_s), poses, seed,
-                         engine)
+                         robots, engine)
 
     def _sdf(self, robots: Dict[str, List[float]]) -> str:
         """Return the world file with robots, given by their poses."""
-        wheels = Wheels(self._chassis.track_m, WHEEL_KG, WHEEL_KGM2, CASTER_SHARE, GRIP,
-                        dict(zip(robots, self._radii.tolist())))
+        hulls = {name: hull_of(chassis)._replace(wheels=Wheels(
+            chassis.track_m, WHEEL_KG, WHEEL_KGM2, CASTER_SHARE, GRIP, radii_m))
+            for name, chassis, radii_m in zip(self._robots, self._chassis, self._radii.tolist())}
         spots = [] if self._patches is None else self._patches.data.tolist()
-        return world_sdf(
-            self._site, robots, hull_of(self._chassis)._replace(wheels=wheels), self._step_s,
-            pace=0.0, more=oil_sdf(spots, PATCH_RADIUS_M, self._slippery))
+        return world_sdf(self._site, robots, hulls, self._step_s, pace=0.0,
+                         more=oil_sdf(spots, PATCH_RADIUS_M, self._slippery))
 
     def _step(self, target_v: np.ndarray, target_w: np.ndarray) -> None:
         """Let Gazebo make one step."""

@@ -12,7 +12,7 @@ import numpy as np
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.sim.hardware.bodies import wrapped
-from robot_swarm_orch.sim.hardware.mujoco_model import AWAY_M, load_mujoco, model_xml
+from robot_swarm_orch.sim.hardware.mujoco_model import AWAY_M, HULL, load_mujoco, model_xml
 from robot_swarm_orch.sim.hardware.wheels import WHEEL_RADIUS_M, WheeledBodies
 
 # Longest step of the integration [s].
@@ -24,10 +24,10 @@ _DOFS = 6     # of each robot: x, y, z, yaw, left wheel, right wheel
 class MujocoBodies(WheeledBodies):
     """Bases on wheels; see `bodies.py` for what they offer."""
 
-    def __init__(self, site, config: RobotConfig, options, poses, seed: int):
+    def __init__(self, site, config: RobotConfig, options, poses, seed: int, robots):
         """Stand at poses (n, 3) [m, m, rad]; raises NoPhysics where MuJoCo is missing."""
         self._mujoco = mujoco = load_mujoco()
-        super().__init__(site, config, options, poses, seed)
+        super().__init__(site, config, options, poses, seed, robots)
         count = len(self.x)
         self._model = mujoco.MjModel.from_xml_string(
             model_xml(site.racks, self._chassis, self._radii, _THINGS, STEP_S))
@@ -36,6 +36,8 @@ class MujocoBodies(WheeledBodies):
         self._qv = self._data.qvel.reshape(count, _DOFS)
         self._q[:, [0, 1, 3]] = np.column_stack([self.x, self.y, self.yaw])
         self._find_parts(count)
+        for robot in range(count):
+            self._set_outline(robot)
         mujoco.mj_forward(self._model, self._data)
 
     def _find_parts(self, count):
@@ -45,6 +47,12 @@ class MujocoBodies(WheeledBodies):
         self._wheels = np.array([[model.geom(f'{i}{side}').id for side in 'lr']
                                  for i in range(count)], dtype=int).reshape(count, 2)
         self._things = [model.body(f'thing{i}') for i in range(_THINGS)]
+
+    def _set_outline(self, robot):
+        """Let the outline of a polygon robot's load collide only while it has one."""
+        if self._chassis[robot].footprint is not None:
+            load = self._model.geom(f'load{robot}')
+            load.contype = load.conaffinity = HULL if self._load_kg[robot] else 0
 
     # Moving
 
@@ -88,12 +96,13 @@ class MujocoBodies(WheeledBodies):
     def carry(self, masses_kg) -> None:
         """Take loads aboard, low on the base."""
         model = self._model
-        for robot in [i for i, kg in enumerate(masses_kg) if kg != self._load_kg[i]]:
+        for robot in np.flatnonzero(self._load_kg != masses_kg):
             body, more = self._bases[robot], masses_kg[robot] - self._load_kg[robot]
             model.body_mass[body] += more
-            model.body_inertia[body] = self._chassis.inertia_kgm2(masses_kg[robot])
+            model.body_inertia[body] = self._chassis[robot].inertia_kgm2(masses_kg[robot])
             model.body_subtreemass[[0, body]] += more
-        self._load_kg = tuple(masses_kg)
+            self._load_kg[robot] = masses_kg[robot]
+            self._set_outline(robot)
 
     def block(self, circles) -> None:
         """

@@ -7,9 +7,10 @@ A robot is a base that stays level (it moves in x, y and z and turns about the v
 driven wheels at its middle, and casters without friction. The casters' part is to carry a fixed
 share of the weight, and that is how they are modelled (`gravcomp`): with a contact of their own,
 soft contacts would shift weight to whichever wheel slips. Wheels touch the floor and nothing else.
-The hull is a sphere of the footprint's radius: all centres are at one height, so hulls meet where
-the circles of the footprints meet on the floor, and no shape's contacts cost less. Hulls touch
-each other, racks (boxes) and things that stand about, and slide along them without friction.
+A round robot's hull is a sphere of the footprint's radius: all centres are at one height, so hulls
+meet where the circles of the footprints meet on the floor, and no shape's contacts cost less. A
+polygon robot has two convex prisms, one of them for its load. Hulls touch each other, racks
+(boxes) and things that stand about, and slide along them without friction.
 
 The floor has no friction of its own: how much a wheel has is the wheel's, and
 `mujoco_bodies.py` changes it where the floor is slippery.
@@ -17,6 +18,7 @@ The floor has no friction of its own: how much a wheel has is the wheel's, and
 
 import os
 import sys
+from typing import Sequence
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.hardware.wheels import (
@@ -24,10 +26,11 @@ from robot_swarm_orch.sim.hardware.wheels import (
 from robot_swarm_orch.util.missing_packages import pip_install
 
 _RACK_HALF_HEIGHT_M = 1.5
+_PRISM_HALF_HEIGHT_M = 1.0  # more than any overlap, so that contacts push sideways
 # Where a thing is kept that does not stand anywhere [m]: out of everybody's reach.
 AWAY_M = -1000.0
 # Bits of who touches whom.
-_FLOOR, _HULL = 1, 2
+_FLOOR, HULL = 1, 2
 
 
 class NoPhysics(ConfigError):
@@ -63,25 +66,28 @@ def load_mujoco():
         os.environ['MUJOCO_GL'] = chosen
 
 
-def model_xml(racks, chassis: Chassis, wheel_radii, things: int, step_s: float) -> str:
+def model_xml(racks, chassis: Sequence[Chassis], wheel_radii, things: int, step_s: float) -> str:
     """
     Return the MJCF text of a warehouse, all its robots at the origin.
 
-    racks: (m, 4) boxes [x min, y min, x max, y max; m]. wheel_radii: (n, 2) of n robots, left and
-    right [m]. things: how many may stand about at once.
+    racks: (m, 4) boxes [x min, y min, x max, y max; m]. chassis: of each of n robots.
+    wheel_radii: (n, 2), left and right [m]. things: how many may stand about at once.
     """
     boxes = ''.join(map(_rack, racks))
-    robots = ''.join(_robot(i, chassis, radii) for i, radii in enumerate(wheel_radii))
+    robots = ''.join(_robot(i, chassis[i], radii) for i, radii in enumerate(wheel_radii))
+    prisms = ''.join(
+        _prism(f'{part}{i}', one.polygon(part == 'load'))
+        for i, one in enumerate(chassis) if one.footprint for part in ('hull', 'load'))
     about = ''.join(
         f'<body name="thing{i}" mocap="true" pos="{i} 0 {AWAY_M}">'
-        f'<geom type="sphere" size="0.1" {_bits(_HULL, _HULL)}/></body>' for i in range(things))
+        f'<geom type="sphere" size="0.1" {_bits(HULL, HULL)}/></body>' for i in range(things))
     motors = ''.join(f'<motor joint="{i}{side}"/>' for i in range(len(wheel_radii))
                      for side in 'lr')
     return (
         f'<mujoco><option timestep="{step_s}" integrator="Euler" cone="elliptic" '
         'solver="CG" iterations="30"><flag autoreset="disable"/></option>'
         '<compiler inertiafromgeom="false" autolimits="false"/>'
-        '<default><geom condim="1" friction="0 0 0"/></default><worldbody>'
+        f'<default><geom condim="1" friction="0 0 0"/></default><asset>{prisms}</asset><worldbody>'
         f'<geom type="plane" size="0 0 1" {_bits(_FLOOR, 0)}/>'
         f'{boxes}{about}{robots}</worldbody><actuator>{motors}</actuator></mujoco>')
 
@@ -96,7 +102,14 @@ def _rack(box) -> str:
     x0, y0, x1, y1 = map(float, box)
     half = f'{0.5 * (x1 - x0):.4f} {0.5 * (y1 - y0):.4f} {_RACK_HALF_HEIGHT_M}'
     middle = f'{0.5 * (x0 + x1):.4f} {0.5 * (y0 + y1):.4f} {_RACK_HALF_HEIGHT_M}'
-    return f'<body><geom type="box" size="{half}" pos="{middle}" {_bits(_HULL, _HULL)}/></body>'
+    return f'<body><geom type="box" size="{half}" pos="{middle}" {_bits(HULL, HULL)}/></body>'
+
+
+def _prism(name: str, polygon) -> str:
+    """Return a mesh, of which MuJoCo takes the convex hull."""
+    corners = ' '.join(f'{x} {y} {side * _PRISM_HALF_HEIGHT_M}'
+                       for x, y in polygon for side in (-1.0, 1.0))
+    return f'<mesh name="{name}" vertex="{corners}"/>'
 
 
 def _robot(index, chassis, radii) -> str:
@@ -107,12 +120,14 @@ def _robot(index, chassis, radii) -> str:
         zip('lr', (0.5 * chassis.track_m, -0.5 * chassis.track_m), radii))
     slides = ''.join(
         f'<joint type="slide" axis="{axis}"/>' for axis in ('1 0 0', '0 1 0', '0 0 1'))
+    shapes = ([f'type="sphere" size="{chassis.radius_m}"'] if chassis.footprint is None else
+              [f'type="mesh" name="{part}{index}" mesh="{part}{index}"'
+               for part in ('hull', 'load')])
+    hull = ''.join(f'<geom {shape} {_bits(HULL, HULL)}/>' for shape in shapes)
     return (
         f'<body name="base{index}" pos="0 0 {WHEEL_RADIUS_M}" gravcomp="{CASTER_SHARE}">'
         f'<inertial pos="0 0 0" mass="{BASE_KG}" diaginertia="{inertia} {inertia} {inertia}"/>'
-        f'{slides}<joint type="hinge" axis="0 0 1"/>'
-        f'<geom type="sphere" size="{chassis.radius_m}" {_bits(_HULL, _HULL)}/>'
-        f'{wheels}</body>')
+        f'{slides}<joint type="hinge" axis="0 0 1"/>{hull}{wheels}</body>')
 
 
 def _wheel(name, left_m, radius) -> str:

@@ -11,16 +11,16 @@ def _mujoco_bodies(*arguments):
     return MujocoBodies(*arguments)
 
 
-def _gazebo_bodies(site, config, options, poses, seed):
+def _gazebo_bodies(site, config, options, *more):
     """Return bodies that Gazebo moves; ConfigError where it is missing."""
     if options.gazebo_world or options.gazebo_model:
         from robot_swarm_orch.sim.hardware.gazebo_models import GazeboModels
-        return GazeboModels(site, config, options, poses, seed)
+        return GazeboModels(site, config, options, *more)
     if options.drive == 'wheels':
         from robot_swarm_orch.sim.hardware.gazebo_wheels import GazeboWheels
-        return GazeboWheels(site, config, options, poses, seed)
+        return GazeboWheels(site, config, options, *more)
     from robot_swarm_orch.sim.hardware.gazebo_bodies import GazeboBodies
-    return GazeboBodies(site, config, options, poses, seed)
+    return GazeboBodies(site, config, options, *more)
 
 
 def check_physics(name: str) -> None:

@@ -31,7 +31,7 @@ class Bases(NamedTuple):
 
     mass_kg: np.ndarray
     inertia_kgm2: np.ndarray
-    half_track_m: float
+    half_track_m: np.ndarray
     wheel_inertia_kgm2: float
     radii_m: np.ndarray
     holds_n: np.ndarray  # the most that the floor takes of each wheel
@@ -47,7 +47,7 @@ def roll(bases: Bases, moving: Moving, spins: np.ndarray, step_s: float
 
     What they are given is how they would move without a floor: motors and pushes included.
     """
-    arm, radii = bases.half_track_m * _SIDES, bases.radii_m
+    arm, radii = bases.half_track_m[:, None] * _SIDES, bases.radii_m
     mass, inertia = bases.mass_kg[:, None], bases.inertia_kgm2[:, None]
     gives = 1.0 / (1.0 / mass + arm ** 2 / inertia + radii ** 2 / bases.wheel_inertia_kgm2)
     most = bases.holds_n * step_s

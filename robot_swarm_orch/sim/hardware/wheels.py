@@ -14,14 +14,15 @@ How slippery the floor is, and the wheels, follow from the seed alone.
 
 from dataclasses import dataclass, Field
 import random
-from typing import ClassVar, Dict, Iterable, List, overload, Protocol, Sequence, Tuple, Union
+from typing import ClassVar, Dict, Iterable, List, Mapping, Optional, Protocol, Sequence, Tuple
 
 import numpy as np
 from numpy.typing import ArrayLike
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.sim.hardware.bodies import towards, wrapped
+from robot_swarm_orch.sim.hardware.bodies import clearances, LimitedBodies, towards, wrapped
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.footprints import Footprint, Polygon
 from scipy.spatial import cKDTree
 
 WHEEL_RADIUS_M = 0.1
@@ -37,6 +38,7 @@ PATCH_RADIUS_M = 0.25
 # Torque for each rad/s that a wheel is too slow; most that a motor has [N m s, N m].
 _GAIN = 30.0
 _TORQUE_MAX_NM = 60.0
+_TRACK_SHARE = 0.6 / 0.7  # of a polygon's width, as on the bundled forklift
 
 Circle = Tuple[float, ...]  # x, y, radius, height [m]
 Circles = Tuple[Circle, ...]
@@ -69,31 +71,30 @@ class Chassis:
     """The measures of a base, from its footprint; the inertia is that of a disc of 0.6 of it."""
 
     radius_m: float
+    footprint: Optional[Footprint] = None  # None: it is round
+
+    def polygon(self, carrying: bool = False) -> Polygon:
+        """Return its body with or without a load; () if it is round."""
+        return self.footprint.polygon(carrying) if self.footprint else ()
 
     @property
     def track_m(self) -> float:
         """Return the distance between the wheels."""
-        return 0.8 * self.radius_m
+        if self.footprint is None:
+            return 0.8 * self.radius_m
+        return _TRACK_SHARE * float(np.ptp(self.footprint.empty, axis=0)[1])
 
-    @overload
     def inertia_kgm2(self, load_kg: float = 0.0) -> float:
-        ...
-
-    @overload
-    def inertia_kgm2(self, load_kg: np.ndarray) -> np.ndarray:
-        ...
-
-    def inertia_kgm2(self, load_kg: Union[float, np.ndarray] = 0.0) -> Union[float, np.ndarray]:
         """Return the moment of inertia about the vertical, load included."""
         return 0.5 * (BASE_KG + load_kg) * (0.6 * self.radius_m) ** 2
 
 
-class WheeledBodies:
+class WheeledBodies(LimitedBodies):
     """The state of bases on wheels as `bodies.py` names it, their motors, and the floor's oil."""
 
     def __init__(self, site: Site, config: RobotConfig, options: PhysicsOptions, poses: ArrayLike,
-                 seed: int):
-        """Stand at poses (n, 3) [m, m, rad]."""
+                 seed: int, robots: Mapping[str, float]):
+        """Stand at poses (n, 3) [m, m, rad]; robots: the footprint radius of each, by name."""
         poses = np.array(poses, dtype=float).reshape(-1, 3)
         count, rng = len(poses), random.Random(f'{seed} floor and wheels')
         error = options.wheel_error_ratio
@@ -101,17 +102,22 @@ class WheeledBodies:
             [[WHEEL_RADIUS_M * (1.0 + rng.uniform(-error, error)) for _ in 'lr']
              for _ in range(count)]).reshape(count, 2)
         self._limits, self._slippery = config, options.slippery_friction
-        self._chassis = Chassis(config.footprint_radius_m)
+        self._robots = tuple(robots)
+        self._chassis = [Chassis(robots[name], site.polygon_of(name)) for name in robots]
+        self._sizes_m, self._tracks_m, self._inertias_m2 = np.array(  # inertia per mass
+            [(one.radius_m, one.track_m, one.inertia_kgm2() / BASE_KG) for one in self._chassis]
+        ).reshape(count, 3).T
         self._set_v: np.ndarray = np.zeros(count)
         self._set_w: np.ndarray = np.zeros(count)
-        self._load_kg: ArrayLike = (0.0,) * count
+        self._load_kg: np.ndarray = np.zeros(count)
         self._circles: Circles = ()  # what stands about
         self._pushes: List[list] = []  # seconds left, robot, force
         self.x, self.y, self.yaw = poses.T.copy()
         self.v, self.w = np.zeros(count), np.zeros(count)
         self.wheel_v, self.wheel_w = np.zeros(count), np.zeros(count)
         self.odom_x, self.odom_y, self.odom_yaw = poses.T.copy()
-        self.spill(_patches(site, options.slippery_patches, 0.5 * self._chassis.track_m, rng))
+        self.spill(_patches(site, options.slippery_patches,
+                            0.5 * float(self._tracks_m.max(initial=0.0)), rng))
 
     def spill(self, patches: np.ndarray) -> None:
         """Make the floor slippery around points (k, 2) [m], and nowhere else."""
@@ -136,12 +142,16 @@ class WheeledBodies:
     def _in_the_way(self, circles: Iterable[Sequence[float]]) -> Circles:
         """Return the circles (k, 4) [m] that stand about, but for new ones where a robot is."""
         return tuple(circle for circle in map(tuple, circles)
-                     if circle in self._circles or not self._is_taken(*circle[:3]))
+                     if circle in self._circles or not self._is_taken(circle))
 
-    def _is_taken(self, x: float, y: float, radius: float) -> bool:
+    def _is_taken(self, circle: Circle) -> bool:
         """Return whether a robot stands where a thing would."""
-        reach = radius + self._chassis.radius_m
-        return bool((np.hypot(self.x - x, self.y - y) < reach).any())
+        poses = np.column_stack([self.x, self.y, self.yaw])
+        return bool((clearances(poses, self._sizes_m, self._polygon, circle)[0] < 0.0).any())
+
+    def _polygon(self, robot: int) -> Polygon:
+        """Return a robot's body as it is loaded; () if it is round."""
+        return self._chassis[robot].polygon(self._load_kg[robot] > 0.0)
 
     def _grip(self, wheels: np.ndarray) -> np.ndarray:
         """Return the friction that wheels have where they are, (m, 2) [m]."""
@@ -153,16 +163,15 @@ class WheeledBodies:
     def _torques(self, step_s: float, target_v: np.ndarray, target_w: np.ndarray, spins: np.ndarray
                  ) -> np.ndarray:
         """Return the torques (n, 2) [N m] of wheels that turn so fast [rad/s], for one step."""
-        limits, half = self._limits, 0.5 * self._chassis.track_m
+        limits, half = self._limits, 0.5 * self._tracks_m
         v = towards(self._set_v, target_v, limits.acceleration_mps2 * step_s,
                     limits.brake_mps2 * step_s)
         w = towards(self._set_w, target_w, limits.yaw_acceleration_radps2 * step_s,
                     limits.yaw_acceleration_radps2 * step_s)
         forward, turning = (v - self._set_v) / step_s, (w - self._set_w) / step_s
         self._set_v, self._set_w = v, w
-        mass = BASE_KG + np.asarray(self._load_kg)
-        pull, twist = 0.5 * mass * forward, (
-            self._chassis.inertia_kgm2(np.asarray(self._load_kg)) * turning / (2.0 * half))
+        mass = BASE_KG + self._load_kg
+        pull, twist = 0.5 * mass * forward, mass * self._inertias_m2 * turning / (2.0 * half)
         torque = np.empty((len(v), 2))
         for side, sign in enumerate((-1.0, 1.0)):
             spin = (v + sign * half * w) / WHEEL_RADIUS_M
@@ -174,7 +183,7 @@ class WheeledBodies:
 
     def _read_wheels(self, spins: np.ndarray, rolled: np.ndarray) -> None:
         """Take over how fast the wheels turn [rad/s], and how far they turned [rad], (n, 2)."""
-        track, radius = self._chassis.track_m, WHEEL_RADIUS_M
+        track, radius = self._tracks_m, WHEEL_RADIUS_M
         self.wheel_v = 0.5 * radius * spins.sum(axis=1)
         self.wheel_w = radius * (spins[:, 1] - spins[:, 0]) / track
         way = 0.5 * radius * rolled.sum(axis=1)

@@ -8,13 +8,15 @@ from robot_swarm_orch.sim.gazebo.visuals import palette
 from robot_swarm_orch.sim.gazebo.visuals.equipment import DOOR_HEIGHT_M
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Material, Mesh
 
+PALLET_SIZE = 1.2, 0.95
+"""Length and width of a pallet, per radius of its robot."""
 _PALLET_M = 0.12
 _SKIN, _TROUSERS = Material(0.80, 0.62, 0.50), Material(0.16, 0.22, 0.36)
 
 
 def pallet(radius: float, height: float = _PALLET_M) -> Mesh:
     """Return a pallet that fits on a robot with this footprint radius."""
-    mesh, length, width = Mesh(), 1.2 * radius, 0.95 * radius
+    mesh, length, width = Mesh(), PALLET_SIZE[0] * radius, PALLET_SIZE[1] * radius
     for side in (-0.44, 0.0, 0.44):
         mesh.box(palette.WOOD, (0.0, side * width, 0.4 * height),
                  (length, 0.12 * width, 0.8 * height))

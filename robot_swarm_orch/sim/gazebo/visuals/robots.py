@@ -2,25 +2,29 @@
 # SPDX-License-Identifier: Apache-2.0
 """The visuals of a robot, from its description."""
 
+from functools import lru_cache
 import os
-from typing import Dict, List, Tuple
+from typing import Dict, List, NamedTuple, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description import Description
+from robot_swarm_orch.description import Description, description_of
 from robot_swarm_orch.description.parts import Visual
 from robot_swarm_orch.description.poses import matrix_of
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.visuals import palette, props
 from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Mesh, plain
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.viz.shapes import IDLE
 
 LOAD_COLORS = {'pallet': (0.82, 0.72, 0.54), 'load': (0.72, 0.52, 0.30)}
 """The visuals of a load aboard. Gazebo cannot add or hide a visual, so they turn transparent."""
 _TOP_M = 0.4  # of a robot that consists only of meshes
+_LOAD_MIN_M = 0.05
 
 
+@lru_cache(maxsize=64)
 def deck_of(robot: Description) -> Tuple[float, float]:
     """Return x and z of a load: on the visuals named deck or fork, else on top [m]."""
     shapes = [shape for shape in (*robot.visuals, *robot.collisions) if shape.shape != 'mesh']
@@ -31,29 +35,46 @@ def deck_of(robot: Description) -> Tuple[float, float]:
             float(max(tops, default=_TOP_M)))
 
 
+class Appearance(NamedTuple):
+    """A robot's description, and the size of its loads: the radius of a round robot for them."""
+
+    description: Description
+    load_m: float
+
+
+def appearance_of(site: Site, robot: str, radius_m: float) -> Appearance:
+    """Return how a robot looks; the loads of a polygon robot stay within its deck."""
+    description, footprint = description_of(site, robot, radius_m), site.polygon_of(robot)
+    if footprint is None:
+        return Appearance(description, radius_m)
+    corners = np.subtract(footprint.empty, (deck_of(description)[0], 0.0))
+    room_m = 2.0 * np.minimum(corners.max(axis=0), -corners.min(axis=0))
+    return Appearance(description, max(_LOAD_MIN_M, float((room_m / props.PALLET_SIZE).min())))
+
+
 class RobotVisuals:
     """Writes the visuals of links; robots with one description share their meshes."""
 
-    def __init__(self, assets: Assets, radius_m: float):
-        """Draw loads for robots with this footprint radius."""
-        self._assets, self._radius_m = assets, radius_m
-        self._known: Dict[Tuple[str, float], str] = {}
+    def __init__(self, assets: Assets):
+        """Write the meshes into a folder."""
+        self._assets = assets
+        self._known: Dict[Tuple[Appearance, float], str] = {}
 
-    def of(self, robot: Description, link_z_m: float) -> str:
+    def of(self, robot: Appearance, link_z_m: float) -> str:
         """Return the visuals for a link whose origin is so high above the floor."""
-        key = robot.urdf, link_z_m
+        key = robot, link_z_m
         if key not in self._known:
-            self._known[key] = self._body(robot, -link_z_m) + self._load(robot, -link_z_m)
+            self._known[key] = self._body(*robot, -link_z_m) + self._load(*robot, -link_z_m)
         return self._known[key]
 
-    def _body(self, robot: Description, floor_z: float) -> str:
+    def _body(self, robot: Description, load_m: float, floor_z: float) -> str:
         shapes = robot.visuals or robot.collisions
         solids = [shape for shape in shapes if shape.shape != 'mesh']
         body = _merged([shape for shape in solids if shape.name != 'lid'])
         lid = _merged([shape for shape in solids if shape.name == 'lid'])
         if not lid:
             x, z = deck_of(robot)
-            lid.cylinder(palette.WHITE, (x, 0.0, z + 0.01), 0.15 * self._radius_m, 0.02)
+            lid.cylinder(palette.WHITE, (x, 0.0, z + 0.01), 0.15 * load_m, 0.02)
         floor = sdf.pose((0.0, 0.0, floor_z))
         parts = [sdf.visual('lid', self._assets.mesh('lid', lid), floor, sdf.material(IDLE))]
         if body:
@@ -69,9 +90,9 @@ class RobotVisuals:
                 sdf.material(shape.color) if shape.mesh.lower().endswith('.stl') else ''))
         return ''.join(parts)
 
-    def _load(self, robot: Description, floor_z: float) -> str:
+    def _load(self, robot: Description, load_m: float, floor_z: float) -> str:
         x, z = deck_of(robot)
-        return load_visuals(self._assets, self._radius_m, sdf.pose((x, 0.0, z + floor_z)), 0.0)
+        return load_visuals(self._assets, load_m, sdf.pose((x, 0.0, z + floor_z)), 0.0)
 
 
 def load_visuals(assets: Assets, radius_m: float, where: str = '', alpha: float = 1.0) -> str:
