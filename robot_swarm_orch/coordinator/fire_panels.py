@@ -8,10 +8,11 @@ so. One that says neither for long, or has a fault, may be what burns: that is a
 unless the site file has it as a trouble. How old a word is, `device_polling.py` tells.
 """
 
-from typing import Dict, List, Mapping, Sequence, Tuple, Union
+from typing import Dict, List, Mapping, Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.coordinator.device_polling import DevicePolling
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.alarms import key_of
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import ALARM, DeviceRequest, DeviceState, QUIET, SHUT
 
@@ -57,27 +58,30 @@ class FirePanels:
         word = self._words.get(panel, (0, ''))[1]
         return word if word in (ALARM, QUIET) and self._silent_s(now_s, panel) < _FRESH_S else ''
 
-    def decide(self, now_s: float, panels: Mapping[str, bool],
-               ros_s: float) -> Sequence[Union[events.AlarmRaised, events.PanelsHeard]]:
+    def decide(self, now_s: float, panels: Mapping[str, bool], ros_s: float,
+               areas: Optional[Mapping[str, str]] = None
+               ) -> Sequence[Union[events.AlarmRaised, events.PanelsHeard]]:
         """
         Return the events that follow from what panels say.
 
         panels: whether silence counts as an alarm, by name. ros_s: ROS time, for people.
+        areas: of the panels that do not watch the whole site.
         """
         alarms, decided, heard = self._state.alarms, [], []
         for panel, counts in panels.items():
-            says = self._says(now_s, panel)
+            says, area = self._says(now_s, panel), (areas or {}).get(panel, '')
             if says and panel in alarms.excused:
                 heard.append(panel)
-            if panel in alarms.standing:
+            if key_of(panel, area) in alarms.standing or panel in alarms.standing:
                 continue
             if says == ALARM:
                 decided.append(events.AlarmRaised(
-                    panel, f'the fire panel {panel} reports an alarm', raised_s=ros_s))
+                    panel, f'the fire panel {panel} reports an alarm', raised_s=ros_s, area=area))
             elif (counts and panel not in alarms.excused
                   and self._silent_s(now_s, panel) > SILENT_S):
-                decided.append(events.AlarmRaised(panel, f'the fire panel {panel} is offline',
-                                                  self._words.get(panel, (0, ''))[1], '', ros_s))
+                decided.append(events.AlarmRaised(
+                    panel, f'the fire panel {panel} is offline',
+                    self._words.get(panel, (0, ''))[1], '', ros_s, area))
         return decided + ([events.PanelsHeard(tuple(heard))] if heard else [])
 
     def why_not_end(self, now_s: float, panels: Mapping[str, bool]) -> str:

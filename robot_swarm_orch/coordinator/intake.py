@@ -11,6 +11,7 @@ from robot_swarm_orch.domain.error_codes import ALSO, code_of, coded, Fault, Ref
 from robot_swarm_orch.domain.orders import ADDED_FIELDS, AFTER_MAX, CHOICES_MAX, is_group
 from robot_swarm_orch.domain.recurrence import ID_MAX, rule_of
 from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.site.workflow.place_groups import places_for, VISITS
 from robot_swarm_orch.types import content_digest, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -156,10 +157,12 @@ def _faults_of_part(part, site):
         if part.alternates and part.drop in site.place_groups:
             return [Fault(f'{part.drop!r} is a place group, which takes no alternates: add them '
                           'to the group', 'alternates')]
-        places = {where: name for where, name in (('pick', part.pick), ('drop', part.drop))
-                  if name not in site.place_groups}
-        return _wrong_places({**places, **_numbered('alternates', part.alternates)}, site,
-                             _SERVING, 'loads')
+        ends = {'pick': part.pick, 'drop': part.drop}
+        places = {where: name for where, name in ends.items() if name not in site.place_groups}
+        return _wrong_groups(ends, part.kind, site) or _wrong_places(
+            {**places, **_numbered('alternates', part.alternates)}, site, _SERVING, 'loads')
+    if part.kind in VISITS and part.drop in site.place_groups:
+        return _wrong_groups({'drop': part.drop}, part.kind, site)
     if part.kind == OrderKind.INSPECT:
         if len(part.places) > _LEGS_AT_MOST:
             return [Fault(f'an inspect needs 1 to {_LEGS_AT_MOST} places, not '
@@ -168,6 +171,13 @@ def _faults_of_part(part, site):
     if part.kind == OrderKind.CHARGE and not part.drop:
         return [] if site.chargers else [Fault(f'site {site.name} has no charger')]
     return _wrong_places({'drop': part.drop}, site, *_ONLY.get(part.kind, ()))
+
+
+def _wrong_groups(names, kind, site):
+    """Return which place groups, given by member, have no place for a kind of order."""
+    needed = 'parking place' if kind == OrderKind.PARK else 'storage place or station'
+    return [Fault(f'place group {name!r} has no {needed}', where) for where, name in names.items()
+            if name in site.place_groups and not places_for(site, name, kind)]
 
 
 def _faults_of_work(part):
@@ -230,6 +240,12 @@ def place_groups_of(order, site):
                          if name in site.place_groups}))
 
 
+def visits_group(order, site):
+    """Return whether an order leads to a place group with a leg that moves no load."""
+    return any(part.kind in VISITS and part.drop in site.place_groups
+               for part in (order, *order.legs))
+
+
 def _actions_of(order):
     """Return the names of all actions of an order."""
     return tuple(part.work.action for part in (order, *order.legs) if part.work.action)
@@ -285,7 +301,7 @@ def _why_no_place(name, site, kinds=tuple(PlaceKind), purpose=''):
     if not name:
         return 'a place has no name'
     if name in site.place_groups:
-        return f'{name!r} is a place group: only the pick and the drop of a move can name one'
+        return f'{name!r} is a place group: only a move, go, park or act order can name one'
     if place is None:
         return f'unknown place {name!r}' + did_you_mean(name, [*site.places, *site.place_groups])
     if place.kind not in kinds:

@@ -24,7 +24,8 @@ from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.intake import (
-    of_its_kind, place_groups_of, refusal, why_another, why_none, why_not_after, why_refused)
+    of_its_kind, place_groups_of, refusal, visits_group, why_another, why_none, why_not_after,
+    why_refused)
 from robot_swarm_orch.coordinator.mileage import Mileage
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
@@ -212,6 +213,9 @@ class Leader:
                 order, self._site, self.state.robots, self._config.inspect_places_max)
             reason = reason or why_not_after(order, self._state_of) or self._memory.why_too_old(
                 order, self.log_time_ms(now_s), self._parts.ros_time())
+            if not reason and self.requests.earlier_members and visits_group(order, self._site):
+                reason = coded(Refusal.INVALID, self.requests.why_too_early(
+                    'place groups in go, park and act orders'))
             if not reason and waiting >= self._config.queue_bound:
                 reason = coded(Refusal.QUEUE_FULL,
                                f'queue full: {waiting} orders are waiting; try again later')
@@ -283,7 +287,8 @@ class Leader:
         if missed:
             decided.append(events.DeadlinesMissed(missed))
         for order, following in self.tasking.later.next_ones():
-            decided += [following, events.OrderRepeated(order.order_id), *self._split(order)]
+            decided += [following, events.OrderRepeated(order.order_id),
+                        *(() if order.is_paused else self._split(order))]
         decided += self.changing.due()
         acks = self.commanding.acks
         decided += [acks[robot] for robot in sorted(acks)]
@@ -327,6 +332,8 @@ class Leader:
         """Return the events of a traffic tick: boots, authority, now and then an allocation."""
         parts, started = self._parts, self._parts.perf()
         self._traffic_s = _next_due(self._traffic_s, self._config.traffic_period_s, now_s)
+        if self.state.alarms and (covering := self.evacuation.cover()):
+            return covering  # all else is decided at once when this is applied
         was_changed = self.state.versions.now is not None
         decided = [events.BootRegistered(robot, boot_id,
                                          self.reports.sites[robot] if was_changed else 0)
@@ -339,7 +346,9 @@ class Leader:
             decided.append(events.AuthorityChanged(rows, heirs.named, heirs.declining))
         parts.observe('traffic_s', parts.perf() - started)
         if self._site.panels:
-            decided += self.panels.decide(now_s, self._site.panels, parts.ros_time())
+            decided += self.panels.decide(
+                now_s, self._site.panels, parts.ros_time(),
+                None if self.requests.earlier_members else self._site.panel_areas)
         if self.state.alarms:
             decided += self._evacuate(now_s)
         if now_s >= self._allocation_s:
@@ -362,7 +371,7 @@ class Leader:
         if self.is_upgraded:
             decided += self.batteries.due(now_s)
         # A new leader would send orders to conveyors that are out of order.
-        if not self.state.alarms and self.handovers.are_known(now_s):
+        if not self.state.alarms.is_site_wide and self.handovers.are_known(now_s):
             decided += self.tasking.decide(set(lost))
         return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
 

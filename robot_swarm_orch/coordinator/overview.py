@@ -3,7 +3,7 @@
 """Builds the fleet summary that the leader publishes (`types.FleetView`)."""
 
 from math import dist
-from typing import Callable, List, Optional, Protocol, Set, Tuple
+from typing import Callable, FrozenSet, List, Optional, Protocol, Set, Tuple
 
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
 from robot_swarm_orch.coordinator.reports import ReportBook
@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.domain.alarm_text import describe_alarm, NO_ESCAPE_ROUTES
 from robot_swarm_orch.raft.outputs import Status
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.types import FleetView, LastPlace
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.wording import counted, first_few
@@ -47,25 +48,30 @@ def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
     return FleetView(
         leader.term, leader.node_id, state.index, keeper.site_hash, leader.voters,
         tuple(robots), tuple(reports.mode_of(keeper.numbers[name]) for name in robots),
-        tuple(sorted(closed_nodes(state) | leader.devices.closed
-                     | (site.escape if state.alarms else frozenset()))), len(state.waiting),
-        len(state.live) - len(state.waiting), state.done, reports.all_stopped(),
+        tuple(sorted(closed_nodes(state) | leader.devices.closed | escape_routes(state, site))),
+        len(state.waiting), len(state.live) - len(state.waiting), state.done,
+        reports.all_stopped(),
         tuple(sorted(keeper.shut_edges)), in_zones(keeper, site), state.pauses.told(),
         tuple(sorted(state.pauses.drained)), queue_bound, last_places(state, reports, site),
         alarm=describe_alarm(state.alarms.in_words(leader.ros_time()), bool(site.escape)),
-        alarms=tuple((one.text + f' ({one.why})' * bool(one.why), one.source or 'unknown')
-                     for one in state.alarms.standing.values()),
+        alarms=state.alarms.causes(),
         no_escape_routes=bool(state.alarms) and not site.escape,
         in_escape_routes=in_escape_routes(state, site),
         obstructed=tuple(sorted(leader.traffic.obstructions.nodes)),
         ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 
 
+def escape_routes(state: FleetState, site: Site) -> FrozenSet[int]:
+    """Return the nodes of escape routes that an alarm covers."""
+    alarms = state.alarms
+    return site.escape if alarms.is_site_wide else site.escape & alarm_nodes(site, alarms.areas)
+
+
 def in_escape_routes(state: FleetState, site: Site) -> Tuple[str, ...]:
     """Return the robots that hold a node of an escape route while there is an alarm, sorted."""
     keeper = state.keeper
-    return tuple(sorted({keeper.names[keeper.owner[node]] for node in site.escape
-                         if node in keeper.owner})) if state.alarms else ()
+    return tuple(sorted({keeper.names[keeper.owner[node]] for node in escape_routes(state, site)
+                         if node in keeper.owner}))
 
 
 def alarm_in_words(state: FleetState, site: Site, ros_s: float) -> str:
@@ -85,10 +91,11 @@ def alarm_in_words(state: FleetState, site: Site, ros_s: float) -> str:
 
 
 def without_refuge(state: FleetState, site: Site) -> List[str]:
-    """Return the enrolled robots that neither stand in a refuge nor have got one, sorted."""
+    """Return the robots in an alarm that neither stand in a refuge nor have got one, sorted."""
     keeper = state.keeper
     return sorted(name for number, name in enumerate(keeper.names)
-                  if keeper.enrolled[number] and site.refuges.isdisjoint(keeper.owned[number]))
+                  if keeper.enrolled[number] and state.alarms.holds(name)
+                  and site.refuges.isdisjoint(keeper.owned[number]))
 
 
 def why_few_refuges(state: FleetState, site: Site) -> List[str]:

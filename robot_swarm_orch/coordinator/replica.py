@@ -198,13 +198,13 @@ class Replica:
         """
         Take in an alarm that a program has raised (types.Alarm).
 
-        It is kept until an alarm is in the log, also while nobody leads.
+        It is kept until an alarm for the whole site is in the log, also while nobody leads.
         """
         self._alarm = act
 
     def _raise_alarm(self, now_s):
         """Let the leader take an alarm that was heard; all forget it once there is one."""
-        if self.state.alarms:
+        if self.state.alarms.is_site_wide:
             self._alarm = None
         elif self._leader is not None and now_s >= self._alarm_s:
             self._alarm_s = now_s + _ALARM_AGAIN_S

@@ -21,18 +21,21 @@ from robot_swarm_orch.coordinator.recovery.planner import plan_recovery
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
+from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
-    CommandSent, DependenciesRepaired, EARLIER_RULES, LoadStranded)
+    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LoadStranded)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.unloading import unload, why_not_unload
-from robot_swarm_orch.domain.operator_commands import given_by, Recovery, Stranding
+from robot_swarm_orch.domain.operator_commands import given_by, Recovery, SchedulePause, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan
+from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import Alarm, AlarmEnd, Clearance, SiteChange, Together, Unloading
+from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 _SITES_WAITING_MAX = 3
 
@@ -94,11 +97,17 @@ class Requests:
             return
         event, why_not = event_of(act, self._parts.site)
         if isinstance(act, Alarm):
-            event = replace(event, raised_s=self._parts.ros_time())
+            event = self._in_known_area(
+                replace(event, raised_s=self._parts.ros_time(), area=composed(act.area)))
         elif isinstance(act, AlarmEnd):
-            panels = self._parts.site.panels
-            why_not = self._panels.why_not_end(now_s, panels)
-            event = replace(event, excused=self._panels.silent(now_s, panels))
+            site, area = self._parts.site, composed(act.area)
+            panels = {panel: counts for panel, counts in site.panels.items()
+                      if area in ('', site.panel_areas.get(panel))}
+            why_not = self._panels.why_not_end(now_s, panels) or (
+                area and self.why_too_early('alarms in areas'))
+            event = replace(event, excused=self._panels.silent(now_s, panels), area=area)
+        elif isinstance(act, SchedulePause):
+            why_not = self.why_too_early('paused schedules')
         elif isinstance(event, LoadStranded) and self.earlier_members:
             event, why_not = replace(event, rules=EARLIER_RULES), self._why_upgrade_first(event)
         if not why_not and isinstance(act, Clearance):
@@ -107,6 +116,18 @@ class Requests:
             self._questions.doubt(event, request_id)  # another leader may know the order
         else:
             self._take(event, request_id, why_not)
+
+    def why_too_early(self, feature: str) -> str:
+        """Return which coordinators run a release that lacks a feature, '' if none does."""
+        return (f'the earlier release on {", ".join(self.earlier_members)} does not support '
+                f'{feature}') if self.earlier_members else ''
+
+    def _in_known_area(self, event: AlarmRaised) -> AlarmRaised:
+        """Return an alarm, which is never rejected: in doubt it covers the whole site."""
+        area, site = event.area, self._parts.site
+        cause = area and (self.why_too_early(f'an alarm in {area} alone') if part_named(area, site)
+                          else f'unknown area {area!r}' + did_you_mean(area, part_names(site)))
+        return widened(event, cause) if cause else event
 
     def _why_upgrade_first(self, event: LoadStranded) -> str:
         """Return why a load cannot be stranded while releases are mixed, '' if it can."""
@@ -127,7 +148,9 @@ class Requests:
                        'later')
             return
         now, workshop = self._changing.now, self._parts.workshop
-        workshop.screening.begin(id(act), lambda: proposal(act, now, workshop.why_not_change))
+        robots = tuple(self._state.robots)
+        workshop.screening.begin(
+            id(act), lambda: proposal(act, now, workshop.why_not_change, robots))
         self._proposals.append((act, request_id))
 
     def go_on(self, event: object, request_id: object) -> None:

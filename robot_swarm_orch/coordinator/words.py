@@ -22,7 +22,7 @@ def waits(leader, now_s):
     """
     names, rows = leader.keeper.names, []
     charging = dict(leader.tasking.charging.waits())
-    detained = {} if leader.state.alarms else leader.tasking.resting.detained
+    detained = {} if leader.state.alarms.is_site_wide else leader.tasking.resting.detained
     for number, name in enumerate(names):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):

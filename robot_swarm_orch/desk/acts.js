@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, el, field, note } from './dom.js';
+import { ask, el, field, note, selectField } from './dom.js';
 import { showRefusal } from './link.js';
 import { shortId, Submission } from './order_ids.js';
 import { byScope, describe, releaseQuestion } from './stops.js';
@@ -112,21 +112,23 @@ export class Acts {
     await this.act('', '/emergency-stop/release', { ...robot && { robot }, stops: ending.map((stop) => stop.id) });
   }
 
-  /** Send all robots to refuges. */
-  async alarm() {
+  /** Send the robots of the site, or of one of its areas, to refuges. @param {string[]} areas */
+  async alarm(areas) {
     const given = await ask('Raise an alarm?', [
-      el('p', {}, 'All robots leave the escape routes, drive to refuges and stop. This does not warn people.'),
-      field('Location or cause', { name: 'text', required: true, maxLength: 128 })],
+      el('p', {}, 'Robots leave the escape routes, drive to refuges and stop. This does not warn people.'),
+      field('Location or cause', { name: 'text', required: true, maxLength: 128 }),
+      areas.length ? selectField('Covers', [['', 'The whole site'], ...areas.sort().map(
+        (area) => [area, `Only ${area}; robots elsewhere work on`])], { name: 'area' }) : ''],
     'Raise the alarm', { isDanger: true });
-    if (given) await this.act('Alarm raised', '/alarm', { text: given.text });
+    if (given) await this.act('Alarm raised', '/alarm', given);
   }
 
-  /** @param {string} alarm what it is */
-  async endAlarm(alarm) {
-    const given = await ask('End the alarm?', [
+  /** @param {string} alarm what it is @param {string} [area] the only one in which it ends */
+  async endAlarm(alarm, area) {
+    const given = await ask(`End the alarm${area ? ` in ${area}` : ''}?`, [
       el('p', {}, `${alarm}. Robots resume work immediately. Check that nobody is in their way.`)],
     'End the alarm', { isDanger: true });
-    if (given) await this.act('Alarm ended', '/alarm/end', {});
+    if (given) await this.act('Alarm ended', '/alarm/end', { ...area && { area } });
   }
 
   /** Take a robot over, which a person then guards, or give it back.

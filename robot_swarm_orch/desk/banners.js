@@ -55,10 +55,12 @@ function alarm(desk) {
   const routes = view.no_escape_routes ? 'This site has no escape routes defined: robots may block exits.'
     : inside.length ? `Still in escape routes: ${inside.slice(0, 8).join(', ')}${inside.length > 8
       ? ` and ${inside.length - 8} more` : ''}.` : 'No robot is in an escape route.';
-  return banner('alarm', 'bad', 'Alarm: robots clear the escape routes',
+  const areas = view.alarm_areas;
+  const cause = raised.map((one) => one.operator_cause).join('; ') || text;
+  return banner('alarm', 'bad', `Alarm${areas.length ? ` in ${areas.join(', ')}` : ''}: robots clear the escape routes`,
     raised.length ? origins(desk, raised, 'Raised') : [text], `${routes} Follow the emergency plan of the site.`,
-    [...alerts.buttons(raised), button('End the alarm …', () => desk.acts.endAlarm(
-      raised.map((one) => one.operator_cause).join('; ') || text), { 'data-needs': 'admin' })]);
+    [...alerts.buttons(raised), ...(areas.length ? areas : ['']).map((area) => button(
+      `End the alarm${area && ` in ${area}`} …`, () => desk.acts.endAlarm(cause, area), { 'data-needs': 'admin' }))]);
 }
 
 /** @param {Desk} desk */

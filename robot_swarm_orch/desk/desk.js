@@ -40,7 +40,8 @@ import { Wifi } from './wifi.js';
  * @typedef {{leader: string, term: number, coordinators: string[], robots: Record<string, string>,
  *   paused: string[], drained: string[], blocked_nodes: string[], blocked_streets: [string, string][],
  *   orders_waiting: number, orders_open: number, orders_done: number, queue_bound: number,
- *   emergency_stop: boolean, alarm: string | null, in_escape_routes: string[], no_escape_routes: boolean}} View
+ *   emergency_stop: boolean, alarm: string | null, alarm_areas: string[], in_escape_routes: string[],
+ *   no_escape_routes: boolean}} View
  * @typedef {{element: HTMLElement, pickAt: (x: number, y: number, reach: number) => void, marked?: number,
  *   update?: () => void}} SideForm  a form beside the map, which gets the clicks on it and may mark a node
  */
@@ -217,7 +218,7 @@ export class Desk {
   // -- buttons ----------------------------------------------------------------------------------
 
   wire() {
-    byId('alarm', HTMLButtonElement).addEventListener('click', () => this.acts.alarm());
+    byId('alarm', HTMLButtonElement).addEventListener('click', () => this.acts.alarm([...this.floor.areas.keys()]));
     byId('stop', HTMLButtonElement).addEventListener('click', () => this.acts.stop());
     byId('attention', HTMLButtonElement).addEventListener('click', () => {
       this.past.leave();

@@ -9,7 +9,7 @@ import { matches } from './glob.js';
  * @typedef {{name: string, hash: string, bounds: [number, number, number, number],
  *   footprint_radius_m: number, nodes: [number, number][], node_names: string[],
  *   streets: [number, number, 0 | 1][], places: Place[], racks: [number, number, number, number][],
- *   areas: Area[], aisles: Area[], footprints?: Footprint[],
+ *   areas: Area[], aisles: Area[], floors?: Area[], footprints?: Footprint[],
  *   free_zones: {zone: string, polygon: [number, number][]}[]}} Plan  as GET /site tells it
  * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
  *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons
@@ -36,7 +36,7 @@ export class Floor {
     }
     /** @type {Map<string, Place>} */
     this.places = new Map(plan.places.map((place) => [place.place, place]));
-    this.areas = new Map([...plan.aisles, ...plan.areas].map((area) => [area.area, area]));
+    this.areas = new Map([...plan.aisles, ...plan.floors ?? [], ...plan.areas].map((area) => [area.area, area]));
     /** @type {Map<number, Place>} */
     this.placeAt = new Map(plan.places.map((place) => [place.node, place]));
     /** @type {Map<string, number>} */

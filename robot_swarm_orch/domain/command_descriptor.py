@@ -91,6 +91,7 @@ class Descriptor:
     details: str = ''                # further sentences of help
     fixed: Mapping[str, Any] = field(default_factory=dict)  # field values that the name implies
     requires: Tuple[str, ...] = ()   # arguments that are needed although they have a default
+    when: Callable[[Mapping[str, Any]], Any] = lambda values: True  # which values it stands for
     role: str = 'operator'           # who may give it over HTTP: operator or admin
     check: Callable[[Any, Any], str] = lambda command, site: ''  # why the leader rejects it
     once: bool = False               # a repeat would be rejected or count twice: do not retry
@@ -158,4 +159,5 @@ class Descriptor:
 
     def fits(self, values: Mapping[str, Any]) -> bool:
         """Return whether the fields of a command or event agree with what the name implies."""
-        return all(values.get(name, value) == value for name, value in self.fixed.items())
+        return bool(self.when(values)) and all(
+            values.get(name, value) == value for name, value in self.fixed.items())

@@ -24,6 +24,8 @@ ROBOTS = Argument('robot', Kind.ROBOTS, 'robot ID')
 ORDER = Argument('order_id', Kind.ORDER, 'order ID')
 WHY = Argument('why', Kind.TEXT, 'reason to record', 'result')
 _GROUP = Argument('group', Kind.GROUP, 'name of the order group')
+# Not a Kind.AREA, whose unknown names are rejected: such an alarm covers the whole site instead.
+_ALARM_AREA = Argument('area', Kind.TEXT, 'area, aisle or floor; default: the whole site', 'area')
 _COORDINATOR = Argument('coordinator', Kind.COORDINATOR, 'coordinator ID')
 _CHANGES = (Argument('priority', Kind.PRIORITY, 'new priority'),
             Argument('deadline_s', Kind.DEADLINE, 'new deadline'))
@@ -74,6 +76,8 @@ def undone(value: Any) -> Any:
     """Return the command that takes one back; it must have one."""
     if isinstance(value, Together):
         return Together(tuple(map(undone, value.acts)))
+    if isinstance(value, Alarm):
+        return AlarmEnd(area=value.area)
     return replace(value, **next(
         one.fixed for one in DESCRIPTORS.values()
         if one.undoes and DESCRIPTORS[one.undoes] is descriptor_of(value)))
@@ -120,6 +124,11 @@ def _amended(event: Mapping[str, Any]) -> str:
 def _paused(event: Mapping[str, Any]) -> str:
     whom = event['robot'] or (f'the robots in {event["area"]}' if event['area'] else 'all robots')
     return f'{"Paused" if event["is_paused"] else "Resumed"} {whom}'
+
+
+def _raised(event: Mapping[str, Any]) -> str:
+    where = f' in {event["area"]}' if event.get('area') else ''
+    return f'Raised an alarm{where}: {event["text"]}'
 
 
 def _occupied(event: Mapping[str, Any]) -> str:
@@ -249,6 +258,24 @@ class Amendment:
     operator_id: str = ''
 
 
+@command('resume_schedule', 32, 'resume a paused schedule with its next repetition',
+         undoes='pause_schedule', audit='Resumed the schedule of {order_id}',
+         attempt='resume the schedule of {}')
+@command('pause_schedule', 31, 'pause a schedule of repeating orders',
+         replace(ORDER, help='name of the schedule, or the ID of one of its orders'),
+         details='Repetitions that fall due meanwhile are canceled, and are not made up. Orders '
+         'that are already due continue.', fixed={'is_paused': True}, generated=~Interface.VERIFY,
+         event='SchedulePaused', category='orders', audit='Paused the schedule of {order_id}',
+         attempt='pause the schedule of {}')
+@dataclass(frozen=True)
+class SchedulePause:
+    """Operator command: pause or resume the series of repeating orders that has `order_id`."""
+
+    order_id: str
+    is_paused: bool = True
+    operator_id: str = ''
+
+
 @command('confirm', 27, 'let an order continue that waits for a person', ORDER,
          Argument('wait', Kind.NUMBER, 'number of the wait, from `waits for confirmation N`'),
          details='A retry never ends a later wait.', generated=Interface.NONE,
@@ -364,36 +391,47 @@ class Takeover:
 
 
 @command('alarm', 25, 'make all robots leave the escape routes, drive to a refuge and stop',
-         Argument('text', Kind.TEXT, 'location or cause'), WHY,
+         Argument('text', Kind.TEXT, 'location or cause'), WHY, _ALARM_AREA,
          details='Orders and loads are kept. The fleet status lists the robots still in an escape '
-         'route.', generated=Interface.NONE, event='AlarmRaised',
+         'route. With an area, robots elsewhere work on and keep out of it; an unknown area '
+         'means the whole site.', generated=Interface.NONE, event='AlarmRaised',
          event_values=lambda alarm: {'source': alarm.source or alarm.operator_id},
-         category='stops', audit='Raised an alarm: {text}')
+         category='stops', audit=_raised)
 @dataclass(frozen=True)
 class Alarm:
     """
     An alarm from an operator or program: all robots leave escape routes and go to refuges.
 
     text: human-readable location or cause. source: the program or fire panel that raised it; ''
-    for an operator.
+    for an operator. area: the area, aisle or floor that it covers; '' for the whole site.
     """
 
     text: str
     why: str = ''
     source: str = ''
     operator_id: str = ''
+    area: str = ''
 
 
-@command('end_alarm', 26, 'end all alarms and resume work', WHY,
+# A verb of its own, because earlier releases ignore the area of END_ALARM and end all alarms.
+@command('end_area_alarm', 30, 'end the alarms of one area and resume work there',
+         replace(_ALARM_AREA, help='the area, as the alarm names it'), WHY, requires=('area',),
+         when=lambda values: values.get('area'), role='admin', generated=Interface.NONE,
+         event='AlarmEnded', category='stops', action='end_alarm',
+         audit='Ended the alarm in {area}')
+@command('end_alarm', 26, 'end all alarms, or those of one area, and resume work', WHY,
+         replace(_ALARM_AREA, help='the area, as the alarm names it; default: all alarms'),
+         when=lambda values: not values.get('area'),
          details='Check on site first. Rejected while a fire panel signals an alarm.',
          role='admin', generated=Interface.NONE, event='AlarmEnded', category='stops',
          audit='Ended the alarm')
 @dataclass(frozen=True)
 class AlarmEnd:
-    """Operator command: end all alarms and resume work."""
+    """Operator command: end all alarms, or those of one `area`, and resume work."""
 
     why: str = ''
     operator_id: str = ''
+    area: str = ''
 
 
 @dataclass(frozen=True)

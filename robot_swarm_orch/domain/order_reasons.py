@@ -74,6 +74,7 @@ class Clause(ReasonTable):
 
 _AROUND: Dict[str, Any] = {'again': (_NONE, Clause.AGAIN), 'behind': (_NONE, Clause.BEHIND)}
 _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it is clear'
+_END_IT = 'when all is safe, end it with {command}', 'when all is safe, end the alarm'
 _RECOVER_IT = ('see {swarm:why {robot}}; if it has failed, run {swarm:recover {robot}}',
                'get {robot} moving, or recover it')
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
@@ -124,6 +125,7 @@ class OrderReason(Bar):
     NO_PLACE = Code(WARNING, 'waits for a place: {why}', why=())
     HELD_BACK = Code(INFO, 'is held back: {why}', why=())
     NOT_YET = Code(INFO, 'does not begin before {time}')
+    SCHEDULE_PAUSED = Code(WARNING, 'is skipped unless its schedule is resumed')
     AFTER_RUNNING = Code(INFO, 'comes after order {order:s}, which {robot:s} is executing')
     AFTER_WAITING = Code(INFO, 'comes after order {order:s}, which is also waiting')
     AFTER_UNDONE = Code(WARNING, 'comes after order {order:s}, which has ended without being done')
@@ -139,6 +141,7 @@ class OrderReason(Bar):
     PARTS_FAILED = Code(ERROR, '{done:d} of its {parts:d} parts were done, the others failed')
     CANCELLED_BY = Code(INFO, 'cancelled by {operator}')
     CANCELLED = Code(INFO, 'cancelled')
+    SKIPPED = Code(INFO, 'skipped, because its schedule is paused')
     AFTER_CANCELLED = Code(INFO, 'order {order:s}, after which it was to come, was cancelled')
     AFTER_FAILED = Code(ERROR, 'order {order:s}, after which it was to come, has failed')
     RESTORED = Code(ERROR, 'the fleet was restored from an older backup: hand it in again under a '
@@ -196,6 +199,7 @@ class OrderReason(Bar):
     BESIDES = Code(WARNING, '{why}; besides, {other}', why=(), other=())
     ORDER_IS_STUCK = Code(ERROR, '{why}, and its robot {robot:s} cannot move', '', *_RECOVER_IT,
                           why=())
+    ORDER_IN_REFUGE = Code(WARNING, '{why}, and an alarm holds its robot {robot:s}', why=())
     OTHER_PLACE = Code(INFO, '{step:s} at {place} instead: {why}', why=())
     GROUP_UNUSABLE = Code(WARNING, 'no place of {group} is usable: {why}', why=())
     GROUP_RESERVED = Code(INFO, 'the usable places of {group} are reserved for other orders')
@@ -218,6 +222,8 @@ class OrderReason(Bar):
     PLACE_OBSTRUCTED = Code(ERROR, '{place} is blocked by {robot:s}', '', *_RECOVER_IT)
     ROBOT_IN_THE_WAY = Code(ERROR, '{place} is cut off by {robot:s}, which cannot move', '',
                             *_RECOVER_IT)
+    PLACE_IN_ALARM = Code(WARNING, '{place} is closed by the alarm in {area}', '', *_END_IT)
+    ALARM_IN_THE_WAY = Code(WARNING, '{place} is cut off by the alarm in {area}', '', *_END_IT)
     PLACE_BUSY = Code(INFO, 'another robot waits for a person at {place}')
     PLACE_HOLDS_LOAD = Code(WARNING, '{place} holds the load {load}', '', *_EMPTY_IT)
     PLACE_OCCUPIED = Code(WARNING, '{place} holds a load', '', *_EMPTY_IT)
@@ -274,6 +280,9 @@ STRANDED = OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED, OrderReason.LOAD_
 NEEDS_RECOVERY = (OrderReason.ROBOT_IN_THE_WAY, OrderReason.PLACE_OBSTRUCTED,
                   OrderReason.ORDER_IS_STUCK)
 """The codes of an order that waits until a person has recovered a robot."""
+
+BY_ALARM = OrderReason.PLACE_IN_ALARM, OrderReason.ALARM_IN_THE_WAY
+"""The codes of an order that waits until the alarm in an area has ended."""
 
 
 def for_operator(text: str) -> str:

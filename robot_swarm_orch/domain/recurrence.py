@@ -96,7 +96,12 @@ def next_or_week_s(text: str, after_s: float, from_s: float) -> float:
         return from_s + _WEEK_S * (max(0.0, after_s - from_s) // _WEEK_S + 1)
 
 
+def series_of(order_id: str) -> str:
+    """Return the part of an id that all repetitions of an order share."""
+    return _MOMENT.sub('', order_id)
+
+
 def next_id(order_id: str, at_s: float) -> str:
     """Return the id of an order's repetition, which tells its moment in UTC."""
     moment = datetime.fromtimestamp(at_s, timezone.utc).strftime('%Y%m%dT%H%M')
-    return f'{_MOMENT.sub("", order_id)}.{moment}'
+    return f'{series_of(order_id)}.{moment}'

@@ -4,8 +4,10 @@
 
 from typing import Collection, List, Optional, Set, Tuple
 
+from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.site.named_areas import closed_parts, ways_in
 from robot_swarm_orch.site.node_names import lane_name, node_label, node_name
 from robot_swarm_orch.util.graphs import adjacency, breadth_first
@@ -18,7 +20,8 @@ def blocked_ways(picture: Picture) -> Tuple[Set[int], Set[Edge]]:
     Return the nodes and edges that `swarm unblock` may reopen.
 
     The leader's view does not say why a node is blocked. Nodes with another known cause are left
-    out: an offline robot, an alarm or a door. So are the entries of closed areas.
+    out: an offline robot, an alarm or a door. So are the entries of areas that are closed or have
+    an alarm.
     """
     view, site = picture.view, picture.site
     if view is None:
@@ -28,6 +31,8 @@ def blocked_ways(picture: Picture) -> Tuple[Set[int], Set[Edge]]:
     if site is not None:
         nodes = set(filter(site.is_point, nodes)).difference(
             site.guards, site.escape if view.alarm else ())
+        if areas := areas_of(view.alarms):
+            edges.difference_update(ways_in(site, alarm_nodes(site, areas)))
         for part in closed_parts(site, view.blocked_edges):
             edges.difference_update(ways_in(site, part.nodes))
     return nodes, edges

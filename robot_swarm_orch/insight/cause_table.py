@@ -260,7 +260,7 @@ class Why(ReasonTable):
         'is under an emergency stop',
         remedy='when all is safe, release it with {swarm:estop --release}')
     ALARM = Row(ERROR, 'is stopped at {place}: there is an alarm ({alarm})', '',
-                'when all is safe, end it with {swarm:alarm end}', 'when all is safe, end it',
+                'when all is safe, end it with {command}', 'when all is safe, end it',
                 link='is stopped at {place} because of the alarm')
     EVACUATING = ALARM.variant('is driving to its refuge, {goal}: there is an alarm ({alarm})',
                                link='is driving to its refuge, {goal} because of the alarm')
@@ -383,6 +383,7 @@ class Why(ReasonTable):
                                '')
     COMES_AFTER = Row(INFO, 'is waiting: it {why}; see {command}', 'is waiting: it {why}')
     NOT_YET = Row(INFO, 'is waiting: it {why}')
+    SCHEDULE_PAUSED = NOT_YET.variant('{why}', '', 'resume it with {command}', 'resume it')
     WAITS = Row(INFO, 'is waiting{again} for a robot{queue}')
     HELD_BACK = WAITS.variant('{why}')
     ORDER_LEADERLESS = NO_LEADER.variant('is waiting{again}: {why}')

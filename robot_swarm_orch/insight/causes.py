@@ -6,6 +6,7 @@ from dataclasses import replace
 from typing import Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain import confirmations, reasons
+from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.robot_states import OF_REASON
@@ -14,7 +15,8 @@ from robot_swarm_orch.insight.cause_table import Part, Why
 from robot_swarm_orch.insight.links import GONE, SAME_OUTAGE_S
 from robot_swarm_orch.insight.locations import location, location_named
 from robot_swarm_orch.insight.picture import Picture, some, Wait
-from robot_swarm_orch.insight.remedies import closed_part, resuming, unblocking
+from robot_swarm_orch.insight.remedies import (
+    alarm_at, closed_part, ending_alarm, resuming, unblocking)
 from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
     link_fault, no_lease, no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.insight.route_causes import at_device, authority, drive, ride
@@ -130,6 +132,8 @@ def obstacles_in(picture: Picture) -> reasons.Reason:
 
 def _no_way(subject: Subject) -> Cause:
     picture, goal = subject.picture, subject.report.goal
+    if picture.view and areas_of(picture.view.alarms) and (alarm := alarm_at(picture, goal)):
+        return subject.cause(Why.ALARM, **alarm)
     if area := closed_part(picture, goal):
         return subject.cause(Why.GOAL_CLOSED, area=area, command=unblocking(picture, goal))
     blocked, obstacles = picture.view and picture.view.blocked, obstacles_in(picture)
@@ -146,9 +150,8 @@ def _at_work(subject: Subject, wait: Wait) -> Cause:
         return subject.cause(Why.JOURNAL)
     if 'no_way' in report.errors:
         return _no_way(subject)
-    if picture.view is not None and picture.view.alarm:
-        return subject.cause(Why.ALARM if subject.is_stopped else Why.EVACUATING,
-                             alarm=picture.view.alarm)
+    if alarm := alarm_at(picture, *report.held[-1:]):
+        return subject.cause(Why.ALARM if subject.is_stopped else Why.EVACUATING, **alarm)
     if report.goal >= 0:
         if not subject.is_stopped:
             return drive(subject)
@@ -177,8 +180,8 @@ def _without_order(subject: Subject, wait: Wait) -> Cause:
         why = OrderReason.read(wait.holder)
         why = why.args.get('why', why)
         place = why.args['place'] if why.code is OrderReason.PLACE_BLOCKED else 'NODE'
-        return subject.cause(Why.DETAINED, why=why, advice=why,
-                             command=picture.command('unblock', place))
+        return subject.cause(Why.DETAINED, why=why, advice=why, command=(
+            ending_alarm(picture, why) or picture.command('unblock', place)))
     if wait.kind == CHARGER_QUEUE:
         return subject.cause(Why.CHARGER_QUEUE)
     return (*_held_back(subject, Why.PAUSED, Why.DRAINED), subject.cause(Why.IDLE))[0]

@@ -11,7 +11,7 @@ from robot_swarm_orch.insight.cause import remedy_for
 from robot_swarm_orch.insight.cause_table import Part, Why
 from robot_swarm_orch.insight.causes import confirmation, obstacles_in
 from robot_swarm_orch.insight.picture import Picture, some
-from robot_swarm_orch.insight.remedies import closed_part, unblocking
+from robot_swarm_orch.insight.remedies import alarm_at, closed_part, ending_alarm, unblocking
 from robot_swarm_orch.insight.robot_causes import leaderless
 from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
 from robot_swarm_orch.insight.why import account, Answer, chain, explain_pause, sentence, unheard
@@ -136,6 +136,9 @@ def _waiting(picture, status):
                                   command=picture.command('why', reason.args['order']))
     if reason.code is OrderReason.NOT_YET:
         return Why.NOT_YET.of(picture, name, why=reason)
+    if reason.code is OrderReason.SCHEDULE_PAUSED:
+        return Why.SCHEDULE_PAUSED.of(picture, name, why=reason, command=picture.command(
+            'resume_schedule', status.order_id))
     if reason.code is OrderReason.HELD_BACK:
         return Why.HELD_BACK.of(picture, name, why=reason)
     if reason.code is OrderReason.NO_PLACE:
@@ -147,8 +150,8 @@ def _waiting(picture, status):
         return leaderless(picture, name, Why.ORDER_LEADERLESS, again=again)
     if view is not None and view.emergency_stop:
         return Why.ORDER_STOPPED.of(picture, name, again=again)
-    if view is not None and view.alarm:
-        return Why.ORDER_IN_ALARM.of(picture, name, again=again, alarm=view.alarm)
+    if alarm := alarm_at(picture):
+        return Why.ORDER_IN_ALARM.of(picture, name, again=again, **alarm)
     queue = '' if view is None or view.orders_waiting < 2 else (
         f'; {view.orders_waiting} orders are waiting in total')
     if not is_about_robots:
@@ -169,6 +172,8 @@ def _no_place(picture, name, reason):
     place = next((part.args['place'] for part in reason.parts() if 'place' in part.args), '')
     known = None if picture.site is None else picture.site.places.get(place)
     node = -1 if known is None else known.node
+    if command := ending_alarm(picture, reason):
+        return Why.NO_PLACE.of(picture, name, node, advice=reason, why=reason, command=command)
     is_cut_off = reason.part(OrderReason.PLACE_CUT_OFF)
     if (is_cut_off or reason.part(OrderReason.PLACE_BLOCKED)) and closed_part(picture, node):
         return Why.NO_PLACE.of(picture, name, node, advice=reason, why=reason,

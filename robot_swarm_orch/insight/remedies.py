@@ -1,8 +1,14 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Builds the commands that `swarm why` suggests to unblock, resume or activate a robot."""
+"""Builds the commands that `swarm why` suggests to unblock, release or activate a robot."""
 
+from typing import Dict
+
+from robot_swarm_orch.domain.alarm_text import area_in, areas_of
+from robot_swarm_orch.domain.order_reasons import BY_ALARM
+from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.site.named_areas import closed_parts
 from robot_swarm_orch.site.node_names import lane_name, node_name
 
@@ -23,6 +29,25 @@ def unblocking(picture: Picture, node: int) -> str:
     streets = () if view is None or node in view.blocked else [
         lane_name(picture.site, a, b) for a, b in view.blocked_edges if b == node]
     return picture.command('unblock', *(streets or [node_name(picture.site, node)]))
+
+
+def alarm_at(picture: Picture, *nodes: int) -> Dict[str, str]:
+    """Return the `alarm` that covers the site or one of some nodes, and the `command` to end."""
+    view, site = picture.view, picture.site
+    if view is None or not view.alarm:
+        return {}
+    if not areas_of(view.alarms):
+        return {'alarm': view.alarm, 'command': picture.command('alarm', 'end')}
+    return next(({'alarm': f'{text}, raised by {source}',
+                  'command': picture.command('alarm', 'end', '--area', area_in(text))}
+                 for text, source in view.alarms if site is not None
+                 and not alarm_nodes(site, frozenset([area_in(text)])).isdisjoint(nodes)), {})
+
+
+def ending_alarm(picture: Picture, reason: Reason) -> str:
+    """Return what ends the alarm that an order's reason names, '' if it names none."""
+    alarm = reason.part(*BY_ALARM)
+    return picture.command('alarm', 'end', '--area', alarm.args['area']) if alarm else ''
 
 
 def resuming(picture: Picture, robot: str) -> str:

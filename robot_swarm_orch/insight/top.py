@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from math import isnan
 from typing import List, Tuple
 
-from robot_swarm_orch.domain.alarm_text import NO_ESCAPE_ROUTES
+from robot_swarm_orch.domain.alarm_text import areas_of, NO_ESCAPE_ROUTES
 from robot_swarm_orch.insight.cause_table import Why
 from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
@@ -99,8 +99,9 @@ def headline(picture: Picture) -> str:
         if view.emergency_stop:
             parts.append('EMERGENCY STOP')
         if view.alarm:
-            parts.append(f'ALARM, {NO_ESCAPE_ROUTES}' if view.no_escape_routes else
-                         f'ALARM, {len(view.in_escape_routes)} robots in escape routes')
+            alarm = ' in '.join(filter(None, ('ALARM', ', '.join(sorted(areas_of(view.alarms))))))
+            parts.append(f'{alarm}, {NO_ESCAPE_ROUTES}' if view.no_escape_routes else
+                         f'{alarm}, {len(view.in_escape_routes)} robots in escape routes')
         parts.append(f'orders: {view.orders_waiting} waiting, {view.orders_open} in progress, '
                      f'{view.orders_done} done')
     if picture.processes:

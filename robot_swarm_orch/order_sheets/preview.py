@@ -24,7 +24,7 @@ from robot_swarm_orch.util.spelling import did_you_mean, meant
 
 _ERRORS_MAX = 25  # of one row: more than it has columns
 _COLUMNS = {'order_id': 'order', 'pick': 'from', 'drop': 'to', 'load_id': 'load',
-            'load_mass_kg': 'mass'}
+            'load_mass_kg': 'mass', 'legs': 'step'}
 # The options of `swarm import` in messages, and what the page offers instead.
 _OPTIONS = {'use --dates dmy or mdy': 'choose the date format under File options',
             'choose one with --sheet,': 'enter one under File options:',
@@ -61,7 +61,8 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
         if wrong >= PROBLEMS_MAX:  # suggestions for unknown names are slow
             notes.append(f'orders from row {row} on were not checked: fix the other errors first')
             break
-        order = replace(order, pick=place(order.pick), drop=place(order.drop))
+        order = replace(order, pick=place(order.pick), drop=place(order.drop), legs=tuple(
+            replace(leg, pick=place(leg.pick), drop=place(leg.drop)) for leg in order.legs))
         if row not in rows:
             rows[row] = {'row': row, **_checked(order, site, robots)}
             wrong += bool(rows[row]['errors'])

@@ -55,11 +55,12 @@ ORDERS = Vocabulary({
     'pick parameters': 'pickparameters',
     'drop parameters': 'dropparameters',
     'confirm': 'confirm',
-}, {'order': _NUMBERS, 'load': _NUMBERS, 'robot': _NUMBERS, 'from': _PLACES, 'to': _PLACES,
-    'mass': frozenset({'in', 'kg'}),
+    'step': 'step leg schritt etape paso passo stap krok etapa',
+}, {'order': _NUMBERS, 'load': _NUMBERS, 'robot': _NUMBERS, 'step': _NUMBERS, 'from': _PLACES,
+    'to': _PLACES, 'mass': frozenset({'in', 'kg'}),
     **dict.fromkeys(('deadline', 'not before', 'appointment'), frozenset({'utc', 'gmt'}))},
     'Order, From, To, Priority, Deadline')
-"""Orders, one in each row."""
+"""Orders, one in each row; a sequence has a row for each step."""
 
 STOCK = Vocabulary({
     'place': 'place slot bin location storage shelf platz lagerplatz stellplatz lagerfach fach '

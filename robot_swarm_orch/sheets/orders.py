@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Converts table rows to orders, and reports invalid cells."""
 
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import datetime, time
 from functools import partial
 import re
@@ -11,7 +11,7 @@ from zlib import crc32
 
 from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
 from robot_swarm_orch.domain.confirmations import confirm_of
-from robot_swarm_orch.domain.orders import Order, OrderKind
+from robot_swarm_orch.domain.orders import Leg, LEGS_MAX, Order, OrderKind
 from robot_swarm_orch.domain.reasons import Code, INFO
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
@@ -26,7 +26,7 @@ from robot_swarm_orch.util.error_messages import explained
 COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass', 'robot', 'tools',
            'alternates', 'places', 'group', 'after', 'not before', 'appointment',
            'repeat', 'action', 'repeatable', 'parameters', 'pick parameters', 'drop parameters',
-           'confirm')
+           'confirm', 'step')
 """What the columns of a table of orders are called when it is written."""
 
 _ID = re.compile(r'[A-Za-z0-9_.-]{1,56}').fullmatch
@@ -38,6 +38,10 @@ NO_ID_COLUMN = Code(
 _MOMENTS = {'deadline': values.DAYS_END, 'not before': time(), 'appointment': None}
 _TELLING = {'kind', 'from', 'to', 'places'}  # a row without any of them is no order
 _PARAMETERS = ('parameters', 'pick parameters', 'drop parameters')
+# The columns that hold for a whole sequence, and their fields.
+_OF_ORDER = {'priority': 'priority', 'deadline': 'deadline_s', 'mass': 'load_mass_kg',
+             'robot': 'robot', 'tools': 'tools', 'group': 'group', 'after': 'after',
+             'not before': 'not_before_s', 'appointment': 'appointment_s', 'repeat': 'repeat'}
 _NUMBERS = frozenset({'priority', 'mass', *_MOMENTS})
 _LISTS = frozenset({'to', 'tools', 'alternates', 'places', 'after'})  # an inspection's `to`
 _NOT_KG = re.compile(r'\b(?:m?g|gram(?:me?)?s?|t|to|tons?|tonnes?|tonnen|oz|lbs?|pounds?)\b'
@@ -50,6 +54,14 @@ class Listed(NamedTuple):
 
     row: int
     order: Order
+
+
+class _Row(NamedTuple):
+    """A row as it was read; order: None if it has none."""
+
+    row: int
+    cells: Dict[str, str]
+    order: Optional[Order]
 
 
 class Understood(NamedTuple):
@@ -134,14 +146,42 @@ class _Reader:
         """Return the orders of all rows."""
         orders: List[Listed] = []
         incomplete: List[Listed] = []
+        steps: Dict[object, List[_Row]] = {}  # the rows of each order
         for row, cells in self._listing.rows():
-            order = self._order(row, cells)
+            steps.setdefault('step' in self._columns and cells.get('order') or row, []).append(
+                _Row(row, cells, self._order(row, cells)))
+        for rows in steps.values():
+            row, order = rows[0].row, self._sequence(rows) if rows[1:] else rows[0].order
             if order is not None:
                 is_wrong = row in self._listing.wrong_fields
                 (incomplete if is_wrong else orders).append(Listed(row, order))
         return Understood(tuple(orders), tuple(self._listing.problems),
                           tuple(self._remarks([item.order for item in orders])),
                           'order' in self._columns, tuple(incomplete))
+
+    def _sequence(self, rows: Sequence[_Row]) -> Order:
+        """Return the order whose steps are in these rows; an error in one is one of the first."""
+        legs: Dict[int, Leg] = {}
+        given: Dict[str, Any] = {}
+        for row, cells, order in rows:
+            step = cells.get('step', '')
+            if not re.fullmatch('[0-9]{1,9}', step) or int(step) in legs:
+                self._wrong(row, 'step', f'{cells["order"]} is in several rows, so each needs a '
+                            'whole number of its own here')
+            elif order is not None:
+                legs[int(step)] = Leg(*(getattr(order, name) for name in Leg.__match_args__))
+            for column, name in _OF_ORDER.items() if order is not None else ():
+                value = getattr(order, name)
+                if column in cells and given.setdefault(name, value) != value:
+                    self._wrong(row, column, 'differs from an earlier step, but holds for the '
+                                'whole order: give it once')
+        first, wrong = rows[0], [one.row for one in rows if one.row in self._listing.wrong_fields]
+        if len(rows) > LEGS_MAX:
+            self._wrong(first.row, 'step', f'the order has more than {LEGS_MAX} steps: split it')
+        elif wrong and wrong[0] != first.row:
+            self._wrong(first.row, '', f'its step in row {wrong[0]} has an error')
+        return Order(first.cells['order'], '', OrderKind.SEQUENCE, '', '',
+                     legs=tuple(legs[step] for step in sorted(legs)), **given)
 
     def _order(self, row: int, cells: Dict[str, str]) -> Optional[Order]:
         """Return the order of a row, without the cells that are wrong; None if it has none."""
@@ -209,7 +249,7 @@ class _Reader:
             self._wrong(row, 'order', f'{order_id!r} must be 1 to 56 characters from A-Z a-z 0-9 '
                         '_ . -'
                         + f', such as {like}' * bool(like))
-        elif first != row:
+        elif first != row and 'step' not in self._columns:
             self._wrong(row, 'order', f'{order_id} is also in row {first}')
         return order_id
 
@@ -252,16 +292,29 @@ def _parts(cell: str) -> Tuple[str, ...]:
 
 
 def rows_of(orders: Iterable[Order]) -> List[List[Cell]]:
-    """Return orders as rows below `COLUMNS`, from which `read_orders` makes the same orders."""
-    return [[order.order_id, order.kind.name.lower(), order.pick, order.drop, order.priority,
-             local_cell(order.deadline_s), order.load_id, order.load_mass_kg or None, order.robot,
-             '; '.join(order.tools), '; '.join(order.alternates), '; '.join(order.places),
-             order.group, '; '.join(order.after), local_cell(order.not_before_s),
-             local_cell(order.appointment_s), order.repeat, order.work.action,
-             'yes' if order.work.repeatable else '',
-             *(pairs_text(getattr(order.work, field.replace(' ', '_'))) for field in _PARAMETERS),
-             pairs_text(tuple(asdict(order.work.confirm).items())) if order.work.confirm else '']
-            for order in orders]
+    """
+    Return orders as rows below `COLUMNS`, from which `read_orders` makes the same orders.
+
+    A sequence has a row for each leg.
+    """
+    rows = []
+    for order in orders:
+        legs = order.legs if order.kind == OrderKind.SEQUENCE else ()
+        rows += [_cells(replace(order, **vars(leg)), step)
+                 for step, leg in enumerate(legs, 1)] or [_cells(order, None)]
+    return rows
+
+
+def _cells(order: Order, step: Optional[int]) -> List[Cell]:
+    return [order.order_id, order.kind.name.lower(), order.pick, order.drop, order.priority,
+            local_cell(order.deadline_s), order.load_id, order.load_mass_kg or None, order.robot,
+            '; '.join(order.tools), '; '.join(order.alternates), '; '.join(order.places),
+            order.group, '; '.join(order.after), local_cell(order.not_before_s),
+            local_cell(order.appointment_s), order.repeat, order.work.action,
+            'yes' if order.work.repeatable else '',
+            *(pairs_text(getattr(order.work, field.replace(' ', '_'))) for field in _PARAMETERS),
+            pairs_text(tuple(asdict(order.work.confirm).items())) if order.work.confirm else '',
+            step]
 
 
 def local_cell(time_s: float) -> Cell:

@@ -56,7 +56,7 @@ def panel_areas_of(devices: Mapping[Json, Json], site: Site) -> Dict[str, str]:
     return areas
 
 
-@lru_cache(maxsize=8)
+@lru_cache(maxsize=32)
 def alarm_nodes(site: Site, areas: FrozenSet[str]) -> FrozenSet[int]:
     """
     Return the nodes that alarms in some areas cover; all, if the site lacks one of the areas.

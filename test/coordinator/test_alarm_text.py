@@ -31,7 +31,7 @@ def test_the_command_line_does_too_however_long_the_text_is(has_routes, text, ca
     from robot_swarm_orch.cli.verbs.fleet_verbs import show_alarm
     from robot_swarm_orch.nodes.messages.wire_checks import told
     view = SimpleNamespace(alarm=told(describe_alarm(text, has_routes)), in_escape_routes=(),
-                           no_escape_routes=not has_routes)
+                           no_escape_routes=not has_routes, alarms=())
     show_alarm(SimpleNamespace(view=lambda _: view), SimpleNamespace(timeout=1.0, json=False))
     printed = capsys.readouterr().out
     assert ('are clear' in printed, NO_ESCAPE_ROUTES in printed) == (has_routes, not has_routes)

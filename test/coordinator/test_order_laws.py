@@ -90,6 +90,7 @@ def an_act(rng, floor):
         ('doubt', robot, True), ('doubt', robot, False), ('clear', robot, True),
         ('clear', robot, False), *[('back', robot)] * 6, ('boot', robot),
         ('flee', robot, False), *[('flee', robot, True)] * 3, *[ev.AlarmEnded()] * 6,
+        ('shelter', robot), ev.AlarmEnded(area='hall'),
         ('settle', robot), ('settle', robot), ('strand', robot, place),
         ('strand', robot, place, False), ('unload', robot, place)))
 
@@ -131,6 +132,10 @@ def happens(floor, act):
         floor.flee(name)
         if more[0]:
             floor.apply(ev.AlarmEnded())
+    elif what == 'shelter':
+        floor.apply(ev.AlarmRaised('anna', 'smoke', area='hall'),
+                    ev.AlarmCovered((name,), ((0, 1),)))
+        floor.flee(name)
     elif what == 'settle':
         floor.settle(name)
     elif what == 'strand' and (name in floor.loaded or not record.order_id):

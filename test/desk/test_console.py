@@ -99,6 +99,17 @@ def test_an_alarm_is_a_banner_and_needs_attention(desk):
     expect(banner).to_have_count(0)
 
 
+def test_an_alarm_is_raised_and_ended_for_one_aisle(desk):
+    press(desk, 'Alarm …')
+    desk.get_by_label('Covers').select_option('aisle_02')
+    answer(desk, 'Location or cause', 'smoke')
+    banner = desk.locator('#banners [data-kind=alarm]')
+    expect(banner).to_contain_text('Alarm in aisle_02')
+    press(banner, 'End the alarm in aisle_02')
+    press(desk.get_by_role('dialog'), 'End the alarm')
+    expect(banner).to_have_count(0)
+
+
 def test_a_load_is_found_by_any_name_and_the_answer_follows_changes(desk):
     place, name = HALL.storage[20], f'A/B 12 {MARKUP}'
     desk.locator('#nav-stock').click()

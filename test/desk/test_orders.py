@@ -230,6 +230,11 @@ def test_a_template_becomes_a_schedule_which_is_edited_and_ended(page, served):
     assert (changed.drop, changed.deadline_s - changed.not_before_s) == ('station_08', 7200)
     expect(page.locator('#page-orders td[data-title=Repeats]')).to_have_text(
         ['Mon–Fri at 07:30 (Asia/Tokyo)'])
+    schedules = page.locator('#page-orders')
+    schedules.get_by_role('button', name='Pause').click()
+    expect(schedules.locator('td[data-title="Next order"]')).to_have_text(['Paused'])
+    schedules.get_by_role('button', name='Resume').click()
+    expect(schedules.locator('td[data-title="Next order"]')).not_to_have_text(['Paused'])
     page.get_by_role('button', name='End …').click()
     page.get_by_role('button', name='End the schedule').click()
     expect(page.locator('#page-orders')).to_contain_text('No schedules')

@@ -96,6 +96,18 @@ def test_a_schedule_falls_due_once_a_day_when_the_clocks_change(rig, monkeypatch
     assert [one[5:16] for one in told.json()['times']] == times
 
 
+def test_a_schedule_is_paused_and_resumed_by_its_name(rig):
+    def is_paused():
+        return {one['schedule']: one['is_paused']
+                for one in rig.call('GET', '/schedules').json()['schedules']}['round']
+    rig.order('round.19700105T0600', repeat='mon 06:00 UTC')
+    assert rig.call('POST', '/orders/round/pause_schedule', 'viewer').status_code == 403
+    assert rig.call('POST', '/orders/round/pause_schedule').json()['done'] and is_paused()
+    assert rig.call('POST', '/orders/round/resume_schedule').json()['done'] and not is_paused()
+    assert rig.call('POST', '/orders/square/pause_schedule').status_code == 409
+    rig.call('DELETE', '/schedules/round')
+
+
 def test_a_command_for_several_orders_has_a_result_for_each(rig):
     for name in ('bulk-1', 'bulk-2'):
         rig.order(name, not_before=LATER)

@@ -2110,6 +2110,9 @@ types:
   - uint8 CONFIRM=27
   - uint8 PRESS=28
   - uint8 RECOVER=29
+  - uint8 END_AREA_ALARM=30
+  - uint8 PAUSE_SCHEDULE=31
+  - uint8 RESUME_SCHEDULE=32
   - uint8 verb
   - string robot_id
   - uint32 node

@@ -77,7 +77,7 @@ def through_a_spreadsheet(order):
 
 
 @pytest.mark.parametrize('form, without', [
-    (through_a_spreadsheet, {'trace_id', 'client', 'legs', 'created_s'}),  # a sequence has no row
+    (through_a_spreadsheet, {'trace_id', 'client', 'legs', 'created_s'}),  # it is no sequence
     (through_the_log, {'created_s'}),  # is judged at the door
     (through_a_message, set()),
     (over_http, {'created_s'}),  # is taken, and not told

@@ -6,6 +6,7 @@ import argparse
 
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import Alarm, AlarmEnd
 
 _END = 'end'
@@ -22,6 +23,9 @@ def add_alarm(verbs: Subcommands) -> None:
     command.add_argument('text', metavar='WHERE', nargs='?', default='',
                          help=f'location or cause, as free text; `{_END}` ends the alarm '
                          '(default: show the alarm state and the robots still in escape routes)')
+    command.add_argument('--area', default='', metavar='NAME', help='raise or end the alarm in '
+                         'this area, aisle or floor only (default: the whole site, and `end` ends '
+                         'all alarms)')
     command.add_argument('--why', default='', metavar='TEXT', help='reason to record in the event '
                          'log (default: none)')
 
@@ -30,8 +34,10 @@ def _alarm(options: argparse.Namespace) -> int:
     from robot_swarm_orch.cli.verbs.coordinator_verbs import act
     from robot_swarm_orch.cli.verbs.fleet_verbs import show_alarm
     from robot_swarm_orch.nodes.client.fleet_client import operator
+    if options.area and not options.text:
+        raise ConfigError(f'no alarm was raised: add its cause, such as `smoke`, or `{_END}`')
     if not options.text:
         return on_fleet(show_alarm, options)
-    told = (AlarmEnd(options.why, operator()) if options.text == _END
-            else Alarm(options.text, options.why, '', operator()))
+    told = (AlarmEnd(options.why, operator(), options.area) if options.text == _END
+            else Alarm(options.text, options.why, '', operator(), options.area))
     return on_fleet(lambda client, _: act(client, options, told), options)

@@ -5,7 +5,7 @@
 import argparse
 from datetime import datetime
 import json
-from typing import Iterator, Sequence, Tuple, TYPE_CHECKING
+from typing import Iterator, List, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet
@@ -43,6 +43,7 @@ examples of header synonyms (sheets/names.py has the full list):
   after        Predecessor, Vorgänger
   not before   Earliest start, Frühestens
   appointment  Rendezvous, Cita
+  step         Leg, Schritt, Étape, Paso
   place, name  Location, Bin, Slot, Lagerplatz, Emplacement, Ubicación (place
                in an inventory, name in a list of places)
   state        Status, Zustand
@@ -101,7 +102,8 @@ def _show(found: Understood) -> None:
     """Print the orders in a table, then what people should know, then what is wrong."""
     rows = rows_of(item.order for item in found.orders)
     print('\n'.join([
-        *lines_of(COLUMNS, [item.row for item in found.orders], rows, _SHOWN_ALWAYS),
+        *lines_of(COLUMNS, [item.row for item in found.orders for _ in item.order.legs or [0]],
+                  rows, _SHOWN_ALWAYS),
         *notes_of(found.remarks, found.problems),
         sum_of('orders', len(found.orders), found.problems)]))
 
@@ -136,10 +138,13 @@ def _outcome(items: Sequence[Listed], told: Sequence[Tuple[OrderStatus, bool]]) 
 
 def _plain(found: Understood, told: Sequence[OrderStatus]) -> Document:
     """Return what was understood, and what became of it, for programs."""
-    orders = [{'row': item.row, **{
-        name: value.isoformat() if isinstance(value, datetime) else value
-        for name, value in zip(COLUMNS, row) if value not in (None, '')}}
-        for item, row in zip(found.orders, rows_of(item.order for item in found.orders))]
+    orders: List[Document] = []
+    for row, one in found.orders:
+        steps = [{name: value.isoformat() if isinstance(value, datetime) else value
+                  for name, value in zip(COLUMNS, cells) if value not in (None, '')}
+                 for cells in rows_of([one])]
+        orders.append({'row': row, **({'order': one.order_id, 'kind': 'sequence', 'steps': steps}
+                                      if one.legs else steps[0])})
     for order, status in zip(orders, told):
         order.update(state=status.state.name, reason=status.reason)
     return {'orders': orders, 'problems': [problem._asdict() for problem in found.problems],

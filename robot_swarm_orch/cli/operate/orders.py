@@ -2,10 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """The command line of `swarm order` and `swarm orders`."""
 
+import argparse
+
 from robot_swarm_orch.cli.arguments import a_count, a_parameter, a_positive, a_priority
 from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb
 from robot_swarm_orch.cli.times import a_duration, a_moment, a_moment_to_come, a_rule
 from robot_swarm_orch.domain.confirmations import AFTER_TIMEOUT, STEPS
+
+_OF_A_LEG = ('pick', 'alternate', 'inspect', 'charge', 'park', 'act', 'repeatable', 'parameter',
+             'pick_parameter', 'drop_parameter', 'confirm', 'confirm_timeout', 'on_timeout',
+             'prompt', 'load')
+
+
+class _Then(argparse.Action):
+    """Ends a leg: moves its options to `then`, paired with the DROP of the next leg."""
+
+    def __call__(self, parser, options, drop, option_string=None):
+        leg = {name: getattr(options, name) for name in _OF_A_LEG}
+        options.then = [*options.then, (leg, drop or '')]
+        vars(options).update({name: parser.get_default(name) for name in _OF_A_LEG})
 
 
 def add_order(verbs) -> None:
@@ -16,7 +31,7 @@ def add_order(verbs) -> None:
         'the same --id is executed only once.')
     add = command.add_argument
     add('drop', metavar='DROP', nargs='?', default='',
-        help='destination of the robot, or place or place group for the load')
+        help='place or place group to which the robot or its load goes')
     add('--pick', metavar='PLACE', help='place or place group where the load is picked up '
         '(default: none; the robot only drives to DROP)')
     add('--alternate', action='append', default=[], metavar='PLACE',
@@ -42,6 +57,9 @@ def add_order(verbs) -> None:
         help='time limit of each wait, such as 90 or 5m (default: 10m)')
     add('--on-timeout', choices=AFTER_TIMEOUT, help='what the order does then (default: fail)')
     add('--prompt', metavar='TEXT', help='what the person is asked to do (default: nothing)')
+    add('--then', action=_Then, nargs='?', default=[], metavar='DROP',
+        help='begin a further leg for the same robot, which makes the order a sequence; --load '
+        'and the options above describe the leg in which they stand; may be repeated')
     add('--robot', default='', metavar='ID', help='assign the order only to this robot (default: '
         'any robot)')
     add('--mass', type=a_positive, default=0.0, metavar='KG', help='mass of the load in kg '

@@ -8,6 +8,7 @@ from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401: released name
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.client.simulation import PAUSED
+from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.insight.picture import in_words
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
@@ -39,7 +40,8 @@ def show_alarm(client: FleetClient, options) -> int:
     """Print whether there is an alarm, and who is still in an escape route."""
     view = client.view(options.timeout)
     inside = view.in_escape_routes
-    return show(options, {'alarm': view.alarm, 'in_escape_routes': list(inside)}, [
+    return show(options, {'alarm': view.alarm, 'areas': sorted(areas_of(view.alarms)),
+                          'in_escape_routes': list(inside)}, [
         'no alarm is active' if not view.alarm else f'ALARM: {view.alarm}' + (
             f'; still in escape routes: {", ".join(inside)}' if inside
             else '' if view.no_escape_routes else '; escape routes are clear')])

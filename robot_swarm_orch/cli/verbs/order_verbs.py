@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ROS side of `swarm order` and `swarm orders`: hand one in and follow it; a table of all."""
 
+from argparse import Namespace
 from dataclasses import replace
 import getpass
 from typing import List, Optional, Sequence, Tuple
@@ -13,13 +14,15 @@ from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.orders import OrderFacts, OrderKind, OrderSearch, OrderState
+from robot_swarm_orch.domain.orders import (
+    LEGS_MAX, OrderFacts, OrderKind, OrderSearch, OrderState)
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.sheets.orders import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
-from robot_swarm_orch.types import Confirm, Order, OrderStatus
+from robot_swarm_orch.types import Confirm, Leg, Order, OrderStatus
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 from robot_swarm_orch.util.wording import aligned
 
@@ -101,15 +104,33 @@ def _order_of(options, now_ns: int) -> Order:
     check(is_id(order_id), f'--id {order_id!r} must be 1 to 64 characters from A-Z a-z 0-9 _ . -')
     check(0 <= options.priority <= 255, f'--priority {options.priority} must be between 0 and 255')
     deadline_s = 1e-9 * now_ns + options.deadline if options.deadline else 0.0
-    return Order(order_id, uuid.uuid4().hex, _kind_of(options), options.pick or '', options.drop,
-                 options.load, options.priority, deadline_s, tuple(options.alternate),
-                 tuple(filter(None, options.inspect.split(','))), robot=options.robot,
+    if options.robot and not is_robot_id(options.robot):
+        raise ConfigError(f'--robot {options.robot!r} is not a valid robot ID')
+    own = {'kind': OrderKind.SEQUENCE, 'pick': '', 'drop': '', 'legs': _legs_of(options)
+           } if options.then else vars(_leg_of(options))
+    return Order(order_id, uuid.uuid4().hex, **own, priority=options.priority,
+                 deadline_s=deadline_s, robot=options.robot,
                  load_mass_kg=options.mass, tools=tuple(options.tool), client=operator(),
                  group=options.group, after=tuple(options.after),
-                 not_before_s=options.not_before, appointment_s=options.at,
-                 repeat=options.repeat, work=Work(
-                     options.act, options.repeatable, options.parameter, options.pick_parameter,
-                     options.drop_parameter, _confirm_of(options)))
+                 not_before_s=options.not_before, appointment_s=options.at, repeat=options.repeat)
+
+
+def _legs_of(options) -> Tuple[Leg, ...]:
+    """Return the legs that `--then` separates; raises ConfigError."""
+    check(len(options.then) < LEGS_MAX, f'a sequence has at most {LEGS_MAX} legs: split it')
+    given, drops = zip(*options.then)
+    legs = []
+    for number, (values, drop) in enumerate(zip((*given, vars(options)), (options.drop, *drops))):
+        with explained(f'leg {number}', ConfigError):
+            legs.append(_leg_of(Namespace(**{**values, 'drop': drop})))
+    return tuple(legs)
+
+
+def _leg_of(options) -> Leg:
+    return Leg(_kind_of(options), options.pick or '', options.drop, tuple(options.alternate),
+               tuple(filter(None, options.inspect.split(','))), options.load,
+               Work(options.act, options.repeatable, options.parameter, options.pick_parameter,
+                    options.drop_parameter, _confirm_of(options)))
 
 
 def _confirm_of(options) -> Optional[Confirm]:
@@ -133,8 +154,6 @@ def _kind_of(options) -> OrderKind:
     kind = chosen[0] if chosen else OrderKind.GO
     if kind not in (OrderKind.INSPECT, OrderKind.CHARGE) and not options.drop:
         raise ConfigError('DROP is missing: give the destination of the load or the robot')
-    if options.robot and not is_robot_id(options.robot):
-        raise ConfigError(f'--robot {options.robot!r} is not a valid robot ID')
     return kind
 
 
@@ -212,9 +231,9 @@ def write_orders(client: FleetClient, path: str, found: Sequence[OrderStatus]) -
     """Write orders to a file, with what was ordered, from which `swarm import` reads them."""
     rows: List[List[Cell]] = []
     for status, page in zip(found, client.ask_all([GetOrder(one.order_id) for one in found])):
-        ordered = rows_of([page.order])[0] if page.order else [status.order_id]
-        rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
-                     status.state.name.lower(), status.robot, words_of(status.reason)])
+        for ordered in rows_of([page.order]) if page.order else [[status.order_id]]:
+            rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
+                         status.state.name.lower(), status.robot, words_of(status.reason)])
     write_table(path, (*COLUMNS, 'state', 'done by', 'why'), rows)
 
 

@@ -22,7 +22,8 @@ from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCost
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.types import Nodes
 
 SWAP_S = 15.0
@@ -52,6 +53,9 @@ def _summary(*reasons: str) -> str:
     """Return the first reason, and a further robot to recover or kind of closure."""
     read = [OrderReason.read(reason) for reason in reasons]
     first = next((one for one in read if not one.part(OrderReason.PLACE_FORBIDDEN)), read[0])
+    by_alarm = next(filter(None, (one.part(*BY_ALARM) for one in read)), None)
+    if by_alarm:  # the order must not time out, whatever is wrong with its other places
+        return by_alarm
     named = {part.args.get('robot') for part in first.parts()}
     other = next((part for one in read for part in one.parts()
                   if part.code in NEEDS_RECOVERY and part.args['robot'] not in named), None)
@@ -80,10 +84,11 @@ class Availability(RobotFacts):
         self.may_interrupt = False
         self._has_types = bool(self.site.only or self.site.driving)
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
-        self._shut: Lanes = frozenset()            # closed by operators
+        self._shut: Lanes = frozenset()            # closed by operators and alarms
+        self._alarms: FrozenSet[str] = frozenset()  # the areas that have one
         self._sighted: Lanes = frozenset()         # where robots have seen obstacles
         self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
-        self._lanes: Dict[Tuple[Optional[str], bool, bool], TypeLanes] = {}
+        self._lanes: Dict[Tuple[Optional[str], bool, bool, bool, bool], TypeLanes] = {}
         self._reasons: Dict[Tuple[TypeLanes, int, str], str] = {}
         self._rests: Dict[Region, FrozenSet[int]] = {}
         self._regions: Optional[List[List[str]]] = None
@@ -96,15 +101,15 @@ class Availability(RobotFacts):
         keeper = self.state.keeper
         floor = (frozenset(closed).union(keeper.shut_nodes),
                  frozenset(keeper.shut_edges), self.parts.floor.barred(now_s, self.site),
-                 self._obstacles())
-        if floor != (self._nodes, self._shut, self._sighted, self._robot_at):
-            self._nodes, self._shut, self._sighted, self._robot_at = floor
+                 self._obstacles(), self.state.alarms.areas)
+        if floor != (self._nodes, self._shut, self._sighted, self._robot_at, self._alarms):
+            self._nodes, self._shut, self._sighted, self._robot_at, self._alarms = floor
             self._lanes, self._reasons, self._rests = {}, {}, {}
 
     def _obstacles(self) -> Dict[int, str]:
         """Return the robot out of service at each node, also one that was cleared."""
         keeper = self.state.keeper
-        robot_at = {node: name for name in self.out_of_service
+        robot_at = {node: name for name in filter(self.has_failed, self.out_of_service)
                     for number in [keeper.numbers[name]]
                     for node in (*keeper.owned[number], *keeper.awaited.get(number, ()))}
         filled: Dict[int, str] = {}  # areas that admit no further robot
@@ -121,19 +126,30 @@ class Availability(RobotFacts):
     def is_uniform(self) -> bool:
         """Return whether every robot can drive every lane."""
         return not (self._has_types or self._nodes or self._shut or self._sighted
-                    or self._robot_at)
+                    or self._robot_at or self._alarms)
 
-    def lanes(self, robot: str, sightings: bool = True, robots: bool = True) -> TypeLanes:
-        """Return the lanes that are open to a robot, optionally ignoring one kind of obstacle."""
+    def lanes(self, robot: str, sightings: bool = True, robots: bool = True,
+              alarms: bool = True, loaded: bool = False) -> TypeLanes:
+        """
+        Return the lanes that are open to a robot, optionally ignoring some kinds of obstacle.
+
+        loaded: as if it carried a load, also if it carries none now.
+        """
         kind = self.kind(robot) if robot and self._has_types else None
-        key = kind, sightings and bool(self._sighted), robots and bool(self._robot_at)
+        narrow = frozenset() if kind is None else self.site.driving_of_kind(kind).empty_only
+        if narrow and not (loaded or (report := self.report(robot)) and report.carrying):
+            narrow = frozenset()
+        key = (kind, sightings and bool(self._sighted), robots and bool(self._robot_at), alarms,
+               bool(narrow))
         if key not in self._lanes:
             parts, closed = self.parts, self._shut.union(self._sighted if sightings else ())
+            if not alarms:
+                closed -= self.state.alarms.lanes
             if kind is None:
                 planner = parts.planner.for_estimates()
             else:
                 planner = parts.planner.for_robot(robot)
-                closed |= lanes_barred(planner, self.site.barred_to(robot))
+                closed |= lanes_barred(planner, self.site.barred_to(robot)) | narrow
             reach = parts.reach.without(self._nodes.union(self._robot_at if robots else ()),
                                         closed)
             self._lanes[key] = TypeLanes(planner, reach, parts.travel.routes)
@@ -162,7 +178,8 @@ class Availability(RobotFacts):
     def has_route(self, robot: str, place: str, after: str = '', sightings: bool = True) -> bool:
         """Return whether open lanes lead to a place; to find out why not takes much longer."""
         start = self.site.places[after].node if after else self.node(robot)
-        return bool(self.lanes(robot, sightings).usable_from(start)[self.site.places[place].node])
+        lanes = self.lanes(robot, sightings, loaded=bool(after))
+        return bool(lanes.usable_from(start)[self.site.places[place].node])
 
     def why_unreachable(self, robot: str, place: str, after: str = '',
                         sightings: bool = True) -> str:
@@ -176,6 +193,8 @@ class Availability(RobotFacts):
         node, keeper = self.site.places[place].node, self.state.keeper
         if robot and node in self.site.barred_to(robot):
             return OrderReason.PLACE_FORBIDDEN(robot=robot, place=place)
+        if self._alarms and node in alarm_nodes(self.site, self._alarms):
+            return OrderReason.PLACE_IN_ALARM(place=place, area=self._alarm_at([node]))
         if node in keeper.shut_nodes:
             return OrderReason.PLACE_BLOCKED(place=place)
         if node in keeper.blocked:
@@ -189,15 +208,31 @@ class Availability(RobotFacts):
         if self.has_route(robot, place, after, sightings):
             return ''
         start = self.site.places[after].node if after else self.node(robot)
-        lanes = self.lanes(robot, sightings)
+        lanes = self.lanes(robot, sightings, loaded=bool(after))
         key = lanes, lanes.reach.component(start), place
         if key not in self._reasons:
             self.parts.show_life()  # many failed robots cut a site into many regions
             self._reasons[key] = why_none(
                 OrderReason.ROBOT_IN_THE_WAY(place=place, robot=culprit)
                 for culprit in islice(self._in_the_way(robot, start, node), _CULPRITS)
-            ) or OrderReason.PLACE_CUT_OFF(place=place)
+            ) or self._why_cut_off(robot, start, place, bool(after))
         return self._reasons[key]
+
+    def _why_cut_off(self, robot: str, start: int, place: str, loaded: bool) -> str:
+        """Return which closure is in the way to a place, or in the way back."""
+        goal = self.site.places[place].node
+        lanes = self.lanes(robot, False, False, False, loaded) if self._alarms else None
+        if lanes is None or not lanes.usable_from(start)[goal] or (
+                self.lanes(robot, False, False, True, loaded).usable_from(start)[goal]):
+            return OrderReason.PLACE_CUT_OFF(place=place)
+        return OrderReason.ALARM_IN_THE_WAY(place=place, area=self._alarm_at([
+            end for ends in ((start, goal), (goal, start))
+            for _, end in lanes.reach.route(*ends)]))
+
+    def _alarm_at(self, nodes: Collection[int]) -> str:
+        """Return the area of an alarm, one that covers some of these nodes if there is one."""
+        return min(self._alarms, key=lambda area: (
+            alarm_nodes(self.site, frozenset([area])).isdisjoint(nodes), area))
 
     def _in_the_way(self, robot: str, start: int, goal: int) -> Iterator[str]:
         """Yield the robots out of service that block the route to a goal, or the route back."""

@@ -16,6 +16,7 @@ missed, goes before all that have not waited for a day.
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.domain.orders import OrderKind
 
 AGE_WEIGHT = 0.5
 """Seconds of travel that one second of waiting is worth."""
@@ -53,13 +54,14 @@ def bonus_s(now_ms, now_s, placed_ms, priority, deadline_s, must_begin_s=np.inf)
 
 
 class GroupPick(NamedTuple):
-    """All that decides which places of a group suit a pick."""
+    """All that decides which places of a group suit a pick, or a leg of another `kind`."""
 
     group: str
     load_id: str = ''
     mass_kg: float = 0.0
     tools: Tuple[str, ...] = ()
     drop: str = ''
+    kind: OrderKind = OrderKind.MOVE
 
 
 class Lane(NamedTuple):

@@ -74,7 +74,7 @@ def give_back_chargers(view: Availability, failed: Iterable[str]) -> List[object
     """Return the events that free the chargers kept for robots that will not get there."""
     state, site = view.state, view.site
     return [events.RobotDiverted(name, place) for name in failed
-            if view.may_interrupt and not state.alarms and state.can_leave(name)
+            if view.may_interrupt and not state.alarms.holds(name) and state.can_leave(name)
             and (charger := state.robots[name].parking) in site.chargers
             and view.node(name) not in (-1, site.places[charger].node)
             and (not state.robots[name].order_id or commands.is_loaded(state, name))

@@ -9,8 +9,8 @@ unusable when its robot has failed there several times in a row. Then:
 1. the first usable alternate is taken instead, or another place of its group (`place_groups.py`);
 2. else the order waits, and its status says for what (OrderHeld);
 3. after `drop_wait_s` it is given up: before the pick it fails; after it, the load is put back
-   first. No order fails for what will pass: other orders, a charger in use, or a robot that a
-   person has to recover.
+   first. No order fails for what will pass: other orders, a charger in use, an alarm, or a
+   robot that a person has to recover.
 
 A load that is to be set down and cannot go back to where it was goes to the nearest free slot.
 """
@@ -22,13 +22,15 @@ from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
 
 MISSES = 3
 """Failures in a row after which a place counts as out of reach."""
 
-_PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, *NEEDS_RECOVERY)
+_PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
+            *NEEDS_RECOVERY, *BY_ALARM)
 
 
 class Round:
@@ -154,6 +156,8 @@ class DropPlaces:
     def _why_not_with(self, order, robot, drop, round_):
         """Return why a robot cannot begin an order that is to end at a place."""
         view, pick = self._view, order.place('pick')
+        if order.leg_kind != OrderKind.MOVE and order.place_group('drop'):
+            return self._groups.why_not_begin(order, robot, round_.promises)
         if order.leg_kind != OrderKind.MOVE:
             return view.why_unreachable(robot, drop) or (
                 self._charging.why_no_charging(order, drop, round_.claimed)
@@ -168,6 +172,8 @@ class DropPlaces:
     def _with_cause(self, why_not):
         """Return a reason, with the robot to recover if it is about that robot's order."""
         robot = self._view.failed_robot_of(why_not)
+        if robot and not self._view.has_failed(robot):
+            return OrderReason.ORDER_IN_REFUGE(why=why_not, robot=robot)
         return OrderReason.ORDER_IS_STUCK(why=why_not, robot=robot) if robot else why_not
 
     def _wait(self, order, why_not):
@@ -189,10 +195,11 @@ class DropPlaces:
         pick, view = order.place('pick'), self._view
         if view.is_uniform:
             return ''
-        if order.state in saga.CARRYING or order.leg_kind != OrderKind.MOVE:
+        if order.state in saga.CARRYING:
             pick, drops = '', places_left(order)
         else:
-            drops = view.site.place_groups.get(order.place_group('drop')) or self._drops(order)
+            drops = places_for(view.site, order.place_group('drop'), order.leg_kind) or (
+                self._drops(order) if order.leg_kind == OrderKind.MOVE else places_left(order))
         return pick and view.why_unreachable(robot, pick, sightings=False) or why_none(
             drop and view.why_unreachable(robot, drop, pick, sightings=False) for drop in drops)
 
@@ -210,7 +217,9 @@ class DropPlaces:
             elif order.state in (State.TO_DROP, State.AT_DROP):
                 decided += self._drop_place(order, chosen)
             elif order.state == State.TO_PICK:
-                decided += self._pick_place(order, chosen)
+                decided += self._first_place(order, 'pick', chosen)
+            elif order.state in (State.GOING, State.TO_WORK) and order.place_group('drop'):
+                decided += self._first_place(order, 'visit', chosen)
             elif order.state in saga.CARRYING:
                 decided += self._refuge(order, chosen)
             elif order.state == State.TO_WORK and not order.place('drop'):
@@ -225,17 +234,17 @@ class DropPlaces:
                   and order.place_group('drop') and self._groups.is_wanted(order.target))
         return [events.OrderRedirected(order.order_id, '', '')] if is_due else []
 
-    def _pick_place(self, order, chosen):
-        """Return the events that give an order a pick place of its group, or let it wait again."""
-        place, choice = order.place('pick'), None
-        if not order.place_group('pick'):  # a later leg begins without being asked
+    def _first_place(self, order, step, chosen):
+        """Return the events that give an empty robot a place of a group, or free it again."""
+        place, choice = order.place(step), None
+        if not order.place_group(step):  # a later leg begins without being asked
             why_not = order.leg and self._view.may_interrupt and self._loads.why_not(order, {})
         else:
-            why_not = place and self._groups.why_unusable(order, order.robot, 'pick', place)
+            why_not = place and self._groups.why_unusable(order, order.robot, step, place)
             if not place or why_not:
-                choice, why_not = self._groups.choose(order, 'pick', chosen, why_not)
+                choice, why_not = self._groups.choose(order, step, chosen, why_not)
             else:
-                return self._avoid_wait(order, 'pick', chosen)
+                return self._avoid_wait(order, step, chosen)
         return [choice] if choice else (
             [events.OrderReleased(order.order_id, order.robot, why_not)] if why_not else [])
 

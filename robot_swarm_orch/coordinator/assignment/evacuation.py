@@ -9,6 +9,9 @@ None enters an escape route for that, where people flee, or a doorway, since fir
 drives where somebody stands: it stands at any node then at which a robot may wait. So does who
 finds no refuge free, or is under way for long. It is asked anew several times a second: who was
 pushed out of its refuge, or whose way was closed, is sent again.
+
+An alarm in an area closes the lanes into it, and holds the robots whose reserved route ends there.
+One whose refuge lies outside works on when it has arrived.
 """
 
 from itertools import islice
@@ -17,8 +20,11 @@ from typing import Any, Callable, Dict, FrozenSet, List, NamedTuple, Optional, T
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.availability import Availability
-from robot_swarm_orch.coordinator.state import commands
+from robot_swarm_orch.coordinator.state import commands, events
+from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.escape_routes import alarm_nodes
+from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import CommandKind
 from robot_swarm_orch.util.graphs import cheapest_first, path_to
 
@@ -129,6 +135,32 @@ class Evacuation:
         self._ways: Dict[str, Tuple[int, ...]] = {}
         self._since_s: Dict[str, float] = {}  # robot -> when it was sent to a refuge
         self._alarm_ms = -1                   # which alarm these two are of
+        self._areas: FrozenSet[str] = frozenset()
+        self._entries: Tuple[Tuple[int, int], ...] = ()  # of those areas
+        self._has_all = True                             # whether the site has them
+
+    def cover(self) -> List[object]:
+        """Return the event by which alarms in areas follow the site and the robots, if due."""
+        site, alarms = self._site, self._state.alarms
+        nodes = alarm_nodes(site, areas := alarms.areas)
+        if areas != self._areas:
+            self._areas, self._entries = areas, ways_in(site, nodes)
+            self._has_all = all(part_named(area, site) for area in areas)
+        if not (self._has_all or alarms.is_site_wide):
+            return [widened(one, f'the site no longer has the area {one.area}')
+                    for one in alarms.standing.values() if not part_named(one.area, site)]
+        robots = {name for name in self._state.robots if areas and self._is_held(name, nodes)}
+        if robots == alarms.robots and alarms.lanes == frozenset(self._entries):
+            return []
+        return [events.AlarmCovered(tuple(sorted(robots)), self._entries)]
+
+    def _is_held(self, name: str, nodes: FrozenSet[int]) -> bool:
+        """Return whether a robot is among some nodes, or on its way from them to a refuge."""
+        state, node = self._state, self._view.node(name)
+        command, owned = state.robots[name].open, state.keeper.owned[state.keeper.numbers[name]]
+        if name in state.alarms.robots and command and command.kind == CommandKind.PARK:
+            return True
+        return not nodes.isdisjoint(owned) and (node in nodes or node not in owned)
 
     def decide(self) -> List[Tuple[str, CommandKind, int]]:
         """Return (robot, PARK or CANCEL, node) of those that are to be told something now."""
@@ -139,7 +171,13 @@ class Evacuation:
         taken, passed = set(keeper.blocked), set[int]()
         for name, record in state.robots.items():
             node, aim = view.node(name), self._aim_of(name)
-            if not self._may_go(name) or node < 0:
+            if not state.alarms.holds(name):
+                self._ways.pop(name, None)
+                self._since_s.pop(name, None)
+                kept = site.node_named(record.parking) if record.parking else None
+                is_driving = record.open is not None and record.open.kind in commands.DRIVES
+                taken.update([] if kept is None else [kept], [] if is_driving else [node])
+            elif not self._may_go(name) or node < 0:
                 taken |= keeper.owned[keeper.numbers[name]]
                 if (node >= 0 and node not in site.refuges and record.open is not None
                         and commands.may_break_off(record.open)):
@@ -175,7 +213,7 @@ class Evacuation:
     def _may_go(self, name: str) -> bool:
         """Return whether a robot could set out now."""
         return (self._state.can_leave(name) and name not in self._state.pauses.newcomers
-                and self._view.why_not_begin(name) is None)
+                and self._view.why_not_drive(name) is None)
 
     def _aim_of(self, name: str) -> Optional[int]:
         """Return the node of the refuge that a robot was told to go to, None if it was not."""

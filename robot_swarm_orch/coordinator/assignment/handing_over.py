@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.site.workflow.place_groups import places_for
 
 
 def hand_overs(forecast: Forecast, rules: Eligibility) -> List[events.LoadHandedOver]:
@@ -64,7 +65,8 @@ def _for_route(forecast: Forecast, rules: Eligibility,
     view, leg, slots = forecast.view, order.present, forecast.view.state.slots
     if view.is_uniform:
         return (), ''
-    drops = view.site.place_groups.get(order.place_group('drop'), (leg.drop, *leg.alternates))
+    drops = places_for(view.site, order.place_group('drop'), leg.kind) or (
+        leg.drop, *leg.alternates)
     drops = tuple(drop for drop in drops if drop in view.site.places)
     nodes = [view.site.places[drop].node for drop in drops]
     own = view.lanes(order.robot, sightings=False).usable_from(view.node(order.robot))

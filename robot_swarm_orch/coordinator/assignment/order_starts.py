@@ -47,13 +47,14 @@ class OrderStarts:
 
     def lane_of(self, order: OrderRecord) -> Lane:
         """Return the Lane of an order."""
-        first = order.place('pick' if order.leg_kind == OrderKind.MOVE else 'drop')
+        step = 'pick' if order.leg_kind == OrderKind.MOVE else 'drop'
+        first = order.place(step)
         legs = legs_of(order)[order.leg:]
         # A battery has to last until the robot charges, and no longer.
         once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
         nodes = self._nodes_along(once)
         goal = self._site.places[first].node if first else -1
-        pick = group_pick(order, self._site) if order.place_group('pick') and not first else None
+        pick = group_pick(order, self._site) if order.place_group(step) and not first else None
         start = nodes[0] if once and nodes and pick else goal
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,

@@ -1,12 +1,13 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Chooses the places of orders that pick from or drop at a place group.
+Chooses the places of orders that name a place group.
 
 A waiting order reserves nothing. It gets a robot only while the group has more suitable places
 than orders under way have yet to choose, so that a load is seldom picked with nowhere to go. The
 pick place is chosen once the order has its robot, and the drop place once the load is picked: the
 one that it can use soonest. The fleet state checks each choice and reserves it (`state/slots.py`).
+A GO, PARK or ACT has the one step 'visit', whose place is chosen like that of a pick.
 """
 
 from collections import Counter
@@ -19,13 +20,13 @@ from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.orders import Leg
+from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.workflow.place_groups import places_for
 
 Promises = Dict[Tuple[str, str], int]
-"""How many orders have yet to choose, by step ('pick' or 'drop') and place group."""
+"""How many orders have yet to choose, by step ('pick', 'drop' or 'visit') and place group."""
 
-_STEPS = ('pick', 'drop')
 # Limits of `pick_nodes`, which keep an allocation short: searches per decision, places per search.
 _SEARCHES, _SAMPLE = 4, 200
 _WANTED_S = 5.0
@@ -34,6 +35,8 @@ _WANTED_S = 5.0
 def group_pick(order: OrderRecord, site: Site) -> GroupPick:
     """Return what the present leg of an order picks, without the fields that do not matter."""
     leg = order.present
+    if leg.kind != OrderKind.MOVE:
+        return GroupPick(leg.drop, kind=leg.kind)
     if leg.load_id or not site.load_kinds:
         return GroupPick(leg.pick, leg.load_id)
     return GroupPick(leg.pick, '', order.load_mass_kg, order.tools, leg.drop)
@@ -87,18 +90,21 @@ class PlaceGroups:
             self.refresh()
         if slot := self._slot_with(pick.load_id):
             return (self._site.places[slot].node,)
-        rough = pick.group, bool(pick.load_id)  # any load that is in no slot is at a station
+        # Any load that is in no slot is at a station.
+        rough, is_pick = (pick.group, bool(pick.load_id), pick.kind), pick.kind == OrderKind.MOVE
         key = rough if pick.load_id else pick
         if key not in self._nodes and len(self._nodes) >= _SEARCHES:
             key = rough
         if key not in self._nodes:
-            places = self._pick_candidates(pick.group, pick.load_id)
+            places = (self._pick_candidates(pick.group, pick.load_id) if is_pick
+                      else self._visit_candidates(pick.group, pick.kind, ''))
             if self._view.is_uniform:  # a sample could miss all places that one robot can use
                 places = places[::1 + len(places) // (_SAMPLE + 1)]
             if key is pick or pick.load_id:
                 places = [place for place in places if not (
                     self._view.why_closed('', place) or self._why_no_pick(pick, place)
-                    or self._why_claimed('pick', place))] or places
+                    or self._why_claimed('pick', place) if is_pick
+                    else self._why_claimed('visit', place))] or places
             self._nodes[key] = tuple(self._site.places[place].node for place in places)
         return self._nodes[key]
 
@@ -116,10 +122,10 @@ class PlaceGroups:
             self.refresh()
         leg = order.present
         key = robot, step, group_pick(order, self._site) if step == 'pick' else (
-            leg.drop, self._site.kind_of_load(order.load_of_leg))
+            leg.drop, self._site.kind_of_load(order.load_of_leg), leg.kind, _robot_of(order))
         if key not in self._found:
             self._found[key] = tuple(islice((
-                place for place in self._candidates(leg, step)
+                place for place in self._candidates(order, step)
                 if not (self.why_unusable(order, robot, step, place)
                         or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
@@ -129,9 +135,10 @@ class PlaceGroups:
         group, leg = order.place_group(step), order.present
         if group not in self._site.place_groups:
             return OrderReason.GROUP_REMOVED(group=group)
-        key = 'why', step, leg, _own(order), robot, order.load_mass_kg, order.tools
+        key = ('why', step, leg, _own(order), robot, _robot_of(order), order.load_mass_kg,
+               order.tools)
         if not is_promised and key not in self._found:
-            places = islice(self._candidates(leg, step), 4 * len(self._state.robots) + 1)
+            places = islice(self._candidates(order, step), 4 * len(self._state.robots) + 1)
             self._found[key] = tuple(
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
@@ -161,7 +168,7 @@ class PlaceGroups:
         place that it has. After a failure, places that it has had before come last.
         """
         own, tried = _own(order), self._tried.setdefault(order.order_id, set())
-        places = [place for place in self._candidates(order.present, step) if place not in own]
+        places = [place for place in self._candidates(order, step) if place not in own]
 
         def is_free(place: str) -> bool:
             return not (self.why_unusable(order, order.robot, step, place)
@@ -171,6 +178,9 @@ class PlaceGroups:
             return None, self._why_none(order, order.robot, step,
                                         any(map(is_free, chosen & set(places))))
         places = self._view.soonest(order.robot, places)
+        if step == 'visit':  # an idle robot would have to make way first
+            places.sort(key=lambda place: self._is_occupied(place, order.robot)
+                        or not self._site.may_rest_at(place, order.robot))
         if order.attempts or reason:
             places.sort(key=tried.__contains__)
         best = next(place for place in places if place not in chosen and is_free(place))
@@ -185,6 +195,8 @@ class PlaceGroups:
 
     def why_unusable(self, order: OrderRecord, robot: str, step: str, place: str) -> str:
         """Return why a robot cannot use a place for an order; '' if it can."""
+        if step == 'visit':
+            return self._view.why_unreachable(robot, place)
         return self._view.why_closed(robot, place) or (
             self._why_no_pick(group_pick(order, self._site), place) if step == 'pick'
             else '' if self._site.takes_load(place, order.load_of_leg)
@@ -192,16 +204,31 @@ class PlaceGroups:
 
     # Places
 
-    def _members(self, group: str) -> Iterable[str]:
+    def _members(self, group: str, kind: OrderKind = OrderKind.MOVE) -> Iterable[str]:
         """Return the places of a group, except for those that a site change is removing."""
-        coming = self._state.versions.coming
-        members = self._site.place_groups.get(group, ())
+        coming, members = self._state.versions.coming, places_for(self._site, group, kind)
         return members if coming is None else [
-            place for place in members
-            if place in self._site.places and place not in coming.places]
+            place for place in members if place not in coming.places]
 
-    def _candidates(self, leg: Leg, step: str) -> List[str]:
+    def _visit_candidates(self, group: str, kind: OrderKind, robot: str) -> List[str]:
+        """Return the places of a group; for parking, those that no other robot has."""
+        if kind != OrderKind.PARK:
+            return list(self._members(group, kind))
+        kept = {record.parking for name, record in self._state.robots.items() if name != robot}
+        return [place for place in self._members(group, kind)
+                if place not in kept and not self._is_occupied(place, robot)]
+
+    def _is_occupied(self, place: str, robot: str) -> bool:
+        """Return whether the reserved route of another robot ends at a place."""
+        keeper, node = self._state.keeper, self._site.places[place].node
+        other = keeper.names[keeper.owner[node]] if node in keeper.owner else robot
+        return other != robot and self._view.node(other) in (node, -1)
+
+    def _candidates(self, order: OrderRecord, step: str) -> List[str]:
         """Return the stations of a group, and its slots that have the load, or are empty."""
+        leg = order.present
+        if step == 'visit':
+            return self._visit_candidates(leg.drop, leg.kind, _robot_of(order))
         if step == 'pick':
             return self._pick_candidates(leg.pick, leg.load_id)
         return [place for place in self._members(leg.drop) if place not in self._state.slots.loads]
@@ -220,6 +247,8 @@ class PlaceGroups:
         A station that is reserved counts as free for a drop, since it takes the next load soon.
         """
         slots = self._state.slots
+        if step == 'visit':
+            return slots.why_reserved(place, order_id)
         if slots.is_named(place, 'pick') or step == 'drop' and slots.is_named(place, 'drop'):
             return OrderReason.PLACE_NAMED(place=place)
         if step == 'drop':
@@ -242,6 +271,10 @@ class PlaceGroups:
             OrderReason.LOAD_UNSUITABLE(place=place, kind=kind.name, drop=pick.drop))
 
 
+def _robot_of(order: OrderRecord) -> str:
+    return order.robot or order.only_robot
+
+
 def _own(order: OrderRecord) -> Tuple[str, str]:
     """Return the pick and the drop place that an order has; it cannot choose either of them."""
     return order.place('pick'), order.place('drop')
@@ -249,5 +282,5 @@ def _own(order: OrderRecord) -> Tuple[str, str]:
 
 def open_choices(order: OrderRecord) -> List[Tuple[str, str]]:
     """Return (step, place group) of the places that the present leg has yet to choose."""
-    return [(step, order.place_group(step)) for step in _STEPS
+    return [(step, order.place_group(step)) for step in ('pick', order.last_step)
             if order.place_group(step) and not order.place(step)]

@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
+from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, OrderReason
 from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.types import OrderKind
 
@@ -29,7 +29,8 @@ _LOOK_S = 0.5
 _NO_ROUTE_S = 5.0        # so that a brief closure changes nothing
 _OUTAGE_S = 120.0        # a robot without other work waits this long for a door or a robot
 _TRY_AGAIN_S = 120.0     # a robot that gave an order up may get it again after this long
-_OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY)  # paused and manual robots keep their orders
+# Paused and manual robots keep their orders.
+_OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY, Bar.ALARM)
 
 
 class Reassignment:
@@ -81,7 +82,7 @@ class Reassignment:
 
     def _is_by_operator(self, cut_off: Reason) -> bool:
         keeper = self._state.keeper
-        return bool(cut_off.part(OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF)
+        return bool(cut_off.part(OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, *BY_ALARM)
                     and (keeper.shut_nodes or keeper.shut_edges))
 
     def _drives_on(self, order: OrderRecord) -> bool:

@@ -33,7 +33,8 @@ class RobotFacts:
     """
     The robots during one leadership.
 
-    out_of_service: robots that will not move until a person acts, and why.
+    out_of_service: robots that will not work until a person acts, and why. Those that an alarm
+    in an area holds (Bar.ALARM) still make way.
     """
 
     def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
@@ -59,17 +60,23 @@ class RobotFacts:
         is_settled = now_s - self._standstill_s >= _RESUMING_S
         self._halted_s = {key: self._halted_s.get(key, now_s)
                           for key in zip(bars, map(self.node, bars))}
-        self.out_of_service = {
+        failed = {
             name: bars[name] for (name, _), since_s in self._halted_s.items()
-            if name in self.out_of_service or is_settled and (
+            if self.has_failed(name) or is_settled and (
                 bars[name] is Bar.LOST or now_s - since_s >= OUT_OF_SERVICE_S)}
+        self.out_of_service = dict.fromkeys(sorted(self.state.alarms.robots), Bar.ALARM) | failed
+
+    def has_failed(self, robot: str) -> bool:
+        """Return whether a robot is out of service and an obstacle."""
+        return self.out_of_service.get(robot, Bar.ALARM) is not Bar.ALARM
 
     def _why_halted(self, robot: str) -> Optional[Code]:
         record = self.state.robots[robot]
         order = self.state.live.get(record.order_id)
         if record.lost or order is not None and order.state in saga.IN_DOUBT:
             return Bar.LOST if record.lost else Bar.AT_DEVICE
-        return None if self.gets_on(robot) else self.why_not_begin(robot)
+        bar = self.why_not_drive(robot)
+        return None if bar is Bar.JUST_ENDED else bar
 
     @property
     def is_crowded(self) -> bool:
@@ -79,7 +86,11 @@ class RobotFacts:
                 and robots > len(site.parking) + len(site.chargers))
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
-        """Return what keeps a robot from a new command."""
+        """Return what keeps a robot from a new command for work, charging or parking."""
+        return Bar.ALARM if robot in self.state.alarms.robots else self.why_not_drive(robot)
+
+    def why_not_drive(self, robot: str) -> Optional[Code]:
+        """Return what keeps a robot from any new command."""
         return self._why_not_begin(self.now_s, robot)
 
     def gets_on(self, robot: str) -> bool:

@@ -12,7 +12,8 @@ that it comes after has to begin so much earlier, and is as urgent from that mom
 
 A repeated order begins once its next one is in the log, with the same terms but later. So a series
 goes on whoever leads, and it ends with the one that waits. What fell into a time without a leader
-is done once, and not again for each moment that was missed.
+is done once, and not again for each moment that was missed. A paused series goes on in the same
+way, but each of its orders is canceled when its moment comes.
 """
 
 from datetime import datetime, timezone
@@ -45,6 +46,7 @@ class ScheduledOrders:
         self._ros_time, self._nodes_of = ros_time, nodes_of
         self._next: List[Tuple[float, str]] = []  # when orders may begin, a heap
         self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
+        self._paused_s: Dict[str, float] = {}  # order of a paused series -> its moment
         self._for_others_s: Dict[str, float] = {}  # order -> when those after it need its begin
 
     def holds(self, order: OrderRecord) -> bool:
@@ -52,6 +54,10 @@ class ScheduledOrders:
         if self._before(order) or order.after and unfinished_rescue(self._state, order):
             return True  # the end of that one is told
         begin_s = self._begin_s(order)
+        self._paused_s.pop(order.order_id, None)
+        if order.is_paused:  # not left to `due`, which is not asked during an alarm
+            self._paused_s[order.order_id] = begin_s
+            return True
         if begin_s <= self._ros_time():
             if order.repeat:
                 self._to_repeat[order.order_id] = None
@@ -91,9 +97,12 @@ class ScheduledOrders:
     def forget(self, order_id: str) -> None:
         """Forget an order that has ended."""
         self._for_others_s.pop(order_id, None)
+        self._paused_s.pop(order_id, None)
 
     def next_ones(self) -> List[Tuple[OrderRecord, OrderPlaced]]:
         """Return the repeated orders whose moment has come, each with what places its next one."""
+        self._to_repeat.update((order_id, None) for order_id, begin_s in self._paused_s.items()
+                               if begin_s <= self._ros_time())
         orders = [self._state.live.get(order_id) for order_id in self._to_repeat]
         self._to_repeat.clear()
         return [(order, self._next_of(order)) for order in orders
@@ -112,6 +121,8 @@ class ScheduledOrders:
 
     def why_not(self, order: OrderRecord) -> str:
         """Return in words why a waiting order can't begin yet, '' if it can."""
+        if order.is_paused:
+            return OrderReason.SCHEDULE_PAUSED()
         other = self._state.live.get(self._before(order))
         if other is not None:
             return (OrderReason.AFTER_RUNNING(order=other.order_id, robot=other.robot)

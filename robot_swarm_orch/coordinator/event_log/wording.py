@@ -172,6 +172,10 @@ def _because(reason) -> str:
     return f' ({reason})' if reason else ''
 
 
+def _in(area) -> str:
+    return f' in {area}' if area else ''
+
+
 def _placed(event) -> str:
     way = ' -> '.join(filter(None, (event.pick, event.drop)))
     return f'order {event.order_id} is accepted: {_name(OrderKind, event.kind)} {way}'.rstrip()
@@ -281,9 +285,15 @@ _WORDS = {
     events.DeadlinesMissed: lambda e: (
         f'deadline missed: order{"s" * (len(e.order_ids) > 1)} {_named(e.order_ids)}'),
     events.AlarmRaised: lambda e: (
-        f'ALARM: {e.text}{_because(e.why)}, raised by {e.source or "unknown"}: robots go to '
-        'refuges'),
-    events.AlarmEnded: lambda e: f'the alarm has ended{_because(e.why)}: work resumes',
+        f'ALARM{_in(e.area)}: {e.text}{_because(e.why)}, raised by {e.source or "unknown"}: '
+        'robots go to refuges'),
+    events.AlarmEnded: lambda e: (
+        f'the alarm{_in(e.area)} has ended{_because(e.why)}: work resumes'),
+    events.AlarmCovered: lambda e: (
+        f'alarms in areas close {counted(len(e.lanes), "lane")} and hold '
+        f'{_named(e.robots) or "no robot"}'),
+    events.SchedulePaused: lambda e: (
+        f'the schedule of {e.order_id} is {"paused" if e.is_paused else "resumed"}'),
     events.PanelsHeard: lambda e: f'fire panels are back online: {_named(e.panels)}',
     events.Noted: lambda e: f'attempted: {e.what}; {e.result}',
     events.RobotsDrove: lambda e: (

@@ -7,8 +7,8 @@ A robot has at most one open command. A GO that its order no longer wants, since
 cancelled, taken away or sent elsewhere, is replaced: by what is wanted instead, which supersedes
 it on the robot, or by a CANCEL, for which the robot stops. Anything else is waited for.
 
-While there is an alarm (`alarms.py`) no order calls for anything. Robots are told to PARK at a
-refuge instead, whatever they were driving for, and work that may be broken off is.
+While an alarm holds a robot (`alarms.py`) its order calls for nothing. It is told to PARK at a
+refuge instead, whatever it was driving for, and work that may be broken off is.
 """
 
 from typing import Optional, Tuple
@@ -53,7 +53,8 @@ def is_loaded(state, name) -> bool:
 
 def is_diverted(state, name) -> bool:
     """Return whether a loaded robot parks to charge, so that its order calls for nothing."""
-    return bool(state.robots[name].parking) and not state.alarms and is_loaded(state, name)
+    return (bool(state.robots[name].parking) and not state.alarms.holds(name)
+            and is_loaded(state, name))
 
 
 def is_outdated(state, name) -> bool:
@@ -73,7 +74,7 @@ def is_outdated(state, name) -> bool:
 def due(state, name) -> Optional[Tuple[CommandKind, str]]:
     """Return (kind, place) of the command to send to a robot now, None if there is none."""
     command = state.robots[name].open
-    if (state.alarms or command is not None and not is_outdated(state, name)
+    if (state.alarms.holds(name) or command is not None and not is_outdated(state, name)
             or is_diverted(state, name)):
         return None
     what = wanted(state, name)
@@ -88,7 +89,7 @@ def send(state, event, effects) -> str:
     if record is None:
         return 'the robot is unknown'
     step, target_seq, order_id = 0, 0, event.order_id
-    if state.alarms:
+    if state.alarms.holds(event.robot):
         why_not = _why_not_in_alarm(state, event, record)
         if why_not:
             return why_not

@@ -379,6 +379,15 @@ class OrderRepeated:
     order_id: str
 
 
+@stored(97)
+class SchedulePaused:
+    """An operator has paused or resumed the series of repeating orders with this id."""
+
+    order_id: str
+    is_paused: bool = True
+    operator_id: str = ''
+
+
 @stored(59)
 class RobotsDrove:
     """
@@ -429,13 +438,14 @@ class SiteOpened:
     """All robots keep to the version that comes: it is in force."""
 
 
-@stored(80)
+@stored(80, grown=(1,))
 class AlarmRaised:
     """
     There is an alarm: every robot goes to a refuge and stands there until a person ends it.
 
     source: who or what raised it, told apart by this. text: where, or what, in words. why: more
-    words. raised_s: when [ROS s], for people alone.
+    words. raised_s: when [ROS s], for people alone. area: the only part of the site that it
+    covers, or ''; what that means for robots and lanes follows in an AlarmCovered.
     """
 
     source: str
@@ -443,15 +453,25 @@ class AlarmRaised:
     why: str = ''
     operator_id: str = ''
     raised_s: float = 0.0
+    area: str = ''
 
 
-@stored(81)
+@stored(81, grown=(1,))
 class AlarmEnded:
-    """A person's act: no alarm stands any more; excused: fire panels that were silent by then."""
+    """An operator has ended all alarms, or those of `area`; excused: offline fire panels."""
 
     why: str = ''
     operator_id: str = ''
     excused: Tuple[str, ...] = ()
+    area: str = ''
+
+
+@stored(96)
+class AlarmCovered:
+    """All robots that alarms in areas hold from now on, and all lanes into those areas."""
+
+    robots: Tuple[str, ...]
+    lanes: Tuple[Tuple[int, int], ...]
 
 
 @stored(82)
@@ -516,9 +536,10 @@ class WaitTimedOut:
 @stored(93)
 class PlaceChosen:
     """
-    A place of a place group is reserved for the 'pick' or 'drop' (`step`) of an order's leg.
+    A place of a place group is reserved for a `step` of an order's leg.
 
-    reason: why the place chosen before is given up, or ''.
+    step: 'pick' or 'drop' of a MOVE, 'visit' of a GO, PARK or ACT. reason: why the place chosen
+    before is given up, or ''.
     """
 
     order_id: str

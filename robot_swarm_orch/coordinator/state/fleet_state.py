@@ -104,6 +104,8 @@ class FleetState(OrderBook):
             if not why_not and type(event) is events.OrderCancelled:
                 effects.notes[position] = self._what_follows(
                     event.order_id, frozenset(effects.orders[told:]))
+            elif not why_not and self.alarms and (note := alarms.note_on(self, event)):
+                effects.notes[position] = note
         self.live.before = None
         for change in effects.changes:
             robots.add(change.robot)
@@ -143,7 +145,7 @@ class FleetState(OrderBook):
             return Bar.NEVER_CONNECTED
         if record.lost or record.order_id:
             return Bar.LOST if record.lost else Bar.BUSY
-        if self.alarms:
+        if self.alarms.holds(name):
             return Bar.ALARM
         # What it still drives to is superseded; the work of a payload device is not.
         return (None if record.open is None or record.open.kind in commands.DRIVES
@@ -319,6 +321,7 @@ _APPLY = {
     events.DependenciesRepaired: earlier_rules.repair,
     events.AlarmRaised: alarms.begin,
     events.AlarmEnded: alarms.end,
+    events.AlarmCovered: alarms.cover,
     events.PanelsHeard: alarms.hear,
     events.Noted: lambda state, event, effects: '',
     events.RobotsDrove: lambda state, event, effects: '',

@@ -6,7 +6,7 @@ from dataclasses import fields
 
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.state import events
-from robot_swarm_orch.coordinator.state.order_acts import unknown_words
+from robot_swarm_orch.coordinator.state.order_acts import next_of_schedule, unknown_words
 from robot_swarm_orch.domain.command_descriptor import Kind
 from robot_swarm_orch.domain.operator_commands import descriptor_of
 from robot_swarm_orch.site.named_areas import part_named, part_names
@@ -55,7 +55,8 @@ def why_unknown(event, state, is_coming):
     """
     if not hasattr(event, 'order_id'):
         return ''
-    known = state.order(event.order_id) is not None or is_coming(event.order_id)
+    known = state.order(event.order_id) is not None or is_coming(event.order_id) or (
+        isinstance(event, events.SchedulePaused) and next_of_schedule(state, event.order_id))
     return '' if known else unknown_words(state, event.order_id)
 
 

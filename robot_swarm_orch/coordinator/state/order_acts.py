@@ -19,9 +19,11 @@ from robot_swarm_orch.coordinator.state.order_forms import record_of
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.loads import LoadState
 from robot_swarm_orch.domain.order_reasons import OrderReason, UNKNOWN_PLACE
+from robot_swarm_orch.domain.recurrence import series_of
 from robot_swarm_orch.types import OrderKind
 
-_CHOOSES_IN = {'pick': (State.TO_PICK,), 'drop': (State.TO_DROP, State.AT_DROP)}
+_CHOOSES_IN = {'pick': (State.TO_PICK,), 'drop': (State.TO_DROP, State.AT_DROP),
+               'visit': (State.GOING, State.TO_WORK)}
 _DERIVED_BY = {EARLIER_RULES: earlier_rules, RULES: derived_orders}
 
 
@@ -167,20 +169,24 @@ def choose_place(state, event, effects) -> str:
             or order.state not in _CHOOSES_IN[event.step]):
         return 'the order has no such place to choose now'
     slots = state.slots
-    why_not = slots.why_reserved(event.place, order.order_id) or (
+    why_not = slots.why_reserved(event.place, order.order_id) or event.step != 'visit' and (
         slots.why_no_load if is_pick else slots.why_taken)(event.place, order.order_id)
     if why_not:
         return why_not
     reason = event.reason and OrderReason.OTHER_PLACE(
         step=event.step, place=event.place, why=event.reason)
-    if is_pick:
-        order.origin, order.found_load = event.place, slots.loads.get(event.place, '')
-        order.reason = reason
-        state.index_order(order)
-        state.touch(order, effects)
-    else:
+    if event.step == 'drop':
         order.target, order.misses, order.held_ms = event.place, 0, 0
         state.move(order, Event.REDIRECTED, effects, reason)
+        return ''
+    if is_pick:
+        order.origin, order.found_load = event.place, slots.loads.get(event.place, '')
+    else:
+        order.target = event.place
+        state.robots[order.robot].parking = state.parking_for(order)
+    order.reason = reason
+    state.index_order(order)
+    state.touch(order, effects)
     return ''
 
 
@@ -368,7 +374,27 @@ def repeat(state, event, effects) -> str:
         return 'no such repeating order'
     order.spec = replace(order.spec, repeat='')
     state.touch(order, effects)
+    if order.is_paused:  # the pause passes on to the repetition that was just placed
+        pause_schedule(state, events.SchedulePaused(order.order_id), effects)
+        state.cancel(order, OrderReason.SKIPPED(), effects)
     return ''
+
+
+def next_of_schedule(state, order_id) -> list:
+    """Return the waiting orders that carry on the series of an id: one, or none."""
+    series = series_of(order_id)
+    return [state.live[one] for one in state.waiting
+            if one.startswith(series) and series_of(one) == series and state.live[one].repeat]
+
+
+def pause_schedule(state, event, effects) -> str:
+    """Apply a SchedulePaused."""
+    orders = next_of_schedule(state, event.order_id)
+    for order in orders:
+        order.is_paused = event.is_paused
+        order.reason = OrderReason.SCHEDULE_PAUSED() if event.is_paused else ''
+        state.touch(order, effects)
+    return '' if orders else f'{event.order_id} does not repeat, or its schedule has ended'
 
 
 APPLY = {
@@ -389,6 +415,7 @@ APPLY = {
     events.LoadStranded: strand,
     events.OrderSplit: split,
     events.OrderRepeated: repeat,
+    events.SchedulePaused: pause_schedule,
     events.DeadlinesMissed: miss_deadlines,
     events.SlotsLaid: lay_slots,
     events.SlotSet: set_slot,

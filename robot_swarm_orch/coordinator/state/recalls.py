@@ -53,7 +53,7 @@ def release(state: _Fleet, event: events.OrderReleased, effects: Effects) -> str
 def divert(state: _Fleet, event: events.RobotDiverted, effects: Effects) -> str:
     """Apply a RobotDiverted."""
     record = state.robots.get(event.robot)
-    if record is None or state.alarms or not state.can_leave(event.robot):
+    if record is None or state.alarms.holds(event.robot) or not state.can_leave(event.robot):
         return 'the robot cannot leave now'
     if record.order_id and not commands.is_loaded(state, event.robot):
         return 'the robot has an order whose load it does not carry'

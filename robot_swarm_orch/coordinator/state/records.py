@@ -86,6 +86,7 @@ class OrderRecord(FlatOrder):
     it does not. confirmed: number of the last wait that was confirmed.
 
     is_rescue: it continues a stranded order, so orders placed before it may depend on it.
+    is_paused: it is the next order of a paused schedule.
     """
 
     spec: OrderSpec
@@ -120,6 +121,7 @@ class OrderRecord(FlatOrder):
     wait_ms: int = 0
     confirmed: int = 0
     is_rescue: bool = False
+    is_paused: bool = False
 
     @property
     def present(self) -> Leg:
@@ -169,7 +171,13 @@ class OrderRecord(FlatOrder):
         if not self.place_groups:
             return ''
         return ', '.join(f'{which} at {place}' for which, place in (
-            ('pick', self.origin), ('drop', self.place_group('drop') and self.target)) if place)
+            ('pick', self.origin), (self.last_step, self.place_group('drop') and self.target))
+            if place)
+
+    @property
+    def last_step(self) -> str:
+        """Return what this leg does at its `drop` place: 'drop' a load, or 'visit' it."""
+        return 'drop' if self.leg_kind == OrderKind.MOVE else 'visit'
 
     @property
     def confirm(self) -> Optional[Confirm]:

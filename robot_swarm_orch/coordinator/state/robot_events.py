@@ -10,10 +10,10 @@ not; what is refused changes nothing. What happens to orders stands in `order_ac
 from typing import Set
 
 from robot_swarm_orch.coordinator.state import commands, events, saga
+from robot_swarm_orch.coordinator.state.alarms import Fleet
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
 from robot_swarm_orch.coordinator.state.records import Effects, RobotRecord
 from robot_swarm_orch.coordinator.state.saga import Event
-from robot_swarm_orch.coordinator.state.site_versions import Fleet
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
@@ -107,13 +107,18 @@ def find(state: Fleet, event: events.RobotFound, effects: Effects) -> str:
 def block(state: Fleet, event: events.WayBlocked, effects: Effects) -> str:
     """Apply a WayBlocked."""
     effects.ways = True
-    return state.keeper.shut(event.nodes, event.edges)
+    why_not = state.keeper.shut(event.nodes, event.edges)
+    if not why_not:
+        state.alarms.blocked |= state.alarms.lanes.intersection(event.edges)
+    return why_not
 
 
 def unblock(state: Fleet, event: events.WayUnblocked, effects: Effects) -> str:
     """Apply a WayUnblocked."""
     effects.ways = True
-    return state.keeper.reopen(event.nodes, event.edges)
+    state.alarms.blocked = state.alarms.blocked.difference(event.edges)
+    return state.keeper.reopen(
+        event.nodes, [lane for lane in event.edges if lane not in state.alarms.lanes])
 
 
 def pause(state: Fleet, event: events.PauseSet, effects: Effects) -> str:

@@ -16,8 +16,8 @@ nothing is known may still hold a load: whoever orders a pick says that there is
 any number of loads, so they are no slots; who aims at them is known all the same, and who is on
 the way to a charger or parking place, or there.
 
-A slot or station that was chosen from a place group is *reserved* until the pick or drop there is
-done, and is not chosen for a second order. One that an open order has yet to use is *named*.
+A place that was chosen from a place group is *reserved* until the step there is done,
+and is not chosen for a second order. A slot that an open order has yet to use is *named*.
 """
 
 from robot_swarm_orch.coordinator.state.legs import legs_of
@@ -30,6 +30,7 @@ _ON_THE_WAY = frozenset((
     State.AT_DROP, State.DROPPING, State.DROP_IN_DOUBT))
 _TO_THE_PICK = frozenset((State.TO_PICK, State.AT_PICK, State.PICKING, State.PICK_IN_DOUBT))
 _AT_WORK = frozenset((State.GOING, State.TO_WORK, State.AT_WORK, State.WORKING))
+_WITH_PLACE = _ON_THE_WAY | _AT_WORK | {State.ACTING, State.ACT_IN_DOUBT}
 
 
 class Slots:
@@ -181,8 +182,8 @@ def _claims_of(order):
 
 
 def _reserved_by(order):
-    """Return the place of a place group that an order has yet to pick from or drop at, or ''."""
-    if not order.place_groups or order.state not in _ON_THE_WAY:
+    """Return the place of a place group that an order is yet to be done with, or ''."""
+    if not order.place_groups or order.state not in _WITH_PLACE:
         return ''
     which = 'pick' if order.state in _TO_THE_PICK else 'drop'
     return order.place(which) if order.place_group(which) else ''

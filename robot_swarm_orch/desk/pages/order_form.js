@@ -309,6 +309,6 @@ export async function openOrderForm(desk, preset = {}, purpose = {}) {
   const [groups, templates] = await Promise.all(
     ['/place-groups', '/order-templates'].map((path) => desk.link.get(path).catch(() => null)));
   const form = new OrderForm(
-    desk, new Places(desk.floor, Object.keys(groups?.place_groups ?? {})), templates?.templates ?? [], purpose);
+    desk, new Places(desk.floor, groups?.place_groups ?? {}), templates?.templates ?? [], purpose);
   form.open(preset);
 }

@@ -13,7 +13,7 @@ import { Table } from './table.js';
  *
  * @typedef {import('../desk.js').Desk} Desk
  * @typedef {import('./order_form.js').Template} Template
- * @typedef {{schedule: string, order: import('./order_labels.js').Body}} Schedule
+ * @typedef {{schedule: string, is_paused: boolean, order: import('./order_labels.js').Body}} Schedule
  */
 
 /** @param {number | null | undefined} seconds */
@@ -46,11 +46,12 @@ export class Schedules {
         { title: 'Task', value: ({ order }) => taskOf(order) },
         { title: 'Repeats', value: ({ order }) => ruleLabel(order.repeat) },
         { title: 'Next order', value: ({ order }) => order.not_before ?? order.appointment,
-          cell: ({ order }) => when(order.not_before ?? order.appointment) },
+          cell: (one) => (one.is_paused ? 'Paused' : when(one.order.not_before ?? one.order.appointment)) },
         { title: 'Deadline', value: dueInS, cell: (one) => within(dueInS(one)), isMinor: true },
         { title: 'Actions', value: () => '', cell: (one) => actions(
           // The form has no repeating appointments, and would turn one into a start time.
           ...one.order.appointment ? [] : [command('Edit', () => this.edit(one))],
+          command(one.is_paused ? 'Resume' : 'Pause', () => this.setPaused(one, !one.is_paused)),
           command('End …', () => this.end(one))) }] });
     this.element = el('div', {}, this.table.element, this.status);
   }
@@ -80,6 +81,13 @@ export class Schedules {
     openOrderForm(this.desk, { ...reusable(one.order), repeat: one.order.repeat, due_in_s: dueInS(one),
       schedule_name: one.schedule.replace(/-[2-9A-Z]{6}$/, '').replaceAll('.', '-').slice(0, 21) },
     { replaces: one.schedule });
+  }
+
+  /** @param {Schedule} one @param {boolean} isPaused */
+  async setPaused({ schedule }, isPaused) {
+    await this.desk.acts.act(isPaused ? 'Schedule paused: its orders are skipped' : 'Schedule resumed',
+      `/orders/${encodeURIComponent(schedule)}/${isPaused ? 'pause' : 'resume'}_schedule`);
+    this.show();
   }
 
   /** @param {Schedule} one */

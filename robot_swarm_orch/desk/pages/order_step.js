@@ -19,7 +19,7 @@ const SHOWN = {
   go: ['drop', 'confirm'], charge: ['drop'], park: ['drop'], inspect: ['places', 'parameters'],
   act: ['drop', 'action', 'repeatable', 'parameters', 'confirm'], sequence: [] };
 /** The kinds of place that an order may lead to, if not all. @type {Record<string, string[]>} */
-const PLACE_KINDS = { move: ['storage', 'station', 'group'], charge: ['charger'], park: ['parking'] };
+const PLACE_KINDS = { move: ['storage', 'station'], charge: ['charger'], park: ['parking'] };
 /** @type {Record<string, string>} */
 const NEEDED = { move: 'a storage place or station', charge: 'a charger', park: 'a parking place' };
 /** @type {Record<string, string>} */
@@ -27,20 +27,22 @@ const DROP_LABELS = { charge: 'Charger (optional)', park: 'Parking place', act: 
 
 /** The places and place groups of the site, and the suggestions for each kind of order. */
 export class Places {
-  /** @param {import('../floor.js').Floor} floor @param {string[]} groups */
+  /** @param {import('../floor.js').Floor} floor @param {Record<string, string[]>} groups */
   constructor(floor, groups) {
+    this.groups = new Map(Object.entries(groups));
     /** @type {Map<string, string>} */
-    this.kinds = new Map(groups.map((name) => [name, 'group']));
+    this.kinds = new Map(Object.keys(groups).map((name) => [name, 'group']));
     for (const { place, kind } of floor.places.values()) this.kinds.set(place, kind);
     this.lists = [...Object.keys(PLACE_KINDS), 'any'].map((kind) => el('datalist', { id: `places-to-${kind}` },
       ...[...this.kinds].filter(([name]) => this.fits(name, kind)).map(
         ([value, its]) => el('option', { value }, its === 'group' ? 'place group: the nearest usable place' : its))));
   }
 
-  /** @param {string} name @param {string} kind of order */
+  /** @param {string} name @param {string} kind of order @returns {boolean} */
   fits(name, kind) {
-    const its = this.kinds.get(name) ?? '';
-    return PLACE_KINDS[kind]?.includes(its) ?? its !== 'group';
+    const members = this.groups.get(name);
+    if (members) return kind !== 'inspect' && members.some((member) => this.fits(member, kind));
+    return PLACE_KINDS[kind]?.includes(this.kinds.get(name) ?? '') ?? true;
   }
 
   /** The place that a text means; throws Invalid. @param {string} text @param {string} kind of order */

@@ -48,7 +48,8 @@ const FACTS = {
   is_moving: (_, { speed }) => Math.abs(speed) > MOVING_MPS,
   is_at_goal: (_, { facts }) => facts.goal === null || facts.held[0] === facts.goal,
   place_kind: ({ floor }, { facts }) => floor.placeAt.get(facts.held[0])?.kind ?? null,
-  in_alarm: live(({ view }) => Boolean(view?.alarm)),
+  in_alarm: live(({ view, floor }, { facts }) => Boolean(view?.alarm && (!view.alarm_areas.length
+    || view.alarm_areas.some((area) => floor.areas.get(area)?.nodes.includes(facts.held[0]))))),
   is_drained: live(({ view }, { name }) => Boolean(view?.drained.includes(name))),
   is_paused: live((desk, robot) => Boolean(pauseOf(desk, robot))),
   is_paused_itself: live((desk, robot) => pauseOf(desk, robot) === robot.name),

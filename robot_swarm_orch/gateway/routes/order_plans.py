@@ -14,12 +14,13 @@ from fastapi import Request
 from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.domain.operator_commands import Cancellation
-from robot_swarm_orch.domain.recurrence import next_s
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.recurrence import next_s, series_of
 from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.order_tools.lookup import (
-    next_occurrences, PLAIN_IDS_MAX, repeating_orders, series_of)
+    find_orders, next_occurrences, PLAIN_IDS_MAX, repeating_orders)
 from robot_swarm_orch.gateway.order_tools.templates import TemplateFile
 from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.routes.commands import told_done, who
@@ -65,6 +66,7 @@ class ToldSchedule(BaseModel):
 
     schedule: str = Field(description='the id of its orders, without the timestamp')
     order: ToldOrder = Field(description='the next occurrence')
+    is_paused: bool = Field(False, description='see POST /orders/{order_id}/pause_schedule')
 
 
 class ToldSchedules(BaseModel):
@@ -120,8 +122,12 @@ def add_schedule_routes(app: Api, gate: Gate) -> None:
     async def list_schedules() -> ToldSchedules:
         """List the schedules. To create one, submit an order with `repeat`."""
         orders, is_complete = await repeating_orders(gate.port)
+        statuses = await find_orders(gate.port, (one.order_id for one in orders))
+        paused = {order_id for order_id, status in statuses.items()
+                  if OrderReason.read(status.reason).code is OrderReason.SCHEDULE_PAUSED}
         return ToldSchedules(is_complete=is_complete, schedules=[
-            ToldSchedule(schedule=series_of(one.order_id), order=tell_order(one))
+            ToldSchedule(schedule=series_of(one.order_id), order=tell_order(one),
+                         is_paused=one.order_id in paused)
             for one in orders])
 
     @app.serve('GET /schedule-times', 'viewer', 'orders')

@@ -203,11 +203,12 @@ class GivenStop(Given):
 
 
 class GivenAlarmEnd(Given):
-    """The end of all alarms."""
+    """The end of all alarms, or of those in one area."""
 
     model_config = examples({'why': 'a drill'})
 
     why: Text = ''
+    area: Annotated[Text, Field(description='as the alarm names it; default: all alarms')] = ''
 
 
 class GivenAlarm(GivenAlarmEnd):
@@ -216,6 +217,8 @@ class GivenAlarm(GivenAlarmEnd):
     model_config = examples({'text': 'hall B', 'why': 'smoke'})
 
     text: Text
+    area: Annotated[Text, Field(description='area, aisle or floor that it covers; without one, or '
+                                'with an unknown one, it covers the whole site')] = ''
 
 
 class GivenFault(Given):

@@ -127,7 +127,8 @@ class GivenOrder(_Added, GivenWork):
     kind: KINDS
     pick: Annotated[Text, Field(description='move: the pickup place or place group')] = ''
     drop: Annotated[Text, Field(
-        description='destination of the load or robot; move: may be a place group')] = ''
+        description='destination of the load or robot; move, go, park, act: may be a place group'
+    )] = ''
     alternates: Annotated[Choices, Field(
         description='move: alternative destinations if drop is blocked or occupied, best '
         'first')] = []

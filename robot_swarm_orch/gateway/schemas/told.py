@@ -8,6 +8,7 @@ from typing import Annotated, Any, Dict, List, Literal, Optional
 
 from fastapi.responses import Response
 from pydantic import BaseModel, Field
+from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.gateway.settings import ROLES
 from robot_swarm_orch.site import PlaceKind
@@ -141,6 +142,8 @@ class ToldFleet(BaseModel):
     emergency_stop: bool
     alarm: Optional[str] = Field(
         None, description='cause and source of the alarm; null: no alarm')
+    alarm_areas: List[str] = Field(
+        [], description='during an alarm: the areas that it covers; empty: the whole site')
     no_escape_routes: bool = Field(
         False, description='during an alarm: whether the site defines no escape routes')
     in_escape_routes: List[str] = Field(
@@ -417,4 +420,5 @@ def tell_fleet(view: FleetView, site) -> ToldFleet:
         orders_waiting=view.orders_waiting, orders_open=view.orders_open,
         orders_done=view.orders_done, queue_bound=view.queue_bound,
         emergency_stop=view.emergency_stop, alarm=view.alarm or None,
+        alarm_areas=sorted(areas_of(view.alarms)),
         in_escape_routes=view.in_escape_routes, no_escape_routes=view.no_escape_routes)

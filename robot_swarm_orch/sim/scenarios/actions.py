@@ -9,8 +9,7 @@ from math import inf
 from typing import Deque, Dict, List, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
-from robot_swarm_orch.domain.operator_commands import (
-    AlarmEnd, Amendment, Cancellation, Confirmation, undone)
+from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation, Confirmation, undone
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
@@ -106,8 +105,8 @@ class Director:
         if event.action == 'message_loss':
             return replace(event, until_s=None,
                            target=repr(self._fleet.options.network.loss_ratio))
-        return replace(event, until_s=None, action=UNDONE_BY[event.action], command=(
-            AlarmEnd() if event.action == 'alarm' else event.command and undone(event.command)))
+        return replace(event, until_s=None, action=UNDONE_BY[event.action],
+                       command=event.command and undone(event.command))
 
     def _inject(self, action: str, target: str) -> None:
         fleet = self._fleet

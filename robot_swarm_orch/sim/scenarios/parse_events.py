@@ -157,7 +157,8 @@ def _described(section: Section, descriptor: Descriptor, names: Names,
     else:
         keys = ', '.join(f'{one.name}: ...' for one in arguments)
         raise section.error(f'{name} needs several values: write `{name}: {{{keys}}}`')
-    target = descriptor.target_in(values) or values.get('group') or values.get('coordinator')
+    target = descriptor.target_in(values) or next(filter(None, map(
+        values.get, ('group', 'coordinator', 'area'))), '')
     return str(target or FLEET), make_command(name, **values)
 
 
@@ -184,7 +185,7 @@ def _argument(section: Section, key: str, descriptor: Descriptor, argument: Argu
         return section.name(key, site.places, 'place')
     if kind is Kind.ORDER:
         return section.name(key, names.orders, 'order')
-    if kind is Kind.AREA:
+    if kind is Kind.AREA or argument.name == 'area':
         return _area(section, section.text(key), site, [], 'area or aisle')
     if kind is Kind.NUMBER:
         read: Any = section.integer if descriptor.type_of(argument) is int else section.number

@@ -13,12 +13,13 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.sim.scenarios.model import TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.types import Leg, Order, OrderKind
-from robot_swarm_orch.util.sections import Section
+from robot_swarm_orch.util.sections import ITEMS_MAX, Section
 
 LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 'action',
             'repeatable', 'parameters', 'pick_parameters', 'drop_parameters', 'confirm')
-ORDER_KEYS = ('at_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools', 'priority',
-              'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment', 'repeat')
+ORDER_KEYS = ('at_s', 'every_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools',
+              'priority', 'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment',
+              'repeat')
 _KINDS = {kind.name.lower(): kind for kind in OrderKind}
 
 
@@ -32,7 +33,7 @@ def parse_orders(top: Section, sites: Sites, robots: Collection[str], duration_s
         reason = why_refused(order, sites.at(at_s), robots, inspect_places_max)
         if reason:
             raise section.error(words_of(reason))
-        parsed.append((TimedOrder(at_s, order), section))
+        parsed += [(timed, section) for timed in _series(section, order, at_s, duration_s)]
     parsed.sort(key=lambda pair: pair[0].at_s)
     earlier: Set[str] = set()
     for timed, section in parsed:
@@ -43,6 +44,17 @@ def parse_orders(top: Section, sites: Sites, robots: Collection[str], duration_s
             section.known(name, earlier, 'earlier order')
         earlier.add(timed.order.order_id)
     return tuple(timed for timed, _ in parsed)
+
+
+def _series(section: Section, order: Order, at_s: float, duration_s: float) -> List[TimedOrder]:
+    """Return an order, or with `every_s` its copies; the last has a whole interval to end."""
+    if 'every_s' not in section:
+        return [TimedOrder(at_s, order)]
+    every_s = section.number('every_s', 0.0, duration_s / ITEMS_MAX, duration_s)
+    names = [f'{order.order_id}-{number + 1}'
+             for number in range(max(1, int((duration_s - at_s) / every_s)))]
+    return [TimedOrder(at_s + number * every_s, replace(order, order_id=name, trace_id=name))
+            for number, name in enumerate(names)]
 
 
 def _order(section: Section, order_id: str) -> Order:

@@ -88,7 +88,7 @@ def _leg(fields: Any, types: Mapping[str, Any], site: Site) -> Leg:
                 of_drop, confirm_of(fields['confirm']) if 'confirm' in fields else None)
     for words, _ in faults_of(work):
         raise ValueError(words)
-    ends = [*site.places, *(site.place_groups if kind == 'move' else ())]
+    ends = [*site.places, *(site.place_groups if kind not in ('charge', 'inspect') else ())]
     pick, drop = (_known(fields[key], ends) if key in fields else '' for key in ('pick', 'drop'))
     return Leg(OrderKind[kind.upper()], pick, drop, _places(fields, 'alternates', site),
                _places(fields, 'places', site), str(fields.get('load_id', '')), work)

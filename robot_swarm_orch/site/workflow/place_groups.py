@@ -8,15 +8,28 @@ Parses the place groups of a site file.
 They are the leader's policy, and no part of the site's hash.
 """
 
+from functools import lru_cache
 from typing import Dict, List, Mapping, Tuple
 
+from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import entries, matching
-from robot_swarm_orch.site.model import Place, PlaceKind
+from robot_swarm_orch.site.model import Place, PlaceKind, Site
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name
 
-_FOR_LOADS = (PlaceKind.STORAGE, PlaceKind.STATION)
+VISITS = OrderKind.GO, OrderKind.PARK, OrderKind.ACT
+"""The kinds of order, besides MOVE, whose `drop` may be a place group."""
+
+_SUITING = {OrderKind.MOVE: (PlaceKind.STORAGE, PlaceKind.STATION),
+            OrderKind.PARK: (PlaceKind.PARKING,)}
+
+
+@lru_cache(maxsize=256)
+def places_for(site: Site, group: str, kind: OrderKind) -> Tuple[str, ...]:
+    """Return the places of a group that a kind of order can use; () for an unknown group."""
+    return tuple(name for name in site.place_groups.get(group, ()) if name in site.places
+                 and site.places[name].kind in _SUITING.get(kind, tuple(PlaceKind)))
 
 
 def place_groups_of(groups: Mapping[Json, Json],
@@ -39,7 +52,7 @@ def _matches(group: str, pattern: str, places: Mapping[str, Place]) -> List[str]
     names = [str(pattern)] if pattern in places else matching(
         f'place group {group}', [pattern], places)
     for name in names:
-        if places[name].kind not in _FOR_LOADS:
-            raise SiteError(f'place group {group}: {name} is a {places[name].kind.name.lower()} '
-                            'place; a group has storage places and stations only', {name})
+        if places[name].kind == PlaceKind.CHARGER:
+            raise SiteError(f'place group {group}: {name} is a charger place; a group has storage '
+                            'places, stations and parking places only', {name})
     return names
