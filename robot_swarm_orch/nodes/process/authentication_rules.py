@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Message authentication rules: which roles may publish and subscribe on each topic.
+Message authentication rules: the roles of `security/topic_rules.py`, and how to read a sender.
 
 What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
 robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard
@@ -18,8 +18,8 @@ from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.packed.cdr import (
     aligned, behind_string, FRAME_AT, HEADER_AT, string_at)
 from robot_swarm_orch.nodes.messages.stop_wire import names_stops
-from robot_swarm_orch.security.message_authentication import Proof, Rule
-from robot_swarm_orch.security.roster import ROLES
+from robot_swarm_orch.security.message_authentication import Rule
+from robot_swarm_orch.security.topic_rules import TOPIC_RULES
 
 
 def _sender(at: int, before: int) -> Callable[[bytes], str]:
@@ -49,52 +49,13 @@ def _ends_no_later_stop(data: bytes) -> bool:
     return bool(msg.active) or names_stops(msg)
 
 
-def _always(data: bytes) -> bool:
-    """Return True, for topics that carry only stops, alarms and releases of named stops."""
-    return True
+_SPEAKERS = {topic.key: speaker for speaker, of in (
+    (_who_votes, (topics.RAFT, topics.PRESENCE)), (_who_asks, (topics.LOOK_REQUEST,)),
+    (_who_reports, (topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.SENSOR_VIEW)),
+) for topic in of}
+_STOPS = (topics.EMERGENCY_STOP.key, topics.ROBOT_STOP.key)
 
-
-_COORDINATORS, _ROBOTS, _DEVICES, _OPERATORS = (
-    frozenset((role,)) for role in ('coordinator', 'robot', 'device', 'operator'))
-_CLIENTS = frozenset(('client', 'operator'))
-_RELAYS = _COORDINATORS  # whose keys they use
-_ALL = frozenset(ROLES)
-
-RULES: Mapping[str, Rule] = MappingProxyType({topic.key: rule for topic, rule in (
-    (topics.RAFT, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
-    (topics.PRESENCE, Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS, _who_votes)),
-    (topics.LEASE, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _CLIENTS | _RELAYS)),
-    (topics.AUTHORITY, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
-    (topics.COMMAND, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS)),
-    (topics.CALL_FOR_BIDS, Rule(Proof.TAGS, _COORDINATORS, _ROBOTS | _RELAYS)),
-    (topics.FLEET_STATUS, Rule(Proof.SIGNED, _COORDINATORS, _ALL)),
-    (topics.SITE, Rule(Proof.SIGNED, _COORDINATORS, _ALL, kept=True, latest=True)),
-    (topics.ROBOT_REPORT, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
-    (topics.COMMAND_ACK, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
-    (topics.BID, Rule(Proof.TAGS, _ROBOTS, _COORDINATORS, _who_reports)),
-    (topics.ROBOT_STATE, Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _RELAYS)),
-    (topics.FLOOR_NEWS, Rule(Proof.COMMON, _ROBOTS | _COORDINATORS, _ROBOTS | _COORDINATORS)),
-    (topics.MODELS, Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS | _RELAYS,
-                         kept=True)),
-    (topics.LOOK_REQUEST, Rule(Proof.TAGS, _ROBOTS, _DEVICES, _who_asks)),
-    (topics.LOOK_ANSWER, Rule(Proof.TAGS, _DEVICES, _ROBOTS)),
-    (topics.SENSOR_VIEW_REQUEST, Rule(Proof.TAGS, _CLIENTS, _ROBOTS)),
-    (topics.SENSOR_VIEW, Rule(Proof.SIGNED, _ROBOTS, _CLIENTS, _who_reports)),  # fixed in size
-    (topics.DEVICE_REQUEST, Rule(Proof.TAGS, _COORDINATORS, _DEVICES)),
-    (topics.DEVICE_STATE, Rule(Proof.TAGS, _DEVICES, _COORDINATORS)),
-    (topics.ORDER, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
-    (topics.ORDERS, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
-    (topics.SUBMIT_ORDER, Rule(Proof.TAGS, _CLIENTS, _COORDINATORS)),
-    (topics.OPERATE, Rule(Proof.TAGS, _OPERATORS, _COORDINATORS)),
-    (topics.TASK_STATUS, Rule(Proof.TAGS, _COORDINATORS, _CLIENTS)),
-    (topics.ORDER_NEWS, Rule(Proof.TAGS, _COORDINATORS, _CLIENTS)),
-    (topics.EMERGENCY_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS | _COORDINATORS,
-                                 timeless=_ends_no_later_stop)),
-    (topics.ROBOT_STOPS, Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _COORDINATORS, timeless=_always)),
-    (topics.FLEET_STOPS, Rule(Proof.SIGNED, _COORDINATORS, _ALL, timeless=_always)),
-    (topics.ROBOT_STOP, Rule(Proof.SIGNED, _OPERATORS, _ROBOTS, timeless=_ends_no_later_stop)),
-    (topics.ALARM, Rule(Proof.TAGS, _OPERATORS | _DEVICES, _COORDINATORS, timeless=_always)),
-    (topics.SIMULATION_TIME, Rule(Proof.TAGS, _DEVICES, _ALL)),
-    (topics.SIMULATION_ACK, Rule(Proof.TAGS, _ROBOTS | _COORDINATORS | _OPERATORS, _DEVICES)),
-    (topics.SIMULATION_CONTROL, Rule(Proof.TAGS, _OPERATORS, _DEVICES)),
-)})
+RULES: Mapping[str, Rule] = MappingProxyType({
+    key: rule._replace(speaker=_SPEAKERS.get(key),
+                       timeless=_ends_no_later_stop if key in _STOPS else rule.timeless)
+    for key, rule in TOPIC_RULES.items()})
