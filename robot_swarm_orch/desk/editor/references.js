@@ -6,8 +6,9 @@ import { isSame, listOf } from './drawing.js';
 import { escapeNames, setEscapeNames } from './escape.js';
 
 /**
- * Keeps place groups, assigned places, buttons, load types, conveyors and escape routes valid when what they name is
+ * Keeps place groups, assigned places, buttons, load types, devices and escape routes valid when what they name is
  * renamed or deleted. A renamed place keeps its memberships, also those that it had by a pattern such as `dock_*`.
+ * A fire panel whose area is deleted stays as it is: the check names it, and a person decides what it covers.
  *
  * @typedef {import('./drawing.js').Drawing} Drawing
  * @typedef {Map<string, string>} Names  old name -> new name, '' if it is deleted
@@ -95,6 +96,9 @@ function updateEscape(drawing, names) {
 export function renameReferences(drawing, part, old, name) {
   if (old === name) return;
   if (part === 'places') updatePlaces(drawing, new Map([[old, name]]));
+  if (part === 'areas') {
+    drawing.rewrite('devices', (key, device) => [[key, device?.area === old ? { ...device, area: name } : device]]);
+  }
   updateEscape(drawing, new Map([[old, name]]));
 }
 

@@ -6,7 +6,8 @@ import { between, listOf } from './drawing.js';
 import { dropDeletedReferences, renameReferences } from './references.js';
 
 /**
- * Headings, lane orientations and no-turn nodes of a drawing: the file's lists, read and changed in place.
+ * Headings, lane orientations, lanes for empty robots and no-turn nodes of a drawing: the file's lists, read and
+ * changed in place.
  *
  * A scope is the name of a robot type, or '' for all robots.
  *
@@ -17,7 +18,9 @@ import { dropDeletedReferences, renameReferences } from './references.js';
 
 /** Where names stand: [list, key in its entries, part of the drawing]. */
 const NAMES = /** @type {const} */ ([['headings', 'places', 'places'], ['orientations', 'along', 'nodes'],
-  ['no_turn', 'nodes', 'nodes'], ['no_turn', 'areas', 'areas']]);
+  ['no_turn', 'nodes', 'nodes'], ['no_turn', 'areas', 'areas'], ['empty_only', 'along', 'nodes']]);
+/** The lists whose entries name a chain of lanes. */
+const CHAINS = NAMES.filter(([, key]) => key === 'along').map(([list]) => list);
 
 /** @param {Drawing} drawing @param {string} list @returns {Entry[]} */
 export const entriesOf = (drawing, list) => [drawing.parts.facts.get(list) ?? []].flat().filter(Boolean);
@@ -128,15 +131,17 @@ export function keepOneWayRules(drawing, a, b, isReversed) {
  * @param {Drawing} drawing @param {string} a @param {string} b @param {string} node */
 export function splitRules(drawing, a, b, node) {
   const isLane = (/** @type {string} */ from, /** @type {string} */ to) => between(from, to) === between(a, b);
-  store(drawing, 'orientations', entriesOf(drawing, 'orientations').map((entry) => (
-    leads(entry, a, b) || leads(entry, b, a) ? { ...entry, along: listOf(entry.along).flatMap(
-      (name, at, chain) => (isLane(name, chain[at + 1]) ? [name, node] : [name])) } : entry)));
+  for (const list of CHAINS) {
+    store(drawing, list, entriesOf(drawing, list).map((entry) => (
+      leads(entry, a, b) || leads(entry, b, a) ? { ...entry, along: listOf(entry.along).flatMap(
+        (name, at, chain) => (isLane(name, chain[at + 1]) ? [name, node] : [name])) } : entry)));
+  }
   for (const scope of scopesOf(drawing)) {
     if ([a, b].every((end) => isNoTurn(drawing, 'nodes', end, scope))) setNoTurn(drawing, 'nodes', node, scope, true);
   }
 }
 
-/** The entries of all three lists. @param {Drawing} drawing @returns {Rules} */
+/** The entries of all lists. @param {Drawing} drawing @returns {Rules} */
 export function rulesOf(drawing) {
   return Object.fromEntries(NAMES.map(([list]) => [list, entriesOf(drawing, list)]));
 }
@@ -176,8 +181,8 @@ export function dropOrphanedRules(drawing) {
     store(drawing, list, entriesOf(drawing, list).flatMap(
       (entry) => keeping(entry, key, (name) => drawing.parts[part].has(name))));
   }
-  const chains = entriesOf(drawing, 'orientations');
-  if (!chains.length) return;
-  const lanes = new Set([...drawing.streets.values()].map(({ a, b }) => between(a, b)));
-  store(drawing, 'orientations', chains.flatMap((entry) => cut(entry, (a, b) => lanes.has(between(a, b)))));
+  for (const list of CHAINS.filter((one) => entriesOf(drawing, one).length)) {
+    const lanes = new Set([...drawing.streets.values()].map(({ a, b }) => between(a, b)));
+    store(drawing, list, entriesOf(drawing, list).flatMap((entry) => cut(entry, (a, b) => lanes.has(between(a, b)))));
+  }
 }
