@@ -14,10 +14,9 @@ import { byScope, describe, releaseQuestion } from './stops.js';
  */
 
 export class Acts {
-  /** @param {Link} link @param {import('./floor.js').Floor} floor */
-  constructor(link, floor) {
+  /** @param {Link} link */
+  constructor(link) {
     this.link = link;
-    this.floor = floor;
     /** @type {'viewer' | 'operator' | 'admin'} */
     this.role = 'viewer';
   }

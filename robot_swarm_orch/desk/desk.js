@@ -56,7 +56,7 @@ export class Desk {
   constructor(link, floor) {
     this.link = link;
     this.floor = floor;
-    this.acts = new Acts(link, floor);
+    this.acts = new Acts(link);
     this.orders = new Orders(() => this.fleetTime);
     this.simulation = new Simulation(link);
     this.present = new Fleet();

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, byId, chooseFiles, download, el, field, note, pair } from '../dom.js';
-import { insist } from '../entrance.js';
 import { showRefusal } from '../link.js';
 
 /**
@@ -27,9 +26,9 @@ export class SiteFile extends EventTarget {
     addEventListener('beforeunload', (event) => { if (!editor.drawing.isSaved) event.preventDefault(); });
   }
 
-  /** Begin with what the gateway has, or with an empty page. */
-  async begin() {
-    const { name, text, can_save: canSave } = await insist(this.link, '/drafts');
+  /** Begin with what the gateway has, or with an empty page.
+   * @param {{name: string, text: string, can_save: boolean}} first the answer of GET /drafts */
+  async begin({ name, text, can_save: canSave }) {
     this.canSave = canSave;
     this.name = name;
     const fleets = canSave ? text : (await this.link.get('/site/file').catch(() => ({ site: '' }))).site;

@@ -1,8 +1,11 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { Acts } from '../acts.js';
 import { ask, byId, field, pair } from '../dom.js';
+import { insist } from '../entrance.js';
 import { Link, showRefusal } from '../link.js';
+import { applyRole } from '../roles.js';
 import { chooseOtherTheme, SYSTEM_DARK } from '../theme.js';
 import { Backdrop } from './backdrop.js';
 import { Checker } from './checker.js';
@@ -45,6 +48,19 @@ async function repeat() {
       field('Offset y [m]', { name: 'dy', value: 0, ...far })),
     field('Copies', { name: 'times', type: 'number', min: 1, max: 200, value: 1, required: true })], 'Repeat');
   if (given) editor.repeat(Number(given.dx), Number(given.dy), Number(given.times));
+}
+
+/** Show Stop all. It works at once, and is disabled only for a role that may not stop. */
+function offerStop() {
+  const [fleet, stop] = [new Acts(link), byId('stop', HTMLButtonElement)];
+  const readRole = async () => {
+    fleet.role = (await insist(link, '/me')).role;
+    applyRole(fleet);
+  };
+  stop.addEventListener('click', () => fleet.stop());
+  stop.hidden = false;
+  link.addEventListener('signed-in', readRole);
+  readRole();
 }
 
 /** @type {Record<string, () => unknown>} */
@@ -94,5 +110,7 @@ editor.theme();
 editor.take('');
 editor.run();
 Object.assign(window, { editor, checker, backdrop, planStore, planCheck });  // for whoever looks under the bonnet
-await file.begin();
+const first = await insist(link, '/drafts');
+if (!first.can_save) offerStop();  // a gateway; before the site is read, which can take seconds
+await file.begin(first);
 await handover.offer();
