@@ -3,8 +3,9 @@
 """
 Keeps a gateway's alerts up to date, stores them, and shares what operators add to them.
 
-Each gateway finds the alerts itself, so they need no leader. An acknowledgement or a reason is
-also an audit note, which the other gateways read from the log while they wait for one.
+Each gateway finds the alerts itself, so they need no leader. Gateways that share a data_dir merge
+them there. For other gateways, an acknowledgement or a reason is also an audit note, which they
+read from the log while they wait for one.
 """
 
 import asyncio
@@ -19,7 +20,7 @@ from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.domain.audit import NoteTopic, stop_subject
 from robot_swarm_orch.gateway.alerts import conditions as found
 from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition, ID_PATTERN
-from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
+from robot_swarm_orch.gateway.alerts.store import AlertFiles, read_alerts
 from robot_swarm_orch.gateway.frames import SILENT_S
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.tokens import Caller
@@ -29,7 +30,8 @@ from robot_swarm_orch.gateway.schemas.told import object_in
 from robot_swarm_orch.gateway.supervision import Supervised, Trouble
 from robot_swarm_orch.types import LogLine
 
-_CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 2.0
+_CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 1.0
+_CATCH_UP_S = 2.0  # a request for the alerts waits this long for the disk at most
 # A gateway that has just started needs this long to discover the fleet [s].
 _DISCOVERY_S = 15.0
 _BELIEVED_S = 30 * 86400.0
@@ -45,13 +47,14 @@ class AlertMonitor:
         """Read the history. is_watched(): whether the gateway receives the robots' reports."""
         self._gate, self._notes, self._is_watched = gate, notes, is_watched
         self._port: FleetPort = gate.port
-        self._path = Path(gate.config.data_dir) / 'alerts.json'
+        self._files = AlertFiles(Path(gate.config.data_dir))
         self._started_s = self._no_view_s = gate.wall_clock()
-        self.book = AlertBook(read_alerts(self._path), self._started_s)
+        self.book = AlertBook(read_alerts(self._files.path), self._started_s)
         self.storage = Trouble('alert history')
         self._explained: Optional[List[Condition]] = None
         self._read_index: Optional[int] = None
         self._saved, self._saving = 0, asyncio.Lock()
+        self._catching_up: Optional['asyncio.Future[None]'] = None
         self._tasks = (Supervised('the alert monitor', self._check_forever, count),
                        Supervised('the alert queries', self._ask_forever, count),
                        Supervised('the alert history', self._save_forever, count))
@@ -67,9 +70,10 @@ class AlertMonitor:
             task.start()
 
     async def close(self) -> None:
-        """Stop, and store what is new."""
+        """Stop, store what is new, and leave the active alerts to other gateways."""
         for task in self._tasks:
             await task.stop()
+        self.book.update((), (), self._gate.wall_clock())
         await self.save()
 
     def check(self) -> None:
@@ -102,6 +106,13 @@ class AlertMonitor:
             checked |= {found.STALL, found.COORDINATOR_OFFLINE}
         self.book.update(present, checked, now_s)
 
+    async def catch_up(self) -> None:
+        """Update the book from the fleet and from other gateways, unless the disk hangs."""
+        self.check()
+        if self._catching_up is None or self._catching_up.done():
+            self._catching_up = asyncio.ensure_future(self.save())
+        await asyncio.wait([self._catching_up], timeout=_CATCH_UP_S)
+
     async def acknowledge(self, alerts: Sequence[Alert], caller: Caller) -> None:
         """Record that somebody has seen some alerts."""
         now_s = self._gate.wall_clock()
@@ -124,18 +135,21 @@ class AlertMonitor:
         await self.save()
 
     async def save(self) -> None:
-        """Store the book if it has changed; a failure is shown, and the next call tries again."""
+        """Merge the book with the stored one; a failure is shown, and the next call retries."""
         async with self._saving:
-            version = self.book.version
-            if version == self._saved:
-                return
+            book, files, now_s = self.book, self._files, self._gate.wall_clock()
             try:
-                await asyncio.to_thread(
-                    write_alerts, self._path, [replace(one) for one in self.book.alerts()])
+                if book.version == self._saved and not self.storage.text and (
+                        not await asyncio.to_thread(files.is_due, book.observed, now_s)):
+                    return
+                version = book.version
+                stored = await asyncio.to_thread(files.exchange, book.copy(), now_s)
             except OSError as error:
                 self.storage.set(f'cannot be saved: {error}')
             else:
-                self._saved = version
+                is_saved = book.version == version
+                book.merge(*stored)
+                self._saved = book.version if is_saved else version
                 self.storage.set('')
 
     async def ask(self) -> None:

@@ -18,8 +18,8 @@ from robot_swarm_orch.gateway.schemas.told import moment
 
 def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
     """Add the routes to an application."""
-    def find(alert_ids: Sequence[str]) -> List[Alert]:
-        monitor.check()
+    async def find(alert_ids: Sequence[str]) -> List[Alert]:
+        await monitor.catch_up()
         alerts = monitor.book.find(alert_ids)
         if None in alerts:
             raise Problem('not-found', f'unknown alert {alert_ids[alerts.index(None)]}: get the '
@@ -33,11 +33,12 @@ def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
         """
         List the active alerts, or the history too. Needs no leader.
 
-        Each gateway records what it sees while it runs. Robot faults, stalls and offline
-        coordinators are checked while it has a viewer, or always with `record_always`. The topic
-        `alerts` of /ws sends the active alerts whenever they change.
+        Each gateway records what it sees while it runs; those that share a `data_dir` have the
+        same alerts. Robot faults, stalls and offline coordinators are checked while a gateway has
+        a viewer, or always with `record_always`. The topic `alerts` of /ws sends the active alerts
+        whenever they change.
         """
-        monitor.check()
+        await monitor.catch_up()
         book = monitor.book
         return tell_alerts(monitor, book.alerts() if ended else book.active.values())
 
@@ -49,7 +50,7 @@ def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
         The first acknowledgement counts. It goes into the audit log, and from there to the other
         gateways.
         """
-        alerts = find(given.alerts)
+        alerts = await find(given.alerts)
         await monitor.acknowledge(alerts, request.state.caller)
         return tell_alerts(monitor, alerts)
 
@@ -58,7 +59,7 @@ def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
             request: Request, given: GivenStopReason,
             alert_id: Annotated[str, Path(pattern=ALERT_ID, examples=[EXAMPLE_ID])]) -> ToldAlerts:
         """Add the reason for an emergency stop afterwards. The audit log keeps every version."""
-        (alert,) = find([alert_id])
+        (alert,) = await find([alert_id])
         if alert.condition.kind != STOP:
             raise Problem('conflict', 'a reason can be added only to the alert of a stop')
         await monitor.give_reason(alert, given.reason, request.state.caller)
