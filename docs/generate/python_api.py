@@ -18,6 +18,7 @@ PACKAGE = 'robot_swarm_orch'
 PUBLIC_MODULES = {
     'api': 'The client: submits, follows and cancels orders, over HTTP or ROS.',
     'edge.plugins': 'The interfaces that motion and payload plugins implement.',
+    'devices.plugins': 'The interface of driver plugins for doors, lifts and fire panels.',
     'plugins': 'The interfaces of allocator plugins, and of those that choose a place.',
     'types': 'Immutable values exchanged by robots, coordinators and plugins, in SI units.',
     'config': 'Validated robot and coordinator settings.',

@@ -40,7 +40,7 @@ BITS = ('coil', 'input', 'register')
 
 
 class DeviceSignal(NamedTuple):
-    """What a door says: OPEN, a level or SHUT, whether it moves, and what is wrong with it."""
+    """The state of a device: OPEN, a level or SHUT, whether it moves, and its fault, if any."""
 
     opening: str = SHUT
     moving: bool = False
@@ -50,10 +50,10 @@ class DeviceSignal(NamedTuple):
 @dataclass(frozen=True)
 class DeviceTable:
     """
-    The doors and lifts of one broker or PLC.
+    The devices of one broker, PLC or plugin.
 
-    kind: mqtt or modbus. server: how to reach it. doors: by name, as the file has them; behind a
-    PLC those that are no lifts have their places as if `open` were a level.
+    kind: mqtt, modbus or plugin. server: how to reach it. doors: by name, as the file has them;
+    behind a PLC those that are no lifts have their places as if `open` were a level.
     """
 
     kind: str
@@ -72,7 +72,8 @@ _SERVERS: Dict[str, Document] = {
     'mqtt': {'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool,
              'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str,
              'max_age_s': object},
-    'modbus': {'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object}}
+    'modbus': {'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object},
+    'plugin': {}}
 
 
 def read_table(path: str) -> DeviceTable:
@@ -132,6 +133,10 @@ def _has(entry: Json, needs: Collection[str], may: Collection[str] = ()) -> bool
 
 
 def _check_server(kind: str, server: Json) -> None:
+    if kind == 'plugin':  # its other keys are the plugin's own
+        check(isinstance(server, dict) and isinstance(server.get('driver'), str),
+              f'plugin is {server!r}; it needs a driver, as package.module:Class')
+        return
     known = _SERVERS[kind]
     check(isinstance(server, dict) and 'host' in server and all(
         isinstance(value, known.get(name, type(None))) for name, value in server.items()),
@@ -228,5 +233,14 @@ def _check_modbus_button(button: Json) -> None:
     _check_place('pressed', button['pressed'])
 
 
+def _check_plugin_device(device: Json) -> None:
+    check(isinstance(device, dict), f"it is {device!r}; it must be the plugin's settings, or {{}}")
+
+
+def _check_plugin_button(button: Json) -> None:
+    check(False, 'a plugin cannot have buttons: use MQTT or Modbus, or POST /buttons/NAME/press')
+
+
 _CHECKS = {'mqtt': (_check_mqtt_door, _check_mqtt_panel, _check_mqtt_button),
-           'modbus': (_check_modbus_door, _check_modbus_panel, _check_modbus_button)}
+           'modbus': (_check_modbus_door, _check_modbus_panel, _check_modbus_button),
+           'plugin': (_check_plugin_device, _check_plugin_device, _check_plugin_button)}

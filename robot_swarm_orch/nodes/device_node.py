@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The device node: connects real doors and gates to the fleet over MQTT or Modbus TCP.
+The device node: connects real doors and gates to the fleet over MQTT, Modbus TCP or a plugin.
 
 It hands on what the leader asks for, and tells how each door is. What it tells names the request
 that was heard before it looked: so a word can never be taken for newer than it is. While nobody
