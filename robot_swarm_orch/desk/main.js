@@ -11,6 +11,7 @@ import { icon } from './icons.js';
 import { Link } from './link.js';
 import { openOrderForm } from './pages/order_form.js';
 import { watchRole } from './roles.js';
+import { followSite } from './site_change.js';
 import { applyTheme, SYSTEM_DARK } from './theme.js';
 
 /** Begin: who am I, what does the site look like, then listen and draw. */
@@ -28,13 +29,7 @@ watchRole(desk.acts);
 desk.simulation.button.disabled = desk.simulation.choice.disabled = !desk.acts.may('operator');
 mountAccount(byId('account', HTMLElement), link, me);
 link.addEventListener('expired', () => signIn(link));
-// A gateway begins anew with each version of the site, and so does the page.
-let version = -1;
-link.addEventListener('open', async () => {
-  const { version: now } = await link.get('/site/versions').catch(() => ({ version }));
-  if (version >= 0 && now !== version) window.location.reload();
-  version = now;
-});
+followSite(desk);
 link.open();
 desk.run();
 desk.router.start();

@@ -43,6 +43,7 @@ from robot_swarm_orch.gateway.routes.site import add_site_routes
 from robot_swarm_orch.gateway.routes.web_ui import add_page, PAGE_PATH
 from robot_swarm_orch.gateway.schemas.given import words_of
 from robot_swarm_orch.gateway.schemas.order_responses import tell_event
+from robot_swarm_orch.gateway.served_site import ServedSite
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
@@ -92,12 +93,13 @@ class Gateway:
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self._editor_files = EditorFiles(Path(config.data_dir) / 'editor')
-        self.app = self._application(config, site)
+        self.names = Names(site, port)
+        self.app = self._application(config, self.names)
         if config.desk:
             site_editor.add_draft_routes(self.app, self.studio, files=self._editor_files)
         self.asgi = Shield(self.app, config)
 
-    def _application(self, config, site):
+    def _application(self, config, names):
         @asynccontextmanager
         async def life(app):
             if config.pages:
@@ -111,7 +113,6 @@ class Gateway:
                 yield
             await self.close()
         app = Api(self.gate, life)
-        names = Names(site, self.gate.port)
         orders.add_order_routes(app, self.gate, names)
         order_groups.add_group_routes(app, self.gate)
         loads.add_load_routes(app, self.gate, names, time.monotonic)
@@ -121,15 +122,15 @@ class Gateway:
         stops.add_stop_routes(app, self.gate, names)
         alarm.add_alarm_routes(app, self.gate)
         add_alert_routes(app, self.alerts)
-        add_site_routes(app, self.gate, site, self._site_word, self.studio)
+        add_site_routes(app, self.gate, names, self._site_word, self.studio)
         sights.add_sight_routes(app, self.gate, names)
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         add_link_routes(app, self.gate.port, self._links)
-        audit.add_audit_routes(app, self.gate, site)
+        audit.add_audit_routes(app, self.gate, names)
         reports.add_report_routes(app, self.gate, config.shifts)
-        streams.add_stream_routes(app, self.gate, self.hub, site, self.film, self.alerts)
+        streams.add_stream_routes(app, self.gate, self.hub, names, self.film, self.alerts)
         webhooks.add_webhook_routes(app, self.couriers)
-        maps.add_map_routes(app, site, self.film, self.film.heat, self.gate.port,
+        maps.add_map_routes(app, names, self.film, self.film.heat, self.gate.port,
                             bool(config.demo_dir))
         fault_injection.add_demo_routes(app, config.demo_dir)
         simulation.add_simulation_routes(app, self.gate)
@@ -142,6 +143,11 @@ class Gateway:
             add_pages(app, PAGE_PATH if config.desk else '')
         add_refusals(app)
         return app
+
+    def change_site(self, served: ServedSite) -> None:
+        """Serve another version of the site from now on; call this in the gateway's loop."""
+        self.names.served = served
+        self.hub.wake()
 
     @property
     def trouble(self) -> str:

@@ -104,7 +104,7 @@ class Hub:
         elif not self.knows_log:
             # The first word of a leader may be an old one that was kept for late listeners.
             self.knows_log = True
-            self._wake()
+            self.wake()
         for reader in self.readers:
             reader.hear_view(view)
 
@@ -126,16 +126,17 @@ class Hub:
 
     def _tell(self, kind, content):
         self.ring.add(kind, content)
-        self._wake()
+        self.wake()
 
-    def _wake(self):
+    def wake(self) -> None:
+        """Let all streams look for news."""
         for reader in self.readers:
             reader.news.set()
 
     def close(self) -> None:
         """Let all streams end."""
         self.closing = True
-        self._wake()
+        self.wake()
 
 
 class Reader:

@@ -6,6 +6,7 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.gateway.problems import Problem
+from robot_swarm_orch.gateway.served_site import ServedSite
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import FleetView
@@ -16,9 +17,13 @@ class Names:
     """The names of a site, and of the robots that a port's fleet knows."""
 
     def __init__(self, site: Site, port):
-        """Know a site."""
-        self.site, self._port = site, port
-        self._nodes = {site.node_names[node]: node for node in site.points}
+        """Start with a site; a site change replaces `served`."""
+        self.served, self._port = ServedSite(site), port
+
+    @property
+    def site(self) -> Site:
+        """Return the current version of the site; do not keep it beyond one request."""
+        return self.served.site
 
     def view(self) -> Optional[FleetView]:
         """Return the fleet at a glance, None if no leader was heard lately."""
@@ -46,9 +51,9 @@ class Names:
         place = self.site.places.get(name)
         if place is not None:
             return place.node
-        if name in self._nodes:
-            return self._nodes[name]
-        raise _unknown('place or node', name, [*self.site.places, *self._nodes], where)
+        if name in self.served.nodes:
+            return self.served.nodes[name]
+        raise _unknown('place or node', name, [*self.site.places, *self.served.nodes], where)
 
     def nodes(self, names, where: str) -> Tuple[int, ...]:
         """Return the nodes of a list of names; raise Problem."""

@@ -5,7 +5,7 @@
 from typing import List
 
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.named_areas import aisle_names
+from robot_swarm_orch.site.named_areas import aisle_names, floors_of
 from robot_swarm_orch.util.documents import Document
 
 
@@ -32,6 +32,7 @@ def tell_site(site: Site) -> Document:
                    'robots_max': area.robots_max or None} for area in site.areas],
         'aisles': [{'area': name, 'nodes': sorted(aisle.nodes)}
                    for name, aisle in aisle_names(site).items()],
+        'floors': [{'area': one.name, 'nodes': sorted(one.nodes)} for one in floors_of(site)],
         'free_zones': [{'zone': zone.name, 'polygon': [
             [round(x, 3), round(y, 3)] for x, y in zone.polygon]} for zone in site.free_zones]}
 

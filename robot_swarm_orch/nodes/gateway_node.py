@@ -8,6 +8,7 @@ web thread has an event loop of its own (`gateway/server.py`). Any number of gat
 fleet, and any of them any request: what must survive is in the coordinators' log.
 """
 
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 import time
@@ -54,15 +55,17 @@ class GatewayNode(Host):
         with importing(HOW_TO_GET):
             from robot_swarm_orch.gateway.app import Gateway
             from robot_swarm_orch.gateway.routes.sensor_views import SensorSources
+            from robot_swarm_orch.gateway.served_site import ServedSite
             from robot_swarm_orch.gateway.server import WebServer
         if not self._config.data_dir:
             self._config = replace(self._config, data_dir=str(default_data_dir(self.site_id)))
         node, clock = self.open_io(), self.clock
         self._radio = Radio(node, self.context, self.endpoints, self.wire, clock.ros_ns,
-                            self.site, True, clock, standby=True)
+                            lambda: self.site, True, clock, standby=True)
 
         self.resources.callback(self._radio.close)
-        watch = self._site_watch = SiteWatch(self.endpoints, node, self.wire, self.site)
+        watch = self._site_watch = SiteWatch(self.endpoints, node, self.wire, self.site,
+                                             ServedSite)
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         site_file = self.shared.site_file
@@ -101,10 +104,12 @@ class GatewayNode(Host):
         if not self._server.is_alive:
             self._restart_server()
             return
-        site = self._site_watch.look(time.monotonic())
-        if site is not None:
-            self.change_site(site)
-            return
+        served = self._site_watch.look(time.monotonic())
+        if served is not None:
+            self.get_logger().info(f'the site has changed to {served.site.hash:016x}')
+            self.site = served.site
+            with suppress(RuntimeError):  # the web thread has ended; its restart takes `self.site`
+                self._server.loop.call_soon_threadsafe(self._gateway.change_site, served)
         self._exchange()
         self._radio.turn_on_demand(self.clock.timeout_s())
         if self.active:

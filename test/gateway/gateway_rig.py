@@ -31,12 +31,13 @@ class GatewayRig:
         self.config = config or GatewayConfig(**{
             **QUICK, 'keys_file': str(path) if keys else '', **options})
         self.now_s = NOW_S
-        self.counts = {}
+        self.counts, self.site_word = {}, None
         self.loop = asyncio.new_event_loop()
         self.desk = Desk(self.fleet, self.config, self.fleet.clock, sleep=self.fleet.sleep,
                          fleet_clock=self.fleet.clock)
         with quick_start():
             self.gateway = Gateway(self.desk, self.fleet.site, self.config, count=self._count,
+                                   site_word=lambda: self.site_word,
                                    clock=lambda: self.fleet.clock(), wall_clock=lambda: self.now_s)
         self.asgi = self.gateway.asgi
         self.fleet.attach(self.desk)

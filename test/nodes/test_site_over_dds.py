@@ -2,17 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """A fleet of real processes goes over to a changed site, and keeps it whoever starts anew."""
 
-from contextlib import suppress
 import json
 
-import httpx
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('fastapi', reason='fastapi is not installed; see requirements/python.txt')
-from fleet_rig import SITE  # noqa: E402,I100
+from fleet_rig import PATIENCE_S, SITE  # noqa: E402,I100
 from robot_swarm_orch.site import load_site  # noqa: E402
+from websockets.sync.client import connect  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -21,11 +20,10 @@ LARGER = {**SITE, 'nodes': {**SITE['nodes'], 'r': [4, 6]}, 'edges': [*SITE['edge
 
 
 def post(fleet, path, body):
-    """Return the answer to a request; repeat it while there is no server or no leader."""
+    """Return the answer to a request; repeat it while there is no leader."""
     def answered():
-        with suppress(httpx.ConnectError):  # the gateway restarts with each version of the site
-            answer = fleet.http.post(path, json=body)
-            return answer.status_code != 503 and answer
+        answer = fleet.http.post(path, json=body)
+        return answer.status_code != 503 and answer
     return fleet.until(answered, f'{path} is answered')
 
 
@@ -47,14 +45,18 @@ def fleet(new_module_fleet):
     _, said = fleet.swarm('site', 'plan', larger)
     assert 'new places: dock' in said, said
     body = {'site': larger.read_text(), 'note': 'a dock'}
-    answer = fleet.http.post('/site/apply', json=body)
-    # After a 503 the change may be under way, and then a repeated request is refused.
-    if answer.status_code == 503:
-        assert post(fleet, '/site/apply', body).status_code in (200, 409)
-    else:
-        assert answer.status_code == 200, answer.text
-    fleet.until_served('/site/versions', lambda told: told.get('version') == 1)
-    fleet.until_served('/places', lambda told: 'dock' in str(told))
+    with connect(f'{fleet.url.replace("http", "ws")}/ws?topics=site') as socket:
+        socket.recv(PATIENCE_S)
+        answer = fleet.http.post('/site/apply', json=body)
+        # After a 503 the change may be under way, and then a repeated request is refused.
+        if answer.status_code == 503:
+            assert post(fleet, '/site/apply', body).status_code in (200, 409)
+        else:
+            assert answer.status_code == 200, answer.text
+        changed = json.loads(socket.recv(PATIENCE_S))  # a restart would close the socket
+    assert changed['data']['hash'] == fleet.http.get('/site').json()['hash']
+    assert fleet.http.get('/site/versions').json()['version'] == 1
+    assert 'dock' in fleet.http.get('/places').text
     fleet.site = load_site(larger)  # for the watcher
     return fleet
 

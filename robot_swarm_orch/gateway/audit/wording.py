@@ -2,8 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Records of the audit trail in operators' words."""
 
+from functools import cache, partial
 import re
-from typing import Any, Callable, Dict, Mapping, NamedTuple, Optional, Sequence, Tuple
+from typing import Any, Callable, Mapping, NamedTuple, Sequence, Tuple
 
 from robot_swarm_orch.domain.audit import AuditRecord, FLEET, NoteResult, NoteTopic
 from robot_swarm_orch.domain.command_descriptor import Kind
@@ -66,7 +67,7 @@ class Wording:
     def __init__(self, site: Site):
         """Use a site."""
         self._site = site
-        self._parts: Optional[Dict[Tuple[Tuple[int, int], ...], str]] = None
+        self._parts, self._ways_in = named_parts(site), cache(partial(ways_in, site))
 
     def of(self, record: AuditRecord) -> Words:
         """Return a record in words; a kind from a later release is given by its name."""
@@ -88,11 +89,9 @@ class Wording:
         """Return the name of what is closed, if it has one, and words for it."""
         site, lanes = self._site, tuple((a, b) for a, b in edges)
         if lanes and not nodes:
-            if self._parts is None:
-                self._parts = {ways_in(site, part.nodes): part.name
-                               for part in reversed(named_parts(site))}
-            if lanes in self._parts:
-                return self._parts[lanes], self._parts[lanes]
+            for part in self._parts:
+                if lanes[0][1] in part.nodes and self._ways_in(part.nodes) == lanes:
+                    return part.name, part.name
         names = [node_name(site, node) for node in nodes]
         names += [f'the lane {node_name(site, a)} to {node_name(site, b)}' for a, b in lanes
                   if a < b or (b, a) not in lanes]

@@ -12,15 +12,15 @@ from robot_swarm_orch.domain.audit import (
     stop_subject)
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
 from robot_swarm_orch.gateway.audit.trail import Found, read_trail
-from robot_swarm_orch.gateway.audit.wording import reason_of, Wording
+from robot_swarm_orch.gateway.audit.wording import reason_of
 from robot_swarm_orch.gateway.middleware.api import Api, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
+from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.routes.commands import notes_of, told_done
 from robot_swarm_orch.gateway.schemas.given import examples, Given, Name, ROBOT_ID, STOP_ID, TEXT
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
 from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
-from robot_swarm_orch.site import Site
 
 EXPORT_MAX = 20_000
 _CATEGORIES = COMMANDS + ROUTINE
@@ -77,11 +77,12 @@ class GivenLaterReason(Given):
     reason: Name
 
 
-def add_audit_routes(app: Api, gate: Gate, site: Site) -> None:
+def add_audit_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
-    wording, notes = Wording(site), notes_of(gate)
+    notes = notes_of(gate)
 
     def tell(record: AuditRecord) -> ToldRecord:
+        site, wording = names.site, names.served.wording
         return ToldRecord(
             record=f'{record.index}.{record.position}' if record.index else None,
             time=moment(0.001 * record.time_ms), who=record.who, category=record.category,
@@ -100,7 +101,7 @@ def add_audit_routes(app: Api, gate: Gate, site: Site) -> None:
         if before:
             time_ms, index, position = map(int, before.split('.'))
             end = min(end, (time_ms, index, position))
-        words = _plain(search).split()
+        words, wording = _plain(search).split(), names.served.wording
 
         def matches(record: AuditRecord) -> bool:
             text = _plain(f'{record.who} {wording.of(record).text} {reason_of(record)}')
@@ -148,7 +149,7 @@ def add_audit_routes(app: Api, gate: Gate, site: Site) -> None:
         return await download(
             gate.sheets, f'audit_{range_name(local(since_s, place), local(until_s, place))}', form,
             ('Time', 'Time zone', 'Who', 'What', 'Reason', 'Category', 'Robot'),
-            ((local(0.001 * one.time_ms, place), zone, one.who, wording.of(one).text,
+            ((local(0.001 * one.time_ms, place), zone, one.who, names.served.wording.of(one).text,
               reason_of(one), one.category, one.robot) for one in found.records))
 
     @app.serve('POST /audit/reasons', 'operator', 'acts')

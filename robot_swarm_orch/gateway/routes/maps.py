@@ -12,24 +12,19 @@ from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.fleet_history import recall
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.api import Api
+from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.told import (
     moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
-from robot_swarm_orch.gateway.site_map import tell_site
-from robot_swarm_orch.gateway.static_content import StaticContent
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
-from robot_swarm_orch.site import Site
 
 # So much of the past is told at once [s]: a few hundred frames.
 PIECE_MAX_S = 60.0
 
 
-def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, port: FleetPort,
+def add_map_routes(app: Api, names: Names, film: FrameProducer, heat: Heatmap, port: FleetPort,
                    is_demo: bool = False) -> None:
     """Add the routes to an application."""
-    plan = StaticContent.of(json.dumps(tell_site(site), separators=(',', ':')).encode(),
-                            'application/json')
-
     @app.serve('GET /me', 'viewer', 'sights')
     async def get_me(request: Request) -> ToldCaller:
         """Get the caller's identity and role."""
@@ -41,10 +36,10 @@ def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, por
         """
         Get the site for drawing a map: nodes, lanes, places, racks, areas and free zones.
 
-        Other map data refers to nodes by their index. The response does not change while the
-        gateway runs: use If-None-Match.
+        Other map data refers to nodes by their index. The response changes only with the site: use
+        If-None-Match. The topic `site` of /ws sends its `hash` at first, and after each change.
         """
-        return plan.answer(request)
+        return names.served.map.answer(request)
 
     @app.serve('GET /frames', 'viewer', 'sights')
     async def get_frames(
@@ -73,7 +68,7 @@ def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, por
             until = min(since + PIECE_MAX_S, math.inf if until is None else until)
             frames = film.frames.since(since, until)
             fleet = '"fleet":%s,' % json.dumps([
-                {'time': round(time_s, 2), **tell_fleet(view, site).model_dump()}
+                {'time': round(time_s, 2), **tell_fleet(view, names.site).model_dump()}
                 for time_s, view in film.views.between(since, until)])
         oldest = film.frames.oldest_s
         return Response(f'{{"oldest":{json.dumps(oldest)},{fleet}"frames":['
@@ -90,7 +85,7 @@ def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, por
         of its last reply, and `goal` is its commanded destination. For the last few minutes,
         /frames has more detail.
         """
-        then = await recall(port, site, time)
+        then = await recall(port, names.site, time)
         if not then.entry:
             raise Problem('not-found', 'the event log does not cover that time; its oldest entry '
                           f'is from {moment(then.time_s) or "an unknown time"}')
@@ -108,4 +103,4 @@ def add_map_routes(app: Api, site: Site, film: FrameProducer, heat: Heatmap, por
         return ToldHeat(covers_s=round(heat.covers_s(60.0 * minutes)), nodes=[
             ToldWait(node=node, waited_s=round(waited_s, 1))
             for node, waited_s in heat.since(60.0 * minutes).most_common()
-            if site.is_point(node)])
+            if names.site.is_point(node)])

@@ -10,12 +10,11 @@ from robot_swarm_orch.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
-from robot_swarm_orch.gateway.names import invalid
+from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done, who
 from robot_swarm_orch.gateway.schemas.given import GivenSite
 from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
-from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
 from starlette.concurrency import run_in_threadpool
@@ -55,7 +54,7 @@ class ToldPlan(BaseModel):
     places: List[str] = Field(description='those that are removed or moved')
 
 
-def add_site_routes(app: Api, gate: Gate, site: Site,
+def add_site_routes(app: Api, gate: Gate, names: Names,
                     heard: Callable[[], Optional[SiteWord]],
                     studio: Optional[SiteWorkers] = None) -> None:
     """
@@ -67,14 +66,16 @@ def add_site_routes(app: Api, gate: Gate, site: Site,
     workers = studio or SiteWorkers()
 
     def word() -> SiteWord:
-        return heard() or SiteWord(0, site.hash, first_drawing(site))
+        return heard() or SiteWord(0, names.site.hash, first_drawing(names.site))
 
     @app.serve('GET /site/versions', 'viewer', 'sights')
     async def get_site_versions() -> ToldVersions:
         """Get the active site version, what a change is waiting for, and the history."""
         told = word()
+        is_loading = told.hash != names.site.hash
         return ToldVersions(
-            version=told.number, is_changing=told.is_changing, in_the_way=list(told.in_the_way),
+            version=told.number, is_changing=told.is_changing or is_loading,
+            in_the_way=[*told.in_the_way, *['this gateway is loading the site'] * is_loading],
             history=[ToldVersion(version=number, time=moment(time_s), operator=who, note=note)
                      for number, time_s, who, note in reversed(told.history)])
 

@@ -21,6 +21,7 @@ from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import BEARER_PROTOCOL, Gate, protocols
 from robot_swarm_orch.gateway.middleware.shield import refuse
+from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import EVENTS_PATH, EVENTS_TYPE, Problem
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
@@ -34,7 +35,7 @@ PROTOCOL = 'swarm.v1'
 TOO_SLOW, EXPIRED, CLOSING, ONLY_LISTENS = 4008, 4001, 1001, 1003
 
 
-def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
+def add_stream_routes(app: Api, gate: Gate, hub: Hub, names: Names, film: FrameProducer,
                       alerts: AlertMonitor) -> None:
     """Add the routes to an application."""
     @app.serve(f'GET {EVENTS_PATH}', 'viewer', 'streams', response_class=StreamingResponse,
@@ -66,7 +67,7 @@ def add_stream_routes(app: Api, gate: Gate, hub: Hub, site, film: FrameProducer,
             await refuse(websocket.scope, websocket.receive, websocket.send, problem)
             return
         try:
-            await _Socket(websocket, gate, hub, site, film, alerts, wanted).run(
+            await _Socket(websocket, gate, hub, names, film, alerts, wanted).run(
                 caller.until_s - gate.wall_clock())
         finally:
             gate.streams.give_back(caller.subject)
@@ -104,7 +105,7 @@ async def _server_sent(hub, after, until_s, done):
         done()
 
 
-TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation', 'alerts')
+TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation', 'alerts', 'site')
 USUAL_TOPICS = TOPICS[:3]
 
 
@@ -122,14 +123,15 @@ def _wanted(websocket) -> tuple:
 class _Socket:
     """One WebSocket: says what happens, hears nothing but the end."""
 
-    def __init__(self, websocket, gate, hub, site, film, alerts, wanted):
-        self._socket, self._hub, self._site, self._gate = websocket, hub, site, gate
+    def __init__(self, websocket, gate, hub, names, film, alerts, wanted):
+        self._socket, self._hub, self._names, self._gate = websocket, hub, names, gate
         self._film, self._frame = film, -1  # number of the frame that was sent last
         self._topics, self._after = wanted
         self._reader = Reader(hub, self._after, self._topics - {'orders'})
         self._told_s = {}  # robot -> when it was told last [s]
         self._simulation = None  # (paused, speed, real-time factor) that was sent last
         self._alerts, self._alerts_version = alerts, -1  # the version that was sent last
+        self._site_hash = None  # that was sent last
         self._ended = False
 
     async def run(self, until_s) -> None:
@@ -206,6 +208,7 @@ class _Socket:
 
     async def _send_new(self) -> bool:
         """Send events, then what is due of telemetry; return whether there was anything."""
+        await self._send_site()
         reader, ring, sent = self._reader, self._hub.ring, False
         before = reader.at
         gap, events = reader.take() if 'orders' in self._topics else (None, ())
@@ -226,6 +229,13 @@ class _Socket:
         await self._send_simulation()
         await self._send_alerts()
         return await self._send_frame() or await self._send_telemetry() or sent
+
+    async def _send_site(self) -> None:
+        """Send the hash of the site, as GET /site has it, if it has changed."""
+        site_hash = self._names.site.hash
+        if 'site' in self._topics and site_hash != self._site_hash:
+            self._site_hash = site_hash
+            await self._socket.send_text(f'{{"type":"site","data":{{"hash":"{site_hash:016x}"}}}}')
 
     async def _send_simulation(self) -> None:
         """Send the simulator's state if it has changed; null once the simulator is gone."""
@@ -264,7 +274,7 @@ class _Socket:
             self._told_s[key] = now_s
             kind, name = key
             if kind == 'fleet' and 'fleet' in self._topics:
-                content = tell_fleet(value, self._site)
+                content = tell_fleet(value, self._names.site)
             elif kind == 'robot' and 'robots' in self._topics and self._hub.view is not None:
                 content = tell_robot(name, self._hub.view, value)
             else:

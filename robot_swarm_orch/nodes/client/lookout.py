@@ -63,7 +63,8 @@ class Lookout:
         """
         Open the fleet's topics.
 
-        site: the site.Site to name places by, used if it is the fleet's. presence: whether to hear
+        site: the site.Site to name places by, used if it is the fleet's; or a function that
+        returns it, if the caller follows site changes itself. presence: whether to hear
         what tells who of the coordinators is alive. guard: signs questions (`sealing.Guard`).
         clock: the fleet's, which `look` polls; by default the node's.
         """
@@ -315,10 +316,15 @@ class Lookout:
         hashes = {report.site_hash for report in reports.values()}
         if self._view is not None:
             hashes.add(self._view.site_hash)
+        site = self._site() if callable(self._site) else self._follow_site()
+        return site if site is not None and hashes == {site.hash} else None
+
+    def _follow_site(self):
+        """Return the leader's site, else the known one; building a new version takes a while."""
         word = self.wire.hear_newest(self.wire.read_site, self._in.sites)
         if word is not None and (self._site is None or self._site.hash != word.hash):
             self._site = site_of(word.now, word.before)
-        return self._site if self._site is not None and hashes == {self._site.hash} else None
+        return self._site
 
 
 def _process(name, level, word, metrics, metrics_before) -> Process:

@@ -4,7 +4,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
-from typing import Optional
+from typing import Any, Callable, Optional
 
 from rclpy.node import Node
 from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
@@ -28,8 +28,10 @@ def workshop() -> BackgroundJobs:
 class SiteWatch:
     """Says when the fleet has gone over to another version of its site, once that is made."""
 
-    def __init__(self, endpoints: Endpoints, node: Node, wire: Wire, site: Site):
-        """Know the site that the process has."""
+    def __init__(self, endpoints: Endpoints, node: Node, wire: Wire, site: Site,
+                 prepare: Callable[[Site], Any] = lambda site: site):
+        """Start with the site that the process has; `prepare` runs in the background too."""
+        self._prepare = prepare
         self._inbox = endpoints.inbox(node, topics.SITE)
         self._wire, self._hash, self._workshop = wire, site.hash, workshop()
         self._due_s, self._coming = 0.0, 0
@@ -39,16 +41,15 @@ class SiteWatch:
         """Note that the process has that site again, as after a reset of a simulation."""
         self._hash, self._coming, self.word = site.hash, 0, None
 
-    def look(self, now_s: float) -> Optional[Site]:
-        """Return the site that the fleet has now, if it is another one than before."""
-        if now_s < self._due_s:
-            return None
-        self._due_s = now_s + _PERIOD_S
-        word = self._wire.hear_newest(self._wire.read_site, self._inbox)
-        self.word = word or self.word
-        if word is not None and word.hash not in (self._hash, self._coming):
-            self._coming = word.hash
-            self._workshop.begin(word.hash, lambda: site_of(word.now, word.before))
+    def look(self, now_s: float) -> Any:
+        """Return what `prepare` made of the fleet's site if that has changed, else None."""
+        if now_s >= self._due_s:
+            self._due_s = now_s + _PERIOD_S
+            self.word = self._wire.hear_newest(self._wire.read_site, self._inbox) or self.word
+        word = self.word
+        if word is not None and word.hash != self._hash and not self._coming:
+            self._coming = word.hash  # one at a time: versions that pass meanwhile are skipped
+            self._workshop.begin(word.hash, lambda: self._prepare(site_of(word.now, word.before)))
         if not (self._coming and self._workshop.is_ready(self._coming)):
             return None
         self._hash, self._coming = self._coming, 0
