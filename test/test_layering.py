@@ -49,7 +49,7 @@ ALLOWED = {
     'gateway': {'bringup', 'client', 'security', 'sheets'},
     'vda5050': {'devices', 'edge'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'maps', 'perception', 'plugins', 'raft',
-            'routing', 'vda5050', 'viz'},
+            'routing', 'security', 'vda5050', 'viz'},
     'sizing': {'client', 'maps', 'sheets', 'sim'},
     'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},

@@ -11,6 +11,7 @@ faults.
 """
 
 from dataclasses import dataclass, field, replace
+from functools import partial
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
@@ -37,6 +38,7 @@ from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.process_delays import TickPoint
 from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
+from robot_swarm_orch.sim.signed_network import Authentication, SignedNetwork
 from robot_swarm_orch.sim.stop_topics import KINDS as STOP_KINDS, StopTopics
 from robot_swarm_orch.sim.world import sized, World, WorldOptions
 from robot_swarm_orch.site import Site
@@ -106,8 +108,11 @@ class Cluster:
                            configs=options.own)
         late_s = 2.0 * (options.network.delay_s_min + 3.0 * options.network.delay_s_mean)
         self.doors = Doors(site, max(seen_m(config, late_s) for config in configs))
-        self.network = Network(seed, options.network)
-        self.coordinator_network = Network(seed + 1, options.coordinator_network
+        self.authentication = (Authentication(self.world.robots, options.coordinator.voters)
+                               if options.signed else None)
+        network = partial(SignedNetwork, self.authentication) if options.signed else Network
+        self.network = network(seed, options.network)
+        self.coordinator_network = network(seed + 1, options.coordinator_network
                                            or options.network)
         self.stops = StopTopics(self.network, self.world.robots)
         self.planner = planner or Planner(site, options.robot)
@@ -154,6 +159,8 @@ class Cluster:
     def _boot(self, name, index, journal=None):
         """Start a robot's program."""
         journal = journal or MortalJournal()
+        if self.authentication is not None:
+            self.authentication.start(name, self.now_s)
         agent, hardware = self._mind(
             name, index, sized(self.config_of(name), self.site, name), journal)
         robot = SimRobot(name, index, agent, journal, Clock(self.now_s, self.now_s, self._drift()))
@@ -210,6 +217,8 @@ class Cluster:
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
         self.stops.start(name)
+        if self.authentication is not None:
+            self.authentication.start(name, self.now_s)
 
     def _observe(self, name, value_s):
         self.measured_s[name] = self.measured_s.get(name, 0.0) + value_s

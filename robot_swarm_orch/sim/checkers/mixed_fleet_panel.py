@@ -14,7 +14,7 @@ class VehicleCheckers(StrictJudges):
     def __init__(self, cluster: MixedCluster):
         """Judge a mixed fleet; the robot that brakes longest sets the time to rest."""
         super().__init__(cluster)
-        options = cluster.options
+        self.authentication, options = cluster.authentication, cluster.options
         longest_s = max(safe_stop_bound_s(config, options.coordinator)
                         for config in (options.robot, *options.own.values()))
         more_s = longest_s - safe_stop_bound_s(options.robot, options.coordinator)
