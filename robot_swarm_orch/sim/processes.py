@@ -235,6 +235,7 @@ class OverheardDriver:
         """Listen in on the driver of a robot's agent."""
         self._robot = robot
         self._inner = robot.agent.driver
+        self.keeps_orientation = getattr(self._inner, 'keeps_orientation', False)
         robot.agent.driver = self
 
     def progress(self, body, base):
