@@ -29,6 +29,12 @@ one robot alone. With --breakdowns as well, robots die and places close for
 good. Orders that are still possible must be done, the others must say why and
 what to do, and no battery may run empty while a charger is reachable.
 
+With --combinations, seeds are the rows of covering arrays over polygon robots,
+VDA 5050, lifts, doors, free zones, docking, place groups, confirmations, site
+changes, alarms for the site and for an area, and message authentication. Seven
+seeds combine every pair at least twice. A matrix shows in how many seeds one
+robot really used both features, and which pairs the product refuses.
+
 Runs are deterministic. A failing seed is printed with its faults, the commit
 and the command that replays it, and the exit status is 1. See
 docs/concepts/verification.md for what is simulated and checked, and the limits
@@ -87,6 +93,8 @@ def add_verify(verbs) -> None:
     add('--breakdowns', action='store_true',
         help='with --sites: robots die and places close for good; with --seeds 1, print the '
         'site, the timeline and the final state')
+    add('--combinations', action='store_true',
+        help='generate sites that combine features, and print the pairs covered; implies --sites')
     add('--results', type=Path, metavar='JSONL',
         help='with --sites: append one JSON line per seed, and skip the seeds already there')
     add('--failures', type=Path, metavar='FOLDER',
@@ -101,15 +109,19 @@ def _verify_sites(options: argparse.Namespace) -> int:
                           '--profile and --faults')
     if options.breakdowns and options.full_solo:
         raise ConfigError('--breakdowns makes no comparison with one robot: remove --full-solo')
+    family = '' if options.sites in (None, 'all') else options.sites
+    if options.combinations and (family or options.breakdowns or options.full_solo):
+        raise ConfigError('--combinations chooses its own sites and faults: remove the family, '
+                          '--breakdowns and --full-solo')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
-        '' if options.sites == 'all' else options.sites, options.results, options.full_solo,
-        options.ray, options.breakdowns))
+        family, options.results, options.full_solo, options.ray, options.breakdowns,
+        options.combinations))
 
 
 def _verify(options) -> int:
-    if options.sites:
+    if options.sites or options.combinations:
         return _verify_sites(options)
     if options.breakdowns:
         raise ConfigError('--breakdowns applies to generated sites: add --sites')

@@ -11,28 +11,26 @@ from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.sim.checkers.liveness_checks import liveness_limits, longest_trip_s
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.features import add_features, add_places, CHARGER, PARKING, STATION
-from robot_swarm_orch.sim.sites.generator import family_of, Generated
+from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, family_of, Generated, PERIODS
 from robot_swarm_orch.sim.sites.geometry import site_document, SMALL
 from robot_swarm_orch.sim.sites.workload import battery_s
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 
 _LARGE = 'large'
-_ATTEMPTS_MAX = 200
 _HANDLING_S, _CHARGE_S, _DROP_WAIT_S = 1.0, 36.0, 15.0
 # Longer than the defaults, which saves CPU time.
-_PERIODS = {'allocation_period_s': 0.5, 'lease_period_s': 0.2, 'lease_s': 1.5}
 
 
 def generate_breakdowns(seed: int, family: str = '') -> Generated:
     """Return the scenario of a seed; it is within the progress guarantee until its first fault."""
     family = family_of(seed, family)
     count = Random(f'breakdowns {seed}').choice((2, 2, 3, 3, 3, 4))
-    for attempt in range(_ATTEMPTS_MAX):
+    for attempt in range(ATTEMPTS_MAX):
         generated = _attempt(Random(f'breakdowns {seed} {attempt}'), seed, family, count)
         if generated is not None:
             return generated
-    raise SiteError(f'seed {seed}: none of {_ATTEMPTS_MAX} sites of the family {family} is within '
+    raise SiteError(f'seed {seed}: none of {ATTEMPTS_MAX} sites of the family {family} is within '
                     'the progress guarantee: report this seed as a bug')
 
 
@@ -89,7 +87,7 @@ def _draw_work(rng: Random, site: Site, robots: Document) -> Document:
         'duration_s': ceil(liveness_limits(*sizes).all_orders_s(len(orders)) + 10.0 * drive_s),
         'robot': {'speed_mps': max(speeds_mps.values()), 'report_period_s': 0.4,
                   'battery_drive_h': ceil(drive_s / 3.6) / 1000.0},
-        'coordinator': {'drop_wait_s': _DROP_WAIT_S, **_PERIODS},
+        'coordinator': {'drop_wait_s': _DROP_WAIT_S, **PERIODS},
         'world': {'pick_s': _HANDLING_S, 'drop_s': _HANDLING_S,
                   'charge_hours': _CHARGE_S / 3600.0},
         'orders': orders, 'events': events,

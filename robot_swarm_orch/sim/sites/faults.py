@@ -12,12 +12,14 @@ LOSS_RATIO = 0.3
 _BEGINS_MAX_S = 45.0
 
 
-def draw_faults(rng: Random, site: Site, robots: Sequence[str], trip_s: float) -> List[Document]:
-    """Return the `events` of a scenario: two to four kinds of fault, early in the run."""
+def draw_faults(rng: Random, site: Site, robots: Sequence[str], trip_s: float,
+                always: Sequence[str] = ()) -> List[Document]:
+    """Return early `events`: two to four kinds of fault, or those of `always` and one more."""
     targets = _targets(site, robots)
-    kinds = [kind for kind, (_, names) in targets.items() if names]
+    kinds = [kind for kind, (_, names) in targets.items()
+             if names and kind not in ('link', *always)]
     events = []
-    for kind in rng.sample(kinds, rng.randint(2, 4)):
+    for kind in (*always, *rng.sample(kinds, 1 if always else rng.randint(2, 4))):
         action, names = targets[kind]
         events.append({'at_s': round(rng.uniform(2.0, min(_BEGINS_MAX_S, 1.5 * trip_s)), 1),
                        'for_s': round(rng.uniform(1.0, 60.0 if kind == 'charger' else 20.0), 1),
@@ -33,6 +35,7 @@ def _targets(site: Site, robots: Sequence[str]) -> Dict[str, Tuple[str, Sequence
     return {
         'leader': ('kill', ['leader']),
         'robot': ('kill', robots),
+        'link': ('disconnect', ['leader', *robots]),
         'closure': ('block', lanes),
         'pause': ('pause', ['fleet', *robots, *(area.name for area in site.areas)]),
         'device': ('fail', [device.name for device in site.devices]),

@@ -3,7 +3,7 @@
 """Adds places, doors, areas and diagonal lanes to a layout."""
 
 from random import Random
-from typing import List, Sequence
+from typing import List, Optional, Sequence
 
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
 
@@ -56,12 +56,32 @@ def _add_door(rng: Random, layout: Layout) -> bool:
     if cells:
         layout.doors.append(rng.choice(cells))
         return True
-    door = rng.choice(_dead_end_places(layout))
+    return add_door_before(rng, layout, rng.choice(_dead_end_places(layout))) is not None
+
+
+def add_door_before(rng: Random, layout: Layout, door: Cell) -> Optional[Cell]:
+    """Replace a place by a door; return the place's new cell behind it, None if none is free."""
     behind = layout.add_branch(rng, [door])
     if behind is not None:
         layout.places[behind] = layout.places.pop(door)
         layout.doors.append(door)
-    return behind is not None
+    return behind
+
+
+def add_entrances(rng: Random, layout: Layout) -> bool:
+    """Add the two entrances of a free zone, east of all lanes; return False if a lift is there."""
+    east = max(cell.x for cell in layout.cells)
+    cells = [cell for cell in layout.plain_cells if cell.x == east]
+    if not cells:
+        return False
+    one = rng.choice(cells)
+    other = one.moved(0, -1)
+    if other not in layout.neighbors(one):
+        layout.add_path((one, other))
+    for cell in (one, other):
+        layout.entrances.append(cell.moved(1, 0))
+        layout.add_path((cell, layout.entrances[-1]))
+    return True
 
 
 def _add_area(rng: Random, layout: Layout) -> bool:

@@ -22,7 +22,9 @@ ROBOTS_MIN, ROBOTS_MAX = 2, 12
 # How often each fleet size is drawn; CPU time grows about with its square.
 _SIZE_WEIGHTS = (22, 24, 18, 11, 7, 5, 4, 3, 2, 2, 2)
 _TIGHT_SHARE = 0.35  # of seeds that look for a site with no room for another robot
-_ATTEMPTS_MAX = 200
+ATTEMPTS_MAX = 200
+PERIODS = {'allocation_period_s': 0.5, 'lease_period_s': 0.2, 'lease_s': 1.5}
+"""Coordinator settings that save CPU time."""
 
 
 @dataclass(frozen=True)
@@ -65,12 +67,12 @@ def generate(seed: int, family: str = '') -> Generated:
     rng = Random(f'size {seed}')
     robots, = rng.choices(range(ROBOTS_MIN, ROBOTS_MAX + 1), _SIZE_WEIGHTS)
     is_tight = rng.random() < _TIGHT_SHARE
-    for attempt in range(_ATTEMPTS_MAX):
+    for attempt in range(ATTEMPTS_MAX):
         generated = _attempt(Random(f'site {seed} {attempt}'), seed, family, robots,
-                             is_tight and attempt < _ATTEMPTS_MAX // 2)
+                             is_tight and attempt < ATTEMPTS_MAX // 2)
         if generated is not None:
             return generated
-    raise SiteError(f'seed {seed}: none of {_ATTEMPTS_MAX} sites of the family {family} is within '
+    raise SiteError(f'seed {seed}: none of {ATTEMPTS_MAX} sites of the family {family} is within '
                     'the progress guarantee: report this seed as a bug')
 
 
@@ -126,15 +128,21 @@ def _draw_work(rng: Random, site: Site, robots: Document, speed_mps: float,
     # Naming a robot would make the comparison with one robot alone meaningless.
     orders = draw_orders(rng, site, names, may_pin=has_faults)
     events = draw_faults(rng, site, names, trip_s) if has_faults else []
+    return draw_settings(rng, site, len(names), speed_mps, trip_s, orders, events)
+
+
+def draw_settings(rng: Random, site: Site, robots: int, speed_mps: float, trip_s: float,
+                  orders: List[Document], events: List[Document]) -> Document:
+    """Return orders and events with the time limit, batteries and network that go with them."""
     calm_s = max(item.get('at_s', 0) + item.get('for_s', 0) for item in (*orders, *events))
     step_s, charge_h = rng.randint(1, 3), rng.choice((0.01, 0.0125, 0.015))
-    sizes = (len(names), len(site.chargers), trip_s, 2.0 * step_s, 3600.0 * charge_h)
+    sizes = (robots, len(site.chargers), trip_s, 2.0 * step_s, 3600.0 * charge_h)
     work: Document = {
         'duration_s': ceil(calm_s + liveness_limits(*sizes).all_orders_s(len(orders))),
         'robot': {'speed_mps': speed_mps,
                   'battery_drive_h': ceil(battery_s(*sizes, calm_s) / 3.6) / 1000.0},
         'world': {'pick_s': step_s, 'drop_s': step_s, 'charge_hours': charge_h}, 'orders': orders}
-    if has_faults:
+    if events:
         work.update(events=events, network={'loss_ratio': LOSS_RATIO},
                     coordinators=rng.choice((1, 1, 3)))
     if work.get('coordinators', 1) == 1:

@@ -7,7 +7,7 @@ from math import dist
 from random import Random
 from typing import Dict, List, Sequence
 
-from robot_swarm_orch.sim.sites.features import STATION
+from robot_swarm_orch.sim.sites.features import PARKING, STATION
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
 from robot_swarm_orch.util.documents import Document
 
@@ -57,6 +57,21 @@ def add_close_station(rng: Random, site: Document) -> bool:
             site['places']['station_beside'] = [STATION, 'beside']
             return True
     return False
+
+
+def add_free_zone(site: Document, entrances: Sequence[Cell], clearance_m: float) -> List[str]:
+    """Add a free zone east of two entrances, with three places; return its two stations."""
+    (door_x, one_y), (_, other_y) = (site['nodes'][cell.name] for cell in entrances)
+    border_m = clearance_m / 2.0 + 0.2  # between a place and the edge of the zone
+    x, y, gap_m = door_x + 3.5 * clearance_m, (one_y + other_y) / 2.0, 1.3 * clearance_m
+    west, east, south, north = (round(value, 2) for value in (
+        door_x + border_m, x + border_m, y - gap_m - border_m, y + gap_m + border_m))
+    site['free_zones'] = {'hall': {
+        'polygon': [[west, south], [east, south], [east, north], [west, north]],
+        'doors': [cell.name for cell in entrances], 'speed_mps': 1.0}}
+    for name, kind, side in (('pad_1', STATION, -1), ('bay', PARKING, 0), ('pad_2', STATION, 1)):
+        site['places'][name] = [kind, 'hall', round(x, 2), round(y + side * gap_m, 2)]
+    return ['pad_1', 'pad_2']
 
 
 def _nodes(rng: Random, cells: Sequence[Cell], spacing_m: float) -> Dict[str, List[float]]:

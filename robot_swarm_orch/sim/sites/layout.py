@@ -35,7 +35,8 @@ class Layout:
     A site under construction.
 
     lanes: whether each is one-way. places: the kind of each. lifts: the cabins of each, by level.
-    areas: cells and capacity. small_only: cells that admit only small robots.
+    areas: cells and capacity. small_only: cells that admit only small robots. entrances: the doors
+    of a free zone.
     """
 
     lanes: Dict[Lane, bool] = field(default_factory=dict)
@@ -44,6 +45,7 @@ class Layout:
     lifts: List[List[Cell]] = field(default_factory=list)
     areas: List[Tuple[List[Cell], int]] = field(default_factory=list)
     small_only: List[Cell] = field(default_factory=list)
+    entrances: List[Cell] = field(default_factory=list)
 
     @property
     def cells(self) -> List[Cell]:
@@ -52,8 +54,9 @@ class Layout:
 
     @property
     def plain_cells(self) -> List[Cell]:
-        """Return the cells without a place or device."""
-        used = {*self.places, *self.doors, *(cabin for lift in self.lifts for cabin in lift)}
+        """Return the cells without a place, device or entrance."""
+        used = {*self.places, *self.doors, *self.entrances,
+                *(cabin for lift in self.lifts for cabin in lift)}
         return [cell for cell in self.cells if cell not in used]
 
     def add_path(self, cells: Sequence[Cell], is_one_way: bool = False) -> None:

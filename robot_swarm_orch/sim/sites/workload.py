@@ -34,7 +34,7 @@ def draw_robots(rng: Random, site: Site, count: int, speed_mps: float) -> Option
     if rng.random() < 0.3:
         speeds = sorted([speed_mps, *(
             max(SPEED_MIN_MPS, round(speed_mps * rng.uniform(0.4, 1.0), 1)) for _ in speeds[1:])])
-    vda5050_share = 0.5 if not site.rides and rng.random() < 0.25 else 0.0
+    vda5050_share = 0.5 if rng.random() < 0.25 else 0.0
     free, robots = _starts(rng, site), {}
     for index, own_mps in enumerate(speeds):
         is_small = site.only and (index == 0 or index > 1 and rng.random() < 0.4)

@@ -5,7 +5,7 @@
 from dataclasses import dataclass
 import gc
 from time import process_time
-from typing import NamedTuple, Optional, Tuple
+from typing import List, NamedTuple, Optional, Tuple, Type
 
 from robot_swarm_orch.sim.checkers.liveness_checks import (
     liveness_limits, LivenessChecker, longest_trip_s, STALL)
@@ -72,16 +72,21 @@ class LivenessCheckers(ScenarioCheckers):
             self.liveness.feed(fleet.now_s, states, list(zip(world.x.tolist(), world.y.tolist())),
                                world.battery.tolist())
 
+    def covered(self) -> Optional[List[str]]:
+        """Return the pairs of features that the run has used; None, as they are not followed."""
+        return None
+
 
 def run_seed(seed: int, family: str = '', full_solo: bool = False) -> SeedOutcome:
     """Generate and run the scenario of a seed; see `run_generated`."""
     return run_generated(generate(seed, family), full_solo)
 
 
-def run_generated(generated: Generated, full_solo: bool = False) -> SeedOutcome:
+def run_generated(generated: Generated, full_solo: bool = False,
+                  checkers: Type[LivenessCheckers] = LivenessCheckers) -> SeedOutcome:
     """Run a scenario; full_solo: let the solo robot finish even once it has lost."""
     started_s = process_time()
-    result, checkers = _run(generated.scenario)
+    result, found = _run(generated.scenario, checkers)
     failure, solo = _failure_of(result), _Solo(None, False, None)
     if failure is None and not generated.has_faults:
         solo = _compare_with_solo(generated, _makespan_s(result), full_solo)
@@ -90,16 +95,18 @@ def run_generated(generated: Generated, full_solo: bool = False) -> SeedOutcome:
         generated.seed, generated.family, generated.features, len(result.robots),
         len(result.orders), generated.has_faults, generated.is_at_limit,
         failure.finding if failure else '', result.time_s, solo.ratio, solo.is_bound,
-        round(checkers.liveness.longest_share, 3),
+        round(found.liveness.longest_share, 3),
         round(min(robot.battery_min for robot in result.robots), 3),
-        round(1e3 * checkers.leader_step_s, 1), round(process_time() - started_s, 2))
+        round(1e3 * found.leader_step_s, 1), round(process_time() - started_s, 2),
+        covered=found.covered())
     if failure is None:
         return SeedOutcome(record)
     return SeedOutcome(record, failure.explanation, load_scenario(failure.replay).to_yaml())
 
 
-def _run(scenario: Document) -> Tuple[Result, LivenessCheckers]:
-    run = Run(load_scenario(scenario), checkers=LivenessCheckers)
+def _run(scenario: Document,
+         checkers: Type[LivenessCheckers] = LivenessCheckers) -> Tuple[Result, LivenessCheckers]:
+    run = Run(load_scenario(scenario), checkers=checkers)
     gc.freeze()  # or collecting the simulator's own objects counts as a step of the leader
     try:
         return run.finish(), run.fleet.judges

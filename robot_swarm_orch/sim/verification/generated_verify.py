@@ -15,6 +15,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.sites.generator import family_of
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
+from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
 from robot_swarm_orch.sim.verification.seed_records import (
     append_records, counts_table, read_records, SeedRecord, summary_table)
@@ -37,6 +38,7 @@ class SitesOptions:
     full_solo: bool = False
     ray: str = ''
     breakdowns: bool = False
+    combinations: bool = False
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -50,7 +52,8 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = (partial(run_breakdown_seed, family=options.family) if options.breakdowns
+    run = (run_combination if options.combinations
+           else partial(run_breakdown_seed, family=options.family) if options.breakdowns
            else partial(run_seed, family=options.family, full_solo=options.full_solo))
     for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
         if options.breakdowns and options.seeds == 1:
@@ -66,8 +69,12 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
                  f'{shown_s - started_s:.0f} s')
     failed = _failed(records)
     show(*(counts_table if options.breakdowns else summary_table)(records), sep='\n')
-    show(f'{len(seeds)} seeds from {seeds[0]}, {sum(one.is_at_limit for one in records)} at the '
-         f'limit of the progress guarantee, in {perf_counter() - started_s:.0f} s: '
+    at_limit = (f' {sum(one.is_at_limit for one in records)} at the limit of the progress '
+                'guarantee,')
+    if options.combinations:
+        show(*coverage_table(records), sep='\n')
+    show(f'{len(seeds)} seeds from {seeds[0]},{"" if options.combinations else at_limit} in '
+         f'{perf_counter() - started_s:.0f} s: '
          + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
     return 1 if failed else 0
 
@@ -80,7 +87,9 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
     append_records(options.results, [])  # fails now rather than after the first seed
     return list({one.seed: one for one in records if one.seed in seeds
                  and bool(one.counts) == options.breakdowns
-                 and one.family == family_of(one.seed, options.family)}.values())
+                 and (one.covered is not None) == options.combinations
+                 and (options.combinations or one.family == family_of(one.seed, options.family))
+                 }.values())
 
 
 def _failed(records: List[SeedRecord]) -> List[int]:
@@ -90,7 +99,9 @@ def _failed(records: List[SeedRecord]) -> List[int]:
 def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
     """Save the scenario of a failed seed; return the explanation and how to replay it."""
     record = outcome.record
-    prefix = 'breakdowns_' if options.breakdowns else ''
+    if not outcome.scenario_yaml:
+        return f'seed {record.seed} REFUSED ({", ".join(record.features)}): {record.failure}'
+    prefix = 'breakdowns_' * options.breakdowns + 'combinations_' * options.combinations
     path = options.failures / f'{prefix}{record.family}_{record.seed}.yaml'
     try:
         options.failures.mkdir(parents=True, exist_ok=True)

@@ -21,6 +21,7 @@ class SeedRecord:
     robot alone, None if not compared; only an upper bound if `solo_is_bound`, because the solo run
     was cut short. stall_share: see `LivenessChecker.longest_share`. counts: what happened
     in a run with breakdowns, which measures neither stall_share nor leader_step_ms; else empty.
+    covered: the pairs of features that a run with combinations has used; else None.
     """
 
     seed: int
@@ -39,6 +40,7 @@ class SeedRecord:
     leader_step_ms: float
     cpu_s: float
     counts: Dict[str, int] = field(default_factory=dict, hash=False)
+    covered: Optional[List[str]] = field(default=None, hash=False)
 
 
 def read_records(path: Path) -> List[SeedRecord]:

@@ -1,0 +1,144 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Runs the row of a covering array, and reports which pairs of features the runs covered."""
+
+from collections import Counter
+from itertools import combinations
+from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
+
+from robot_swarm_orch.coordinator.outputs import Outputs
+from robot_swarm_orch.coordinator.state.events import (
+    AlarmEnded, AlarmRaised, WaitConfirmed, WaitTimedOut)
+from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.raft import Entry, NORMAL
+from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
+from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.sites.combinations import FEATURES, features_of, generate_combination
+from robot_swarm_orch.sim.verification.generated_trial import (
+    LivenessCheckers, run_generated, SeedOutcome)
+from robot_swarm_orch.sim.verification.seed_records import SeedRecord
+from robot_swarm_orch.sim.world import Happening
+from robot_swarm_orch.site.named_areas import part_named
+from robot_swarm_orch.util.codec import unpack
+from robot_swarm_orch.util.wording import counted
+
+PAIRS = {f'{one} + {other}': (one, other) for one, other in combinations(FEATURES, 2)}
+_LOOK_STEPS = 20
+
+
+class CombinationCheckers(LivenessCheckers):
+    """Also checks place groups and confirmations; `users` has the robots that used a feature."""
+
+    def __init__(self, fleet: ScenarioFleet):
+        """Check a fleet that has not started yet."""
+        super().__init__(fleet)
+        self.places, self.waits = PlaceGroupChecker(), ConfirmationChecker()
+        self._orders = {timed.order.order_id: timed.order for timed in fleet.script.orders}
+        for order in self._orders.values():
+            self.waits.expect(order)
+        self.users: Dict[str, Set[str]] = {name: set() for name in FEATURES}
+        self._alarms: Dict[str, FrozenSet[int]] = {}  # area, '' for the whole site -> its nodes
+
+    def covered(self) -> List[str]:
+        """Return the pairs of features that one and the same robot has used."""
+        return [name for name, (one, other) in PAIRS.items()
+                if self.users[one] & self.users[other]]
+
+    def committed(self, name: str, entry: Entry) -> None:
+        """Also follow confirmations and alarms."""
+        is_new, site = entry.index > self.owner.index, self.cluster.world.site
+        super().committed(name, entry)
+        for event in unpack(entry.data).events if is_new and entry.kind == NORMAL else ():
+            if isinstance(event, (WaitConfirmed, WaitTimedOut)):
+                self.waits.release(event.order_id, event.wait)
+            elif isinstance(event, AlarmRaised):
+                area = part_named(event.area, site) if event.area else None
+                self._alarms[event.area] = area.nodes if area else frozenset(site.points)
+            elif isinstance(event, AlarmEnded):
+                self._alarms = {area: nodes for area, nodes in self._alarms.items()
+                                if event.area not in ('', area)}
+
+    def spoke(self, name: str, outputs: Outputs) -> None:
+        """Also check the statuses of orders."""
+        super().spoke(name, outputs)
+        for status in outputs.statuses:
+            self.places.feed(status)
+            self.waits.feed(status)
+
+    def moved(self, happenings: Sequence[Happening]) -> None:
+        """Also note what the robots have really done."""
+        super().moved(happenings)
+        fleet = self.cluster
+        self.users['lift'].update(fleet.world.robots[index] for index, *_ in fleet.doors.rides)
+        for one in happenings:
+            if one.kind == 'dock':
+                self.users['docking'].add(one.robot)
+            elif one.kind in ('pick', 'drop'):
+                self._note(one.robot, self._used_by_handling(one))
+        if fleet.steps % _LOOK_STEPS == 0:
+            for name in fleet.robots:
+                self._note(name, self._used_by_position(name))
+
+    def _note(self, robot: str, used: Dict[str, object]) -> None:
+        for feature in filter(used.get, used):
+            self.users[feature].add(robot)
+
+    def _used_by_handling(self, step: Happening) -> Dict[str, object]:
+        fleet, site = self.cluster, self.cluster.world.site
+        return {
+            'polygon': site.polygon_of(step.robot), 'vda5050': step.robot in fleet.bought,
+            'free_zone': site.free_zone_at(site.places[step.place].node),
+            'groups': getattr(self._orders.get(step.order), step.kind, '') in site.place_groups,
+            'confirmations': any(order == step.order for order, _ in self.waits.steps),
+            'site_change': site.hash != fleet.site.hash,
+            'authentication': (self.authentication is not None
+                               and step.robot in self.authentication.receivers)}
+
+    def _used_by_position(self, name: str) -> Dict[str, object]:
+        world, robot = self.cluster.world, self.cluster.robots[name]
+        site = world.site
+        node = site.node_near(float(world.x[robot.index]), float(world.y[robot.index]))
+        needed = {node, robot.report.goal if robot.report else node}
+        return {'door': node in site.guards and not site.guards[node].is_lift,
+                'alarm': '' in self._alarms,
+                'area_alarm': any(area and needed & nodes for area, nodes in self._alarms.items())}
+
+
+def run_combination(seed: int) -> SeedOutcome:
+    """Generate and run the row of a seed; it fails if the product refuses it."""
+    features = features_of(seed)
+    try:
+        return run_generated(generate_combination(seed, features), checkers=CombinationCheckers)
+    except SwarmError as error:
+        return SeedOutcome(SeedRecord(seed, 'refused', features, 0, 0, True, False, str(error),
+                                      0.0, None, False, 0.0, 1.0, 0.0, 0.0, covered=[]),
+                           str(error))
+
+
+def refusal_of(features: Tuple[str, ...]) -> str:
+    """Return the product's message if it does not let one robot use some features, else ''."""
+    try:
+        Run(load_scenario(generate_combination(1, features, keeps_out=False).scenario))
+    except SwarmError as error:
+        return str(error)
+    return ''
+
+
+def coverage_table(records: Sequence[SeedRecord]) -> List[str]:
+    """Return in how many passed seeds each pair was covered, and why others were not."""
+    seeds = Counter(name for one in records if not one.failure for name in one.covered or ())
+    missed = {name: refusal_of(pair) for name, pair in PAIRS.items() if name not in seeds
+              and any(set(pair) <= set(one.features) for one in records)}
+    cells = {pair: 'R' if missed.get(name) else seeds[name] for name, pair in PAIRS.items()}
+    return [
+        'passed seeds in which one robot used both features (R: refused)',
+        ' ' * 18 + ''.join(f'{number:4}' for number in range(1, len(FEATURES))),
+        *(f'{row + 1:2} {name:15}' + ''.join(f'{cells[one, name]:>4}' for one in FEATURES[:row])
+          for row, name in enumerate(FEATURES)),
+        *(f'refused: {name}: {why}' if why else f'drawn, but not covered: {name}'
+          for name, why in missed.items()),
+        f'{len(seeds)} of {len(PAIRS)} pairs covered, each in at least '
+        f'{counted(min(seeds.values(), default=0), "seed")}; '
+        f'{sum(map(bool, missed.values()))} refused']
