@@ -198,6 +198,8 @@ class RobotAgent:
         if site.docks or docking is not None:
             self.docking = DockingSupervisor(self.robot, site, self.config, self._journal,
                                              self.runner)
+            if docking is not None:  # the device ignores an action id that it knows
+                self.docking.sequence.count = docking.sequence.count
         self._docks_on = site
 
     def _leaves(self) -> bool:

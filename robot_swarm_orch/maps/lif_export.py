@@ -68,8 +68,9 @@ def _has_untyped_rules(site: Site) -> bool:
         return False
     untyped = site.driving['']
     return _ANY_TYPE not in site.driving and not any(
-        (rules.offsets, rules.closed, rules.fixed_yaws, rules.headings)
-        == (untyped.offsets, untyped.closed, untyped.fixed_yaws, untyped.headings)
+        (rules.offsets, rules.closed, rules.fixed_yaws, rules.headings, rules.empty_only)
+        == (untyped.offsets, untyped.closed, untyped.fixed_yaws, untyped.headings,
+            untyped.empty_only)
         for name, rules in site.driving.items() if name)
 
 
@@ -95,10 +96,14 @@ def _theta(rules: DrivingRules, node: int) -> Document:
 
 
 def _motion(site: Site, rules: DrivingRules, start: int, end: int) -> Document:
-    """Return orientation and rotations on a lane, for a type that is restricted in them."""
+    """Return loads, orientation and rotations on a lane, for a type that is restricted in them."""
+    loads = ({'loadRestriction': {'unloaded': True, 'loaded': False}}
+             if (start, end) in rules.empty_only else {})
     if not rules.restricts_motion or (start, end) in site.rides:
-        return {}
-    return {'vehicleOrientation': rules.offset_rad(start, end), 'orientationType': 'TANGENTIAL',
+        return loads
+    orientation = {} if rules.either_way.intersection((start, end)) else {
+        'vehicleOrientation': rules.offset_rad(start, end), 'orientationType': 'TANGENTIAL'}
+    return {**loads, **orientation,
             'rotationAtStartNodeAllowed': 'BOTH' if rules.may_turn(start) else 'NONE',
             'rotationAtEndNodeAllowed': 'BOTH' if rules.may_turn(end) else 'NONE'}
 

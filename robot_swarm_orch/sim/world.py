@@ -339,6 +339,10 @@ class World:
     def change_site(self, site: Site) -> None:
         """Rebuild the hall: places and racks are where another version of the site has them."""
         self.site, self._chargers = site, self._chargers_of(site)
+        for index, robot in enumerate(self.robots if self.options.physics == 'kinematic' else ()):
+            if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
+                self._footprints[index] = site.polygon_of(robot)
+                self.radii_m[index] = site.footprint_of(robot)
         self._scanner = Scanner(site.racks, self.radii_m, self.options.beams,
                                 self.options.scan_range_m)
 

@@ -9,7 +9,7 @@ from typing import Callable, FrozenSet, Iterable, List, Mapping, Tuple
 import numpy as np
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import Site
-from robot_swarm_orch.site.versions import Drawing, site_of, Ways
+from robot_swarm_orch.site.versions import Drawing, shared_ways, site_of
 
 Way = Tuple[int, int]
 """(from, to)."""
@@ -22,7 +22,7 @@ class Changes:
 
     gone, added: nodes. closed, opened: ways that may be driven. places: names of the former
     version's places that go, come to lie elsewhere, or become of another kind. reshaped: ways that
-    stay, on which robots get another body yaw.
+    stay, on which robots get another body yaw or may no longer carry loads.
     """
 
     old: Site
@@ -44,8 +44,7 @@ def changes_between(now: Drawing, coming: Drawing) -> Changes:
     """Return what `coming` changes, which `versions.next_drawing` made of `now`."""
     old, new = site_of(now, now), site_of(coming, now)
     old_ways, new_ways = _ways(old), _ways(new)
-    reshaped = (old_ways & new_ways) - _ways(
-        site_of(coming, now, Ways.SHARED)) if new.has_polygons else frozenset()
+    reshaped = (old_ways & new_ways) - shared_ways(now, coming)
     return Changes(
         old, new, frozenset(old.points).difference(new.points),
         frozenset(new.points).difference(old.points), old_ways - new_ways, new_ways - old_ways,

@@ -282,8 +282,10 @@ def _with_zones(site, drawing, zones, spots) -> Site:
     streets = [(a, b) for a in range(count) for b in site.successors[a]]
     check_zones(zones, names, xy, segments_of(arc for arc in streets if arc not in site.rides))
 
+    # Earlier releases accepted such a door for round robots, and their logs must stay readable.
     fixed = sorted({names[door] for zone in zones for door in zone.doors
-                    for rules in site.driving.values() if not rules.may_turn(door)})
+                    for rules in site.driving.values() if door in rules.either_way
+                    or site.has_polygons and not rules.may_turn(door)})
     if fixed:
         raise SiteError('robots must be able to turn at the door of a free zone: remove '
                         f'{some(fixed)} from `no_turn`', fixed)

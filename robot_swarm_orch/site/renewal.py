@@ -8,6 +8,7 @@ other node is replaced: it is removed, so that robots leave it, and added again 
 That one rule covers moved nodes, docks, free zones, no-turn nodes and access by robot type.
 """
 
+from itertools import product
 from typing import Dict, FrozenSet, Iterable, List, Mapping, Sequence, Set, Tuple
 
 import numpy as np
@@ -51,8 +52,10 @@ def is_beyond_earlier_releases(old: Site, new: Site) -> bool:
 
 def keeps_yaws(old: BodyYaws, new: BodyYaws, lane: Tuple[int, int]) -> bool:
     """Return whether each polygon type may go on having its body yaws on a lane (a, b), a < b."""
-    return all(_are_among(old[kind].get(lane, ()), new[kind].get(lane, ()))
-               for kind in old.keys() & new.keys())
+    pairs = [*((kind, kind) for kind in old.keys() & new.keys()),
+             *product(old.keys() - new.keys(), new.keys() - old.keys())]  # perhaps renamed
+    return all(_are_among(old[before].get(lane, ()), new[after].get(lane, ()))
+               for before, after in pairs)
 
 
 def _are_among(yaws: Sequence[float], allowed: Sequence[float]) -> bool:
@@ -84,8 +87,9 @@ def _type_pairs(old: Site, new: Site, robots: Iterable[str]) -> Set[Tuple[str, s
     def type_of(site: Site, robot: str) -> str:
         kind = site.kind_of_robot(robot)
         return kind.name if kind else ''
-    return {(name, name) for name in old.barred_by_kind.keys() & new.barred_by_kind.keys()}.union(
-        (type_of(old, robot), type_of(new, robot)) for robot in robots)
+    pairs = {(type_of(old, robot), type_of(new, robot)) for robot in robots}
+    names = old.barred_by_kind.keys() & new.barred_by_kind.keys()
+    return pairs.union((name, name) for name in names if name or not pairs)
 
 
 def _unfit_for_loads(site: Site, rules: DrivingRules) -> FrozenSet[int]:

@@ -26,6 +26,7 @@ from functools import lru_cache
 from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, Tuple
 
 import numpy as np
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.model import Place, Site
@@ -111,7 +112,16 @@ def next_drawing(now: Drawing, text: bytes, robots: Iterable[str] = ()) -> Drawi
         number = before.crossings.get((a, b, c, d), count)
         count += number == count
         crossings.append((number, a, b, c, d))
-    return Drawing(text, tuple(nodes), tuple(crossings), count, now.zones)
+    coming = Drawing(text, tuple(nodes), tuple(crossings), count, now.zones)
+    if not shared_ways(now, coming):
+        raise SiteError('the change leaves no lane as it is, so robots would have nowhere to wait '
+                        'for it: change one part of the site after the other')
+    return coming
+
+
+def shared_ways(now: Drawing, coming: Drawing) -> Set[Street]:
+    """Return the ways (from, to) that stay open during a change."""
+    return _shared(_numbered(now), _numbered(coming))
 
 
 def shows(drawing: Drawing, site: Site) -> bool:
@@ -192,6 +202,19 @@ def _crossings_of(site: Site, nodes: Tuple[int, ...]) -> Dict[int, Tuple[int, in
 
 # -- two versions together -----------------------------------------------------------------------
 
+def _shared(old: _Numbered, new: _Numbered) -> Set[Street]:
+    """Return the ways that robots may drive whichever of two versions is in force."""
+    if not any(one.plain.driving or one.plain.has_polygons for one in (old, new)):
+        return {arc for arc in new.arcs if arc in old.releases or arc in old.arcs}
+    # The earlier rules and swept bodies know nothing of a lane's new direction.
+    was, will_be = _body_yaws(old), _body_yaws(new)
+    narrowed = set().union(*(
+        new.named(rules.empty_only) - old.named(old.plain.driving_of_kind(kind).empty_only)
+        for kind, rules in new.plain.driving.items()))
+    return {arc for arc in (new.arcs & old.arcs) - narrowed
+            if keeps_yaws(was, will_be, _street(*arc))}
+
+
 class _Merged:
     """A version and the one before it, from which the shapes of `Ways` are cut."""
 
@@ -205,17 +228,10 @@ class _Merged:
 
     def _arcs(self, ways: Ways) -> Set[Street]:
         """Return the ways (from, to) that may be driven."""
-        new, old = self._new, self._old
         if ways is Ways.NEW:
-            return set(new.arcs)
-        if any(one.plain.driving or one.plain.has_polygons for one in (old, new)):
-            # The earlier rules and swept bodies know nothing of a lane's new direction.
-            was, will_be = _body_yaws(old), _body_yaws(new)
-            shared = {arc for arc in new.arcs & old.arcs
-                      if keeps_yaws(was, will_be, _street(*arc))}
-        else:
-            shared = {arc for arc in new.arcs if arc in old.releases or arc in old.arcs}
-        return shared | old.arcs if ways is Ways.BOTH else shared
+            return set(self._new.arcs)
+        shared = _shared(self._old, self._new)
+        return shared | self._old.arcs if ways is Ways.BOTH else shared
 
     def site(self, ways: Ways) -> Site:
         """Return one shape."""

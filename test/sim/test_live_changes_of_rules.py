@@ -75,6 +75,31 @@ def test_a_lane_with_another_body_yaw_is_left_first():
     assert set(changes.closing) == {(e, f), (f, e)} and not changes.gone
 
 
+@pytest.mark.parametrize('before, after', (
+    ({}, {**BACKWARDS, 'robots': {'truck': FORKLIFT}}),
+    ({'robots': {}}, {'robots': {}, 'empty_only': [{'along': ['e', 'f']}]})))
+def test_so_is_one_of_a_renamed_type_and_one_that_no_longer_takes_loads(before, after):
+    changes = change(before, after)
+    assert {changes.new.node_names[a] + changes.new.node_names[b]
+            for a, b in changes.closing} == {'ef', 'fe'}
+
+
+def test_a_change_that_leaves_nowhere_to_wait_is_rejected():
+    shifted = {name: [x + 0.1, y] for name, (x, y) in RING['nodes'].items()}
+    with pytest.raises(SiteError, match='leaves no lane as it is'):
+        change({}, {'nodes': shifted})
+
+
+def test_robots_without_a_type_matter_only_if_the_fleet_has_any():
+    assert replaced({}, RESERVED, ['FL1']) == set()
+    assert replaced({}, RESERVED, ['FL1', 'r1']) == {'q'}
+
+
+def test_a_round_site_of_an_earlier_release_with_a_no_turn_door_still_loads():
+    load_site({**RING, **with_zone(), 'robots': {}, 'no_turn': [{'nodes': ['e']}],
+               'orientations': [{'along': ['d', 'e', 'f'], 'drive': 'forwards'}]})
+
+
 def test_the_preview_says_which_nodes_robots_must_leave():
     assert in_words(change({}, DOCK)) == [
         'nodes that robots must leave while their rules change: t', 'changed places: T to t',
@@ -135,6 +160,16 @@ def test_a_forklift_docks_at_a_new_dock_that_it_had_to_leave_first():
     fleet = run_through({}, DOCK, {'FL1': 'P', 'r1': 'T'}, GO,
                         {'kind': 'move', 'pick': 'S', 'drop': 'T'})
     assert fleet.world.x[0] > 11.4
+
+
+def test_a_robot_that_has_docked_before_docks_again_after_a_change():
+    result = Run(load_scenario({
+        'site': {**RING, **DOCK}, 'robots': {'FL1': {'at': 'Q'}}, 'duration_s': 120,
+        'step_s': 0.05, 'orders': [
+            {'order_id': 'a', 'kind': 'move', 'pick': 'T', 'drop': 'S'},
+            {'order_id': 'b', 'kind': 'move', 'pick': 'T', 'drop': 'S', 'at_s': 40}],
+        'events': [{'at_s': 35, 'change_site': {**RING, **DOCK, **WIDER}}]})).finish()
+    assert result.passed, result.summary()
 
 
 def test_a_forklift_works_in_a_new_free_zone():

@@ -5,8 +5,10 @@
 import pytest
 from robot_swarm_orch.edge import agent
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.lif_export import lif_document
 from robot_swarm_orch.maps.vehicle_report import facts
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 
@@ -64,6 +66,23 @@ def test_a_robot_takes_the_short_cut_empty_and_the_long_way_loaded(site):
 def test_a_robot_that_carries_its_load_through_the_short_cut_is_caught(monkeypatch):
     monkeypatch.setattr(agent, '_is_empty', lambda inputs: True)
     assert 'carries a load along gap -> w' in fetch(DECLARED, duration_s=40).summary()
+
+
+def test_a_loaded_robot_takes_a_refuge_that_it_can_reach():
+    site = {**OPEN, 'nodes': {**OPEN['nodes'], 'near': [4, -2]},
+            'edges': [*OPEN['edges'], ['gap', 'near']], 'empty_only': [{'along': ['gap', 'near']}],
+            'escape': {'keep_clear': ['w', 'gap', 'e'], 'refuges': ['near', 'nw']}}
+    run = Run(load_scenario({
+        'site': site, 'robots': {'r1': {'at': 'W'}}, 'duration_s': 30, 'step_s': 0.05,
+        'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'W', 'drop': 'E'}],
+        'events': [{'at_s': 8, 'alarm': 'smoke'}]}))
+    run.finish()
+    assert run.fleet.world.load(0).carrying and run.fleet.nearest_place('r1') == 'nw'
+
+
+def test_a_lif_export_names_the_lanes():
+    edges = lif_document(load_site(DECLARED), '')['layouts'][0]['edges']
+    assert sum('loadRestriction' in edge['vehicleTypeEdgeProperties'][0] for edge in edges) == 2
 
 
 def test_an_order_waits_while_its_load_has_no_way():

@@ -39,7 +39,8 @@ class DockingSequence:
 
     def __init__(self, journal: Journal, docks: Mapping[str, Dock], boot_id: int):
         """Continue from the journal."""
-        self._journal, self._boot_id, self._count = journal, boot_id, 0
+        self._journal, self._boot_id = journal, boot_id
+        self.count = 0  # of maneuvers, which numbers their action ids
         record = journal.load().docking or Docking('', DockState.FREE)
         self.dock = None if record.state == DockState.FREE else docks.get(record.place)
         self.state = DockState.FREE if self.dock is None else record.state
@@ -114,8 +115,8 @@ class DockingSequence:
             self._start(now_s, self.dock, DockState.UNDOCKING)
 
     def _start(self, now_s: float, dock: Dock, state: DockState) -> None:
-        self._count += 1
-        action_id = f'{ACTION_PREFIX}{self._boot_id:x}-{self._count}'
+        self.count += 1
+        action_id = f'{ACTION_PREFIX}{self._boot_id:x}-{self.count}'
         with suppress(StorageError):  # nothing is requested that is not on disk
             self._enter(dock, state, action_id)
             self.maneuver = Maneuver(dock, action_id, state == DockState.DOCKING, now_s)

@@ -209,7 +209,7 @@ class _Derivation:
                 off = angle_between(self._yaws.setdefault(end, yaw), yaw)
                 if off > STEERED_RAD:
                     if off < pi - STEERED_RAD or not self._speeds.backwards_mps:
-                        raise self._undetermined(group, off >= pi - STEERED_RAD)
+                        raise self._undetermined([end], off >= pi - STEERED_RAD)
                     self._either_way.update(group)
             self._spread(ends)
 
@@ -218,8 +218,9 @@ class _Derivation:
             f'{self._who} may not turn at {some(map(self._label, group))}, and ' + (
                 'cannot reverse when two of them meet there: set backwards_mps above 0, make the '
                 'aisle one-way' if is_two_way else
-                'the lanes do not determine which way they face there: make the aisle straight, '
-                'list it in `orientations` with `drive: forwards, back: backwards`')
+                'the lanes do not determine which way they face there: make them straight to '
+                f'within {degrees(STEERED_RAD):.0f} degrees, list them '
+                'in `orientations` with `drive: forwards, back: backwards`')
             + ', or allow turning', [self._names[node] for node in group])
 
     def _derive(self, lane: Lane) -> None:

@@ -178,8 +178,9 @@ def _lanes(entry: _Entry, names: List[str], layout: Layout,
         lanes = [(number[a], number[b]) for path in paths for a, b in zip(path, path[1:])
                  if (number[a], number[b]) in layout.lanes]
         if not lanes:
-            raise entry.error(f'no lane leads from {start} to {end}: list every node on the way, '
-                              'and omit `back` for one-way lanes', (start, end))
+            raise entry.error(f'no lane leads from {start} to {end}: list every node on the way'
+                              + ', and omit `back` for one-way lanes' * ('back' in entry.item),
+                              (start, end))
         yield from lanes
 
 

@@ -46,7 +46,7 @@ def with_load_lanes(kind: str, rules: DrivingRules, narrow: Collection[Spot], la
         who = f'robots of the type {kind}' if kind else 'robots'
         cause = ('the load, with position and yaw error, touches a rack at: '
                  + some(' - '.join(names[node] for node in spot) for spot in sorted(spots))
-                 + '. Move the lane or the rack' if spots else
+                 + '. Forbid turning there, move the lane or the rack' if spots else
                  'the lanes in `empty_only` cut it off. Add another lane')
         raise SiteError(
             f'{who} cannot carry a load to and from {some(with_loads[node] for node in lost)}: '
