@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Builds the commands that `swarm why` suggests to unblock, release or activate a robot."""
 
-from typing import Dict
+from typing import Any, Dict
 
 from robot_swarm_orch.domain.alarm_text import area_in, areas_of
 from robot_swarm_orch.domain.order_reasons import BY_ALARM
@@ -31,7 +31,7 @@ def unblocking(picture: Picture, node: int) -> str:
     return picture.command('unblock', *(streets or [node_name(picture.site, node)]))
 
 
-def alarm_at(picture: Picture, *nodes: int) -> Dict[str, str]:
+def alarm_at(picture: Picture, *nodes: int) -> Dict[str, Any]:
     """Return the `alarm` that covers the site or one of some nodes, and the `command` to end."""
     view, site = picture.view, picture.site
     if view is None or not view.alarm:

@@ -46,3 +46,7 @@ def test_an_alarm_in_an_area_is_listed_and_ended_by_itself(rig):
     assert areas() == []
     rig.call('POST', '/alarm/end', 'admin')
     assert areas() is None
+
+
+def test_a_viewer_cannot_pause_a_schedule(rig):
+    assert rig.call('POST', '/orders/round/pause_schedule', 'viewer').status_code == 403

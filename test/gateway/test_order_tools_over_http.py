@@ -101,7 +101,6 @@ def test_a_schedule_is_paused_and_resumed_by_its_name(rig):
         return {one['schedule']: one['is_paused']
                 for one in rig.call('GET', '/schedules').json()['schedules']}['round']
     rig.order('round.19700105T0600', repeat='mon 06:00 UTC')
-    assert rig.call('POST', '/orders/round/pause_schedule', 'viewer').status_code == 403
     assert rig.call('POST', '/orders/round/pause_schedule').json()['done'] and is_paused()
     assert rig.call('POST', '/orders/round/resume_schedule').json()['done'] and not is_paused()
     assert rig.call('POST', '/orders/square/pause_schedule').status_code == 409

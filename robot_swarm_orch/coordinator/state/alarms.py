@@ -126,7 +126,8 @@ def end(state: Fleet, event: events.AlarmEnded, effects: Effects) -> str:
     alarms.standing = {key: one for key, one in alarms.standing.items()
                        if event.area not in ('', one.area)}
     alarms.excused = set(event.excused).union(alarms.excused if event.area else ())
-    _cover(state, *((alarms.robots, alarms.lanes) if alarms.areas else ((), ())), effects)
+    _cover(state, alarms.robots if alarms.areas else (), alarms.lanes if alarms.areas else (),
+           effects)
     return ''
 
 
