@@ -50,7 +50,7 @@ ALLOWED = {
     'vda5050': {'devices', 'edge'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'maps', 'perception', 'plugins', 'raft',
             'routing', 'security', 'vda5050', 'viz'},
-    'sizing': {'client', 'maps', 'sheets', 'sim'},
+    'sizing': {'client', 'coordinator', 'maps', 'sheets', 'sim', 'vda5050'},
     'site_editor': {'maps', 'sim', 'sizing'},
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
     'nodes': {'bringup', 'client', 'commissioning', 'coordinator', 'devices', 'edge', 'gateway',

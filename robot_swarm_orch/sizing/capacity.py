@@ -1,26 +1,19 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Throughput as a function of fleet size, and the time and chargers that charging takes.
+Throughput and chargers as functions of fleet size, interpolated between runs.
 
-Runs measure robots that never charge. In the long run a robot regains what it uses, which gives
-the share of a fleet that is at work. A fleet then does what that many robots were measured to do.
+A run measures what its robots do while they are at work, and how many of them are at work in the
+long run. The two differ a little, since a run spends much of its time on changes at the chargers.
 """
 
 from math import ceil
 from typing import List, Optional, Sequence
 
 import numpy as np
-from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.sim.world import REST_SHARE
-from robot_swarm_orch.sizing.demand import HOUR_S
-from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement, PACED
-from robot_swarm_orch.sizing.settings import SizingSettings
+from robot_swarm_orch.sizing.fleet import CHARGER_UTILIZATION
+from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement
 
-CHARGER_UTILIZATION = 0.75
-"""Chargers are planned to be occupied for at most this share of the time."""
-
-_CHARGE_STEP = CoordinatorConfig.charge_enough - CoordinatorConfig.charge_below
 _SUPERSEDED = 0.15  # coarse runs this close to the range of the fine ones only add noise
 # The curve has leveled off if so many times the robots gain less than so much.
 _MORE_ROBOTS, _GAIN = 1.4, 1.08
@@ -29,41 +22,36 @@ _MORE_ROBOTS, _GAIN = 1.4, 1.08
 class CapacityCurve:
     """Interpolates the capacity runs among some measurements, of which there must be one."""
 
-    def __init__(self, measurements: Sequence[Measurement], settings: SizingSettings):
+    def __init__(self, measurements: Sequence[Measurement]):
         """Keep the best measurement of each size."""
-        runs = [one for one in measurements if one.run.kind != PACED]
+        runs = [one for one in measurements if one.run.kind in (COARSE, FINE)]
         fine = [one.run.robots for one in runs if one.run.kind == FINE]
         self.largest = max(one.run.robots for one in runs)
         low, high = min(fine, default=0) * (1 - _SUPERSEDED), max(fine, default=0)
         self.points: List[Measurement] = sorted(
             (one for one in runs if one.run.kind != COARSE or not low <= one.run.robots <= high),
             key=lambda one: one.run.robots)
-        self._settings = settings
 
     def peak(self, robots: float) -> float:
-        """Return the orders per hour of robots that do not charge; proportional past the runs."""
-        if robots > self.largest:
-            return self.points[-1].per_hour * robots / self.largest
-        return float(np.interp(robots, [0, *(one.run.robots for one in self.points)],
-                               [0.0, *(one.per_hour for one in self.points)]))
+        """Return the orders per hour of robots at work; past the runs, by their last slope."""
+        points = [(0.0, 0.0), *sorted((one.at_work, one.per_hour) for one in self.points)]
+        most, per_hour = points[-1]
+        fewer, less = max(point for point in points if point[0] * _MORE_ROBOTS <= most)
+        slope = max(0.0, min((per_hour - less) / (most - fewer), per_hour / most))
+        return float(np.interp(robots, *zip(*points))) + slope * max(0.0, robots - most)
 
     def nearest(self, robots: float) -> Measurement:
         """Return the run that is closest in size."""
         return min(self.points, key=lambda one: abs(one.run.robots - robots))
 
-    def _hours(self, fleet: int) -> List[float]:
-        """Return the hours of one battery cycle at work, at a charger, and on the way."""
-        settings, run = self._settings, self.nearest(fleet)
-        drain = run.moving_share + REST_SHARE * (1.0 - run.moving_share)
-        # The trip to a charger and back to work takes as much driving as one order.
-        trip_h = run.moving_share * run.run.robots / run.per_hour if run.per_hour else 0.0
-        work_h = max(_CHARGE_STEP * settings.battery_h - trip_h, trip_h, 1.0 / HOUR_S) / drain
-        return [work_h, (work_h * drain + trip_h) * settings.charge_h / settings.battery_h, trip_h]
+    def _scaled(self, fleet: int, counts: Sequence[float]) -> float:
+        """Return a count that each run has, for a fleet; proportional past the runs."""
+        return max(1.0, fleet / self.largest) * float(np.interp(
+            fleet, [0, *(one.run.robots for one in self.points)], [0.0, *counts]))
 
     def working(self, fleet: int) -> float:
         """Return how many robots of a busy fleet are not away to charge, on average."""
-        hours = self._hours(fleet)
-        return fleet * hours[0] / sum(hours)
+        return self._scaled(fleet, [one.balance.working for one in self.points])
 
     def sustained(self, fleet: int) -> float:
         """Return the orders per hour that a fleet keeps up, charging included."""
@@ -71,13 +59,8 @@ class CapacityCurve:
 
     def chargers(self, fleet: int) -> int:
         """Return the chargers of a busy fleet; one is reserved while its robot drives to it."""
-        work_h, charge_h, trip_h = self._hours(fleet)
-        occupied = fleet * (charge_h + trip_h / 2) / (work_h + charge_h + trip_h)
-        return min(fleet, ceil(occupied / CHARGER_UTILIZATION))
-
-    def charge_stop_s(self, fleet: int) -> float:
-        """Return how long a robot is away for one charge."""
-        return HOUR_S * sum(self._hours(fleet)[1:])
+        occupied = self._scaled(fleet, [one.balance.occupied for one in self.points])
+        return max(1, min(fleet, ceil(occupied / CHARGER_UTILIZATION)))
 
     def smallest_for(self, rate: float, robots_max: int) -> Optional[int]:
         """Return the smallest fleet that sustains a rate, None if none up to a size does."""

@@ -5,6 +5,7 @@ Chooses the runs of a sweep from the results so far.
 
 Coarse runs grow the fleet until it reaches the target or throughput levels off. Fine runs then
 measure around that size. Paced runs add robots until orders wait no longer than is acceptable.
+If the site lacks chargers for that fleet, a scarce run measures what it does without them.
 The choice does not depend on the number of workers, so neither does the result.
 """
 
@@ -12,7 +13,7 @@ from math import ceil, sqrt
 from typing import Iterable, List, Optional, Sequence
 
 from robot_swarm_orch.sizing.capacity import CapacityCurve
-from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement, PACED, Run
+from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement, PACED, Run, SCARCE
 from robot_swarm_orch.sizing.study import Study
 
 _FIRST = (3, 6)
@@ -27,7 +28,9 @@ def next_runs(study: Study, done: Sequence[Measurement]) -> List[Run]:
     """Return runs that can go on side by side; none when the sweep is complete."""
     if not done:
         return _runs(COARSE, _FIRST, study, done)
-    curve = CapacityCurve(done, study.settings)
+    curve = CapacityCurve(done)
+    if any(one.run.kind == SCARCE for one in done):
+        return []
     if any(one.run.kind == PACED for one in done):
         return _after_paced(study, curve, done)
     rate, can_grow = study.demand.rate, curve.largest < study.robots_max
@@ -53,11 +56,11 @@ def best_fleet(curve: CapacityCurve) -> int:
 
 def recommended(study: Study, done: Sequence[Measurement]) -> Optional[Measurement]:
     """Return the paced run of the smallest fleet that meets the target and the waiting time."""
-    curve = CapacityCurve(done, study.settings)
+    curve = CapacityCurve(done)
     return min((one for one in done if one.wait_s is not None
                 and one.wait_s <= study.settings.wait_s
-                and curve.sustained(one.run.fleet) >= study.demand.rate),
-               key=lambda one: one.run.fleet, default=None)
+                and curve.sustained(one.run.robots) >= study.demand.rate),
+               key=lambda one: one.run.robots, default=None)
 
 
 def _runs(kind: str, sizes: Iterable[int], study: Study, done: Sequence[Measurement]) -> List[Run]:
@@ -75,34 +78,33 @@ def _fine(study: Study, curve: CapacityCurve, done: Sequence[Measurement],
           fleet: int) -> List[Run]:
     """Return fine runs on both sides of a fleet, unless there are some."""
     sizes = [one.run.robots for one in done if one.run.kind == FINE]
-    working, step = curve.working(fleet), _step(fleet)
+    step = _step(fleet)
     if study.settings.quick or len(sizes) >= _FINE_RUNS_MAX or (
-            sizes and min(sizes) - step <= working <= max(sizes)):
+            sizes and min(sizes) <= fleet <= max(sizes)):
         return []
-    return _runs(FINE, (round(working), fleet + step), study, done)
+    return _runs(FINE, (fleet - step, fleet + step), study, done)
 
 
 def _paced(study: Study, curve: CapacityCurve, first: int, turn: int) -> List[Run]:
     """Return paced runs from a fleet size upwards, `turn` steps apart; 0: only that size."""
-    runs = []
-    for fleet in sorted({min(study.robots_max, first + number * turn * _step(first))
-                         for number in range(_PACED_AT_ONCE)}):
-        robots = max(1, round(curve.working(fleet)))
-        if curve.sustained(fleet) >= study.demand.rate:
-            runs.append(Run(PACED, robots, fleet, curve.peak(robots) / curve.sustained(fleet)))
-    return runs
+    fleets = {min(study.robots_max, first + number * turn * _step(first))
+              for number in range(_PACED_AT_ONCE)}
+    return [Run(PACED, fleet) for fleet in sorted(fleets)
+            if curve.sustained(fleet) >= study.demand.rate]
 
 
 def _after_paced(study: Study, curve: CapacityCurve, done: Sequence[Measurement]) -> List[Run]:
-    paced = sorted(one.run.fleet for one in done if one.run.kind == PACED)
+    paced = sorted(one.run.robots for one in done if one.run.kind == PACED)
     found = recommended(study, done)
     if found is not None:
-        fleet = found.run.fleet
+        fleet = found.run.robots
         below = max((size for size in paced if size < fleet), default=fleet)
         between = _paced(study, curve, (below + fleet) // 2, 0) if (
             fleet - below > _step(fleet)) else []
         # Its throughput is to be measured, not extrapolated.
-        return between or _runs(COARSE, [paced[-1]] * (fleet > curve.largest), study, done)
+        larger = _runs(COARSE, [paced[-1]] * (fleet > curve.largest), study, done)
+        lacks_chargers = 0 < study.chargers < curve.chargers(fleet)
+        return between or larger or [Run(SCARCE, fleet)] * lacks_chargers
     turn = ceil(len(paced) / _PACED_AT_ONCE) + 1
     if paced[-1] >= study.robots_max or turn > _PACED_ROUNDS_MAX:
         return []

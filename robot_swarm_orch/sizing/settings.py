@@ -27,6 +27,8 @@ class SizingSettings:
     robots_max: int = param(200, 'largest fleet to consider', 1, ROBOTS_MAX)
     quick: bool = param(False, 'use short runs: faster, but less accurate')
     seed: int = param(1, 'random seed of the orders', 0, 2 ** 31)
+    vda5050_share: float = param(
+        0.0, 'share of the robots that are VDA 5050 vehicles, 0 to 1', 0.0, 1.0)
 
     def __post_init__(self) -> None:
         """Check types and ranges."""

@@ -5,8 +5,9 @@
 from dataclasses import asdict
 from typing import List, Optional, Sequence
 
+from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sizing.capacity import CapacityCurve
-from robot_swarm_orch.sizing.measurement import Measurement, PACED
+from robot_swarm_orch.sizing.measurement import Measurement, PACED, SCARCE
 from robot_swarm_orch.sizing.search import best_fleet, recommended
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util.documents import Document
@@ -17,7 +18,7 @@ _TIGHT = 0.9  # utilization above which a fleet has hardly any reserve
 _FEW_ROBOTS = 3  # with so few, the absence of one is not evened out by the others
 
 
-def rows_of(study: Study, done: Sequence[Measurement]) -> List[Document]:
+def rows_of(done: Sequence[Measurement]) -> List[Document]:
     """
     Return what is known of each fleet size.
 
@@ -26,8 +27,8 @@ def rows_of(study: Study, done: Sequence[Measurement]) -> List[Document]:
     """
     if not done:
         return []
-    curve = CapacityCurve(done, study.settings)
-    paced = {one.run.fleet: one for one in done if one.run.kind == PACED}
+    curve = CapacityCurve(done)
+    paced = {one.run.robots: one for one in done if one.run.kind == PACED}
     rows = []
     for fleet in sorted({one.run.robots for one in curve.points} | paced.keys()):
         run, is_measured = paced.get(fleet), fleet <= curve.largest
@@ -46,25 +47,29 @@ def _rounded(value: Optional[float]) -> Optional[float]:
 
 def summary(study: Study, done: Sequence[Measurement]) -> Document:
     """Return the result of a complete sweep; `robots` and `chargers` are None without a fleet."""
-    curve, found = CapacityCurve(done, study.settings), recommended(study, done)
-    rows = rows_of(study, done)
-    fleet = found.run.fleet if found else best_fleet(curve)
+    curve, found = CapacityCurve(done), recommended(study, done)
+    rows = rows_of(done)
+    fleet = found.run.robots if found else best_fleet(curve)
     row = next(row for row in rows if row['robots'] == fleet)
     run = curve.nearest(fleet if found else curve.largest)
     bottleneck = {'name': run.bottleneck, 'node': run.bottleneck_node, 'robots': run.run.robots,
                   'blocked_share': round(run.blocked_share, 3), 'blocked': run.blocked}
+    scarce = next((0.0 if one.is_stalled else round(curve.peak(one.balance.working), 1)
+                   for one in done if one.run.kind == SCARCE), None)
     return {
         'kind': 'sizing', 'site': str(study.drawing.get('name', 'site')),
         'settings': {**asdict(study.settings), 'robot_type': study.robot_type},
         'orders_file': study.demand.source, 'target': round(study.demand.rate, 1),
         'robots': fleet if found else None, 'chargers': row['chargers'] if found else None,
         'per_hour': row['per_hour'], 'peak_per_hour': row['peak_per_hour'],
+        'scarce_per_hour': scarce, 'factsheet_file': study.factsheet_file,
         'wait_s': row['wait_s'] if found else None,
         'error': round(curve.nearest(fleet).error, 3),
         'verdict': _recommendation(study, row) if found else _refusal(study, curve, rows),
-        'notes': [*_notes(study, curve, fleet if found else 0), *_congestion(run),
+        'notes': [*_notes(study, curve, fleet if found else 0, scarce), *_congestion(run),
                   *(f'With {one.run.robots} robots the fleet came to a standstill.'
-                    for one in done if one.is_stalled), *study.demand.notes],
+                    for one in done if one.is_stalled and one.run.kind != SCARCE),
+                  *study.demand.notes],
         'bottleneck': bottleneck if run.bottleneck_node else None, 'rows': rows}
 
 
@@ -85,6 +90,9 @@ def _refusal(study: Study, curve: CapacityCurve, rows: Sequence[Document]) -> st
                 f'is {row["wait_s"]:.0f} s, with {row["robots"]}: accept a longer wait, spread '
                 'the orders out, or allow more robots.')
     most = f'The most is {curve.sustained(best):.0f}, with {counted(best, "robot")}'
+    if curve.points[-1].balance.waiting > _CONGESTED * curve.largest:
+        return (f'No fleet reaches {rate:.0f} orders per hour. {most}; more robots only wait for '
+                'a charger. Add chargers.')
     if curve.has_leveled_off:
         return (f'No fleet reaches {rate:.0f} orders per hour. {most}; more robots only wait for '
                 'each other. Change the layout at the bottleneck, or shorten the handling times.')
@@ -93,7 +101,7 @@ def _refusal(study: Study, curve: CapacityCurve, rows: Sequence[Document]) -> st
                                  == study.settings.robots_max else 'add parking for more robots.'))
 
 
-def _notes(study: Study, curve: CapacityCurve, fleet: int) -> List[str]:
+def _notes(study: Study, curve: CapacityCurve, fleet: int, scarce: Optional[float]) -> List[str]:
     """Return what a recommended fleet needs from the site, and what charging costs it."""
     if not fleet:
         return []
@@ -105,11 +113,15 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int) -> List[str]:
         notes.append(f'The target takes {100 * utilization:.0f} % of the capacity, so a backlog '
                      'clears slowly. Consider a reserve.')
     if fleet <= _FEW_ROBOTS:
-        notes.append(f'A robot is away for {curve.charge_stop_s(fleet) / 60:.0f} min to charge. '
-                     'In so small a fleet, orders then wait longer than shown.')
+        step = CoordinatorConfig.charge_enough - CoordinatorConfig.charge_below
+        notes.append(f'A robot charges for {60 * step * study.settings.charge_h:.0f} min at a '
+                     'time. In so small a fleet, orders then wait longer than shown.')
+    if vehicles := len(study.vehicles(fleet)):
+        notes.append(f'The fleet includes {counted(vehicles, "VDA 5050 vehicle")}.')
     if chargers > study.chargers:
         notes.append(f'The site has {counted(study.chargers, "charger")}: add '
-                     f'{chargers - study.chargers}.')
+                     f'{chargers - study.chargers}.' + ('' if scarce is None else (
+                         f' Otherwise the fleet does at most {scarce:.0f} orders per hour.')))
     lacking = fleet - study.parking - max(chargers, study.chargers)
     if lacking > 0:
         notes.append(f'Add {counted(lacking, "parking place")}, so that idle robots block no '

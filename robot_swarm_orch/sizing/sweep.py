@@ -7,7 +7,7 @@ from typing import Iterator, List
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sizing.executors import Submit
-from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement, PACED
+from robot_swarm_orch.sizing.measurement import COARSE, FINE, Measurement, PACED, SCARCE
 from robot_swarm_orch.sizing.search import next_runs
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.sizing.summary import rows_of, summary
@@ -16,7 +16,8 @@ from robot_swarm_orch.util.documents import Document
 _REPORT_S = 2.0
 # What each kind of run is called, and the part of the progress bar that it usually takes.
 _STAGES = {COARSE: ('Exploring fleet sizes', 0.0, 0.25), FINE: ('Measuring throughput', 0.25, 0.6),
-           PACED: ('Measuring waiting times', 0.6, 0.95)}
+           PACED: ('Measuring waiting times', 0.6, 0.9),
+           SCARCE: ("Trying the site's own chargers", 0.9, 0.95)}
 
 
 def sweep(study: Study, submit: Submit) -> Iterator[Document]:
@@ -30,13 +31,13 @@ def sweep(study: Study, submit: Submit) -> Iterator[Document]:
     share = 0.0
     while runs := next_runs(study, done):
         title, low, high = _STAGES[runs[0].kind]
-        sizes = ', '.join(map(str, sorted(run.fleet or run.robots for run in runs)))
+        sizes = ', '.join(map(str, sorted(run.robots for run in runs)))
         low = share = max(low, share)
         high = low + 0.6 * (max(high, low) - low)  # another round of this kind may follow
         pending = {submit(study, run) for run in runs}
         while pending:
             yield {'stage': f'{title} with {sizes} robots', 'share': round(share, 3),
-                   'runs': len(done), 'target': study.demand.rate, 'rows': rows_of(study, done)}
+                   'runs': len(done), 'target': study.demand.rate, 'rows': rows_of(done)}
             ended, pending = wait(pending, _REPORT_S, FIRST_COMPLETED)
             try:
                 done += [one.result() for one in ended]

@@ -12,9 +12,10 @@ import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.warehouse import warehouse_drawing
+from robot_swarm_orch.sizing.batteries import Balance
 from robot_swarm_orch.sizing.capacity import CapacityCurve
 from robot_swarm_orch.sizing.measurement import (
-    COARSE, measure, Measurement, PACED, Run, throughput_of)
+    COARSE, measure, Measurement, PACED, Run, SCARCE, throughput_of)
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.sizing.study import make_study
 from robot_swarm_orch.sizing.sweep import sweep
@@ -30,24 +31,29 @@ LOOP = {
     'place_groups': {'docks': 'dock*'}}
 
 
-def sized(ceiling=1e9, least_wait_s=0.0, **settings):
+def sized(ceiling=1e9, least_wait_s=0.0, site=HALL, **settings):
     """Sweep a fleet whose robots do 40 orders an hour each, up to a ceiling; return all lines."""
     def submit(study, run):
-        per_hour = min(ceiling, 40.0 * run.robots)
-        load = study.demand.rate * run.speedup / per_hour
+        away = study.settings.charge_h / (study.settings.charge_h + study.settings.battery_h)
+        occupied = min(run.robots * away, study.chargers if run.kind == SCARCE else run.robots)
+        working = 0.99 * occupied * (1.0 - away) / away
+        at_work = 0.95 * working  # a run has more than its share of trips to chargers
+        per_hour = min(ceiling, 40.0 * at_work)
+        load = study.demand.rate / min(ceiling, 40.0 * working)
         wait_s = least_wait_s + 10.0 * load / (1.0001 - load) if run.kind == PACED else None
         future = Future()
         future.set_result(Measurement(
-            run, 100, per_hour, 0.01, 1.0, 1.0 - per_hour / (40.0 * run.robots), wait_s, wait_s,
-            wait_s, {'n': 0.5}, 'near dock', 'n'))
+            run, at_work, Balance(working, occupied), 100, per_hour, 0.01,
+            1.0 - per_hour / (40.0 * at_work), wait_s, wait_s, wait_s, {'n': 0.5}, 'near dock',
+            'n'))
         return future
-    return list(sweep(make_study(HALL, SizingSettings(**settings)), submit))
+    return list(sweep(make_study(site, SizingSettings(**settings)), submit))
 
 
 def test_the_smallest_fleet_that_keeps_up_is_recommended():
     *progress, result = sized(rate=700.0, wait_s=1e4)
     # Robots work for 8 of 9 hours, less the trips to chargers: 35.2 orders an hour each.
-    assert (result['robots'], result['chargers']) == (20, 4)
+    assert (result['robots'], result['chargers']) == (20, 3)
     assert result['per_hour'] == pytest.approx(704, abs=1) and result['peak_per_hour'] == 800
     shares = [line['share'] for line in progress]
     assert shares == sorted(shares) and 0.5 < shares[-1] < 1.0 and progress[-1]['rows']
@@ -56,8 +62,18 @@ def test_the_smallest_fleet_that_keeps_up_is_recommended():
 def test_a_short_wait_and_a_slow_charger_each_take_more_robots():
     assert sized(rate=700.0, wait_s=60.0)[-1]['robots'] == 24
     slow = sized(rate=700.0, wait_s=1e4, charge_h=8.0)[-1]
-    assert (slow['robots'], slow['chargers']) == (36, 25)
-    assert 'The site has 0 chargers: add 25.' in slow['notes']
+    assert (slow['robots'], slow['chargers']) == (36, 24)
+    assert 'The site has 0 chargers: add 24.' in slow['notes']
+
+
+def test_a_site_with_too_few_chargers_is_run_as_it_is():
+    site = {**HALL, 'places': dict(HALL['places'])}
+    name = next(name for name, place in site['places'].items() if place[0] == 'parking')
+    site['places'][name] = ['charger', site['places'][name][1]]
+    result = sized(rate=700.0, wait_s=1e4, site=site)[-1]
+    assert (result['robots'], result['scarce_per_hour']) == (20, pytest.approx(317, abs=1))
+    assert ('The site has 1 charger: add 2. Otherwise the fleet does at most 317 orders per hour.'
+            in result['notes'])
 
 
 def test_a_target_close_to_the_ceiling_is_reached_in_spite_of_charging():
@@ -79,6 +95,7 @@ def test_it_says_why_no_fleet_reaches_the_target(settings, words):
 def test_throughput_is_timed_by_whole_cycles_and_a_stuck_robot_lowers_it():
     steady = [10.0 * number for number in range(11)]
     assert throughput_of([steady, steady], 15.0, 107.0) == (pytest.approx(720.0), 0.0)
+    assert throughput_of([steady, steady[:6]], 0.0, 100.0, [0.0, 50.0])[0] == pytest.approx(540.0)
     assert throughput_of([steady, steady[:3], []], 0.0, 100.0)[0] == pytest.approx(360.0 + 72.0)
 
 
@@ -94,7 +111,7 @@ def test_the_busiest_hour_of_a_file_is_replayed_and_storage_never_fills(tmp_path
     study = study_of(tmp_path, [f'docks,rack,2026-03-02 {time}' for time in (
         '06:00', '09:50', '09:50', '10:40', '14:00')])
     assert study.demand.rate == 3 and study.demand.released_s == (0.0, 0.0, 3000.0)
-    measured = measure(study, Run(PACED, 1, 1))
+    measured = measure(study, Run(PACED, 1))
     assert measured.orders == 3 and not measured.is_stalled
     assert 2.0 < measured.wait_s < measured.wait_p95_s < 30.0, 'one waits for the other'
 
@@ -120,12 +137,13 @@ def test_every_robot_is_of_the_chosen_type():
         make_study(site, SizingSettings())
 
 
+@pytest.mark.extended
 def test_a_slow_drop_is_measured_as_the_bottleneck():
     settings = SizingSettings(rate=10.0, pick_s=0.0, drop_s=10.0, quick=True)
     measured = measure(make_study(LOOP, settings), Run(COARSE, 2))
     assert 150.0 < measured.per_hour < 360.0 and measured.blocked_share > 0.05
     assert measured.bottleneck_node == 'c' and measured.bottleneck.startswith('near ')
-    assert 0.9 < CapacityCurve([measured], settings).working(2) / 2 < 0.95
+    assert 0.9 < CapacityCurve([measured]).working(2) / 2 < 0.95
 
 
 def test_results_are_kept_up_to_a_limit_and_damaged_ones_are_left_out(tmp_path):

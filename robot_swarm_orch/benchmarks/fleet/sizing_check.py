@@ -5,8 +5,8 @@ Checks the newest result of `swarm size` against runs that do not share its simp
 
 dds: the recommended fleet as ROS processes with lidars and three coordinators, on simulation time.
 Its batteries outlast the run, so it is compared with the throughput while no robot charges.
-charging: that fleet in virtual time, with batteries so small that each robot charges several
-times, compared with what the energy balance predicts for them.
+charging: that fleet in virtual time, with batteries that do not run ahead. To save time, they may
+be smaller than those of the sizing; the prediction is then measured again.
 
 Both keep a backlog of orders from another seed than the sizing.
 """
@@ -18,7 +18,6 @@ import os
 from pathlib import Path
 from typing import Any, List, Tuple
 
-import numpy as np
 from robot_swarm_orch.benchmarks.catalog import SizingOptions
 from robot_swarm_orch.benchmarks.figures import above
 from robot_swarm_orch.benchmarks.harness import quiet_collector, tell
@@ -29,11 +28,10 @@ from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.evaluation.demo.run import Demo
 from robot_swarm_orch.evaluation.trials.demo_client import DemoClient
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import read_site
 from robot_swarm_orch.sizing.capacity import CapacityCurve
-from robot_swarm_orch.sizing.measurement import (
-    COARSE, FINE, make_fleet, measure, Run, throughput_of)
+from robot_swarm_orch.sizing.fleet import SizedFleet
+from robot_swarm_orch.sizing.measurement import FINE, measure, Run, throughput_of
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.sizing.study import make_study
 from robot_swarm_orch.types import Order, OrderKind, OrderStatus
@@ -61,7 +59,8 @@ def over_dds(options: SizingOptions, study: Any, result: Document, folder: Path
              ) -> Tuple[float, float]:
     """Return predicted and measured orders per hour."""
     settings, usual, robots = study.settings, SizingSettings(), result['robots']
-    if study.robot_type or (settings.pick_s, settings.speed_mps, settings.acceleration_mps2) != (
+    if study.robot_type or settings.vda5050_share or (
+            settings.pick_s, settings.speed_mps, settings.acceleration_mps2) != (
             settings.drop_s, usual.speed_mps, usual.acceleration_mps2):
         raise ConfigError('the DDS fleet has the default robot, and equal times for pick and drop')
     completions = defaultdict(list)
@@ -95,28 +94,26 @@ def over_dds(options: SizingOptions, study: Any, result: Document, folder: Path
 def with_charging(options: SizingOptions, study: Any, result: Document) -> Tuple[float, float]:
     """Return predicted and measured orders per hour."""
     robots, scale = result['robots'], options.battery_h / study.settings.battery_h
-    settings = replace(study.settings, battery_h=options.battery_h,
-                       charge_h=scale * study.settings.charge_h)
-    sample = measure(study, Run(COARSE, robots))  # for its share of driving
-    curve = CapacityCurve([
-        replace(sample, run=Run(FINE, row['robots']), per_hour=row['peak_per_hour'])
-        for row in result['rows'] if row['peak_per_hour']], settings)
-    site = load_site(study.drawing)
-    fleet: Any = make_fleet(site, settings, robots, drains=True)
-    fleet.world.battery[:] = np.linspace(0.32, 0.6, robots)  # as in the long run
-    fleet.client = Client(site, 0, robots, stream=Backlog(study, robots))
+    study = replace(study, settings=replace(
+        study.settings, battery_h=options.battery_h, charge_h=scale * study.settings.charge_h))
+    predicted = result['per_hour'] if scale == 1.0 else CapacityCurve(
+        [measure(study, Run(FINE, robots))]).sustained(robots)
+    fleet: Any = SizedFleet(study, robots)
+    fleet.client = Client(fleet.site, 0, robots, stream=Backlog(study, robots))
     fleet.run(300.0)
+    charge = fleet.world.battery.mean()
     fleet.run(options.duration_s)
     done = fleet.client.done_between(300.0, fleet.now_s)
-    tell(f'{done} orders; {curve.working(robots):.1f} of {robots} robots predicted at work; '
-         f'{curve.chargers(robots)} chargers needed, {study.chargers} there')
-    return curve.sustained(robots), 3600.0 * done / options.duration_s
+    tell(f'{done} orders with {len(fleet.chargers)} chargers; the mean charge went from '
+         f'{charge:.0%} to {fleet.world.battery.mean():.0%}')
+    return predicted, 3600.0 * done / options.duration_s
 
 
 def build_report(options: SizingOptions, folder: Path) -> Document:
     """Run one check."""
     result = next((one for one in EditorFiles.beside(Path(options.file)).results()
-                   if one['kind'] == 'sizing' and one['robots'] and not one['orders_file']), None)
+                   if one['kind'] == 'sizing' and one['robots'] and not one['orders_file']
+                   and not one.get('factsheet_file')), None)
     if result is None:
         raise ConfigError(f'no fleet is recommended yet: run `swarm size {options.file} --rate N`')
     study = make_study(read_site(options.file), SizingSettings(**result['settings']))

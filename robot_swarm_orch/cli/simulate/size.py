@@ -32,9 +32,10 @@ by its column "Not before". With both, the file's trips arrive at that rate.
 Only the places of move orders are used, and storage never fills up. Waiting
 time includes what the allocator waits for a nearer robot that is almost free.
 
-Charging is not simulated but calculated from the measured share of driving,
-as if the target rate lasted all day and charging were spread evenly. Chargers
-are planned to be occupied at most 75 % of the time. Breakdowns, people and
+Robots charge as in a real fleet, as if the target rate lasted all day; their
+batteries run ahead in time. Chargers are planned to be occupied at most 75 %
+of the time. Parking places stand in for those that the site lacks, and one
+more run shows what the fleet does without them. Breakdowns, people and
 obstacles are not included, so add a reserve.
 
 Results are kept in SITE.editor/, where `swarm map edit` shows them too."""
@@ -52,6 +53,9 @@ def add_size(verbs: Subcommands) -> None:
     add('file', type=Path, metavar='SITE.yaml', help='site file')
     add('--orders', default='', metavar='FILE',
         help='CSV or XLSX file of real orders, with the columns of `swarm import`')
+    add('--factsheet', default='', metavar='FILE',
+        help='VDA 5050 factsheet message that limits the speed, acceleration and turning of the '
+        'vehicles; without --vda5050-share, all robots are such vehicles')
     for item in fields(SizingSettings):
         flag, text = f'--{item.name.replace("_", "-")}', item.metadata['doc'].replace('%', '%%')
         if isinstance(item.default, bool):
@@ -86,7 +90,8 @@ def _size(options: argparse.Namespace) -> int:
     settings = SizingSettings(**{item.name: getattr(options, item.name)
                                  for item in fields(SizingSettings)})
     study = make_study(read_site(options.file), settings, options.orders, Settings(
-        options.sheet, options.encoding, {'dmy': True, 'mdy': False}.get(options.dates)))
+        options.sheet, options.encoding, {'dmy': True, 'mdy': False}.get(options.dates)),
+        options.factsheet)
     shown = None
     with executor(options.workers, options.ray) as submit:
         for result in sweep(study, submit):

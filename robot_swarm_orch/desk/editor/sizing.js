@@ -25,7 +25,7 @@ const NUMBERS = {
   pick_s: ['Pick time [s]', 5, 0, 600], drop_s: ['Drop time [s]', 5, 0, 600],
   speed_mps: ['Speed [m/s]', 1.5, 0.1, 5], acceleration_mps2: ['Acceleration [m/s²]', 1, 0.1, 10],
   battery_h: ['Battery life, driving [h]', 8, 0.1, 1000], charge_h: ['Full charge takes [h]', 1, 0.01, 100],
-  robots_max: ['Largest fleet', 200, 1, 500] };
+  robots_max: ['Largest fleet', 200, 1, 500], vda5050_share: ['Share of VDA 5050 vehicles, 0 to 1', 0, 0, 1] };
 const FILE_BYTES_MAX = 10e6;
 const CONGESTED = 0.05;
 
@@ -79,6 +79,7 @@ export class Sizing {
       types.length ? selectField('Robot type', types.map((type) => [type, type]),
         { name: 'robot_type', value: this.settings.robot_type }) : '',
       pair(number('speed_mps'), number('acceleration_mps2')), pair(number('battery_h'), number('charge_h')),
+      number('vda5050_share'),
       pair(number('robots_max'), field('Name for this result', { name: 'label', maxLength: 80 })),
       el('label', {}, el('input', { type: 'checkbox', name: 'quick', checked: this.settings.quick }),
         ' Quick estimate: faster, but less accurate')];
