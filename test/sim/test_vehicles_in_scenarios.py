@@ -78,6 +78,19 @@ def test_a_vehicle_works_beside_a_free_zone_that_it_is_kept_out_of():
     assert [order.robot for order in result.orders] == ['own1', 'r1']
 
 
+def test_a_vehicle_backs_out_of_a_two_way_aisle_from_either_end():
+    aisle = {'nodes': {name: [3 * x, 0] for x, name in enumerate('abcde')},
+             'edges': [list(lane) for lane in zip('abcd', 'bcde')],
+             'no_turn': [{'nodes': ['b', 'c', 'd']}],
+             'places': {'west': ['parking', 'a'], 'rack': ['station', 'c'],
+                        'east': ['parking', 'e']},
+             'robots': {'cart': {'names': 'r*', 'footprint': [
+                 [0.7, 0.35], [0.7, -0.35], [-0.8, -0.35], [-0.8, 0.35]]}}}
+    for end in ('west', 'east'):
+        passed(site=aisle, robots={'r1': {'at': end, 'vda5050': True}}, orders=[{
+            'kind': 'sequence', 'legs': [{'kind': 'go', 'drop': one} for one in ('rack', end)]}])
+
+
 @pytest.mark.parametrize('limits', [
     {'speed_mps': 0.3, 'acceleration_mps2': 0.1}, {'brake_mps2': 0.3, 'yaw_rate_radps': 0.1}])
 def test_a_vehicle_bids_by_its_factsheet_as_a_native_robot_by_its_parameters(limits):
