@@ -36,7 +36,7 @@ def test_a_vehicle_and_a_robot_change_floors(tmp_path):
         fleet.run_python('vehicles', '-m', 'robot_swarm_orch.nodes.vda5050.virtual_fleet',
                          vehicles, '--site', fleet.plan.site_file, '--broker-port', port,
                          '--at', 'r002=park_1')
-        watcher = fleet.start().watcher().until_joined(2)
+        watcher = fleet.start().watcher.until_joined(2)
         watcher.submit(Order('up', '', OrderKind.GO, '', 'station_1', robot='r001'),
                        Order('down', '', OrderKind.GO, '', 'station_0', robot='r002'))
         watcher.until(lambda: watcher.state('up') == watcher.state('down') == OrderState.DONE,
