@@ -62,7 +62,8 @@ TOOLS = (
     Tool('mosquitto', CONDA, 50, ('test/vda5050', 'test/devices', 'test/gateway/test_broker')),
     Tool('etcd', CONDA, 50, ('test/benchmarks/test_bench_etcd.py',)),
     Tool('deploy', CONDA, 1000, ('test/deploy',), ('.ci/deploy',)),
-    Tool('gazebo', CONDA, 1600, ('test/sim/test_gazebo', 'test/sim/test_bodies.py'),
+    Tool('gazebo', CONDA, 1600, ('test/sim/test_gazebo', 'test/sim/test_bodies.py',
+                                 'test/sim/test_polygon_physics.py'),
          ('.ci/gazebo',)),
 )
 

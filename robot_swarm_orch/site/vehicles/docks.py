@@ -151,7 +151,8 @@ def docking_yaws(site: Site, dock: Dock, kind: RobotKind) -> Optional[Tuple[floa
 
 def _reach_m(site: Site, nodes: Tuple[int, ...], dock: Optional[Dock] = None) -> np.ndarray:
     """Return how far bodies at a node, on a lane or at a dock extend in `_DIRECTIONS`."""
-    reach_m, allowed = np.zeros(len(_DIRECTIONS)), site.kinds_at(*nodes)
+    reach_m: np.ndarray = np.zeros(len(_DIRECTIONS))
+    allowed = site.kinds_at(*nodes)
     for kind in (*site.robot_kinds, RobotKind('', (), site.untyped_radius_m)):
         if (allowed is not None and kind.name not in allowed
                 or dock and dock.only and kind.name not in dock.only):
