@@ -141,7 +141,7 @@ def test_another_place_is_chosen_when_the_first_becomes_occupied():
 
 @pytest.mark.parametrize('part, words', [
     ({'place_groups': {'g': 'nowhere'}}, 'no place matches'),
-    ({'place_groups': {'g': 'parking_*'}}, 'storage places and stations only'),
+    ({'place_groups': {'g': 'charger_*'}}, 'stations and parking places only'),
     ({'buttons': {'b': {'order': {'kind': 'go'}}}}, 'needs drop'),
     ({'buttons': {'b': {'confirms': 'nowhere'}}}, 'unknown place')])
 def test_a_wrong_group_or_button_is_rejected(part, words):
