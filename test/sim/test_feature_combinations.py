@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.sites.combinations import (
     FEATURES, features_of, generate_combination, ROWS)
@@ -16,6 +17,7 @@ from robot_swarm_orch.sim.verification.combination_trial import (
     CombinationCheckers, coverage_table, PAIRS, refusal_of, run_combination)
 from robot_swarm_orch.sim.verification.generated_trial import run_generated
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
+from robot_swarm_orch.types import OrderState, OrderStatus
 import yaml
 
 PLANT = Path(__file__).resolve().parents[2] / 'examples' / 'two_floor_plant'
@@ -71,6 +73,18 @@ def test_a_refused_row_fails_with_the_message_and_its_result_is_kept(
                '--workers', '1', '--results', str(tmp_path / 'results.jsonl')]
     assert main(command) == 1 and 'free zone' in capsys.readouterr().out.split('REFUSED')[1]
     assert main(command) == 1 and '1 of 1 seeds are already' in capsys.readouterr().out
+
+
+@pytest.mark.parametrize(('reason', 'findings'), [
+    ('the order names this robot', 0), ('waits for confirmation 1 at x', 1)])
+def test_a_place_is_free_once_it_is_given_up_but_not_during_a_wait(reason, findings):
+    checker = PlaceGroupChecker()
+    for seq, (name, state, text) in enumerate((
+            ('a', OrderState.ASSIGNED, 'the order names this robot'),
+            ('a', OrderState.CARRYING, 'drop at x'), ('a', OrderState.CARRYING, reason),
+            ('b', OrderState.CARRYING, 'drop at x'))):
+        checker.feed(OrderStatus(name, name, 1, seq, state, f'robot_{name}', text))
+    assert len(checker.violations) == findings
 
 
 def test_options_that_do_not_apply_are_rejected(capsys):

@@ -21,6 +21,7 @@ class PlaceGroupChecker(Checker):
         """Know of no choice."""
         self.chosen: Dict[Tuple[str, str], str] = {}  # (order, step) -> the latest place
         self._held: Dict[str, Tuple[str, str]] = {}   # order -> (step, place)
+        self._first: Dict[Tuple[str, str], str] = {}  # (order, robot) -> reason at assignment
         self._newest = (0, 0)                         # term and log index
 
     def feed(self, status: OrderStatus) -> None:
@@ -35,7 +36,11 @@ class PlaceGroupChecker(Checker):
         told = dict(_CHOSEN.findall(status.reason))
         self.chosen.update(((name, one), place) for one, place in told.items())
         before = self._held.pop(name, ('', ''))
-        place = told.get(step, before[1] if before[0] == step else '')
+        if status.state == OrderState.ASSIGNED:
+            self._first.setdefault((name, status.robot), status.reason)
+        # Trouble or a wait hides the place. The reason of the assignment shows only without one.
+        is_hidden = not told and status.reason != self._first.get((name, status.robot))
+        place = told.get(step, before[1] if before[0] == step and is_hidden else '')
         if place:
             self.violations += [f'{place} is given to {other} and {name} at once'
                                 for other, (_, held) in self._held.items()

@@ -131,6 +131,7 @@ def _attempt(rng: Random, family: str, features: Collection[str],
     if added:
         changed = _without(whole, removed)
         changed['robots'][SMALL]['footprint_radius_m'] += 0.05
+        load_site(changed)  # another site is drawn if the new station has no room
         calm_s = max(event['at_s'] + event['for_s'] for event in events)
         events.append({'at_s': round(rng.uniform(5.0, calm_s), 1), 'change_site': changed})
         orders.append({'order_id': 'new', 'at_s': round(calm_s + trip_s), 'kind': 'move',
