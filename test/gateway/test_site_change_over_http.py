@@ -44,6 +44,8 @@ def test_routes_use_the_new_site_and_a_change_ends_only_when_they_do(rig):
     def why_not_block():
         return rig.call('POST', '/ways/block', json={'nodes': ['annex']}).text
     tag = rig.call('GET', '/site').headers['etag']
+    rig.site_word = SiteWord(0, 0, first_drawing(SITE))  # a new fleet's first message
+    assert versions() == (0, False, [])
     rig.site_word = WORD
     assert versions() == (1, True, ['this gateway is loading the site'])
     assert 'unknown place or node' in why_not_block()

@@ -72,7 +72,7 @@ def add_site_routes(app: Api, gate: Gate, names: Names,
     async def get_site_versions() -> ToldVersions:
         """Get the active site version, what a change is waiting for, and the history."""
         told = word()
-        is_loading = told.hash != names.site.hash
+        is_loading = told.hash not in (0, names.site.hash)  # 0: the log has no site yet
         return ToldVersions(
             version=told.number, is_changing=told.is_changing or is_loading,
             in_the_way=[*told.in_the_way, *['this gateway is loading the site'] * is_loading],

@@ -47,7 +47,7 @@ class SiteWatch:
             self._due_s = now_s + _PERIOD_S
             self.word = self._wire.hear_newest(self._wire.read_site, self._inbox) or self.word
         word = self.word
-        if word is not None and word.hash != self._hash and not self._coming:
+        if word is not None and word.hash not in (0, self._hash) and not self._coming:
             self._coming = word.hash  # one at a time: versions that pass meanwhile are skipped
             self._workshop.begin(word.hash, lambda: self._prepare(site_of(word.now, word.before)))
         if not (self._coming and self._workshop.is_ready(self._coming)):
