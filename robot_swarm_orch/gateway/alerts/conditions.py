@@ -4,6 +4,7 @@
 
 from typing import Iterable, Iterator, Optional
 
+from robot_swarm_orch.domain.alarm_text import area_in
 from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.domain.stalls import CAUSES
@@ -62,7 +63,7 @@ def of_stops(stops: Iterable[HeldStop]) -> Iterator[Condition]:
 def of_view(view: FleetView) -> Iterator[Condition]:
     """Yield the alarms, offline robots and a full queue."""
     for cause, source in view.alarms or [(view.alarm, '')] * bool(view.alarm):
-        yield Condition(ALARM, source, CRITICAL, 'Alarm',
+        yield Condition(ALARM, f'{source} {area_in(cause)}'.rstrip(), CRITICAL, 'Alarm',
                         'Follow the emergency plan of the site. End the alarm when all is safe.',
                         cause, source=source)
     for last in view.silent:

@@ -4,23 +4,17 @@
 
 import asyncio
 from bisect import bisect_right
-import re
 from typing import AsyncIterator, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.client.port import FleetPort, GetGroup, GetOrder
 from robot_swarm_orch.domain.orders import Order, OrderSearch, OrderState, OrderStatus, with_terms
+from robot_swarm_orch.domain.recurrence import series_of
 
 PLAIN_IDS_MAX = 200
 """Waiting orders without a timestamp in their id that are examined for a repeat rule."""
 
 _PAGE_MAX, _PAGE_MIN = 500, 8
 _AT_ONCE = 8  # the queues of the coordinators' services hold ten requests
-_TIMESTAMP = re.compile(r'\.\d{8}T\d{4}$')  # as `recurrence.next_id` appends it
-
-
-def series_of(order_id: str) -> str:
-    """Return the part of an id that all occurrences of a repeating order share."""
-    return _TIMESTAMP.sub('', order_id)
 
 
 def _just_before(order_id: str) -> str:
@@ -73,7 +67,7 @@ async def repeating_orders(port: FleetPort) -> Tuple[List[Order], bool]:
     stamped: List[str] = []
     plain: List[Tuple[float, str]] = []
     async for one in _waiting(port):
-        if _TIMESTAMP.search(one.order_id):
+        if series_of(one.order_id) != one.order_id:
             stamped.append(one.order_id)
         else:
             plain.append((one.facts.accepted_s if one.facts else 0.0, one.order_id))
