@@ -71,6 +71,12 @@ gateway-stop:
     after {a.worst_s.published}. The slowest response took {a.worst_s.one robot} for one robot and {a.worst_s.fleet} for
     the fleet (limit 200 ms), and the gateway used {a.memory_mb} MB (limit 500 MB).
 
+gateway-site:
+  run: {a: swarm bench gateway-site}
+  text: |
+    During {a.changes} live changes of the demo site, the slowest of {a.stops} stops was answered in {a.slowest_s}
+    (limit 200 ms). {a.unanswered} got no answer, and {a.unconfirmed} were not confirmed by the robots.
+
 start:
   run: {a: swarm bench start --runs 3}
   text: |

@@ -462,6 +462,16 @@ class GatewayStopOptions:
                                      choices=(1, 2))
 
 
+@benchmark('gateway-site', 'fleet.stop_during_site_changes', 'swarm-bench-gateway-site')
+@dataclass(frozen=True)
+class GatewaySiteOptions:
+    """Emergency stop latency over HTTP while the site of the running fleet changes."""
+
+    changes: Count = option('--changes', 20, 'number of site changes')
+    site_file: str = option('--site-file', '', 'the site to change (default: the demo site)',
+                            'FILE')
+
+
 @benchmark('start', 'services.edge_start', 'swarm-bench-start')
 @dataclass(frozen=True)
 class StartOptions:

@@ -62,6 +62,7 @@ def test_a_function_runs_on_the_code_of_a_checkout(tmp_path):
     ('stop --robots 2 --trials 1 --busy 0', 'without'),
     ('gateway --duration 1 --rate 20 --webhooks 1', 'letters'),
     ('gateway-stop --phases idle --flood 1', 'worst_s'),
+    ('gateway-site --changes 1', 'unanswered'),
     ('start --runs 1', 'ros2 run')])
 def test_with_processes(command, key, tmp_path):
     """Limits are judged, but not by this test."""

@@ -23,7 +23,7 @@ import os
 from pathlib import Path
 import threading
 import time
-from typing import Dict, List, Tuple
+from typing import Container, Dict, List, Tuple
 import uuid
 
 import psutil
@@ -86,15 +86,20 @@ def inputs(place: str, flood: int) -> Dict[str, List[_Requests]]:
     return phases
 
 
-def post(port: int, token: str, path: str, body: bytes, within_s: float = 60.0) -> int:
-    """Return the status of a request, 0 if the connection was closed; a stream is left early."""
+def post(port: int, token: str, path: str, body: bytes, within_s: float = 60.0,
+         tells: Container[int] = ()) -> int:
+    """
+    Return the status of a request, 0 if the connection was closed; a stream is left early.
+
+    tells: the statuses whose answers are printed.
+    """
     connection, until_s = http.client.HTTPConnection(HOST, port, timeout=60.0), (
         time.monotonic() + within_s)
     try:
         connection.request('POST', path, body, {
             'Authorization': f'Bearer {token}', 'Content-Type': 'application/json'})
         answer = connection.getresponse()
-        if answer.status == 503 and path == '/emergency-stop':
+        if answer.status in tells or answer.status == 503 and path == '/emergency-stop':
             tell(answer.read(400).decode(errors='replace'))
         while answer.read1() and time.monotonic() < until_s:
             pass
