@@ -50,3 +50,27 @@ def test_what_the_fleet_refuses_is_told_with_its_row(swarm, tmp_path):
     status, said = swarm('import', str(path), '--yes')
     assert "rejected: row 3, typo-3: unknown place 'deskx': did you mean 'desk'?" in said
     assert status == 1 and said.endswith('1 submitted, 1 rejected\n')
+
+
+def test_a_sequence_of_the_command_line_comes_back_from_its_rows(swarm, tmp_path):
+    status, said = swarm('order', 'desk', '--pick', 'shelf', '--pick-parameter', 'lane=3',
+                         '--then', 'shelf', '--act', 'scan', '--id', 'tour',
+                         '--no-follow')
+    assert status == 0, said
+    out = tmp_path / 'tour.csv'
+    swarm('orders', '--out', str(out))
+    rows = [row for row in out.read_text('utf-8-sig').splitlines() if row.startswith('tour,')]
+    assert [row.split(',')[1] for row in rows] == ['move', 'act'] and 'lane=3' in rows[0]
+    out.write_text(out.read_text('utf-8-sig').replace('tour,', 'again,'))
+    status, said = swarm('import', str(out), '--yes')
+    assert status == 0 and '\n1 submitted' in said, said
+
+
+def test_schedules_and_alarms_in_areas_are_operated_from_the_command_line(swarm):
+    swarm('order', 'desk', '--id', 'round', '--repeat', 'mon 06:00 UTC', '--no-follow')
+    assert swarm('pause_schedule', 'round') == (0, 'done\n')
+    assert 'swarm resume_schedule round' in swarm('why', 'round')[1]
+    assert swarm('resume_schedule', 'round') == (0, 'done\n')
+    assert swarm('alarm', 'smoke', '--area', 'shelf - desk') == (0, 'done\n')
+    assert 'active: an alarm in shelf - desk' in swarm('alarm', 'end', '--area', 'attic')[1]
+    assert swarm('alarm', 'end', '--area', 'shelf - desk') == (0, 'done\n')

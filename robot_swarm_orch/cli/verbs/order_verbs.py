@@ -10,12 +10,12 @@ import uuid
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.client.desk import answers
-from robot_swarm_orch.client.port import GetOrder, Listener, NoConsensus
+from robot_swarm_orch.client.port import GetGroup, GetOrder, Listener, NoConsensus
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import (
-    LEGS_MAX, OrderFacts, OrderKind, OrderSearch, OrderState)
+    LEGS_MAX, OrderFacts, OrderKind, OrderSearch, OrderState, with_terms)
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
@@ -230,8 +230,11 @@ def orders_naming(client: FleetClient, places: Sequence[str]) -> List[str]:
 def write_orders(client: FleetClient, path: str, found: Sequence[OrderStatus]) -> None:
     """Write orders to a file, with what was ordered, from which `swarm import` reads them."""
     rows: List[List[Cell]] = []
-    for status, page in zip(found, client.ask_all([GetOrder(one.order_id) for one in found])):
-        for ordered in rows_of([page.order]) if page.order else [[status.order_id]]:
+    pages = client.ask_all([GetOrder(one.order_id) for one in found])
+    extras = client.ask_all([GetGroup(order_id=one.order_id) for one in found])
+    for status, page, extra in zip(found, pages, extras):
+        order = page.order and with_terms(page.order, **extra.terms or {})
+        for ordered in rows_of([order]) if order else [[status.order_id]]:
             rows.append([*ordered, *[None] * (len(COLUMNS) - len(ordered)),
                          status.state.name.lower(), status.robot, words_of(status.reason)])
     write_table(path, (*COLUMNS, 'state', 'done by', 'why'), rows)
