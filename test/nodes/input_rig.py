@@ -121,7 +121,7 @@ class InputRig(Rig):
         self._site_word = self.wire.write_site(SiteWord(
             0, self.site.hash, first_drawing(self.site)), 'fleet', 'c1')
         if config.camera:
-            self.hosted.camera = SimpleNamespace(look=lambda seen, now_s: self.sight,
+            self.hosted.camera = SimpleNamespace(look=lambda seen, now_s, polygon: self.sight,
                                                  options=DetectorOptions(), warnings=list,
                                                  assumed=lambda: OF_CAMERA)
 

@@ -186,7 +186,7 @@ def answered(**fields):
         offload = Offload('r1', CAMERA, DetectorOptions(), '', None, SimpleNamespace(
             endpoints=rig.boxes, wire=rig.wire, metrics=Metrics(), event_log=rig.event_log))
         picture = t.Image(np.zeros((48, 64, 3), np.uint8), 'rgb8', 0.0)
-        rig.hosted.camera = SimpleNamespace(look=lambda seen, now_s: (
+        rig.hosted.camera = SimpleNamespace(look=lambda seen, now_s, polygon: (
             offload.hear(rig.sight), offload.held(rig.sight))[1])
         offload.ask(picture, None, replace(rig.sight, sure=0.4), rig.sight, Header())
         asked = rig.box('look_request').newest()
