@@ -38,7 +38,8 @@ class CapacityCurve:
         most, per_hour = points[-1]
         fewer, less = max(point for point in points if point[0] * _MORE_ROBOTS <= most)
         slope = max(0.0, min((per_hour - less) / (most - fewer), per_hour / most))
-        return float(np.interp(robots, *zip(*points))) + slope * max(0.0, robots - most)
+        counts, rates = zip(*points)
+        return float(np.interp(robots, counts, rates)) + slope * max(0.0, robots - most)
 
     def nearest(self, robots: float) -> Measurement:
         """Return the run that is closest in size."""
