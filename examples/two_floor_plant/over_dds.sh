@@ -5,6 +5,7 @@ set -eu
 here=$(dirname "$(readlink -f "$0")")
 seconds=${1:-600}
 port=${BROKER_PORT:-18830}
+fleet=(--site plant --timeout 60)
 export ROS_DOMAIN_ID=${ROS_DOMAIN_ID:-77} ROS_AUTOMATIC_DISCOVERY_RANGE=LOCALHOST
 trap 'kill $(jobs -p) 2>/dev/null; wait' EXIT
 
@@ -18,15 +19,15 @@ python3 -m robot_swarm_orch.nodes.vda5050_node --ros-args -p site_file:="$here/s
     -p vehicles_file:="$here/vehicles.yaml" -p broker_port:="$port" &
 python3 -m robot_swarm_orch.nodes.vda5050.virtual_fleet "$here/vehicles.yaml" \
     --site "$here/site.yaml" --broker-port "$port" --at agv1=park_5 &
-until swarm enrol agv1 park_5 --site plant; do kill -0 $demo; sleep 2; done
+until swarm enrol agv1 park_5 "${fleet[@]}"; do kill -0 $demo; sleep 2; done
 
 python3 "$here/order_loop.py" "$seconds" &
 orders=$!
 sleep $((seconds / 4))
-swarm site apply "$here/site_extended.yaml" --site plant
+swarm site apply "$here/site_extended.yaml" "${fleet[@]}"
 sleep $((seconds / 4))
-swarm alarm smoke --area upper --site plant
+swarm alarm smoke --area upper "${fleet[@]}"
 sleep $((seconds / 10))
-swarm alarm end --area upper --site plant
+swarm alarm end --area upper "${fleet[@]}"
 wait $orders
 wait $demo
