@@ -41,6 +41,9 @@ _BASE_Z_M = 0.15  # of the main link of a robot on wheels
 _PRISM_Z_M, _PRISM_CLEARANCE_M = 0.3, 0.06  # of a hovering prism: its lowest middle, its underside
 # Contacts at a prism's upper or lower edge would tip a hovering robot, and nothing would right it.
 _NO_TIPPING_KGM2 = 1e9
+# A polygon robot, or one with a narrower track, rocks from wheel to wheel at rest unless it has
+# this inertia in roll and pitch.
+_STEADY_TRACK_M, _ROCKING_KGM2 = 0.55, 100.0
 # Who touches whom: two bodies do if their numbers have a bit in common.
 _TOUCHES_ALL, _TOUCHES_SOLID, TOUCHES_FLOOR, _TOUCHES_BODIES = 0xFFFB, 0x0003, 0x0002, 0x0001
 _TOUCHES_TYRES = 0x0004  # only the floor does: a tyre is a ball, wider than a wheel
@@ -232,10 +235,11 @@ def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels, looks
     mass, middle = hull.mass_kg - 2.0 * wheels.mass_kg, wheels.caster_share * caster
     inertia = (hull.inertia_kgm2 - mass * middle ** 2
                - 2.0 * (wheels.mass_kg * half ** 2 + 0.55 * wheels.inertia_kgm2))
+    tipping = _ROCKING_KGM2 if hull.polygon or wheels.track_m < _STEADY_TRACK_M else inertia
     slides, rolls = sdf.surface(_TOUCHES_SOLID, 0.0), sdf.surface(_TOUCHES_TYRES, wheels.grip)
     parts = [
         f'<link name="base">{sdf.pose((0.0, 0.0, height))}'
-        + sdf.inertial(mass, inertia, inertia, inertia, middle) + _upright(hull, 0.2, slides)
+        + sdf.inertial(mass, tipping, tipping, inertia, middle) + _upright(hull, 0.2, slides)
         + sdf.ball('caster', (caster, 0.0, 0.05 - height), 0.05, slides) + looks + '</link>']
     across = 0.55 * wheels.inertia_kgm2
     for side, y, size in zip(('left', 'right'), (half, -half), wheels.radii_m):
