@@ -71,8 +71,9 @@ def change_site(rig: Rig, version: int, text: str) -> None:
 def build_report(options: GatewaySiteOptions, folder: Path) -> Document:
     """Return the times of the answers, and how many stops were not answered or confirmed."""
     ended = threading.Event()
-    patient = {'worker_s': START_S}  # site files are checked at low priority
-    with Rig(folder, 2, [patient], site_file=options.site_file or default_site_file()) as rig, \
+    # The worker that checks site files has low priority, and with less memory restarts each time.
+    gateway = {'worker_s': START_S, 'worker_memory_mb': 400}
+    with Rig(folder, 2, [gateway], site_file=options.site_file or default_site_file()) as rig, \
             ThreadPoolExecutor(len(STOPS)) as pool:
         rig.until(lambda: all(
             post(rig.ports[0], rig.token(), '/emergency-stop', json.dumps(stop).encode()) == 200
