@@ -41,7 +41,8 @@ _STALL_S = 900.0  # without a completed order, at the default speed
 _OVERDUE = 3.0  # mean cycles after which a robot's unfinished order counts against it
 _PER_ORDER = 0.04  # batteries run so fast that an order takes this much of one
 _IMBALANCE = 0.03  # a period within this is a steady state
-_CYCLES_MAX = 40  # a run waits for one for as long as a robot takes for so many orders
+# A run waits for one for the time of so many orders per robot, or in a small fleet so many in all.
+_CYCLES_MAX, _ORDERS_MAX = 40, 300
 
 
 class Run(NamedTuple):
@@ -235,7 +236,7 @@ class _Observer:
         if self._run.kind == PACED:
             return not self._customer.coming and self._done == len(self._customer.released_s)
         if self._batteries.balance().imbalance > _IMBALANCE and (
-                self._cluster.now_s < _CYCLES_MAX * self._order_s):
+                self._cluster.now_s < max(_CYCLES_MAX, _ORDERS_MAX / robots) * self._order_s):
             return False
         if self._run.kind != FINE:
             return counted >= max(6 if self._settings.quick else 12, 3 * robots)

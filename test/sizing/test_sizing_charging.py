@@ -38,9 +38,11 @@ def test_a_fleet_starts_spread_over_the_cycle_with_the_chargers_that_it_lacks():
 
 @pytest.mark.slow
 def test_one_slow_charger_limits_how_many_robots_work():
-    # It supplies the robots at work, and a fifth as much to those that wait: 0.75 + 1.25 / 5.
+    # It supplies one driving robot: use * working + (2 - working) / 5 = 1. A robot at work stands
+    # now and then, so its use is 0.9 to 1.
     scarce = measure(study(charge_h=8.0), Run(SCARCE, 3)).balance
-    assert scarce.occupied > 0.95 and scarce.working == pytest.approx(0.75, abs=0.06)
+    assert scarce.imbalance <= 0.03 and scarce.occupied > 0.95
+    assert 0.6 / 0.8 <= scarce.working <= 0.6 / 0.7
 
 
 @pytest.mark.extended
