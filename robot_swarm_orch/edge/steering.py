@@ -8,7 +8,8 @@ from typing import FrozenSet, Optional
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
-from robot_swarm_orch.edge.control.orientation import apply_rules, PlaceHeading, PrescribedDirection
+from robot_swarm_orch.edge.control.orientation import (
+    apply_rules, PlaceHeading, PrescribedDirection)
 from robot_swarm_orch.edge.control.polygon_direction import PolygonDirection
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
