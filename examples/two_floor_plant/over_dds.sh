@@ -19,7 +19,10 @@ python3 -m robot_swarm_orch.nodes.vda5050_node --ros-args -p site_file:="$here/s
     -p vehicles_file:="$here/vehicles.yaml" -p broker_port:="$port" &
 python3 -m robot_swarm_orch.nodes.vda5050.virtual_fleet "$here/vehicles.yaml" \
     --site "$here/site.yaml" --broker-port "$port" --at agv1=park_5 &
-until swarm enrol agv1 park_5 "${fleet[@]}"; do kill -0 $demo; sleep 2; done
+until swarm enrol agv1 park_5 --site-file "$here/site.yaml" "${fleet[@]}"; do
+    kill -0 $demo
+    sleep 2
+done
 
 python3 "$here/order_loop.py" "$seconds" &
 orders=$!

@@ -62,5 +62,5 @@ docking:
   receiving: {distance_m: 0.4, margin_m: 0.05}
   shipping: {distance_m: 0.4, margin_m: 0.05}
 place_groups: {racks: 'rack_*', kits: 'kit_*', benches: 'bench_*'}
-assigned: {park_4: r004}
+assigned: {park_4: r004, park_5: vehicle}
 escape: {keep_clear: [u5, u6, a1]}
