@@ -66,6 +66,7 @@ def site_with(client: FleetClient, path: str, site_hash: int,
     if site is not None and site.hash == site_hash:
         return site
     word = SiteEar(client).next_word(max(timeout_s, _LATCHED_S))
-    if word is None or word.hash != site_hash:
+    if word is None or word.hash not in (0, site_hash):  # 0: sent before the log had a site
         return None
-    return site_of(word.now, word.before)
+    site = site_of(word.now, word.before)
+    return site if word.hash or site.hash == site_hash else None
