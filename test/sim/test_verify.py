@@ -23,8 +23,8 @@ from robot_swarm_orch.sim.verification.verify import (
     failure_text, read_faults, replay_command, run_verify, shared_out, summary_text, VerifyOptions)
 
 QUICK = FaultOptions(start_s=3.0, phase_s=(12.0, 14.0))
-# These have workers. The first one suffices, unless the timing of the fleet has changed.
-ALL_COMMANDS_SEEDS = (114, 134, 74, 374, 384, *range(4, 70, 10))
+# These have workers. The first two suffice, unless the timing of the fleet has changed.
+ALL_COMMANDS_SEEDS = (114, 164, 134, 74, 374, 384, *range(4, 70, 10))
 _REPLAY = """
 import json, sys
 from robot_swarm_orch.sim.verification.faults import FaultOptions

@@ -22,6 +22,7 @@ from typing import List
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
+from robot_swarm_orch.domain.operator_commands import SchedulePause
 from robot_swarm_orch.sim.checkers.linearizability import Call
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.types import (
@@ -29,6 +30,7 @@ from robot_swarm_orch.types import (
 
 _REPEAT_S = 1.0
 _ASK_PERIOD_S = 2.0
+_BEGUN = (OrderState.ASSIGNED, OrderState.CARRYING, OrderState.DONE)
 _ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 _SLOTS = 3
 _WAVE = 'W1'
@@ -86,6 +88,9 @@ class Customers:
         if rng.random() < 0.3:
             self._plan_act(GroupAmendment(_WAVE, deadline_s=epoch_s + until_s),
                            rng.uniform(from_s, until_s))
+        daily = [order for _, kind, order in self._plan if kind == 'submit' and order.repeat]
+        if daily and series.random() < 0.3:
+            self._plan_act(SchedulePause(daily[0].order_id, True, 'customer'), from_s)
         self._plan.sort(key=lambda step: -step[0])
 
     def _detailed(self, rng, order, sequence_ratio):
@@ -131,6 +136,8 @@ class Customers:
         if isinstance(act, (GroupAmendment, GroupCancellation)):
             return any(self._is_known(order.order_id) for order in self.orders.values()
                        if order.group == act.group)
+        if isinstance(act, SchedulePause):  # once its first order has begun, which it would cancel
+            return self.newest.get(act.order_id, (0, None))[1] in _BEGUN
         return self._is_known(act.order_id)
 
     def _is_known(self, order_id):
