@@ -111,8 +111,8 @@ export class Acts {
     await this.act('', '/emergency-stop/release', { ...robot && { robot }, stops: ending.map((stop) => stop.id) });
   }
 
-  /** Send the robots of the site, or of one of its areas, to refuges. @param {string[]} areas */
-  async alarm(areas) {
+  /** Send the robots of the site, or of one of its areas, to refuges. @param {string[]} [areas] */
+  async alarm(areas = []) {
     const given = await ask('Raise an alarm?', [
       el('p', {}, 'Robots leave the escape routes, drive to refuges and stop. This does not warn people.'),
       field('Location or cause', { name: 'text', required: true, maxLength: 128 }),

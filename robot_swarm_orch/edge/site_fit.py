@@ -36,10 +36,10 @@ def why_not_on(site: Site, robot: str, config: RobotConfig, driver: object,
     barred = site.barred_to(robot)
     for zone in site.free_zones:
         if not barred.issuperset(zone.doors):
-            return (f'{robot} cannot enter the free zone {zone.name}: it follows only the lanes '
-                    'that it is sent, and without cmd_vel it cannot be steered around other '
-                    "robots. Put the zone's doors into an area that is `only` for other robot "
-                    'types')
+            return (f'{robot} cannot enter free zones, such as {zone.name}: its driver '
+                    f'{type(driver).__name__} follows only the lanes that it is sent, so it '
+                    "cannot be steered around other robots. Put the zone's doors into an area "
+                    'that is `only` for other robot types')
     if not (guide.can_ride(site) or all(device.cabin <= barred for device in site.devices)):
         return (f'{robot} cannot use lifts, since its driver does not use cmd_vel: keep it on its '
                 'level, with areas that are `only` for other robots; or, for a VDA 5050 vehicle, '

@@ -101,7 +101,7 @@ def next_drawing(now: Drawing, text: bytes, robots: Iterable[str] = ()) -> Drawi
 
     robots: the names of the fleet's robots, which matter if the file gives one another type.
     """
-    before, plain, count = _numbered(now), _loaded(text), now.count
+    before, plain, count, robots = _numbered(now), _loaded(text), now.count, tuple(robots)
     kept = kept_nodes(before.plain, plain, robots)
     nodes = []
     for node in plain.points:
@@ -113,7 +113,7 @@ def next_drawing(now: Drawing, text: bytes, robots: Iterable[str] = ()) -> Drawi
         count += number == count
         crossings.append((number, a, b, c, d))
     coming = Drawing(text, tuple(nodes), tuple(crossings), count, now.zones)
-    if not shared_ways(now, coming):
+    if robots and not shared_ways(now, coming):
         raise SiteError('the change leaves no lane as it is, so robots would have nowhere to wait '
                         'for it: change one part of the site after the other')
     return coming

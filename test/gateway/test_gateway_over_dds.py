@@ -75,8 +75,8 @@ def test_an_order_goes_in_at_one_gateway_and_is_seen_done_at_the_other(served):
     assert client.move_pallet(other).status_code == 200
     with fleet.fast_forward():
         client.until(other, '/orders/wms-1', lambda body: body['status']['state'] == 'done')
-    robots = client.call(other, 'GET', '/robots', 'viewer').json()['robots']
-    assert all(robot['pose'] and robot['heard_ago_s'] < 2.0 for robot in robots)
+    client.until(other, '/robots', lambda body: body['robots'] and all(
+        robot['pose'] and robot['heard_ago_s'] < 2.0 for robot in body['robots']))
 
 
 def test_parts_of_the_floor_and_robots_are_named_in_one_act_by_command_and_over_http(served):

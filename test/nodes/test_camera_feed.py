@@ -50,7 +50,9 @@ def world(count):
     """Return what a feed asks of a world."""
     return SimpleNamespace(
         x=np.zeros(count), y=np.zeros(count), yaw=np.zeros(count), time_s=0.0, obstacles=(),
-        load=lambda index: SimpleNamespace(carrying=False))
+        load=lambda index: SimpleNamespace(carrying=False), radii_m=np.full(count, 0.75),
+        polygon=lambda index: (), robots=range(count),
+        site=SimpleNamespace(polygon_of=lambda robot: None))
 
 
 def wait(holds):

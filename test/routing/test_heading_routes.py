@@ -34,13 +34,13 @@ def steps(node, yaw, declared, no_turn):
         for offset in offsets:
             new = (direction(node, other) + offset) % 4
             if (SPEEDS[offset] and (node not in no_turn or new == yaw)
-                    and no_turn.get(other, new) == new):
+                    and new in no_turn.get(other, [new])):
                 yield other, new, offset
 
 
 def brute_force_s(start, goal, declared, no_turn, along=None):
     """Return the least time, inf if there is no way; `along`: the only lanes to use."""
-    queue, seen = [(0.0, start, no_turn.get(start, -1), -1)], set()
+    queue, seen = [(0.0, start, yaw, -1) for yaw in no_turn.get(start, [-1])], set()
     while queue:
         time_s, node, yaw, offset = heappop(queue)
         if node == goal:
@@ -75,8 +75,8 @@ def test_routes_keep_to_the_rules_and_are_the_quickest_that_do():
             assert error.nodes, seed
             continue
         accepted += 1
-        no_turn = {node: round(site.driving_of('r').fixed_yaws[node] / (pi / 2)) % 4
-                   for node in nodes}
+        no_turn = {node: sorted(round(yaw / (pi / 2)) % 4
+                                for yaw in site.driving_of('r').yaws_at(node)) for node in nodes}
         planner = Planner(site, ROBOT).for_robot('r')
         for start, goal in (rng.sample(range(9), 2) for _ in range(8)):
             route = planner.route(start, 0.0, goal)

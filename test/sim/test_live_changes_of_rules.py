@@ -87,7 +87,7 @@ def test_so_is_one_of_a_renamed_type_and_one_that_no_longer_takes_loads(before, 
 def test_a_change_that_leaves_nowhere_to_wait_is_rejected():
     shifted = {name: [x + 0.1, y] for name, (x, y) in RING['nodes'].items()}
     with pytest.raises(SiteError, match='leaves no lane as it is'):
-        change({}, {'nodes': shifted})
+        change({}, {'nodes': shifted}, ['FL1'])
 
 
 def test_robots_without_a_type_matter_only_if_the_fleet_has_any():

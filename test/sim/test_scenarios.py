@@ -119,7 +119,7 @@ def test_a_value_of_the_wrong_type_anywhere_is_a_config_error(monkeypatch):
 
 def test_orders_have_the_fields_of_the_http_api():
     requests = pytest.importorskip('robot_swarm_orch.gateway.schemas.order_requests')
-    assert set(ORDER_KEYS) == {'at_s', *requests.GivenOrder.model_fields}
+    assert set(ORDER_KEYS) == {'at_s', 'every_s', *requests.GivenOrder.model_fields}
     assert set(LEG_KEYS) == set(requests.GivenLeg.model_fields)
 
 

@@ -71,7 +71,7 @@ def test_a_vehicle_stops_for_a_person_and_has_none_of_the_cameras_of_the_fleet()
 
 def test_a_vehicle_works_beside_a_free_zone_that_it_is_kept_out_of():
     robots = {**AGV, 'own1': {'at': 'p2'}}
-    with pytest.raises(ConfigError, match='r1 cannot enter the free zone yard'):
+    with pytest.raises(ConfigError, match='r1 cannot enter free zones, such as yard'):
         run_scenario(load_scenario(document(site=ZONE, robots=robots)))
     result = passed(site={**ZONE, 'areas': {'entry': {'nodes': ['gate'], 'only': ['own']}}},
                     robots=robots, orders=[go('pad'), go('belt')])
