@@ -311,7 +311,7 @@ def test_these_walks_come_to_every_move_of_the_table(monkeypatch):
         return after
     monkeypatch.setattr(saga, 'next_state', note)
     monkeypatch.setattr(FleetState, 'apply', APPLY)  # this tests the walks, and not the state
-    for seed in range(400):
+    for seed in (*range(400), 832):  # the last one settles a set-down that was in doubt
         rng, floor = random.Random(seed), Floor()
         for _ in range(400):
             happens(floor, an_act(rng, floor))
