@@ -126,8 +126,9 @@ def _attempt(rng: Random, family: str, features: Collection[str],
     first = _without(whole, added)
     site = load_site(first)
     trip_s = longest_trip_s(site, dict.fromkeys(names, _SPEED_MPS))
-    events = draw_faults(rng, lasting, names, trip_s, _ALWAYS) + _draw_alarms(
-        rng, features, f'floor_{starts[names[1]].level}' if layout.lifts else 'east')
+    events = draw_faults(rng, lasting, names, trip_s, _ALWAYS)
+    events += [_with_a_leader(alarm, events) for alarm in _draw_alarms(
+        rng, features, f'floor_{starts[names[1]].level}' if layout.lifts else 'east')]
     if added:
         changed = _without(whole, removed)
         changed['robots'][SMALL]['footprint_radius_m'] += 0.05
@@ -194,6 +195,17 @@ def _draw_tour(rng: Random, robot: str, features: Collection[str], groups: Dict[
     if 'confirmations' in features:
         rng.choice(orders)['confirm'] = {'at': rng.choice(('pick', 'drop', 'both'))}
     return orders
+
+
+def _with_a_leader(alarm: Document, faults: Sequence[Document]) -> Document:
+    """Return an alarm that lasts longer if the fleet would be without a leader for all of it."""
+    led_s = alarm['at_s']
+    for fault in sorted(faults, key=lambda fault: fault['at_s']):
+        if 'leader' in (fault.get('kill'), fault.get('disconnect')) and fault['at_s'] <= led_s:
+            led_s = max(led_s, fault['at_s'] + fault['for_s'])
+    if led_s < alarm['at_s'] + alarm['for_s']:
+        return alarm
+    return {**alarm, 'for_s': round(led_s + alarm['for_s'] - alarm['at_s'], 1)}
 
 
 def _draw_alarms(rng: Random, features: Collection[str], area: str) -> List[Document]:
