@@ -30,7 +30,7 @@ from typing import Any, Callable, FrozenSet, Iterator, List, Optional, Tuple
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
+from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.errors import ConfigError
@@ -494,7 +494,7 @@ class Vehicle:
     def request(self, request: LoadRequest) -> None:
         """Start a load action, or stop it; one that is known is not started again."""
         dock = self._site.docks.get(request.place)
-        docks = request.action_id.startswith(ACTION_PREFIX)
+        docks = request.action_id.startswith(ACTION_PREFIXES)
         self.handling.request(request, self.ears.sheet,
                               docks and dock is not None and dock.distance_m > 0.0)
 

@@ -20,7 +20,8 @@ from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.types import LoadReading, LoadStatus
 
-ACTION_PREFIX = 'docking:'
+ACTION_PREFIXES = ('docking-maneuver.', 'docking:')  # the second is in earlier journals
+ACTION_PREFIX = ACTION_PREFIXES[0]
 """Begins the ID of each docking and undocking action."""
 
 CLEAR_M = 0.3

@@ -11,7 +11,7 @@ from nav_msgs.msg import Odometry
 import numpy as np
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, SafetyDetail
 from robot_swarm_orch.edge.agent import RobotAgent
-from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIX
+from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
 from robot_swarm_orch.edge.monitors.map_match import MapMatch
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
 from robot_swarm_orch.edge.safety import camera_fault
@@ -293,7 +293,7 @@ class HostedRobot(FleetRobot):
 
     def _handle(self, request):
         """Ask the payload device for something."""
-        if self._docking is not None and request.action_id.startswith(ACTION_PREFIX):
+        if self._docking is not None and request.action_id.startswith(ACTION_PREFIXES):
             self._docking.request(request)
         else:
             self._load_out.send(write_load_request(request, self.robot, self._header))
