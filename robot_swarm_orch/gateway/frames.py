@@ -167,7 +167,7 @@ class Frames:
                 if key not in known or known[key] != value}
         if news:
             known.update(news)
-            facts[index] = news
+            facts.setdefault(index, {}).update(news)
 
     def full(self) -> Frame:
         """Return all that is known, as of the newest frame."""

@@ -6,7 +6,7 @@ import json
 
 from hypothesis import given, settings, strategies as st
 from robot_swarm_orch.gateway.frames import Frames, SILENT_S
-from robot_swarm_orch.types import FleetView, Mode, Pose, Reason, Report
+from robot_swarm_orch.types import FleetView, LastPlace, Mode, Pose, Reason, Report
 
 PERIOD_S = 0.2
 
@@ -102,6 +102,18 @@ def test_a_robot_that_falls_silent_and_one_that_was_never_heard_are_said_to_be_u
     assert (told['r1'][1]['is_heard'], told['r2'][1]['is_heard']) == (True, False)
     frames.make(10.1 + SILENT_S)
     assert not seen(frames.full())['r1'][1]['is_heard']
+
+
+def test_an_offline_robot_that_changes_mode_and_place_at_once_is_shown_with_both():
+    frames, changes = Frames(), []
+    for time_s, (mode, node) in enumerate([(Mode.LOST, 3), (Mode.AUTOMATIC, 7)]):
+        frames.hear_view(FleetView(1, 'c1', 5, 0, ('c1',), ('r1',), (mode,), (), 0, 0, 0,
+                                   silent=(LastPlace('r1', node, float(node), 0.0),)))
+        change = frames.make(float(time_s))
+        changes.append(change if changes else frames.full())
+    assert seen(*changes) == seen(frames.full())
+    facts = seen(*changes)['r1'][1]
+    assert (facts['mode'], facts['held']) == ('automatic', [7])
 
 
 def test_frames_that_are_too_old_are_forgotten():
