@@ -24,6 +24,12 @@ def test_a_free_port_is_taken_as_it_is():
     assert free_port(port) == port
 
 
+def test_two_demos_that_start_together_get_different_ports():
+    port = free_port(0)
+    assert free_port(port) != port
+    socket.create_server((ADDRESS, port)).close()  # as the gateway of the first does
+
+
 @pytest.mark.parametrize('environment, expected', [
     ({}, False), ({'DISPLAY': ':0'}, True), ({'WAYLAND_DISPLAY': 'wayland-0'}, True),
     ({'DISPLAY': ':0', 'CI': 'true'}, False)])

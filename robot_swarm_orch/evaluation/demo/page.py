@@ -5,12 +5,13 @@
 import socket
 import subprocess
 import sys
-from typing import Mapping
+from typing import List, Mapping
 
 from robot_swarm_orch.errors import ConfigError
 
 ADDRESS = '127.0.0.1'
 _PORTS_TRIED = 100
+_claims: List[socket.socket] = []  # in the abstract namespace, which leaves no files behind
 
 
 def root(port: int) -> str:
@@ -24,15 +25,24 @@ def url(port: int) -> str:
 
 
 def free_port(first: int) -> int:
-    """Return the first port from one on that nobody listens on; any if there is none nearby."""
+    """
+    Claim the first port from one on that nobody listens on; any if there is none nearby.
+
+    The gateway opens the port seconds later. Until this process ends, no other demo chooses it.
+    """
     for port in (*range(first, first + _PORTS_TRIED), 0):
+        claim = socket.socket(socket.AF_UNIX)
         with socket.socket() as tried:
             tried.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             try:
                 tried.bind((ADDRESS, port))
-                return tried.getsockname()[1]
+                port = tried.getsockname()[1]
+                claim.bind(f'\0robot_swarm_orch/demo/port/{port}')
             except OSError:
+                claim.close()
                 continue
+        _claims.append(claim)
+        return port
     raise ConfigError('no free port on this machine: run the demo with --no-gateway')
 
 
