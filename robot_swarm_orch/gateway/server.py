@@ -12,7 +12,6 @@ import asyncio
 from contextlib import suppress
 import socket
 import ssl
-import sys
 import threading
 import time
 from typing import Awaitable, Callable
@@ -23,7 +22,7 @@ from robot_swarm_orch.gateway.middleware.shield import belongs_to_stop, refuse
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.util.precedence import PRECEDENCE
+from robot_swarm_orch.util.precedence import PRECEDENCE, switch_threads_quickly
 
 HEAD_BYTES_MAX = 32_768
 # Longer than proxies and pools of clients keep an idle connection, which is 60 s as a rule: else
@@ -33,9 +32,6 @@ KEEP_ALIVE_S = 75
 EXCESS_HEADER_S = 1.0
 _POLL_S = 0.01
 START_S, PARTING_S, CLOSE_S = 10.0, 0.1, 1.5
-# A thread waits this long for the interpreter lock after each system call while another one
-# computes. With Python's 5 ms, parsing a large body would delay a stop by some tenths of a second.
-SWITCH_INTERVAL_S = 0.0001
 # Any connection that waits to be accepted may bring a stop. uvloop accepts one in each turn for
 # each descriptor, so the socket has several; and bulk work pauses for ACCEPT_S after each.
 DESCRIPTORS, ACCEPT_S = 16, 0.003
@@ -256,7 +252,7 @@ class WebServer:
 
     def start(self) -> None:
         """Serve; returns once requests are taken. Raises what the gateway's making raised."""
-        sys.setswitchinterval(SWITCH_INTERVAL_S)
+        switch_threads_quickly()
         self._thread.start()
         self._ready.wait(START_S)
         # A failure after the start is for the caller's supervision, however soon it came.

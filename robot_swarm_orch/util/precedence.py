@@ -10,6 +10,7 @@ loops. They keep a share of the time, so that repeated stops cannot starve them.
 
 from contextlib import contextmanager
 from math import inf
+import sys
 import threading
 import time
 from typing import Callable, Iterator
@@ -18,6 +19,18 @@ PERIOD_S, BULK_S = 0.05, 0.01
 """Bulk work may always run for BULK_S of each PERIOD_S."""
 
 POLL_S = 0.002
+
+SWITCH_INTERVAL_S = 0.0001
+
+
+def switch_threads_quickly() -> None:
+    """
+    Shorten the wait for the interpreter lock, in a process that computes in a background thread.
+
+    A thread waits for that lock after each system call while another one computes. With Python's
+    5 ms, that delays a stop, a heartbeat or a control tick by some tenths of a second.
+    """
+    sys.setswitchinterval(SWITCH_INTERVAL_S)
 
 
 class Precedence:

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A process builds each new version of the site in the background, and is never held up by it."""
 
+import sys
 from threading import current_thread, Event
 import time
 from types import SimpleNamespace
@@ -11,7 +12,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import LANE, PATIENCE_S  # noqa: E402,I100
-from robot_swarm_orch.nodes.process.site_watch import SiteWatch  # noqa: E402
+from robot_swarm_orch.nodes.process.site_watch import SiteWatch, workshop  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.site.versions import first_drawing, SiteWord  # noqa: E402
 
@@ -39,3 +40,14 @@ def test_looking_never_waits_for_a_site_and_ends_at_the_newest():
         time.sleep(0.01)
     assert taken == [sites[1].hash, sites[3].hash] and watch.look(20.0) is None
     assert current_thread() not in threads
+
+
+def test_a_process_that_builds_sites_does_not_wait_long_for_the_interpreter_lock():
+    """A follower makes dozens of system calls per heartbeat, and waits after each of them."""
+    before_s = sys.getswitchinterval()
+    sys.setswitchinterval(0.005)
+    try:
+        workshop()
+        assert sys.getswitchinterval() <= 0.0002
+    finally:
+        sys.setswitchinterval(before_s)

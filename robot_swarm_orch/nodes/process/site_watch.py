@@ -14,12 +14,14 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
+from robot_swarm_orch.util.precedence import switch_threads_quickly
 
 _PERIOD_S = 0.5
 
 
 def workshop() -> BackgroundJobs:
     """Return a workshop with threads of its own, which end with the process."""
+    switch_threads_quickly()
     return BackgroundJobs(ThreadPoolExecutor(1, 'workshop').submit,
                           BackgroundJobs(ThreadPoolExecutor(1, 'screening').submit),
                           lru_cache(maxsize=1)(why_not_change))  # clients repeat a slow request
