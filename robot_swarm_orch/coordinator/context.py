@@ -27,7 +27,7 @@ class Context:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', 'units', 'planner', 'show_life', 'plugins')
+                 '_shape', '_number', 'units', 'planner', 'show_life', 'plugins')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -41,6 +41,7 @@ class Context:
         self._given = site
         self._use(self._worked_out(site, planner))
         self._shape = site.hash, Ways.NEW  # what of which version `site` is
+        self._number = 0  # of that version; one that changes only rules can keep the hash
         warm_up()
         self.plugins = plugins
         self.placement = tuple(placement)
@@ -81,19 +82,19 @@ class Context:
             if self.site is given:
                 return False
             self._use(self._worked_out(given))
-            self._shape = given.hash, Ways.NEW
+            self._shape, self._number = (given.hash, Ways.NEW), 0
             return True
         coming = versions.coming
         announced = coming if versions.is_told else None
         shape = (laid, Ways.NEW) if announced is None else (announced.hash, Ways.BOTH)
         if coming is not None:
             for ways in (Ways.BOTH, Ways.NEW):
-                if (coming.hash, ways) not in (shape, self._shape):
+                if (coming.hash, ways) != shape:
                     self.workshop.begin((coming.hash, ways),
                                         self._maker(coming.coming, versions.now, ways))
-        if shape == self._shape:
+        if (shape, versions.number) == (self._shape, self._number):
             return False
-        self._shape = shape
+        self._shape, self._number = shape, versions.number
         drawing, before = ((versions.now, versions.before) if announced is None
                            else (announced.coming, versions.now))
         self._use(self.workshop.take(shape, self._maker(drawing, before, shape[1])))

@@ -3,6 +3,7 @@
 """One version of the site, with everything that requests need derived from it."""
 
 import json
+from zlib import crc32
 
 from robot_swarm_orch.gateway.audit.wording import Wording
 from robot_swarm_orch.gateway.site_map import tell_site
@@ -17,6 +18,8 @@ class ServedSite:
         """Derive the node index, the answer of GET /site, and the names for audit records."""
         self.site = site
         self.nodes = {site.node_names[node]: node for node in site.points}
-        self.map = StaticContent.of(json.dumps(tell_site(site), separators=(',', ':')).encode(),
-                                    'application/json')
+        # Unlike the hash, it also changes with areas and other rules.
+        self.revision = f'{crc32(site.source, site.hash & 0xffffffff):08x}'
+        self.map = StaticContent.of(json.dumps({**tell_site(site), 'revision': self.revision},
+                                               separators=(',', ':')).encode(), 'application/json')
         self.wording = Wording(site)

@@ -58,6 +58,22 @@ def test_routes_use_the_new_site_and_a_change_ends_only_when_they_do(rig):
     assert plan['node_names'][-1] == 'annex' and plan['hash'] == f'{LARGER.hash:016x}'
 
 
+def test_a_version_with_the_same_hash_but_other_rules_has_another_revision(rig):
+    drawing = drawing_in(unpacked(WORD.now.text))
+    words = [WORD]
+    for name in ('first', 'second', 'third'):
+        text = packed(json.dumps({**drawing, 'areas': {name: {'nodes': ['annex']}}}))
+        now = next_drawing(words[-1].now, text)
+        words.append(SiteWord(len(words) + 1, site_of(now, words[-1].now).hash, now,
+                              words[-1].now))
+    rig.site_word, plans = words[-1], []
+    for word in words[-2:]:
+        rig.gateway.change_site(ServedSite(site_of(word.now, word.before)))
+        plans.append(rig.call('GET', '/site').json())
+        assert rig.call('GET', '/site/versions').json()['is_changing'] == (word is words[-2])
+    assert plans[0]['hash'] == plans[1]['hash'] and plans[0]['revision'] != plans[1]['revision']
+
+
 def test_stops_that_are_under_way_during_twenty_changes_are_confirmed(rig):
     served, send_stop, changes = [ServedSite(LARGER), ServedSite(SITE)], rig.fleet.send_stop, []
 

@@ -41,6 +41,13 @@ def test_looking_never_waits_for_a_site_and_ends_at_the_newest():
     assert taken == [sites[1].hash, sites[3].hash] and watch.look(20.0) is None
     assert current_thread() not in threads
 
+    ruled = load_site({**LANE, 'nodes': {**LANE['nodes'], 'b': [7, 0]},
+                       'areas': {'end': {'nodes': ['b']}}})
+    inbox.append(SiteWord(4, sites[3].hash, first_drawing(ruled)))
+    while not (taken := watch.look(30.0)) and time.monotonic() < until_s:
+        time.sleep(0.01)
+    assert taken == sites[3].hash, 'other rules are news under the same hash'
+
 
 def test_a_process_that_builds_sites_does_not_wait_long_for_the_interpreter_lock():
     """A follower makes dozens of system calls per heartbeat, and waits after each of them."""

@@ -37,7 +37,8 @@ def add_map_routes(app: Api, names: Names, film: FrameProducer, heat: Heatmap, p
         Get the site for drawing a map: nodes, lanes, places, racks, areas and free zones.
 
         Other map data refers to nodes by their index. The response changes only with the site: use
-        If-None-Match. The topic `site` of /ws sends its `hash` at first, and after each change.
+        If-None-Match. The topic `site` of /ws sends its `revision` at first, and after each
+        change.
         """
         return names.served.map.answer(request)
 

@@ -7,6 +7,7 @@ from typing import Callable, List, Optional
 from fastapi import Request
 from pydantic import BaseModel, Field
 from robot_swarm_orch.bringup.site_worker_protocol import plan_question
+from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
@@ -72,7 +73,7 @@ def add_site_routes(app: Api, gate: Gate, names: Names,
     async def get_site_versions() -> ToldVersions:
         """Get the active site version, what a change is waiting for, and the history."""
         told = word()
-        is_loading = told.hash not in (0, names.site.hash)  # 0: the log has no site yet
+        is_loading = is_news(told, names.site.hash, names.site.source)
         return ToldVersions(
             version=told.number, is_changing=told.is_changing or is_loading,
             in_the_way=[*told.in_the_way, *['this gateway is loading the site'] * is_loading],

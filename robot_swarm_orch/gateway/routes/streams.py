@@ -131,7 +131,7 @@ class _Socket:
         self._told_s = {}  # robot -> when it was told last [s]
         self._simulation = None  # (paused, speed, real-time factor) that was sent last
         self._alerts, self._alerts_version = alerts, -1  # the version that was sent last
-        self._site_hash = None  # that was sent last
+        self._site_revision = None  # that was sent last
         self._ended = False
 
     async def run(self, until_s) -> None:
@@ -231,11 +231,12 @@ class _Socket:
         return await self._send_frame() or await self._send_telemetry() or sent
 
     async def _send_site(self) -> None:
-        """Send the hash of the site, as GET /site has it, if it has changed."""
-        site_hash = self._names.site.hash
-        if 'site' in self._topics and site_hash != self._site_hash:
-            self._site_hash = site_hash
-            await self._socket.send_text(f'{{"type":"site","data":{{"hash":"{site_hash:016x}"}}}}')
+        """Send the hash and revision of the site, as GET /site has them, if it has changed."""
+        served = self._names.served
+        if 'site' in self._topics and served.revision != self._site_revision:
+            self._site_revision = served.revision
+            await self._socket.send_text('{"type":"site","data":{"hash":"%016x","revision":"%s"}}'
+                                         % (served.site.hash, served.revision))
 
     async def _send_simulation(self) -> None:
         """Send the simulator's state if it has changed; null once the simulator is gone."""

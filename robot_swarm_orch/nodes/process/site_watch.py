@@ -8,6 +8,7 @@ from typing import Any, Callable, Optional
 
 from rclpy.node import Node
 from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
+from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -35,13 +36,14 @@ class SiteWatch:
         """Start with the site that the process has; `prepare` runs in the background too."""
         self._prepare = prepare
         self._inbox = endpoints.inbox(node, topics.SITE)
-        self._wire, self._hash, self._workshop = wire, site.hash, workshop()
-        self._due_s, self._coming = 0.0, 0
+        self._wire, self._workshop, self._due_s = wire, workshop(), 0.0
+        self._hash, self._text = site.hash, site.source
+        self._coming: Optional[SiteWord] = None  # whose site is being built
         self.word: Optional[SiteWord] = None  # the newest; other threads may look at it
 
     def go_back(self, site: Site) -> None:
         """Note that the process has that site again, as after a reset of a simulation."""
-        self._hash, self._coming, self.word = site.hash, 0, None
+        self._hash, self._text, self._coming, self.word = site.hash, site.source, None, None
 
     def look(self, now_s: float) -> Any:
         """Return what `prepare` made of the fleet's site if that has changed, else None."""
@@ -49,10 +51,12 @@ class SiteWatch:
             self._due_s = now_s + _PERIOD_S
             self.word = self._wire.hear_newest(self._wire.read_site, self._inbox) or self.word
         word = self.word
-        if word is not None and word.hash not in (0, self._hash) and not self._coming:
-            self._coming = word.hash  # one at a time: versions that pass meanwhile are skipped
-            self._workshop.begin(word.hash, lambda: self._prepare(site_of(word.now, word.before)))
-        if not (self._coming and self._workshop.is_ready(self._coming)):
+        if word is not None and self._coming is None and is_news(word, self._hash, self._text):
+            self._coming = word  # one at a time: versions that pass meanwhile are skipped
+            self._workshop.begin((word.hash, word.now.text),
+                                 lambda: self._prepare(site_of(word.now, word.before)))
+        coming = self._coming
+        if coming is None or not self._workshop.is_ready((coming.hash, coming.now.text)):
             return None
-        self._hash, self._coming = self._coming, 0
-        return self._workshop.take(self._hash, lambda: None)
+        self._hash, self._text, self._coming = coming.hash, coming.now.text, None
+        return self._workshop.take((self._hash, self._text), lambda: None)
