@@ -41,6 +41,7 @@ ALLOWED = {
     'link': {'security'},
     'insight': {'link'},
     'edge': {'routing'},
+    'capacity': {'routing'},
     'commissioning': {'edge', 'insight'},
     'maps': {'routing'},
     'perception': {'routing'},
@@ -59,12 +60,12 @@ ALLOWED = {
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
-    'benchmarks': {'bringup', 'client', 'coordinator', 'edge', 'evaluation', 'gateway', 'insight',
-                   'link', 'maps', 'nodes', 'perception', 'raft', 'routing', 'security', 'sheets',
-                   'sim', 'sizing', 'telemetry'},
-    'cli': {'benchmarks', 'bringup', 'client', 'commissioning', 'coordinator', 'evaluation',
-            'gateway', 'insight', 'maps', 'nodes', 'perception', 'plugins', 'raft', 'security',
-            'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
+    'benchmarks': {'bringup', 'capacity', 'client', 'coordinator', 'edge', 'evaluation', 'gateway',
+                   'insight', 'link', 'maps', 'nodes', 'perception', 'raft', 'routing', 'security',
+                   'sheets', 'sim', 'sizing', 'telemetry'},
+    'cli': {'benchmarks', 'bringup', 'capacity', 'client', 'commissioning', 'coordinator',
+            'evaluation', 'gateway', 'insight', 'maps', 'nodes', 'perception', 'plugins', 'raft',
+            'security', 'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {
@@ -224,7 +225,8 @@ def test_the_package_names_none_of_its_old_paths():
 
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
-                                  'security', 'routing', 'stops', 'link', 'commissioning'))
+                                  'security', 'routing', 'stops', 'link', 'commissioning',
+                                  'capacity'))
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'

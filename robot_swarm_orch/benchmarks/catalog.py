@@ -529,6 +529,31 @@ class DispatchOptions:
     workers: Count = option('--workers', 2, 'number of worker processes')
 
 
+@benchmark('throughput', 'driving.throughput')
+@dataclass(frozen=True)
+class ThroughputOptions:
+    """
+    Orders per hour against fleet size, and where the robots' time goes.
+
+    Run fleets that always have orders, in virtual time. Compare them with the congestion-free
+    bound and with the bound that the site's bottlenecks set. See docs/how_to/throughput.md.
+    """
+
+    sites: Sequence[str] = option('sites', (), f'{_MAP} (default: a generated site of each '
+                                  'family)', 'SITE', nargs='*')
+    generated: Seeds = option('--generated', (), 'also run the sites that `swarm verify` '
+                              'generates from these seeds')
+    robots: Annotated[Sequence[int], 'count'] = option(
+        '--robots', (), 'fleet sizes (default: from 1 to as many as can park, at most 12)',
+        nargs='+')
+    seeds: Seeds = _seeds(1)
+    duration_s: Seconds = option('--duration', 1800.0, 'virtual time of a run')
+    settle_s: Delay = option('--settle', 120.0, 'warm-up before orders are counted')
+    against: str = option('--against', '', 'also run this checkout, as a baseline', 'CHECKOUT')
+    jobs: Count = option('--jobs', 2, 'number of fleets that run at the same time')
+    plot: str = option('--plot', 'throughput.png', "image to write; '' for none", 'IMAGE')
+
+
 @benchmark('batch', 'driving.batch_gap')
 @dataclass(frozen=True)
 class BatchOptions:

@@ -15,12 +15,15 @@ from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import explained
 
 _PACKAGE = Path(__file__).resolve().parents[1]
-# A checkout from before this package lacks it, and then finds ours.
+# What a checkout lacks of a benchmark and the packages above it, it finds in ours.
 _CALL = """
-import importlib, json, sys, robot_swarm_orch
-ours, module, name, arguments = sys.argv[1:]
-robot_swarm_orch.__path__.append(ours)
-print(json.dumps(getattr(importlib.import_module(module), name)(*json.loads(arguments))))
+import importlib, json, os, sys
+ours, module, name = sys.argv[1:]
+parts = module.split('.')
+for depth in range(1, len(parts)):
+    importlib.import_module('.'.join(parts[:depth])).__path__.append(
+        os.path.join(ours, *parts[1:depth]))
+print(json.dumps(getattr(importlib.import_module(module), name)(*json.load(sys.stdin))))
 """
 
 
@@ -41,8 +44,9 @@ def in_checkout(checkout: str, function: Callable[..., Json], *arguments: Json,
     """Call a function of this package in a new process, on a checkout's code; '' is this one."""
     root = _root(checkout) if checkout else _PACKAGE.parent
     done = subprocess.run(
-        [sys.executable, '-c', _CALL, str(_PACKAGE), function.__module__, function.__name__,
-         json.dumps(arguments)], cwd=root, stdout=subprocess.PIPE, env={**os.environ, **variables})
+        [sys.executable, '-c', _CALL, str(_PACKAGE), function.__module__, function.__name__],
+        input=json.dumps(arguments).encode(), cwd=root, stdout=subprocess.PIPE,
+        env={**os.environ, **variables})
     if done.returncode:
         raise BenchFailed(f'the run with the package in {root} failed, see above')
     return json.loads(done.stdout.splitlines()[-1])

@@ -5,13 +5,14 @@ The ghost bound: orders an hour if robots could drive through each other.
 
 The same site, seed, dwell times and allocator as the real fleet, but each robot is always alone:
 a leg takes the analytic time of its route (`edge.planning.drive_time_s`), commands take no time,
-and nobody waits for anybody. What a real fleet reaches of this bound says what traffic costs.
+and nobody waits for anybody, nor for a door or lift to come. What a real fleet reaches of this
+bound says what traffic costs.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from heapq import heapify, heappop, heappush
 from math import atan2
-from typing import Tuple
+from typing import Sequence, Tuple
 
 import numpy as np
 
@@ -62,7 +63,15 @@ def drive_alone(planner: Planner, node: int, yaw: float, goal: int) -> Tuple[flo
     route, site = planner.route(node, yaw, goal), planner.site
     if len(route) < 2:
         return 0.0, yaw
-    return drive_time_s(site, route, yaw, planner.robot), heading_of(site, *route[-2:])
+    robot, lanes = planner.robot, list(zip(route, route[1:]))
+    more_s = sum(site.guards[a].opens_s for a, b in lanes if (a, b) in site.rides)  # it closes
+    limits = {lane: min(robot.speed_mps, site.speed_mps(*lane))
+              for lane in lanes if lane not in site.rides} if site.speeds else {}
+    if limits:
+        robot = replace(robot, speed_mps=max(limits.values()))
+        more_s += sum(site.edge_length_m(*lane) * (1.0 / limit - 1.0 / robot.speed_mps)
+                      for lane, limit in limits.items())
+    return drive_time_s(site, route, yaw, robot) + more_s, heading_of(site, *route[-2:])
 
 
 class Ghosts:
@@ -70,15 +79,19 @@ class Ghosts:
 
     def __init__(self, site: Site, robots: int, seed: int, config: RobotConfig = RobotConfig(),
                  world: WorldOptions = WorldOptions(), allocator: str = 'hungarian',
-                 backlog: int = 0, trip_m: float = 0.0):
-        """Put the ghosts where the robots start."""
+                 backlog: int = 0, trip_m: float = 0.0, stream=None,
+                 placement: Sequence[Tuple[str, int]] = ()):
+        """Put the ghosts where the robots start; placement: (robot, node), all of one type."""
         self._planner = Planner(site, config)
-        self._stream = OrderStream(site, seed, robots, backlog, trip_m)
+        if placement:
+            self._planner = self._planner.for_robot(placement[0][0])
+        self._stream = stream or OrderStream(site, seed, robots, backlog, trip_m)
+        self._ready_s = {handover.place: handover.opens_s for handover in site.handovers}
         self._world = world
         self._strategy = ALLOCATORS[allocator]
         self._travel = TravelTimes(self._planner)
         self._at = {}  # robot -> (node, yaw)
-        for name, node in site.place_robots(robots):
+        for name, node in placement or site.place_robots(robots):
             self._at[name] = (node, heading_of(site, node, site.successors[node][0]))
         self._waiting = {}
         self._backlog = Backlog(lambda waiting: Lane(self._node(waiting.order.pick)))
@@ -94,7 +107,8 @@ class Ghosts:
         there, yaw = drive_alone(self._planner, node, yaw, pick)
         back, yaw = drive_alone(self._planner, pick, yaw, drop)
         self._at[robot] = (drop, yaw)
-        return there + self._world.pick_s + back + self._world.drop_s
+        ready_s = self._ready_s.get(order.pick, 0.0) + self._ready_s.get(order.drop, 0.0)
+        return there + self._world.pick_s + back + self._world.drop_s + ready_s
 
     def _assign(self, free, now):
         """Return (robot, order) pairs for the free robots, from a full backlog."""

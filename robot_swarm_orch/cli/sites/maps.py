@@ -186,6 +186,7 @@ def _checked(options, found):
 
 
 def _check(options) -> int:
+    from robot_swarm_orch.capacity.advice import capacity_lines  # loads SciPy's solvers
     robots, options.robots = options.robots, options.robots if options.scenario else 0
     found = _found(options)
     try:
@@ -193,7 +194,7 @@ def _check(options) -> int:
     except SiteError as error:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
-    print('\n'.join(report.facts(site)))
+    print('\n'.join((*report.facts(site), *capacity_lines(site))))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {text}')
     progress = report.progress(site, robots) if robots else None
