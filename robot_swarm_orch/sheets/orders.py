@@ -6,7 +6,8 @@ from dataclasses import asdict, replace
 from datetime import datetime, time
 from functools import partial
 import re
-from typing import Any, Callable, Dict, Iterable, List, NamedTuple, Optional, Sequence, Tuple
+from typing import (
+    Any, Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Tuple)
 from zlib import crc32
 
 from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
@@ -29,6 +30,7 @@ COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass'
            'confirm', 'step')
 """What the columns of a table of orders are called when it is written."""
 
+_LEG = re.compile(r'(?:^|(?<=; also ))leg ([0-9]{1,2}): ')
 _ID = re.compile(r'[A-Za-z0-9_.-]{1,56}').fullmatch
 _STEM_MAX = 44  # with the number of a row behind it, an id still has at most 56
 _LATEST_S = 2 ** 31  # ROS times end in 2038
@@ -72,6 +74,13 @@ class Understood(NamedTuple):
     remarks: Tuple[str, ...]
     has_ids: bool = True  # false: they are made of the file name and row
     incomplete: Tuple[Listed, ...] = ()  # what could be read of the rows with problems
+    leg_rows: Mapping[int, Sequence[int]] = {}  # the row of a sequence -> the row of each leg
+
+    def with_rows(self, row: int, words: str) -> str:
+        """Return the fleet's rejection of the order in a row, with rows in place of legs."""
+        rows = dict(enumerate(self.leg_rows.get(row, ())))
+        return _LEG.sub(lambda leg: f'step in row {rows[int(leg[1])]}: ' if int(leg[1]) in rows
+                        else leg[0], words)
 
 
 class Settings(NamedTuple):
@@ -141,6 +150,7 @@ class _Reader:
             **{field: partial(self._moment_s, field) for field in _MOMENTS}}
         self._readers = {field: readers[field] for field in readers if field in self._columns}
         self._seen: Dict[str, int] = {}  # order id -> its row
+        self._leg_rows: Dict[int, List[int]] = {}
 
     def understood(self) -> Understood:
         """Return the orders of all rows."""
@@ -150,26 +160,48 @@ class _Reader:
         for row, cells in self._listing.rows():
             steps.setdefault('step' in self._columns and cells.get('order') or row, []).append(
                 _Row(row, cells, self._order(row, cells)))
+        self._reject_next_to_unknown_steps(steps)
         for rows in steps.values():
             row, order = rows[0].row, self._sequence(rows) if rows[1:] else rows[0].order
             if order is not None:
                 is_wrong = row in self._listing.wrong_fields
                 (incomplete if is_wrong else orders).append(Listed(row, order))
         return Understood(tuple(orders), tuple(self._listing.problems),
-                          tuple(self._remarks([item.order for item in orders])),
-                          'order' in self._columns, tuple(incomplete))
+                          (*self._remarks([item.order for item in orders]),
+                           *self._remarks_on_steps(steps.values())),
+                          'order' in self._columns, tuple(incomplete), self._leg_rows)
+
+    def _reject_next_to_unknown_steps(self, steps: Mapping[object, Sequence[_Row]]) -> None:
+        """Reject the orders to which a wrong row without a readable id may belong."""
+        named = [rows for key, rows in steps.items() if isinstance(key, str)]
+        unknown = self._listing.wrong_fields.keys() - {one.row for rows in named for one in rows}
+        for rows in named:
+            near = [row for one in rows if 'step' in one.cells
+                    for row in (one.row - 1, one.row + 1) if row in unknown]
+            if near:
+                self._wrong(rows[0].row, '', f'row {near[0]} has an error, and may be a step of '
+                            'this order')
+
+    def _remarks_on_steps(self, orders: Iterable[Sequence[_Row]]) -> List[str]:
+        """Return a remark if an order begins at a later step than others, as after a typo."""
+        starts = [min(numbered) for rows in orders if (numbered := [
+            (step, one.row) for one in rows if (step := _step_in(one.cells)) is not None])]
+        lowest = max(1, min(starts, default=(1, 0))[0])
+        return [f'row {row} begins an order with step {step}: the steps of a sequence need the '
+                'same id in the column `order`' for step, row in starts
+                if step > lowest and row not in self._listing.wrong_fields][:1]
 
     def _sequence(self, rows: Sequence[_Row]) -> Order:
         """Return the order whose steps are in these rows; an error in one is one of the first."""
-        legs: Dict[int, Leg] = {}
+        legs: Dict[int, Tuple[int, Leg]] = {}
         given: Dict[str, Any] = {}
         for row, cells, order in rows:
-            step = cells.get('step', '')
-            if not re.fullmatch('[0-9]{1,9}', step) or int(step) in legs:
+            step = _step_in(cells)
+            if step is None or step in legs:
                 self._wrong(row, 'step', f'{cells["order"]} is in several rows, so each needs a '
                             'whole number of its own here')
             elif order is not None:
-                legs[int(step)] = Leg(*(getattr(order, name) for name in Leg.__match_args__))
+                legs[step] = row, Leg(*(getattr(order, name) for name in Leg.__match_args__))
             for column, name in _OF_ORDER.items() if order is not None else ():
                 value = getattr(order, name)
                 if column in cells and given.setdefault(name, value) != value:
@@ -180,8 +212,9 @@ class _Reader:
             self._wrong(first.row, 'step', f'the order has more than {LEGS_MAX} steps: split it')
         elif wrong and wrong[0] != first.row:
             self._wrong(first.row, '', f'its step in row {wrong[0]} has an error')
+        self._leg_rows[first.row] = [legs[step][0] for step in sorted(legs)]
         return Order(first.cells['order'], '', OrderKind.SEQUENCE, '', '',
-                     legs=tuple(legs[step] for step in sorted(legs)), **given)
+                     legs=tuple(legs[step][1] for step in sorted(legs)), **given)
 
     def _order(self, row: int, cells: Dict[str, str]) -> Optional[Order]:
         """Return the order of a row, without the cells that are wrong; None if it has none."""
@@ -284,6 +317,12 @@ class _Reader:
                 order.priority for order in orders) < 10:
             remarks.append('priorities range from 0 to 255; higher goes first')
         return remarks
+
+
+def _step_in(cells: Mapping[str, str]) -> Optional[int]:
+    """Return the number of a row's step, also if it is written as 2.0 or 2., else None."""
+    found = re.fullmatch('([0-9]{1,9})(?:[.,]0{0,2})?', cells.get('step', ''))
+    return int(found[1]) if found else None
 
 
 def _parts(cell: str) -> Tuple[str, ...]:

@@ -50,6 +50,27 @@ def test_an_error_in_one_step_rejects_the_whole_sequence(second, message):
     assert message in str(found.problems[0])
 
 
+@pytest.mark.parametrize('last', (',3,park,,p,', 't,3,park,,p,high,surplus'))
+def test_a_sequence_is_not_cut_short_by_a_row_whose_id_cannot_be_read(last):
+    found = read(f'u,,go,,a,\nt,1,move,a,b,\nt,2,go,,c,\n{last}\nv,,go,,a,\n')
+    assert [one.order.order_id for one in found.orders] == ['u', 'v']
+    assert 'row 5 has an error, and may be a step' in str(found.problems[-1])
+
+
+@pytest.mark.parametrize('text', (HEAD + 'tour,1,go,,a,\ntuor,2,go,,b,\n',
+                                  HEAD + 'TOUR,10,go,,a,\ntour,20,go,,b,\ntour,30,go,,c,\n',
+                                  'step,kind,to\n1,go,a\n2,go,b\n'))
+def test_an_order_that_begins_with_a_later_step_is_pointed_out(text):
+    found = read_orders('a.csv', datetime(2026, 5, 4), data=text.encode())
+    assert len(found.orders) == 2 and found.remarks[-1].startswith('row 3 begins an order')
+    assert not read('t,1,go,,a,\nt,2,go,,b,\nu,1,go,,a,\n').remarks
+
+
+def test_steps_may_be_written_as_decimals():
+    (_, tour), = read('t,2.0,go,,b,\nt,1.0,go,,a,\n').orders
+    assert [leg.drop for leg in tour.legs] == ['a', 'b']
+
+
 def test_a_sequence_has_a_limited_number_of_steps():
     found = read(''.join(f't,{step},go,,a,\n' for step in range(33)))
     assert not found.orders and 'more than 32 steps' in str(found.problems[0])
@@ -72,7 +93,8 @@ def test_an_upload_becomes_one_request():
         'a.csv', f'{HEAD}t,1,go,,Station 1,\nt,2,charge,,,\nu,1,charge,,,\nu,2,go,,x,\n'.encode(),
         site, None, 1e9, ('', '', None, '')))['rows']
     assert rows[0]['order']['legs'] == [{'kind': 'go', 'drop': 'station_01'}, {'kind': 'charge'}]
-    assert not rows[0]['errors'] and "unknown place 'x'" in rows[1]['errors'][0]['detail']
+    assert not rows[0]['errors']
+    assert rows[1]['errors'][0]['detail'].startswith("step in row 5: unknown place 'x'")
 
 
 def test_then_begins_the_next_leg_on_the_command_line():
