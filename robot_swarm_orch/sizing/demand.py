@@ -3,7 +3,7 @@
 """The orders that a fleet is sized for: generated at a rate, or taken from a file."""
 
 from bisect import bisect_left
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from itertools import islice
 from pathlib import Path
@@ -14,6 +14,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.sheets.orders import Listed, read_orders, Settings
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.util.spelling import did_you_mean
 
 HOUR_S = 3600.0
@@ -79,9 +80,11 @@ def demand_in_file(site: Site, robot: str, rate: float, path: str,
     if found.problems:
         more = len(found.problems) - 1
         check(False, f'{name}: {found.problems[0]}' + f' (and {more} more errors)' * bool(more))
-    moves = [item for item in found.orders if item.order.kind == OrderKind.MOVE]
+    moves = [Listed(row, replace(order, pick=part.pick, drop=part.drop))  # a leg counts as one
+             for row, order in found.orders for part in order.legs or (order,)
+             if part.kind == OrderKind.MOVE]
     check(bool(moves), f'{name} has no move orders: sizing needs the columns From and To')
-    others = len(found.orders) - len(moves)
+    others = len(found.orders) - len({item.row for item in moves})
     notes = (f'Orders in {name} that move no load are not counted: {others}.',) * bool(others)
     rng = random.Random(0)
     trips = [(_place(site, robot, name, item, item.order.pick, rng),
@@ -122,7 +125,10 @@ def _place(site: Site, robot: str, file: str, item: Listed, name: str, rng: rand
     if name not in site.places and name not in site.place_groups:
         check(False, f'{file}: row {item.row}: the site has no place {name[:80]!r}'
               + did_you_mean(name, site.places))
-    places = _open_to(site, robot, site.place_groups.get(name, (name,)))
+    members = (name,) if name in site.places else places_for(site, name, OrderKind.MOVE)
+    check(bool(members), f'{file}: row {item.row}: place group {name} has no storage place or '
+          'station')
+    places = _open_to(site, robot, members)
     check(bool(places), f'{file}: row {item.row}: this robot type may not go to {name}: choose '
           'another type, or remove the row')
     return rng.choice(places)

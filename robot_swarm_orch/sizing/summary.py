@@ -15,6 +15,7 @@ from robot_swarm_orch.util.wording import counted
 
 _CONGESTED = 0.05  # share of the robots' time from which waiting for each other matters
 _TIGHT = 0.9  # utilization above which a fleet has hardly any reserve
+_UNCERTAIN = 0.03  # relative standard error from which a result states it
 _FEW_ROBOTS = 3  # with so few, the absence of one is not evened out by the others
 
 
@@ -108,6 +109,11 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int, scarce: Optional[floa
     chargers = curve.chargers(fleet)
     notes = [f'Charging takes {100 * (1 - curve.working(fleet) / fleet):.0f} % of the time. While '
              f'no robot charges, the fleet can do {curve.peak(fleet):.0f} orders per hour.']
+    error = curve.nearest(fleet).error
+    if error >= _UNCERTAIN:
+        notes.append(f'The throughput has a standard error of {100 * error:.0f} %' + (
+            ': run it again without the quick option before you decide.' if study.settings.quick
+            else '.'))
     utilization = study.demand.rate / curve.sustained(fleet)
     if utilization > _TIGHT:
         notes.append(f'The target takes {100 * utilization:.0f} % of the capacity, so a backlog '

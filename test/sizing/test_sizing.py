@@ -31,7 +31,7 @@ LOOP = {
     'place_groups': {'docks': 'dock*'}}
 
 
-def sized(ceiling=1e9, least_wait_s=0.0, site=HALL, **settings):
+def sized(ceiling=1e9, least_wait_s=0.0, site=HALL, error=0.01, **settings):
     """Sweep a fleet whose robots do 40 orders an hour each, up to a ceiling; return all lines."""
     def submit(study, run):
         away = study.settings.charge_h / (study.settings.charge_h + study.settings.battery_h)
@@ -43,7 +43,7 @@ def sized(ceiling=1e9, least_wait_s=0.0, site=HALL, **settings):
         wait_s = least_wait_s + 10.0 * load / (1.0001 - load) if run.kind == PACED else None
         future = Future()
         future.set_result(Measurement(
-            run, at_work, Balance(working, occupied), 100, per_hour, 0.01,
+            run, at_work, Balance(working, occupied), 100, per_hour, error,
             1.0 - per_hour / (40.0 * at_work), wait_s, wait_s, wait_s, {'n': 0.5}, 'near dock',
             'n'))
         return future
@@ -64,6 +64,12 @@ def test_a_short_wait_and_a_slow_charger_each_take_more_robots():
     slow = sized(rate=700.0, wait_s=1e4, charge_h=8.0)[-1]
     assert (slow['robots'], slow['chargers']) == (36, 24)
     assert 'The site has 0 chargers: add 24.' in slow['notes']
+
+
+def test_an_uncertain_result_says_so():
+    assert 'standard error' not in str(sized(rate=700.0, quick=True)[-1]['notes'])
+    assert 'standard error of 7 %: run it again without the quick option' in str(
+        sized(rate=700.0, quick=True, error=0.07)[-1]['notes'])
 
 
 def test_a_site_with_too_few_chargers_is_run_as_it_is():
@@ -124,6 +130,17 @@ def test_the_busiest_hour_of_a_file_is_replayed_and_storage_never_fills(tmp_path
 def test_a_file_that_gives_no_demand_is_rejected(tmp_path, row, words):
     with pytest.raises(ConfigError, match=words):
         study_of(tmp_path, [row])
+
+
+def test_the_moves_of_a_sequence_count_and_a_group_gives_no_parking_place(tmp_path):
+    (path := tmp_path / 'orders.csv').write_text(
+        'order,step,kind,from,to\n' + ''.join(f't,{step},move,rack,mixed\n' for step in range(9))
+        + 't,9,go,,dock\nu,,go,,dock\n')
+    parking = [name for name, place in LOOP['places'].items() if place[0] == 'parking']
+    site = {**LOOP, 'place_groups': {'mixed': ['dock', *parking]}}
+    demand = make_study(site, SizingSettings(rate=10.0), str(path)).demand
+    assert parking and demand.listed == (('rack', 'dock'),) * 9
+    assert demand.notes == ('Orders in orders.csv that move no load are not counted: 1.',)
 
 
 def test_every_robot_is_of_the_chosen_type():
