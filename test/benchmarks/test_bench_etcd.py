@@ -5,6 +5,7 @@
 from pathlib import Path
 import socket
 import threading
+import time
 
 import pytest
 from robot_swarm_orch.benchmarks.harness import HOST
@@ -53,14 +54,37 @@ def test_timers_that_etcd_would_refuse_are_refused_before_it_is_started(tmp_path
 
 
 @pytest.mark.skipif(not find_etcd(), reason='etcd is not installed (Debian: etcd-server)')
-def test_a_killed_leader_of_etcd_is_replaced_and_comes_back(tmp_path):
+def test_a_killed_leader_of_etcd_is_replaced_and_comes_back(tmp_path, monkeypatch):
+    answers, receive = [], Line.receive
+
+    def recording(line):
+        answer = receive(line)
+        if answer is not None and answer[0] == 200:
+            answers.append((time.monotonic(), answer[1]))
+        return answer
+    monkeypatch.setattr(Line, 'receive', recording)
     group = EtcdGroup(find_etcd(), Path(tmp_path), Timers())
     try:
         group.open()
         group.write()
         group.write_many(20, 4)
+        kills, kill = [], group._supervisor.kill
+
+        def killing(name):
+            kills.append((group._leader_id, [one for _, one in answers if 'leader' in one][-1]))
+            answers.clear()
+            kills.append(kill(name))
+            return kills[-1]
+        monkeypatch.setattr(group._supervisor, 'kill', killing)
         trial = group.fail_over()
-        assert 0.05 < trial.write_s < 10.0 and 0.05 < trial.lead_s < 10.0
+        # Both times end no earlier than etcd's own evidence of an election, however fast that was.
+        (old_id, old), killed_s = kills
+        assert old['leader'] == old_id
+        written_s = min(at_s for at_s, one in answers if 'leader' not in one
+                        and int(one['header']['raft_term']) > int(old['raftTerm']))
+        led_s = min(at_s for at_s, one in answers if one.get('leader', '0') not in ('0', old_id))
+        assert 0.0 < written_s - killed_s <= trial.write_s < 10.0
+        assert 0.0 < led_s - killed_s <= trial.lead_s < 10.0
         group.restore()
         group.write()
     finally:
