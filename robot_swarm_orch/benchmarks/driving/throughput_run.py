@@ -66,18 +66,21 @@ class _Fleet:
             orders=False, step_s=COARSE_STEP_S,
             own={name: robot_on(site, group['tools'])
                  for group in groups for name in group['starts']}), placement=starts)
-        self._waiting: Dict[GroupOrders, Set[str]] = {
+        self._open: Dict[GroupOrders, Set[str]] = {
             GroupOrders(group, seed): set() for group in groups}
+        self.order_of: Dict[str, str] = {}  # robot -> the order that it has
         self._advised_s: Dict[str, float] = defaultdict(float)  # until when
         self.client = self.cluster.client = Client(site, seed, len(starts), stream=self)
         self.cluster.overhear = self._overhear
 
     def refill(self, _: int) -> List[Order]:
-        status, orders = self.client.status, []
-        for stream, names in self._waiting.items():
-            names -= {name for name in names
-                      if name in status and status[name].state not in _WAITING}
-            new = stream.refill(len(names))
+        status, orders, self.order_of = self.client.status, [], {}
+        for stream, names in self._open.items():
+            names -= {name for name in names if name in self.client.done_s}
+            begun = [status[name] for name in names
+                     if name in status and status[name].state not in _WAITING]
+            self.order_of.update((one.robot, one.order_id) for one in begun)
+            new = stream.refill(len(names) - len(begun))
             names.update(order.order_id for order in new)
             orders += new
         return orders
@@ -91,7 +94,7 @@ class _Fleet:
         report, world, guards = robot.report, self.cluster.world, self.cluster.site.guards
         if self._advised_s[robot.name] > self.cluster.now_s:
             return 'making_way'
-        if report is None or not report.order_id:
+        if report is None or robot.name not in self.order_of:
             return 'idle'
         if max(abs(world.v[robot.index]), abs(world.w[robot.index])) <= MOVING:
             if report.goal < 0 or report.held == (report.goal,):
@@ -117,10 +120,10 @@ def measure(drawing: Dict[str, Any], groups: Sequence[Group], seed: int, settle_
         for robot in cluster.robots.values():
             activity = fleet.activity(robot)
             samples[activity] += cluster.now_s > settle_s
-            if robot.report is not None and robot.report.order_id:
-                orders_s[robot.report.order_id] += _SAMPLE_S
-                if activity in ('traffic', 'making_way') and robot.report.held:
-                    waits[robot.report.held[0]] += _SAMPLE_S
+            if activity in ('traffic', 'making_way') and robot.report.held:
+                waits[robot.report.held[0]] += _SAMPLE_S
+        for name in fleet.order_of.values():
+            orders_s[name] += _SAMPLE_S
     failed = [f'order {name} failed: {status.reason}' for name, status in client.status.items()
               if status.state in (OrderState.FAILED, OrderState.REFUSED)]
     return {'per_hour': 3600.0 * client.done_between(settle_s, duration_s) / (
