@@ -44,6 +44,8 @@ class VersionCache(NamedTuple):
             return now if site is not now.site else None
         if mode != Mode.AUTOMATIC or site.hash != now.site.hash:
             return None
+        if coming is not None and site is coming.site:
+            return None
         if site is not now.site:
             return now  # the same version, of which all may be driven by now
         return coming if coming is not None and may_go_over(coming.site) else None
@@ -57,14 +59,14 @@ class SiteVersions:
         """Begin with the site that the process was given."""
         self.charts = VersionCache(chart)
         self._make_planner, self._workshop = make_planner, workshop or BackgroundJobs()
-        self._known = {(chart.site.hash, Ways.NEW): chart}
-        self._heard = (chart.site.hash, 0)
+        self._known = {(chart.site.hash, b'', Ways.NEW): chart}
+        self._heard = (0, chart.site.hash, 0)
         self._word: Optional[SiteWord] = None
 
     def hear(self, word: SiteWord) -> None:
         """Take in the fleet's word; what it says is worked out beside the robots' ticks."""
-        if (word.hash, word.coming_hash) != self._heard:
-            self._heard, self._word = (word.hash, word.coming_hash), word
+        if (word.number, word.hash, word.coming_hash) != self._heard:
+            self._heard, self._word = (word.number, word.hash, word.coming_hash), word
             self._workshop.begin(word, lambda: self.charts_of(word))
 
     def look(self) -> VersionCache:
@@ -86,7 +88,9 @@ class SiteVersions:
 
     def _chart(self, site_hash: int, drawing: Drawing, before: Optional[Drawing],
                ways: Ways) -> SiteVersion:
-        if (site_hash, ways) not in self._known:
+        # Versions that differ only in rules, such as speed limits, can have the same hash.
+        key = site_hash, b'' if before is None else drawing.text, ways
+        if key not in self._known:
             site = site_of(drawing, before, ways)
-            self._known[site_hash, ways] = SiteVersion(site, self._make_planner(site))
-        return self._known[site_hash, ways]
+            self._known[key] = SiteVersion(site, self._make_planner(site))
+        return self._known[key]
