@@ -97,6 +97,9 @@ UNDOCK = 'undock'
 DOCK_FAILED, UNDOCK_FAILED = 'dock_failed', 'undock_failed'
 """The errors (RobotState.errors) of a robot that has given up docking or undocking."""
 
+LOAD_UNKNOWN = 'load_unknown'
+"""The error of a robot that avoids the lanes for empty robots, as its payload device is silent."""
+
 NO_PAYLOAD = 'no_payload'
 """The reason (CommandAck.reason) of a robot whose payload node does not speak."""
 
@@ -197,6 +200,11 @@ class Report:
     follows: bool = False
     heir_of: Nodes = ()
     followed: Nodes = ()
+
+    @property
+    def may_carry(self) -> bool:
+        """Return whether the robot keeps out of the lanes for empty robots."""
+        return self.carrying or LOAD_UNKNOWN in self.errors
 
 
 class Vow(NamedTuple):

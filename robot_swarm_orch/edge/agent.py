@@ -58,7 +58,8 @@ from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import (
-    Ack, Counters, GrantStatus, Mode, Motion, Odometry, Peer, Reason, Report, Safety, STANDSTILL)
+    Ack, Counters, GrantStatus, LOAD_UNKNOWN, Mode, Motion, Odometry, Peer, Reason, Report, Safety,
+    STANDSTILL)
 
 # Robots that stand for one of these give back what they have not entered.
 _LONG_STANDS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
@@ -602,16 +603,19 @@ class RobotAgent:
             body.motion.speed_mps, runner.goal, self.clock.term, self.clock.lease_seq,
             runner.command_seq, runner.order_id, load.carrying if load is not None else False,
             load.load_mass_kg if load is not None else nan, inputs.battery, body.pose_error_m,
-            config.footprint_radius_m, self.safety.reason, bool(self.latch.by), self._errors(),
-            self.book.follows, tuple(sorted(self.book.heir_of)), tuple(self.book.vows.followed))
+            config.footprint_radius_m, self.safety.reason, bool(self.latch.by),
+            self._errors(load is not None), self.book.follows, tuple(sorted(self.book.heir_of)),
+            tuple(self.book.vows.followed))
 
-    def _errors(self):
+    def _errors(self, is_load_known=True):
         """Return short words about what is wrong."""
         outside = self._outside or (self.book.mode == Mode.AUTOMATIC and not self.where.is_inside)
         errors = errors_of(self.way.no_way, outside, self.runner.phase == Phase.IN_DOUBT,
                            self.latch.trouble or self.runner.trouble)
         if self._steering.is_misaligned:
             errors += ('misaligned',)
+        if not is_load_known and self._steering.empty_only:
+            errors += (LOAD_UNKNOWN,)
         return errors if self.docking is None else errors + self.docking.errors()
 
 

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A short cut that only an empty robot fits is used empty, and never with a load."""
 
+from dataclasses import replace
+
 import pytest
 from robot_swarm_orch.edge import agent
 from robot_swarm_orch.errors import SiteError
@@ -88,3 +90,16 @@ def test_a_lif_export_names_the_lanes():
 def test_an_order_waits_while_its_load_has_no_way():
     result = fetch(NARROW, duration_s=20, events=[{'at_s': 0, 'block': 'nw'}])
     assert result.driven_m < 0.1
+
+
+def test_the_leader_knows_that_a_robot_with_a_silent_payload_device_avoids_the_lanes(monkeypatch):
+    tick = agent.RobotAgent.tick
+    monkeypatch.setattr(agent.RobotAgent, 'tick',
+                        lambda self, inputs: tick(self, replace(inputs, load=None)))
+    run = Run(load_scenario({
+        'site': DECLARED, 'robots': {'r1': {'at': 'W'}}, 'duration_s': 4, 'step_s': 0.05,
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'E', 'at_s': 2}],
+        'events': [{'at_s': 0, 'block': 'nw'}]}))
+    run.finish()
+    report = run.fleet.robots['r1'].report
+    assert (report.errors, report.order_id) == (('load_unknown',), '')

@@ -137,7 +137,7 @@ class Availability(RobotFacts):
         """
         kind = self.kind(robot) if robot and self._has_types else None
         narrow = frozenset() if kind is None else self.site.driving_of_kind(kind).empty_only
-        if narrow and not (loaded or (report := self.report(robot)) and report.carrying):
+        if narrow and not (loaded or (report := self.report(robot)) and report.may_carry):
             narrow = frozenset()
         key = (kind, sightings and bool(self._sighted), robots and bool(self._robot_at), alarms,
                bool(narrow))

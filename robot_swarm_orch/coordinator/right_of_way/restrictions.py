@@ -58,7 +58,7 @@ class Restrictions:
             return frozenset()
         request = self._requests.get(number)
         return self._site.driving_of(self._keeper.names[number],
-                                     request is not None and request.report.carrying).closed
+                                     request is not None and request.report.may_carry).closed
 
     def open_neighbours(self, node: int) -> List[int]:
         """

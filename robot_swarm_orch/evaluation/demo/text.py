@@ -129,6 +129,6 @@ def _verdict(report: dict) -> List[str]:
         if any('tick_overrun_ratio' in failure for failure in report['failures']):
             lines.append('  (late ticks: the CPU was saturated; close other programs or run fewer '
                          f'robots{_stolen(report)})')
-    if not report['orders_done']:
+    if not report['orders_done'] and not report.get('drops'):  # others may submit orders, too
         lines.append('No order was completed: the first one takes about half a minute.')
     return lines
