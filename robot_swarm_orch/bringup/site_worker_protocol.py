@@ -14,7 +14,7 @@ import json
 import os
 import subprocess
 import sys
-from typing import Dict, List
+from typing import Dict, List, Tuple
 
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.codec import pack
@@ -58,9 +58,9 @@ def refusal_in(line: bytes) -> str:
     return json.loads(line)['refused'] if line.startswith(_REFUSED) else ''
 
 
-def plan_question(now: Drawing, text: str) -> Document:
-    """Return the question what the text of a site file changes of the version in force."""
-    return {'do': 'plan', 'text': text, 'now': b64encode(pack(now)).decode()}
+def plan_question(now: Drawing, text: str, robots: Tuple[str, ...] = ()) -> Document:
+    """Return the question what the text of a site file changes for a fleet of these robots."""
+    return {'do': 'plan', 'text': text, 'now': b64encode(pack(now)).decode(), 'robots': robots}
 
 
 def why_not_change(now: Drawing, text: str, memory_mb: int = LEADER_MEMORY_MB,

@@ -6,7 +6,7 @@ Serves requests about site drafts, one JSON line each, on standard input and out
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
     {"do": "check", "site", "robots"}            {"flaws", "facts", "hints", "progress"}
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
-    {"do": "plan", "now", "text"}                {"changes", "places"}: what a site file changes
+    {"do": "plan", "now", "text", "robots"}      {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
     {"do": "size", "site", "settings", "orders"} likewise; see `sizing/sweep.py`
 
@@ -81,7 +81,8 @@ def write(asked: Answer) -> Iterator[Answer]:
 def plan(asked: Answer) -> Iterator[Answer]:
     """Return what a site file changes of the version in force."""
     now = unpack(b64decode(asked['now']))
-    changes = changes_between(now, next_drawing(now, packed(asked['text'])))
+    coming = next_drawing(now, packed(asked['text']), asked.get('robots', ()))
+    changes = changes_between(now, coming)
     yield {'changes': in_words(changes), 'places': list(changes.places)}
 
 

@@ -6,7 +6,7 @@ import argparse
 from datetime import datetime
 import json
 from pathlib import Path
-from typing import List
+from typing import Iterable, List
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act
 from robot_swarm_orch.cli.verbs.order_verbs import orders_naming
@@ -26,17 +26,17 @@ _GONE_S = 30.0  # a leader says it each second while the site changes, and there
 _SHOWN_AT_MOST = 3
 
 
-def _changes(word: SiteWord, path: str) -> Changes:
-    """Return what a file changes; raises SiteError that names it."""
+def _changes(word: SiteWord, path: str, robots: Iterable[str] = ()) -> Changes:
+    """Return what a file changes for a fleet of these robots; raises SiteError that names it."""
     with explained(f'site file {path}', SiteError):
         text = packed(read_text(path, 'site file'))
-        return changes_between(word.now, next_drawing(word.now, text))
+        return changes_between(word.now, next_drawing(word.now, text, robots))
 
 
 def plan_site(client: FleetClient, options: argparse.Namespace) -> int:
     """Print what a site file changes, and whom it concerns."""
     word = SiteEar(client).hear(options.timeout)
-    changes = _changes(word, options.file)
+    changes = _changes(word, options.file, client.view(options.timeout).robots)
     lines = in_words(changes)
     print('\n'.join(lines) or 'nothing changes for robots and orders')
     if options.picture:
