@@ -9,8 +9,8 @@ from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
 
-_CHOSEN = re.compile(r'(?:^|, )(pick|drop) at ([^ ,]+)')
-_USING = {OrderState.ASSIGNED: 'pick', OrderState.PICKING: 'pick',
+_CHOSEN = re.compile(r'(?:^|, )(pick|drop|visit) at ([^ ,]+)')
+_USING = {OrderState.ASSIGNED: 'pick', OrderState.PICKING: 'pick', OrderState.WORKING: 'visit',
           OrderState.CARRYING: 'drop', OrderState.DROPPING: 'drop'}
 
 
@@ -36,6 +36,9 @@ class PlaceGroupChecker(Checker):
         told = dict(_CHOSEN.findall(status.reason))
         self.chosen.update(((name, one), place) for one, place in told.items())
         before = self._held.pop(name, ('', ''))
+        if status.state == OrderState.ASSIGNED and (
+                'visit' in told or not told and before[0] == 'visit'):  # a GO, PARK or ACT
+            step = 'visit'
         if status.state == OrderState.ASSIGNED:
             self._first.setdefault((name, status.robot), status.reason)
         # Trouble or a wait hides the place. The reason of the assignment shows only without one.

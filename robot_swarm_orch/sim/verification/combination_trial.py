@@ -4,14 +4,19 @@
 
 from collections import Counter
 from itertools import combinations
-from typing import Dict, FrozenSet, List, Sequence, Set, Tuple
+from math import inf
+from typing import Dict, List, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.coordinator.outputs import Outputs
 from robot_swarm_orch.coordinator.state.events import (
     AlarmEnded, AlarmRaised, WaitConfirmed, WaitTimedOut)
+from robot_swarm_orch.edge.ports import Inputs, Outputs as RobotOutputs
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.raft import Entry, NORMAL
+from robot_swarm_orch.sim.checkers.alarm_checks import AlarmChecker
 from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
+from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -21,15 +26,17 @@ from robot_swarm_orch.sim.verification.generated_trial import (
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.site.named_areas import part_named
+from robot_swarm_orch.types import Mode
 from robot_swarm_orch.util.codec import unpack
 from robot_swarm_orch.util.wording import counted
 
 PAIRS = {f'{one} + {other}': (one, other) for one, other in combinations(FEATURES, 2)}
 _LOOK_STEPS = 20
+_LEASE_GAP_S = 1.0  # a robot without a new lease for longer may have missed commands too
 
 
 class CombinationCheckers(LivenessCheckers):
-    """Also checks place groups and confirmations; `users` has the robots that used a feature."""
+    """Also checks groups, confirmations and alarms; `users` has the robots that used a feature."""
 
     def __init__(self, fleet: ScenarioFleet):
         """Check a fleet that has not started yet."""
@@ -39,7 +46,8 @@ class CombinationCheckers(LivenessCheckers):
         for order in self._orders.values():
             self.waits.expect(order)
         self.users: Dict[str, Set[str]] = {name: set() for name in FEATURES}
-        self._alarms: Dict[str, FrozenSet[int]] = {}  # area, '' for the whole site -> its nodes
+        self.alarm = AlarmChecker()
+        self._leased_s: Dict[str, float] = {}
 
     def covered(self) -> List[str]:
         """Return the pairs of features that one and the same robot has used."""
@@ -48,17 +56,35 @@ class CombinationCheckers(LivenessCheckers):
 
     def committed(self, name: str, entry: Entry) -> None:
         """Also follow confirmations and alarms."""
-        is_new, site = entry.index > self.owner.index, self.cluster.world.site
+        is_new = entry.index > self.owner.index
         super().committed(name, entry)
         for event in unpack(entry.data).events if is_new and entry.kind == NORMAL else ():
             if isinstance(event, (WaitConfirmed, WaitTimedOut)):
                 self.waits.release(event.order_id, event.wait)
             elif isinstance(event, AlarmRaised):
-                area = part_named(event.area, site) if event.area else None
-                self._alarms[event.area] = area.nodes if area else frozenset(site.points)
+                self.alarm.begin(event.area)
             elif isinstance(event, AlarmEnded):
-                self._alarms = {area: nodes for area, nodes in self._alarms.items()
-                                if event.area not in ('', area)}
+                self.alarm.end(event.area)
+
+    def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Optional[RobotOutputs]) -> None:
+        """Also check what the robot does during an alarm."""
+        super().ticked(robot, inputs, outputs)
+        world, now_s, name = self.cluster.world, self.cluster.now_s, robot.name
+        is_led = now_s - self._leased_s.get(name, -inf) <= _LEASE_GAP_S
+        if inputs.leases:
+            self._leased_s[name] = now_s if outputs else -inf
+        report = outputs.report if outputs else None
+        if self.alarm.areas and (report is not None or not is_led) and robot.report is not None:
+            report = report or robot.report
+            self.alarm.feed(
+                now_s, world.site, report,
+                {*self.owner.nodes_of(name), *self.owner.awaited_by(name)}, self._node_of(name),
+                abs(world.v[robot.index]) > STILL_MPS,
+                is_led and report.mode == Mode.AUTOMATIC and not report.emergency_stop)
+
+    def _node_of(self, name: str) -> int:
+        world, index = self.cluster.world, self.cluster.robots[name].index
+        return world.site.node_near(float(world.x[index]), float(world.y[index]))
 
     def spoke(self, name: str, outputs: Outputs) -> None:
         """Also check the statuses of orders."""
@@ -97,13 +123,12 @@ class CombinationCheckers(LivenessCheckers):
                                and step.robot in self.authentication.receivers)}
 
     def _used_by_position(self, name: str) -> Dict[str, object]:
-        world, robot = self.cluster.world, self.cluster.robots[name]
-        site = world.site
-        node = site.node_near(float(world.x[robot.index]), float(world.y[robot.index]))
+        site, robot, node = self.cluster.world.site, self.cluster.robots[name], self._node_of(name)
+        parts = filter(None, (part_named(area, site) for area in self.alarm.areas if area))
         needed = {node, robot.report.goal if robot.report else node}
         return {'door': node in site.guards and not site.guards[node].is_lift,
-                'alarm': '' in self._alarms,
-                'area_alarm': any(area and needed & nodes for area, nodes in self._alarms.items())}
+                'alarm': '' in self.alarm.areas,
+                'area_alarm': any(needed & part.nodes for part in parts)}
 
 
 def run_combination(seed: int) -> SeedOutcome:

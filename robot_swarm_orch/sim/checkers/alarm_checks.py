@@ -1,0 +1,67 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Checks what robots do during an alarm (docs/reference/alarm_rules.md); it knows no leader."""
+
+from typing import Collection, Dict, FrozenSet, Set, Tuple
+
+from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.escape_routes import alarm_nodes
+from robot_swarm_orch.types import Report
+
+OBEYS_S = 5.0
+"""A robot that has been in touch with a leader for this long knows what to do [s]."""
+
+
+class AlarmChecker(Checker):
+    """Finds robots that work on in an alarm, enter its area, or stay in an escape route."""
+
+    def __init__(self) -> None:
+        """Start without an alarm."""
+        self.areas: FrozenSet[str] = frozenset()  # '' is the whole site
+        self._site_hash = 0
+        self._outside: Set[str] = set()  # robots that were seen without a node of the areas
+        self._held: Dict[str, Tuple[float, int]] = {}  # robot -> since when, and its last command
+        self._idle_s: Dict[str, float] = {}  # robot -> since when it has idled in an escape route
+
+    def begin(self, area: str) -> None:
+        """Note a committed alarm."""
+        self.areas |= {area}
+        self._outside.clear()
+
+    def end(self, area: str) -> None:
+        """Note that the alarms of an area have ended; '': all."""
+        self.areas = self.areas - {area} if area else frozenset()
+        self._held.clear()
+        self._idle_s.clear()
+
+    def feed(self, now_s: float, site: Site, report: Report, reserved: Collection[int],
+             node: int, is_moving: bool, is_led: bool) -> None:
+        """
+        Look at a robot during an alarm.
+
+        reserved: by the log. node, is_moving: the truth. is_led: it has a lease, and may drive.
+        """
+        if site.hash != self._site_hash:  # an area may have grown
+            self._site_hash, self._outside = site.hash, set()
+        robot, where = report.robot, site.node_names[node]
+        nodes = alarm_nodes(site, self.areas - {''})
+        if nodes.isdisjoint(reserved):
+            self._outside.add(robot)
+        elif robot in self._outside and node in nodes and node in reserved and is_moving:
+            self.report(now_s, f'{robot} has entered the area of an alarm at {where}', robot)
+        if not (is_led and ('' in self.areas or nodes.issuperset(reserved))):
+            self._held.pop(robot, None)
+            self._idle_s.pop(robot, None)
+            return
+        since_s, command = self._held.get(robot, (now_s, report.command_seq))
+        self._held[robot] = since_s, report.command_seq
+        if now_s - since_s > OBEYS_S and report.order_id and (
+                report.command_seq != command or is_moving and report.goal >= 0):
+            self.report(now_s, f'{robot} works on {report.order_id} at {where} during an alarm',
+                        robot)
+        if node not in site.escape or is_moving or report.goal >= 0:
+            self._idle_s.pop(robot, None)
+        elif now_s - self._idle_s.setdefault(robot, now_s) > OBEYS_S:
+            self.report(now_s, f'{robot} stays in the escape route at {where} during an alarm',
+                        robot)

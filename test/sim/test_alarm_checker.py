@@ -1,0 +1,62 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The checkers of `swarm verify --combinations` for alarms and visits find planted bugs."""
+
+import pytest
+from robot_swarm_orch.coordinator.assignment import evacuation
+from robot_swarm_orch.coordinator.state.alarms import Alarms
+from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
+from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.verification.combination_trial import CombinationCheckers
+from robot_swarm_orch.types import OrderState, OrderStatus
+from test_group_visits import SITE
+
+HALL = {**SITE, 'areas': {'right': {'nodes': ['a4', 'a5', 'a6', 'b4', 'b5', 'b6']}}}
+GO = {'kind': 'go', 'drop': 'p6', 'robot': 'r1'}
+
+
+def findings(alarm, orders=(GO,), site=HALL, **keys):
+    return Run(load_scenario({
+        'site': site, 'duration_s': 25, 'step_s': 0.1, 'robots': {'r1': {'at': 'p0'}},
+        'orders': list(orders), 'events': [{'at_s': 4, 'alarm': alarm}], **keys}),
+        checkers=CombinationCheckers).finish(full=True).violations
+
+
+def ignores_alarms(monkeypatch):
+    monkeypatch.setattr(Alarms, 'holds', lambda self, robot: False)
+
+
+def forgets_the_area(monkeypatch):
+    monkeypatch.setattr(Alarms, 'areas', frozenset())
+
+
+def takes_refuge_on_the_spot(monkeypatch):
+    monkeypatch.setattr(evacuation, 'way_to_refuge', lambda floor, start: (start,))
+
+
+@pytest.mark.parametrize('plant, script, finding', [
+    (ignores_alarms, {'alarm': 'drill'}, 'r1 works on order-1'),
+    (forgets_the_area, {'alarm': {'text': 'smoke', 'area': 'right'}},
+     'r1 has entered the area of an alarm at a4'),
+    (takes_refuge_on_the_spot,
+     {'alarm': 'drill', 'site': {**HALL, 'escape': {'keep_clear': [f'a{n}' for n in range(7)]}}},
+     'r1 stays in the escape route')])
+def test_the_fleet_passes_and_a_planted_bug_is_found(plant, script, finding, monkeypatch):
+    assert findings(**script) == ()
+    plant(monkeypatch)
+    assert any(finding in text for text in findings(**script))
+
+
+@pytest.mark.parametrize('state, reason, count', [
+    (OrderState.ASSIGNED, 'waits for confirmation 1 at x', 1),
+    (OrderState.WORKING, 'visit at x', 1), (OrderState.ASSIGNED, 'visit at y', 0),
+    (OrderState.ASSIGNED, 'the order names this robot', 0), (OrderState.DONE, 'visit at x', 0)])
+def test_a_visited_place_of_a_group_serves_one_order(state, reason, count):
+    checker = PlaceGroupChecker()
+    for seq, (name, *status) in enumerate((
+            ('a', OrderState.ASSIGNED, 'the order names this robot'),
+            ('a', OrderState.ASSIGNED, 'visit at x'), ('a', state, reason),
+            ('b', OrderState.CARRYING, 'drop at x'))):
+        checker.feed(OrderStatus(name, name, 1, seq, status[0], f'robot_{name}', status[1]))
+    assert len(checker.violations) == count
