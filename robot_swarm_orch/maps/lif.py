@@ -4,14 +4,16 @@
 Reads the Layout Interchange Format (VDMA, "LIF - Layout Interchange Format", 1.0.0).
 
 Nodes and edges become nodes and lanes for each vehicle type that may use them (`read_layout` can
-instead take one type's, or those common to all), provided that it may both loaded and empty,
-since a site has one roadmap for both. A station becomes a place at the first of its interaction
-nodes. LIF has no kinds of stations, so the actions that vehicles may carry out there decide
-(startCharging: charger; pick and drop: station, pick alone: storage), and people's own rules
-before them (`Drawing.named`). The trajectory of an edge becomes the curve of its street.
+instead take one type's, or those common to all). A site can close a lane to loads in both
+directions only, so other load restrictions leave an edge out. A station becomes a place at the
+first of its interaction nodes. LIF has no kinds of stations, so the actions that vehicles may
+carry out there decide (startCharging: charger; pick and drop: station, pick alone: storage), and
+people's own rules before them (`Drawing.named`). The trajectory of an edge becomes the curve of
+its street. LIF has no doors: they are read from the descriptions that `lif_export.py` writes.
 """
 
 from collections import Counter
+from dataclasses import replace
 from pathlib import Path
 from typing import Dict, List, Tuple
 
@@ -19,13 +21,18 @@ from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
 from robot_swarm_orch.maps.dropped_attributes import DroppedAttributes
 from robot_swarm_orch.maps.graph.levels import add_lifts
-from robot_swarm_orch.maps.graph.rules import named_like
+from robot_swarm_orch.maps.graph.reachability import largest_part
+from robot_swarm_orch.maps.graph.rules import EVERY_TYPE, named_like
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.lif_rules import add_properties
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.spelling import did_you_mean
 
+DOORWAY = 'doorway of '
+"""What the description of a node begins with, before the name of its door."""
+
 _TYPES_MAX = 200
+_EMPTY = ('unloaded',)
 _LIMITS = {'maxRotationSpeed': 'rotation speed limits [rad/s]',
            'maxHeight': 'height limits [m]', 'minHeight': 'minimum load heights [m]'}
 
@@ -40,8 +47,28 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '',
     those that every type may use. whole: unless one is chosen, keep every vehicle type with its
     own lanes, and all levels if edges join them.
     """
-    path, drawing = Path(path), Drawing()
-    told = read_json(path)
+    path = Path(path)
+    asked = path, read_json(path), layout_id, vehicle_type, whole
+    drawing = _read(*asked, with_empty=True)
+    return drawing if _carries_loads(drawing) else _read(*asked, with_empty=False)
+
+
+def _carries_loads(drawing: Drawing) -> bool:
+    """Return whether lanes for empty robots leave a route for loads between all their places."""
+    places = {node for kind, node in drawing.places.values() if kind in ('station', 'storage')}
+    for name in {name for lane in drawing.streets for name in drawing.on(lane).empty_only}:
+        lanes = [lane for lane in drawing.streets if name in (drawing.on(lane).types or (name,))]
+        loaded = largest_part(drawing, [lane for lane in lanes
+                                        if name not in drawing.on(lane).empty_only])
+        if not loaded or not places & largest_part(drawing, lanes) <= loaded:
+            return False
+    return True
+
+
+def _read(path: Path, told: dict, layout_id: str, vehicle_type: str, whole: bool,
+          with_empty: bool) -> Drawing:
+    """Return the layout; with_empty: also the lanes that only empty robots may use."""
+    drawing = Drawing()
     layouts = told.get('layouts')
     need('origins' not in told, f'{path}: this is LIF 2, and only LIF 1 is supported: export it '
          'as LIF 1')
@@ -59,12 +86,18 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '',
     if whole and len(types) > 1:
         drawing.robot_types = {name: named_like(name) for name in types}
 
-    def users(*every: List[dict]) -> List[str]:
-        able = [name for name in types if all(_is_open(told, name) for told in every)]
+    def users(*every: List[dict], loads: Tuple[str, ...] = ('loaded', *_EMPTY)) -> List[str]:
+        able = [name for name in types if all(_is_open(told, name, loads) for told in every)]
         return able if drawing.robot_types or able == types else []
     drawing.nodes = {name: point for name, (point, told) in nodes.items()
                      if users(told) or not types}
     used_by = {ends: users(told, *(nodes[end][1] for end in ends)) for ends, told in edges.items()}
+    empty = {(a, b): [name for name in users(told, loads=_EMPTY)
+                      if name in users(nodes[a][1], nodes[b][1])
+                      and name not in used_by[a, b] + used_by.get((b, a), [])]
+             for (a, b), told in edges.items()
+             if with_empty and used_by[a, b] != types and levels.get(a) == levels.get(b)}
+    used_by.update((ends, used_by[ends] + names) for ends, names in empty.items())
     drawing.streets = {ends for ends in edges if used_by[ends] or not types}
     drawing.remarks += _not_held(drawing, edges, types)
     if len(drawing.nodes) < len(nodes) or len(drawing.streets) < len(edges):
@@ -72,6 +105,13 @@ def read_layout(path, layout_id: str = '', vehicle_type: str = '',
     _add_curves(drawing, edges, types)
     add_properties(drawing, path, {name: told for name, (_, told) in nodes.items()}, edges,
                    used_by)
+    for ends in filter(empty.get, drawing.streets):
+        drawing.lane_rules[ends] = replace(drawing.on(ends), empty_only=frozenset(
+            empty[ends] if drawing.robot_types else (EVERY_TYPE,)))
+    for where, node in _items(path, chosen, 'nodes'):
+        name, text = name_in(where, node, 'nodeId'), normal(node.get('nodeDescription') or '')
+        if name in drawing.nodes and text.startswith(DOORWAY):
+            drawing.set_rules(name, door=text.removeprefix(DOORWAY))
     _add_stations(drawing, path, chosen, nodes)
     if levels:
         add_lifts(drawing, levels)
@@ -186,11 +226,11 @@ def _types(path, every, vehicle_type, remarks):
     return types
 
 
-def _is_open(told, kind):
-    """Return whether a vehicle type may be there, with a load and without."""
+def _is_open(told, kind, loads):
+    """Return whether a vehicle type may be there with each of some keys of a loadRestriction."""
     limits = [one.get('loadRestriction') for one in told if _type(one) == kind]
     return all(any(not isinstance(one, dict) or one.get(load, True) for one in limits)
-               for load in ('loaded', 'unloaded'))
+               for load in loads)
 
 
 def _without_closed(path, drawing, nodes, edges):

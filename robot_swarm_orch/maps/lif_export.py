@@ -4,12 +4,14 @@
 Writes a site in the Layout Interchange Format 1.0.0: one layout for each level.
 
 Curves are written as the straight lanes that robots drive, and lifts as edges between layouts.
+LIF has no doors, so the description of a node names the door whose doorway it is.
 """
 
 from math import inf, pi, remainder
 from typing import Dict, List, Tuple
 
 from robot_swarm_orch.maps.importer import ImportOptions
+from robot_swarm_orch.maps.lif import DOORWAY
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.util.documents import Document
@@ -18,7 +20,7 @@ _ANY_TYPE, _ONLY_LEVEL = 'robot', 'map'
 _ACTIONS = {PlaceKind.STORAGE: ('pick', 'drop'), PlaceKind.STATION: ('pick', 'drop'),
             PlaceKind.CHARGER: ('startCharging',), PlaceKind.PARKING: ()}
 _EXPORTED = {'name', 'nodes', 'edges', 'places', 'levels', 'robots', 'areas', 'devices',
-             'headings', 'orientations', 'no_turn'}
+             'headings', 'orientations', 'no_turn', 'empty_only'}
 
 
 def lif_document(site: Site, timestamp: str) -> Document:
@@ -45,7 +47,8 @@ def lif_document(site: Site, timestamp: str) -> Document:
 def not_exported(site: Site, mapping: Document) -> List[str]:
     """Return what a site has and its LIF file lacks; mapping: the content of the site file."""
     return [*(key for key, value in mapping.items() if value and key not in _EXPORTED),
-            *(f'{device.kind} {device.name}' for device in site.devices if not device.is_lift),
+            *(f'the settings of {device.kind} {device.name}' for device in site.devices
+              if not device.is_lift),
             *(f'{one.kind} {one.name}' for one in site.handovers),
             *(f'the limit of area {area.name}' for area in site.areas if area.robots_max),
             *(['heading tolerances'] if mapping.get('headings') else []),
@@ -113,7 +116,9 @@ def _node(site: Site, node: int, level: str) -> Document:
     place = site.place_at(node)
     actions = [{'actionType': action, 'requirementType': 'CONDITIONAL', 'blockingType': 'HARD'}
                for action in (_ACTIONS[place.kind] if place else ())]
+    door = site.guards.get(node)
     return {'nodeId': site.node_names[node], 'mapId': level, 'nodePosition': {'x': x_m, 'y': y_m},
+            **({'nodeDescription': DOORWAY + door.name} if door and not door.is_lift else {}),
             'vehicleTypeNodeProperties': [
                 {'vehicleTypeId': name, 'actions': actions, **_theta(_rules(site, name), node)}
                 for name in _types(site, node)]}

@@ -30,6 +30,7 @@ class LaneRules:
 
     drives: robot type -> a key of DRIVE_OFFSETS_RAD. groups: names of mutual exclusion groups.
     door: a door somewhere on the lane, where the source does not give its position.
+    empty_only: the robot types that may drive it only without a load.
     """
 
     speed_mps: float = inf
@@ -37,6 +38,7 @@ class LaneRules:
     drives: Mapping[str, str] = field(default_factory=dict)
     groups: FrozenSet[str] = frozenset()
     door: str = ''
+    empty_only: FrozenSet[str] = frozenset()
 
     def combined(self, other: 'LaneRules') -> 'LaneRules':
         """Return the rules of one lane that replaces two: for the robots of both, and stricter."""
@@ -44,7 +46,8 @@ class LaneRules:
                   for name in (sorted(rules.types) if key == EVERY_TYPE and rules.types
                                and self.types != other.types else (key,))}
         return LaneRules(min(self.speed_mps, other.speed_mps), either((self.types, other.types)),
-                         drives, self.groups | other.groups, self.door or other.door)
+                         drives, self.groups | other.groups, self.door or other.door,
+                         self.empty_only | other.empty_only)
 
 
 class Handover(NamedTuple):

@@ -26,7 +26,7 @@ def site_keys(drawing: Drawing, radius_m: float) -> Tuple[Document, List[str]]:
         'levels': {level: {'at': list(at)} for level, at in drawing.origins.items()
                    if level in lifted},
         'headings': keys.headings(), 'orientations': keys.orientations(),
-        'no_turn': keys.no_turn(), 'docking': keys.docking()}
+        'no_turn': keys.no_turn(), 'empty_only': keys.empty_only(), 'docking': keys.docking()}
     return {key: value for key, value in found.items() if value}, keys.remarks
 
 
@@ -169,6 +169,17 @@ class _Keys:
         return [{'nodes': nodes, **({'only': list(types)} if types else {})}
                 for types, nodes in _grouped((only(node), node) for node in self._drawing.nodes
                                              if banned(node)).items()]
+
+    def empty_only(self) -> List[Document]:
+        """Return the lanes that robots drive only without a load; an entry is for both ways."""
+        drawing, found = self._drawing, dict[FrozenSet[str], Document]()
+        for a, b in sorted(drawing.streets):
+            types = (drawing.on((a, b)).empty_only | drawing.on((b, a)).empty_only) & {
+                EVERY_TYPE, *self._all}
+            if types:
+                found.setdefault(frozenset((a, b)), {'along': [a, b], **self._only(
+                    types, self._types_at[a] & self._types_at[b])})
+        return list(found.values())
 
     def docking(self) -> Document:
         """Return the names of docks."""
