@@ -12,6 +12,7 @@ from robot_swarm_orch.insight.cause import CauseCode as Row
 
 CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'
 
+_CLEAR_LANE = f'ask the person to step aside, or {CLEAR_AWAY}'
 _MAINTENANCE = 'call maintenance'
 _WIRING = 'start the missing node, or remap the topic (`-r TOPIC:=NAME`)'
 _LINK = ('if this persists, check the network between the robot and the coordinators',
@@ -267,7 +268,9 @@ class Why(ReasonTable):
     NO_WAY = Row(ERROR, 'is stopped: no route leads to {goal}{blocked}{obstacles}', '',
                  'unblock the nodes, remove the obstacles, or check the lane directions',
                  'reopen the lanes, remove the obstacles, or check the lane directions')
-    WAY_OBSTRUCTED = NO_WAY.variant(NO_WAY.text, '', CLEAR_AWAY, CLEAR_AWAY)
+    WAY_OBSTRUCTED = NO_WAY.variant(
+        'is waiting: a person or an obstacle blocks the only route to {goal}{obstacles}', '',
+        _CLEAR_LANE, _CLEAR_LANE)
     GOAL_CLOSED = NO_WAY.variant(
         'is stopped: no route leads to {goal} in {area}, which an operator closed', '', *_REOPEN)
     NODE_BLOCKED = Row(ERROR, '{waiting} for {target}, which is blocked{by}', '',

@@ -24,6 +24,7 @@ from robot_swarm_orch.insight.subject import Subject
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode, Reason
+from robot_swarm_orch.util.graphs import breadth_first
 
 # A robot that was not heard for this long is silent [s]: it reports five times a second.
 SILENT_S = 1.5
@@ -137,10 +138,26 @@ def _no_way(subject: Subject) -> Cause:
     if area := closed_part(picture, goal):
         return subject.cause(Why.GOAL_CLOSED, area=area, command=unblocking(picture, goal))
     blocked, obstacles = picture.view and picture.view.blocked, obstacles_in(picture)
+    also, has_route = obstacles and Part.ALSO(why=obstacles), _has_route(subject)
+    # The leader reports no people, and things only after a while. But nothing else bars a lane.
+    if has_route or has_route is None and obstacles and not blocked:
+        return subject.cause(Why.WAY_OBSTRUCTED, obstacles=also)
     return subject.cause(
-        Why.WAY_OBSTRUCTED if obstacles and not blocked else Why.NO_WAY,
-        blocked=Part.BLOCKED(nodes=location(picture.site, *blocked)) if blocked else '',
-        obstacles=obstacles and Part.ALSO(why=obstacles))
+        Why.NO_WAY, obstacles=also,
+        blocked=Part.BLOCKED(nodes=location(picture.site, *blocked)) if blocked else '')
+
+
+def _has_route(subject: Subject) -> Optional[bool]:
+    """Return whether open lanes lead a robot to its goal, None if that is not known."""
+    site, view, report = subject.picture.site, subject.picture.view, subject.report
+    if site is None or view is None or report.site_hash != site.hash or not site.is_point(
+            subject.node):
+        return None
+    rules, barred = site.driving_of(report.robot, report.carrying), site.barred_to(report.robot)
+    closed = rules.closed.union(view.blocked_edges)
+    return report.goal in breadth_first([subject.node], lambda node: (
+        after for after in site.successors[node]
+        if after not in barred and (node, after) not in closed))
 
 
 def _at_work(subject: Subject, wait: Wait) -> Cause:

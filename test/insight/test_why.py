@@ -361,7 +361,7 @@ def test_an_unknown_robot_is_told_with_the_known_ones():
      'r1 is driving to desk for order o1 at 1.2 m/s, and nothing limits it'),
     (report('r1', goal=7, wanted=(4,)), 'turning, or about to start'),
     (report('r1', order_id='o1'), 'r1 is between two steps of order o1'),
-    (report('r1', goal=7, errors=('no_way',)), 'no route leads to desk'),
+    (report('r1', goal=7, errors=('no_way',)), 'blocks the only route to desk'),
     (report('r1', Reason.AUTHORITY, goal=7, wanted=(4,), speed_mps=0.7),
      'slowing toward the end')])
 def test_what_a_robot_does_that_nothing_stops(seen, words):
@@ -399,7 +399,7 @@ def test_who_finds_no_way_for_a_box_is_told_with_it(blocks):
     box = f'something{blocks}a to b, seen 9 s ago by r2'
     words = said(report('r1', goal=7, errors=('no_way',)), processes={
         '/c1': Process('/c1', 1, f'leader, term 1; {box}: clear it away')})
-    assert f'no route leads to desk; {box}' in words and 'remove the obstacle' in words
+    assert f'the only route to desk; {box}' in words and 'remove the obstacle' in words
 
 
 def test_a_robot_that_cannot_write_its_journal_says_so():
