@@ -9,6 +9,7 @@ for it, or when its next report is due.
 """
 
 from functools import lru_cache
+from pathlib import Path
 import time
 from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
@@ -22,6 +23,7 @@ from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.util.missing_packages import importing
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.options import config_of
+from robot_swarm_orch.vda5050.pause_file import PauseFile
 from robot_swarm_orch.vda5050.roster import read_roster
 from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
 from robot_swarm_orch.vda5050.vehicle import Vehicle
@@ -82,7 +84,8 @@ class Vda5050Node(RobotHost[HostedVehicle]):
                           self._limited_planner)
         return HostedVehicle(
             self._agent(robot, vehicle, config), vehicle, self.open_node('_edge', f'/{robot}'),
-            self.endpoints, self.wire, self.metrics, self._fleet, self, self._send)
+            self.endpoints, self.wire, self.metrics, self._fleet, self, self._send,
+            PauseFile(Path(self._data_dir, f'{robot}.pause')) if self._data_dir else None)
 
     def _send(self, letter: MqttMessage) -> None:
         """Give a message to the broker, once there is one."""

@@ -34,6 +34,7 @@ from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
+from robot_swarm_orch.vda5050.pause import Pause
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 from robot_swarm_orch.vda5050.virtual import Faults, VirtualVehicle
 
@@ -81,6 +82,7 @@ class ThirdParty:
     is_lost: bool = False     # the broker has said so
     at: Optional[complex] = None  # its true position in the last tick [m]
     carried: complex = 0j     # how far lifts have taken it since it was last localized [m]
+    is_paused_by_fleet: Optional[bool] = None  # what the adapter keeps across its restarts
 
     def set_faults(self, faults: Faults) -> None:
         """Let the vehicle do wrong this from now on, and nothing else."""
@@ -94,6 +96,7 @@ class ThirdParty:
         elsewhere switches it on there.
         """
         robot, body = self.robot, world.odometry(self.index)
+        self.maps.follow(world.site)
         before, self.at = self.at, complex(body.pose.x_m, body.pose.y_m)
         if before is None or abs(self.at - before) > _MOVED_M:
             node, self.carried = world.site.node_near(self.at.real, self.at.imag), 0j
@@ -161,6 +164,18 @@ class _VehicleAgent(RobotAgent):
         return vehicle.amend(outputs)
 
 
+def maps_of(versions: Sequence[Site]) -> Tuple[MapSettings, ...]:
+    """Return a map for each level; those that the first version of a site lacks are planned."""
+    first, present = versions[0], set(versions[0].levels.values())
+    lifted = [site for site in versions if site.levels]
+    if lifted and not present:  # the level that the site's nodes will be on; numbers are kept
+        present = {next((lifted[0].levels[node] for node in first.points
+                         if node in lifted[0].levels), min(lifted[0].levels.values()))}
+    levels = {level for site in lifted for level in site.levels.values()}
+    return tuple(MapSettings(level=level, planned=level not in present)
+                 for level in sorted(levels))
+
+
 class MixedCluster(Cluster):
     """A fleet of robots of ours and of such that speak VDA 5050."""
 
@@ -169,8 +184,7 @@ class MixedCluster(Cluster):
                  broker: NetworkOptions = NetworkOptions(), **more: Any):
         """Set everything up; bought: the VDA 5050 vehicles, by default with a map per level."""
         self._names = frozenset(bought)
-        self._options_of = options_of or VehicleOptions(maps=tuple(
-            MapSettings(level=level) for level in sorted(set(site.levels.values()))))
+        self._options_of = options_of or VehicleOptions(maps=maps_of([site]))
         self._limited_planner = lru_cache(None)(Planner)
         self.bought: Dict[str, ThirdParty] = {}
         self.broker = Network(seed + 2, broker)
@@ -189,6 +203,7 @@ class MixedCluster(Cluster):
             self._post('fleet', name, letter)
         vehicle = Vehicle(name, here.address, self.site, config, self._options_of,
                           self._limited_planner)
+        vehicle.pause = Pause(here.is_paused_by_fleet)
         agent = _VehicleAgent(name, self.site, config, self._rng.getrandbits(62) | 1, journal,
                               self.planner_of(name), self.peers, driver=vehicle)
         agent.vehicle = vehicle
@@ -236,6 +251,7 @@ class MixedCluster(Cluster):
                 robot.hardware.vehicle.is_stopped = bool(robot.agent.latch.by)
                 for letter in robot.hardware.vehicle.tell(self.now_s, utc):
                     self._post('vehicle', name, letter)
+                self.bought[name].is_paused_by_fleet = robot.hardware.vehicle.pause.is_ours
 
     def _drive(self, name: str, here: ThirdParty, utc: datetime) -> None:
         """Let a vehicle act for one tick."""

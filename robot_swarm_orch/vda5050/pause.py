@@ -5,6 +5,7 @@ Tracks who paused a vehicle, which decides whether the fleet may resume it.
 
 The state cannot answer this: vehicles drop finished instant actions from it. The owner of a pause
 is decided when it begins. A pause that a person began at the vehicle is never ended from here.
+The host keeps `is_ours` across restarts. Where it has nothing, the owner of a pause is guessed.
 """
 
 from enum import Enum
@@ -30,9 +31,9 @@ class Owner(Enum):
 class Pause:
     """Decides when one vehicle is sent `startPause` and `stopPause`."""
 
-    def __init__(self) -> None:
-        """Start without a state of the vehicle."""
-        self.owner = Owner.NOBODY
+    def __init__(self, was_ours: Optional[bool] = None) -> None:
+        """Start without a state of the vehicle; was_ours: `is_ours` of the previous process."""
+        self.owner, self._was_ours = Owner.NOBODY, was_ours
         self._state_s: Optional[float] = None
         self._is_requested = False  # a startPause may still take effect
         self._requested_s = self._commanded_s = -inf
@@ -42,6 +43,8 @@ class Pause:
         if not state.paused:
             self.owner = Owner.NOBODY
             self._is_requested = self._is_requested and now_s - self._requested_s < QUIET_S
+        elif self._state_s is None and self._was_ours is not None:
+            self.owner = Owner.FLEET if self._was_ours else Owner.OTHER
         elif self._state_s is None:
             is_listed = any(action_id.startswith(PAUSE_PREFIX) for action_id in state.actions)
             self.owner = Owner.FLEET if is_listed else Owner.UNKNOWN
@@ -60,6 +63,13 @@ class Pause:
             self._commanded_s = now_s
             return 'stopPause'
         return ''
+
+    @property
+    def is_ours(self) -> Optional[bool]:
+        """Return whether the fleet has paused the vehicle, or is pausing it; None: unknown."""
+        if self._state_s is None or self.owner == Owner.UNKNOWN:
+            return self._was_ours
+        return self.owner == Owner.FLEET or self._is_requested
 
     @property
     def is_foreign(self) -> bool:

@@ -131,6 +131,7 @@ class Vehicle:
     def go_over(self, site: Site) -> None:
         """Go by another version of the site, in which nodes keep their numbers."""
         self._site = self._names.site = site
+        self._maps.follow(site)
 
     def follow(self, agent: RobotAgent) -> None:
         """After a tick, take over the agent's site; let it plan and bid by the factsheet."""

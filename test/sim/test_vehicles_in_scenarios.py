@@ -50,12 +50,11 @@ def test_a_vehicle_drives_to_a_place_that_a_site_change_adds():
     passed((2, {'change_site': LARGER}), robots=AGV, orders=[go('annex', at_s=10)])
 
 
-def test_a_level_that_a_site_change_adds_is_refused_for_a_vehicle():
+def test_a_vehicle_rides_to_a_level_that_a_site_change_adds():
     one = {'name': 'floors', 'nodes': {name: at for name, at in TWO_FLOORS['nodes'].items()
                                        if name.endswith('0')}, 'edges': TWO_FLOORS['edges'][:4]}
-    with pytest.raises(ConfigError, match='r1 has no map of the level'):
-        load_scenario(document((2, {'change_site': TWO_FLOORS}), site=one, orders=[],
-                               robots={'r1': {'at': 'p0', 'vda5050': True}}))
+    passed((2, {'change_site': {**TWO_FLOORS, 'levels': {'upper': {'at': [0, 20]}}}}), site=one,
+           orders=[go('station_1', at_s=10)], robots={'r1': {'at': 'p0', 'vda5050': True}})
 
 
 def test_a_vehicle_is_driven_by_hand_and_then_finishes_its_order():

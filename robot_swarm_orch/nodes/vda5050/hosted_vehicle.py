@@ -22,6 +22,8 @@ from robot_swarm_orch.types import Grant, LoadRequest, Odometry
 from robot_swarm_orch.util.metrics import Metrics
 from robot_swarm_orch.vda5050.conditions import by_key
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.vda5050.pause import Pause
+from robot_swarm_orch.vda5050.pause_file import PauseFile
 from robot_swarm_orch.vda5050.vehicle import Vehicle
 
 
@@ -30,11 +32,13 @@ class HostedVehicle(FleetRobot):
 
     def __init__(self, agent: RobotAgent, vehicle: Vehicle, node: Node, endpoints: Endpoints,
                  wire: Wire, metrics: Metrics, fleet: SimpleNamespace, host: Host,
-                 send: Callable[[MqttMessage], None]):
+                 send: Callable[[MqttMessage], None], pause_file: Optional[PauseFile] = None):
         """Open the robot's endpoints on its own node; `send` is the broker's."""
         super().__init__(agent, node, endpoints, wire, metrics, fleet, host,
                          f'{agent.robot}/base_link')
-        self.vehicle, self._send = vehicle, send
+        self.vehicle, self._send, self._pause_file = vehicle, send, pause_file
+        if pause_file is not None:
+            vehicle.pause = Pause(pause_file.is_ours)
         self.due_s = 0.0  # when it ticks, though nothing came for it [steady s]
         self.wiring = self  # `swarm why` names what is found here
         self._seen: Optional[Odometry] = None
@@ -83,6 +87,8 @@ class HostedVehicle(FleetRobot):
         letters = self.vehicle.tell(self._ros_s(), datetime.now(timezone.utc))
         for letter in letters:
             self._send(letter)
+        if self._pause_file is not None:
+            self._pause_file.keep(self.vehicle.pause.is_ours)
         return letters
 
     def _read_grant(self, data: bytes) -> Grant:

@@ -25,6 +25,7 @@ from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import (
     FleetView, Grant, Lease, Odometry, Order, OrderKind, OrderState, OrderStatus, Safety, Sight)
+from robot_swarm_orch.vda5050.options import VehicleOptions
 
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.scenarios.cameras import Cameras
@@ -50,7 +51,8 @@ class ScenarioFleet(MixedCluster):
         self.script, robots = scenario.script, scenario.script.robots
         super().__init__(scenario.site, len(robots), seed, scenario.script.options,
                          judges=checkers, placement=[(one.name, one.node) for one in robots],
-                         bought=[one.name for one in robots if one.is_vda5050])
+                         bought=[one.name for one in robots if one.is_vda5050],
+                         options_of=VehicleOptions(maps=self.script.vehicle_maps))
         self.world.battery[:] = [one.battery for one in robots]
         self.world.obstacles = self.script.people
         self.cameras: Optional['Cameras'] = None

@@ -16,6 +16,7 @@ from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fle
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
 from robot_swarm_orch.sim.scenarios.parse_sites import parse_changes, parse_site
+from robot_swarm_orch.sim.third_party_vehicles import maps_of
 from robot_swarm_orch.site.loading import SITE_FORM
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import located
@@ -70,7 +71,8 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     options, robots = parse_fleet(top, site)
     robot_names = tuple(robot.name for robot in robots)
     sites = parse_changes(site, top.items('events', EVENT_KEYS), folder, duration_s, robot_names)
-    check_vehicles(top, robots, [site, *(changed for _, changed in sites.changes)])
+    versions = [site, *(changed for _, changed in sites.changes)]
+    check_vehicles(top, robots, versions)
     orders = parse_orders(top, sites, robot_names, duration_s,
                           options.coordinator.inspect_places_max)
     names = Names(sites, robot_names, options.coordinator.voters,
@@ -84,7 +86,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
             (folder / camera_model.replace('\\', '/')).absolute())
     script = Script(options, robots, orders, events,
                     parse_expectations(top, names, events, duration_s), parse_people(top),
-                    camera_model, top.number('confirm_every_s', 0.0))
+                    camera_model, top.number('confirm_every_s', 0.0), maps_of(versions))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

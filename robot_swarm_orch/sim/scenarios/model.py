@@ -15,6 +15,7 @@ from robot_swarm_orch.site.loading import drawing_in, unpacked
 from robot_swarm_orch.site.writing import plain
 from robot_swarm_orch.types import Order, OrderState
 from robot_swarm_orch.util.documents import Document, Json
+from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 
 LEADER = 'leader'
 """In an event: the coordinator that leads at that time."""
@@ -105,6 +106,7 @@ class Script:
     people: Tuple[Obstacle, ...] = ()
     camera_model: str = CAMERA_MODEL
     confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
+    vehicle_maps: Tuple[MapSettings, ...] = ()
 
 
 @dataclass(frozen=True, eq=False)

@@ -157,11 +157,6 @@ def check_vehicles(top: Section, robots: Iterable[RobotSetup], sites: Sequence[S
         if set(site.driving_of(name).offsets.values()) - {0.0, pi}:
             raise top.error(f'robots: the simulated vehicle {name} has a differential drive, '
                             'which cannot go sideways: give it a type without sideways_mps')
-        levels = {site.levels[node] for ride in site.rides
-                  if site.barred_to(name).isdisjoint(ride) for node in ride}
-        if unmapped := sorted(levels.difference(sites[0].levels.values())):
-            raise top.error(f'robots: {name} has no map of the level {unmapped[0]}, which a site '
-                            'change adds: put its lifts in an area that is `only` for others')
 
 
 def _check_apart(top: Section, robots: Tuple[RobotSetup, ...], site: Site) -> None:

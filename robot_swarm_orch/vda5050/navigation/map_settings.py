@@ -41,7 +41,8 @@ class MapSettings:
     One map of a vehicle as the file gives it; level: '' for the whole site.
 
     With neither `transform` nor `points` it has the frame of the site's map of that level.
-    error_m: the stated error of a transform that is given directly.
+    error_m: the stated error of a transform that is given directly. planned: a site change may add
+    its level later.
     """
 
     map_id: str = ''
@@ -49,13 +50,14 @@ class MapSettings:
     transform: Optional[MapTransform] = None
     error_m: float = 0.0
     points: Optional[Tuple[Measured, ...]] = None
+    planned: bool = False
 
 
 def read_maps(entries: Json) -> Tuple[MapSettings, ...]:
     """Return the value of `maps`; ConfigError."""
     check(isinstance(entries, list), 'maps must be a list, with one entry for each map')
     return tuple(map(_map, Section({'maps': entries}, '', None).items(
-        'maps', ('map_id', 'level', 'transform', 'error_m', 'points'))))
+        'maps', ('map_id', 'level', 'transform', 'error_m', 'points', 'planned'))))
 
 
 def _map(entry: Section) -> MapSettings:
@@ -71,7 +73,8 @@ def _map(entry: Section) -> MapSettings:
                              for name in _AXES)
     return MapSettings(
         map_id, level, MapTransform(x_m, y_m, radians(degrees)) if 'transform' in entry else None,
-        error_m, tuple(map(_measured, pairs)) if 'points' in entry else None)
+        error_m, tuple(map(_measured, pairs)) if 'points' in entry else None,
+        entry.flag('planned'))
 
 
 def _measured(pair: Section) -> Measured:
