@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real doors of a site. `ros2 launch robot_swarm_orch device.launch.py doors_file:=doors.yaml`."""
 
-from robot_swarm_orch.nodes.launch_actions import described, files_of, fleet_plan
+from robot_swarm_orch.nodes.launch_actions import DATA_DIR, described, files_of, fleet_plan
 
 ARGUMENTS = {'doors_file': ('', 'device file: how to send requests to each door and read its '
-                            'state')}
+                            'state'),
+             'data_dir': DATA_DIR}
 
 
 def plan(given):

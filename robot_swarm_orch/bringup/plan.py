@@ -229,7 +229,8 @@ def processes(plan: FleetPlan) -> Tuple[ProcessSpec, ...]:
     if plan.vda5050:
         specs += (vda5050_process(plan),)
     if plan.device:
-        specs += (_process(plan, 'device', {}),)
+        own = {'data_dir': str(Path(plan.data_dir) / 'devices')} if plan.data_dir else {}
+        specs += (_process(plan, 'device', own),)
     if plan.perception:
         specs += (_process(plan, 'perception', {'nice': KINDS['perception'].nice}),)
     if plan.action and plan.coordinators_here:

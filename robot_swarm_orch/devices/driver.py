@@ -8,7 +8,7 @@ from robot_swarm_orch.devices.plugins import Driver
 from robot_swarm_orch.util.missing_packages import importing, pip_install
 
 
-def link_of(table: DeviceTable) -> Driver:
+def link_of(table: DeviceTable, data_dir: str = '') -> Driver:
     """Return the way to the doors of a table; ConfigError without the library that it needs."""
     if table.kind == 'plugin':
         return PluginDriver(table)
@@ -16,6 +16,6 @@ def link_of(table: DeviceTable) -> Driver:
     with importing(f'{table.kind} devices need {library}: {pip_install(library)}'):
         if table.kind == 'mqtt':
             from robot_swarm_orch.devices.mqtt_driver import MqttDriver
-            return MqttDriver(table)
+            return MqttDriver(table, data_dir=data_dir)
         from robot_swarm_orch.devices.modbus_driver import ModbusDriver
-        return ModbusDriver(table)
+        return ModbusDriver(table, data_dir=data_dir)

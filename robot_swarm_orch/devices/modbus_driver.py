@@ -32,13 +32,14 @@ class _Rejected(Exception):
 class ModbusDriver:
     """The devices of one PLC; each look reads their bits, so no state is ever kept."""
 
-    def __init__(self, table: DeviceTable, clock: Callable[[], float] = time.monotonic):
+    def __init__(self, table: DeviceTable, clock: Callable[[], float] = time.monotonic,
+                 data_dir: str = ''):
         """Connect with the first look, and again whenever the connection is lost."""
         server = table.server
         self._doors, self._panels, self._unit = table.doors, table.panels, server.get('unit', 1)
         self._asked: Dict[str, str] = {}
         self._order = list(dict.fromkeys((*table.panels, *table.doors, *table.buttons)))
-        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons)
+        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons, data_dir)
         self._heartbeat, self._max_age_s = server.get('heartbeat'), max_age_s(server)
         self._clock, self._toggled_s = clock, -inf
         self._beat: Optional[bool] = None

@@ -61,7 +61,8 @@ class _DeviceBroker(MqttClient):
 class MqttDriver:
     """The devices of one broker; `freshness.py` says for how long a message counts."""
 
-    def __init__(self, table: DeviceTable, clock: Callable[[], float] = time.monotonic):
+    def __init__(self, table: DeviceTable, clock: Callable[[], float] = time.monotonic,
+                 data_dir: str = ''):
         """Begin to connect; ConfigError for settings that can't be used. clock: steady [s]."""
         self._doors, self._clock = table.doors, clock
         self._devices: Dict[str, Mapping[str, Json]] = {**table.doors, **table.panels}
@@ -72,7 +73,7 @@ class MqttDriver:
                          for topic in topics if not is_topic_name(topic)}
         self._invalid.update((name, str(door['ask']['topic'])) for name, door in
                              table.doors.items() if not is_topic_name(str(door['ask']['topic'])))
-        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons)
+        self._buttons, self._inputs = table.buttons, ButtonInputs(table.buttons, data_dir)
         self._start_over(0)
         self._broker = _DeviceBroker(
             BrokerConfig(**{_FIELDS.get(name, name): value for name, value in

@@ -16,6 +16,8 @@ class DeviceParams:
                             'docs/how_to/devices.md')
     look_s: float = param(
         0.1, 'interval at which the device node polls its devices [s]', 0.02, 1.0)
+    data_dir: str = param(
+        '', 'directory for button presses that no leader has taken yet; empty: memory only')
 
     def __post_init__(self) -> None:
         """Check ranges."""

@@ -67,7 +67,7 @@ class PressQueue:
     def __init__(self, new_id: Callable[[], str], debounce_s: float = DEBOUNCE_S):
         """Start empty; new_id returns up to 20 letters and digits, never the same twice."""
         self._new_id, self._debounce_s = new_id, debounce_s
-        self._pending: Deque[Tuple[str, str]] = deque()
+        self.pending: Deque[Tuple[str, str]] = deque()  # ticket and id, the oldest first
         self._ticket, self._ticket_s, self._pressed_s = '', inf, -inf
 
     def receive(self, now_s: float, opening: str) -> None:
@@ -75,8 +75,8 @@ class PressQueue:
         ticket, taken = read_signal(opening)
         if ticket != self._ticket:
             self._ticket, self._ticket_s = ticket, now_s
-        if self._pending and self._pending[0][1] == taken:
-            self._pending.popleft()
+        if self.pending and self.pending[0][1] == taken:
+            self.pending.popleft()
 
     def press(self, now_s: float) -> bool:
         """Note a press; return whether it was queued."""
@@ -84,15 +84,15 @@ class PressQueue:
         if not is_new or self.is_full:
             return False
         is_armed = now_s - self._ticket_s >= ARMING_S
-        self._pending.append((self._ticket if is_armed else '', self._new_id()))
+        self.pending.append((self._ticket if is_armed else '', self._new_id()))
         return True
 
     @property
     def is_full(self) -> bool:
         """Return whether further presses are ignored."""
-        return len(self._pending) >= PENDING_MAX
+        return len(self.pending) >= PENDING_MAX
 
     @property
     def opening(self) -> str:
         """Return what the device reports now."""
-        return signal_of(*self._pending[0]) if self._pending else ''
+        return signal_of(*self.pending[0]) if self.pending else ''

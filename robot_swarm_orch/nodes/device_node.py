@@ -41,7 +41,7 @@ class DeviceNode(Host):
         self._requests: Dict[str, DeviceRequest] = {}
         self._heard_s = 0.0
         self._faults: Dict[str, str] = {}
-        self._link = link_of(self._table)
+        self._link = link_of(self._table, self._options.data_dir)
         self.resources.callback(self._link.close)  # lets go of the doors as they are
         self.pulse = Pulse(self._options.look_s, self._step)
 

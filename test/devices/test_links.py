@@ -53,7 +53,7 @@ def until(holds, patience_s=30.0):
 def linked(tmp_path, text, port):
     path = tmp_path / 'doors.yaml'
     path.write_text(text.format(port=port))
-    link = link_of(read_table(str(path)))
+    link = link_of(read_table(str(path)), str(tmp_path))
     try:
         yield link
     finally:
@@ -226,6 +226,8 @@ def test_a_retained_or_repeated_message_is_no_press(tmp_path):
             has_read_all('1', 'alarm')
             press = link.look()['b'].opening
             assert press
+        with linked(tmp_path, BUTTON, port) as link:  # as after a restart
+            assert link.look()['b'].opening == press
             link.ask('b', press)
             assert link.look()['b'].opening == ''
 
