@@ -6,6 +6,7 @@ from math import atan2, cos, dist, isfinite, sin
 from typing import Callable, List, NamedTuple, Optional, Sequence, Tuple
 
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.reserved_area import reserved_area
 from robot_swarm_orch.types import Mode, Nodes, Pose, Report
 from robot_swarm_orch.viz.overview import Overview
 from robot_swarm_orch.viz.paths import Paths
@@ -57,7 +58,9 @@ class Focus:
         return [((report.pose.x_m, report.pose.y_m, z_m), self._paths.point(held[0], z_m))]
 
     def _area(self, held: Nodes, report: Report) -> List[Shape]:
-        """Return what the robot's radius sweeps on its nodes and the lanes between them."""
+        """Return what the robot's body sweeps on its nodes and the lanes between them."""
+        if self._site.polygon_of(report.robot) is not None:
+            return self._polygon_area(held, report)
         paths, entry = self._paths, self._entry(held, report, AREA_Z_M)
         width_m = 2.0 * (report.footprint_radius_m or self._site.footprint_radius_m)
         points = [paths.point(node, AREA_Z_M) for node in held] + [start for start, _ in entry]
@@ -68,6 +71,21 @@ class Focus:
              atan2(b[1] - a[1], b[0] - a[0])) for a, b in lanes if dist(a, b) > _FLAT_M]
         return [Shape('reserved_area', number, kind, (length_m, width_m, _FLAT_M), AREA, at, yaw)
                 for number, (kind, length_m, at, yaw) in enumerate(parts)]
+
+    def _polygon_area(self, held: Nodes, report: Report) -> List[Shape]:
+        """Return the area of a polygon robot, as the web UI shows it."""
+        site, at = self._site, complex(report.pose.x_m, report.pose.y_m)
+
+        def detour_m(start: int) -> float:
+            a, b = (complex(*site.xy[node]) for node in (start, held[0]))
+            return abs(at - a) + abs(at - b) - abs(a - b)
+        behind = [node for node in site.points if site.joins(node, held[0])] if held else []
+        polygons = reserved_area(site, report.robot, site.footprint_of(report.robot), held,
+                                 (min(behind, key=detour_m), held[0]) if behind else (), at)
+        points = tuple((x, y, AREA_Z_M) for first, *rest in polygons
+                       for side in zip(rest, rest[1:]) for x, y in (first, *side))
+        return [Shape('reserved_area', 0, Kind.TRIANGLES, (1.0, 1.0, 1.0), AREA,
+                      points=points)] if points else []
 
     def _route(self, held: Nodes, report: Report) -> List[Shape]:
         """Return the lanes to the goal; beyond the horizon, which is reported, an estimate."""

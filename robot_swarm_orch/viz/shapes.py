@@ -29,6 +29,7 @@ class Kind(IntEnum):
     LINE_LIST = 5
     DOTS = 8
     TEXT = 9
+    TRIANGLES = 11
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,6 +39,7 @@ class Shape:
 
     Solids: lengths along x, y and z. Arrows: length, width and height. Lines: the width first.
     Dots: width and height. Texts: the width of a space first, the height of a line last.
+    Triangles: a scale.
     """
 
     namespace: str
