@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, pair, selectField } from '../dom.js';
-import { direct, limit, rename, setPlace } from './changes.js';
+import { bend, direct, limit, rename, setPlace } from './changes.js';
 import { sizeOf } from './choosing.js';
 import { docksOf, setDockKey } from './docks.js';
 import { listOf, rounded } from './drawing.js';
@@ -124,6 +124,30 @@ function orientationFields(editor, { a, b, both }) {
     (value) => editor.change((paper) => setOrientation(paper, from, to, scope, value)))));
 }
 
+/** @param {Editor} editor @param {string} key @param {import('./drawing.js').Street} street */
+function curveFields(editor, key, { a, b, curve, back }) {
+  const [[ax, ay], [bx, by]] = [a, b].map((node) => pointOf(editor.drawing, node));
+  const length = Math.hypot(bx - ax, by - ay);
+  const set = (/** @type {import('./curves.js').Curve | undefined} */ next) => editor.change((paper) => {
+    if (back) return 'A curve has one speed limit for both directions: set that first';
+    if (Number(next?.radius_m) < length / 2 - 0.005) return `The radius must be at least ${rounded(length / 2)} m`;
+    const bent = bend(paper, key, next);
+    if (bent) editor.choice.streets.add(bent);
+    return bent ? '' : `A straight lane already joins ${a} and ${b}`;
+  });
+  const turn = curve?.via ? 'via' : String(curve?.turn ?? '').toLowerCase();
+  const shapes = [['', 'straight'], ['left', 'arc, turning left'], ['right', 'arc, turning right']];
+  // A new arc is a quarter circle.
+  const arc = { radius_m: rounded(length / Math.SQRT2), ...(curve?.via ? {} : curve) };
+  return [
+    choose('Shape', turn, turn === 'via' ? [...shapes, ['via', 'through points']] : shapes,
+      (value) => set(value ? { ...arc, turn: value } : undefined)),
+    ...(curve?.turn ? [pair(
+      number('Radius [m]', Number(curve.radius_m), (value) => set({ ...curve, radius_m: value }), { min: 0 }),
+      number('Deviation [m]', curve.within_m ?? 0.3, (value) => set({ ...curve, within_m: value }), { min: 0 }),
+    )] : [])];
+}
+
 /** @param {Editor} editor @param {string} name */
 function nodeCard(editor, name) {
   const { drawing } = editor;
@@ -208,7 +232,7 @@ export function cardOf(editor) {
   return [
     ...card, streets > 0 && number('Speed limit [m/s], 0: none', speeds.size === 1 ? [...speeds][0] : NaN, (speed) => {
       editor.change((paper) => limit(paper, choice.streets, speed));
-    }, { min: 0 }), ...(told ? orientationFields(editor, told) : []),
+    }, { min: 0 }), ...(told ? [...curveFields(editor, street, told), ...orientationFields(editor, told)] : []),
     el('div', { className: 'acts' }, ...(streets ? streetButtons(editor) : []),
       button('Repeat …', () => editor.dispatchEvent(new Event('repeat'))),
       button('Delete', () => editor.clear()))];

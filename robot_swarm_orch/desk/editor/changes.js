@@ -126,6 +126,15 @@ export function limit(drawing, keys, speed) {
   drawing.update('streets', keys, (street) => ({ ...street, speed: speed || undefined, back: undefined }));
 }
 
+/** Make a street an arc, or straight (no curve). @param {Drawing} drawing @param {string} key
+ * @param {import('./curves.js').Curve} [curve] @returns {string} its new key, '' if it has a straight twin */
+export function bend(drawing, key, curve) {
+  const street = drawing.streets.get(key);
+  if (!street || !curve && drawing.streets.has(between(street.a, street.b))) return '';
+  drawing.put('streets', key, undefined);
+  return drawing.addStreet({ ...street, curve, back: undefined });
+}
+
 /** Let a node become one with another: its streets and its place go over. @param {Drawing} drawing
  * @param {string} name @param {string} into */
 export function merge(drawing, name, into) {
