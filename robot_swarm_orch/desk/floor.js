@@ -6,7 +6,7 @@ import { matches } from './glob.js';
 /**
  * The site: what stands still. Nodes are numbers, lengths metres, x to the right and y upwards.
  *
- * @typedef {{name: string, hash: string, bounds: [number, number, number, number],
+ * @typedef {{name: string, hash: string, revision?: string, bounds: [number, number, number, number],
  *   footprint_radius_m: number, nodes: [number, number][], node_names: string[],
  *   streets: [number, number, 0 | 1][], places: Place[], racks: [number, number, number, number][],
  *   areas: Area[], aisles: Area[], floors?: Area[], footprints?: Footprint[],

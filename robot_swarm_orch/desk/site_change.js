@@ -14,7 +14,7 @@ export function followSite(desk) {
     const { type, data } = /** @type {CustomEvent} */ (event).detail;
     if (type !== 'site') return;
     loaded = loaded.then(async () => {  // in turn, so that a late answer cannot replace a newer one
-      if (data.hash !== desk.floor.plan.hash) showSite(desk, await insist(desk.link, '/site'));
+      if (data.revision !== desk.floor.plan.revision) showSite(desk, await insist(desk.link, '/site'));
     });
   });
 }

@@ -17,8 +17,9 @@ import { Timing } from './order_timing.js';
  * @typedef {import('../desk.js').Desk} Desk
  * @typedef {import('./order_labels.js').Body} Body
  * @typedef {{name: string, order: Body, due_in_s: number | null, saved_by: string}} Template
- * @typedef {{template?: string, replaces?: string}} Purpose  `template`: the name of the one that is edited, ''
- *   for a new one; `replaces`: the schedule that ends when the new one is accepted
+ * @typedef {{template?: string, replaces?: string, isPaused?: boolean}} Purpose  `template`: the name of the one that
+ *   is edited, '' for a new one; `replaces`: the schedule that ends when the new one is accepted; `isPaused`: that
+ *   schedule is paused, and so is the new one
  */
 
 const LEGS_MAX = 32;
@@ -269,6 +270,10 @@ class OrderForm {
     this.close();
     if (isEarlier) note(`Order ${id} was already accepted at your first attempt. Later edits are not in it.`, true);
     else note(name ? `Schedule saved. First order: ${when(order.not_before)}` : `Order ${id} accepted`);
+    if (name && this.purpose.isPaused) {
+      await retrying(() => link.call('POST', `/orders/${encodeURIComponent(id)}/pause_schedule`)).catch(
+        () => note('The changed schedule is not paused: pause it in the list.', true));
+    }
     if (replaces) {
       await retrying(() => link.call('DELETE', `/schedules/${encodeURIComponent(replaces)}`)).catch((error) => {
         if (error.kind !== 'not-found') note(`The old schedule ${replaces} is still active: end it in the list.`, true);

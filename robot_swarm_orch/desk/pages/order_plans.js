@@ -80,7 +80,7 @@ export class Schedules {
   edit(one) {
     openOrderForm(this.desk, { ...reusable(one.order), repeat: one.order.repeat, due_in_s: dueInS(one),
       schedule_name: one.schedule.replace(/-[2-9A-Z]{6}$/, '').replaceAll('.', '-').slice(0, 21) },
-    { replaces: one.schedule });
+    { replaces: one.schedule, isPaused: one.is_paused });
   }
 
   /** @param {Schedule} one @param {boolean} isPaused */
