@@ -15,7 +15,7 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.orders import (
-    COLUMNS, Listed, read_orders, rows_of, Settings, Understood)
+    COLUMNS, read_orders, rows_of, Settings, Understood)
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import is_id
 
@@ -117,17 +117,18 @@ def _place(found: Understood, options: argparse.Namespace) -> int:
         if options.json:
             print(json.dumps(_plain(found, [status for status, _ in told]), indent=2))
         else:
-            print('\n'.join(_outcome(found.orders, told)))
+            print('\n'.join(_outcome(found, told)))
         return 1 if any(status.state == OrderState.REFUSED for status, _ in told) else 0
     return on_fleet(place, options)
 
 
-def _outcome(items: Sequence[Listed], told: Sequence[Tuple[OrderStatus, bool]]) -> Iterator[str]:
+def _outcome(found: Understood, told: Sequence[Tuple[OrderStatus, bool]]) -> Iterator[str]:
     """Return what became of orders, as lines; told: of each its state, and whether it is new."""
-    refused = [(item, status) for item, (status, _) in zip(items, told)
+    refused = [(item, status) for item, (status, _) in zip(found.orders, told)
                if status.state == OrderState.REFUSED]
     for item, status in refused[:PROBLEMS_SHOWN]:
-        yield f'rejected: row {item.row}, {status.order_id}: {words_of(status.reason)}'
+        yield (f'rejected: row {item.row}, {status.order_id}: '
+               + found.with_rows(item.row, words_of(status.reason)))
     if len(refused) > PROBLEMS_SHOWN:
         yield f'rejected: {len(refused) - PROBLEMS_SHOWN} more'
     new = sum(is_new for _, is_new in told)
