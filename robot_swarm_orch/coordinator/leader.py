@@ -481,6 +481,10 @@ class Leader:
                      successions=keeper.successions_of(number),
                      advice_route=self.traffic.route_of(number) if advice >= 0 else ())
 
+    def is_lease_due(self, now_s):
+        """Return whether the next lease is to be sent."""
+        return now_s >= self._lease_s
+
     def lease(self, now_s, contact_age_s):
         """
         Return the Lease to send now, or None.
@@ -489,7 +493,7 @@ class Leader:
         there was none. The lease is shorter by that age, so it never outlives the leader's
         mandate: by then another leader may already give words of its own.
         """
-        if now_s < self._lease_s:
+        if not self.is_lease_due(now_s):
             return None
         if contact_age_s is None or contact_age_s > self._config.election_max_s:
             return None

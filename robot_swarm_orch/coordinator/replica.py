@@ -495,7 +495,8 @@ class Replica:
         lease = None
         if leader is not None:
             leader.speak(now_s)
-            lease = leader.lease(now_s, self._contact_age_s(now_s))
+            if leader.is_lease_due(now_s):
+                lease = leader.lease(now_s, self._contact_age_s(now_s))
         outputs = gathered(self._messages, self._answers, leader, lease)
         self._messages = []
         self._answers = []

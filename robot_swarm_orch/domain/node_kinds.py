@@ -17,7 +17,7 @@ from typing import FrozenSet, Mapping, NamedTuple, Tuple
 
 LEAN = (('NUMBA_DISABLE_JIT', '1'),)
 """
-Variables of processes that plan routes: they go without Numba, unless the environment says 0.
+Variables of processes that have compiled code: they go without Numba unless the environment has 0.
 
 It takes 110 MiB and half a second at each start, and on sites below some 5,000 nodes routes keep
 their bound without it (docs/project/decisions.md).
@@ -58,7 +58,8 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
         (('link.settings:RelayParams', ''),)),
     'sim': NodeKind(
         'sim.yaml', 'simulation node',
-        (('nodes.simulation.settings:SimParams', ''), ('config:RobotConfig', ''))),
+        (('nodes.simulation.settings:SimParams', ''), ('config:RobotConfig', '')),
+        environment=LEAN),
     # Drawing is the first thing to give way.
     'viz': NodeKind(
         'viz.yaml', 'node that draws the fleet for RViz and Foxglove',

@@ -201,10 +201,11 @@ class TaskRunner:
     def step(self, now_s: float, standing_at: int,
              reading: Optional[LoadReading]) -> Optional[Ack]:
         """Look whether the open command has ended; return its acknowledgement if so."""
-        command = self._command
-        ended = None
+        command, ended = self._command, None
+        if self.phase is Phase.IDLE or self.phase is Phase.DRIVING and standing_at != command.node:
+            return None
         with suppress(StorageError):  # the command stays open, and the next step tries again
-            if self.phase == Phase.DRIVING and standing_at == command.node:
+            if self.phase == Phase.DRIVING:
                 ended = self._end(Event.ARRIVE, Outcome.DONE)
             elif self.phase == Phase.DOCKING:
                 ended = self._await_docking(standing_at)

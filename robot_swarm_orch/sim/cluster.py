@@ -19,6 +19,7 @@ from typing import Callable, Iterable, Iterator, List, Mapping, Optional
 
 from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
+from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
 from robot_swarm_orch.edge.free_zones.company import Company
@@ -40,9 +41,10 @@ from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
 from robot_swarm_orch.sim.signed_network import Authentication, SignedNetwork
 from robot_swarm_orch.sim.stop_topics import KINDS as STOP_KINDS, StopTopics
-from robot_swarm_orch.sim.world import sized, World, WorldOptions
+from robot_swarm_orch.sim.world import MOVING, sized, World, WorldOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Lease, Mode, STANDSTILL
+from robot_swarm_orch.util.fast_dataclass import changed
 
 STEP_S, COARSE_STEP_S = 0.01, 0.05
 COARSEST_STEP_S = 0.1  # the control period of robots
@@ -118,7 +120,7 @@ class Cluster:
         self.planner = planner or Planner(site, options.robot)
         self._planners = {options.robot: self.planner}
         self.atlas = SiteVersions(SiteVersion(site, self.planner),
-                                  lambda changed: Planner(changed, options.robot))
+                                  lambda version: Planner(version, options.robot))
         self.peers = PeerTable(options.robot.peer_forget_s)
         self.client = Client(site, seed, robots, options.backlog) if options.orders else None
         self.overhear = None   # called with (name, outputs) when a coordinator has spoken
@@ -343,7 +345,7 @@ class Cluster:
             elif to == 'doors':
                 self.doors.hear(item)
             elif to == 'peers':
-                self.peers.update(replace(item, heard_s=now))
+                self.peers.update(changed(item, heard_s=now))
             else:
                 self._hand(to, kind, item)
 
@@ -424,7 +426,7 @@ class Cluster:
         outputs = replica.poll(steady_s)
         if host.wait_for_disk(self.now_s):
             host.unsent.append(outputs)
-        else:
+        elif outputs is not NOTHING or self.customers is not None or self.overhear is not None:
             self._carry_out(host.name, outputs)
 
     def _guard(self, name, act):
@@ -557,7 +559,7 @@ class Cluster:
         """Read, decide and publish as an edge node does; yield wherever it could be suspended."""
         program, came = robot.program, self._sense(robot, ranges)
         for word in robot.hear():
-            robot.agent.company.hear(replace(word, heard_s=robot.clock.at(self.now_s)))
+            robot.agent.company.hear(changed(word, heard_s=robot.clock.at(self.now_s)))
         if robot.site is not None:
             robot.agent.charts, robot.site = self.atlas.charts_of(robot.site), None
         words, robot.asked, robot.has_told = robot.take(), None, False
@@ -603,7 +605,8 @@ class Cluster:
         if outputs.report is not None:
             robot.report = outputs.report
             robot.reports += 1
-        if abs(self.world.v[robot.index]) > 0.02 or abs(self.world.w[robot.index]) > 0.02:
+        bodies = self.world.bodies
+        if abs(bodies.v.item(robot.index)) > MOVING or abs(bodies.w.item(robot.index)) > MOVING:
             robot.still_since_s = self.now_s
         started = perf_counter()
         self.judges.ticked(robot, inputs, outputs)

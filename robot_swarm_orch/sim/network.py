@@ -45,6 +45,7 @@ class Network:
         self.sent = 0
         self.lost = 0
         self.held_back = 0
+        self.cut_changes = 0  # grows whenever `is_open` may answer differently
         self._rng = random.Random(seed)
         self._heap = []
         self._count = 0
@@ -57,15 +58,18 @@ class Network:
     def cut_pairs(self, pairs) -> None:
         """Let nothing pass from the first to the second of each pair; cuts add up."""
         self._cuts.update(pairs)
+        self.cut_changes += 1
 
     def mend_pairs(self, pairs) -> None:
         """Take one cut back from each pair."""
         self._cuts.subtract(pairs)
         self._cuts = +self._cuts
+        self.cut_changes += 1
 
     def heal(self) -> None:
         """End all cuts."""
         self._cuts.clear()
+        self.cut_changes += 1
 
     def is_open(self, sender: str, to: str) -> bool:
         """Return whether something sent now would pass."""

@@ -36,6 +36,8 @@ from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
 from robot_swarm_orch.sim.hardware.scanner import Scanner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Scan
+from robot_swarm_orch.util.compiled import compiled
+from robot_swarm_orch.util.proximity import mark_within
 from scipy.spatial import cKDTree
 
 # Slower than this counts as rest, along the heading [m/s] and about the vertical [rad/s].
@@ -134,6 +136,32 @@ def sized(robot: RobotConfig, site, name: str) -> RobotConfig:
     return replace(robot, footprint_radius_m=radius_m)
 
 
+# These work in place, because returning an array from compiled code costs more than they do.
+
+@compiled
+def _watch(target_v, target_w, fresh_until, now_s, was_alive):
+    """Zero the velocities that are too old; return whether a watchdog has changed its state."""
+    alive = fresh_until >= now_s - 1e-9
+    np.positive(np.where(alive, target_v, 0.0), target_v)
+    np.positive(np.where(alive, target_w, 0.0), target_w)
+    return (alive != was_alive).any()
+
+
+@compiled
+def _drain(battery, v, w, at_chargers, capacities, drive_s, charge_s, dt):
+    """Use up battery: full use while driving, a fifth at rest; at a charger it fills up."""
+    drives = (np.abs(v) > _RESTS) | (np.abs(w) > _RESTS)
+    left = np.where(at_chargers & ~drives, battery + dt / charge_s,
+                    battery - np.where(drives, 1.0, REST_SHARE) * dt / (drive_s * capacities))
+    np.minimum(np.maximum(left, 0.0), 1.0, battery)
+
+
+@compiled
+def _starts_or_stops(v, w, was_moving):
+    """Return whether any body has begun or ceased to move."""
+    return (((np.abs(v) > MOVING) | (np.abs(w) > MOVING)) != was_moving).any()
+
+
 class World:
     """A fleet of simulated robots on a site; index i is the i-th of `placement`."""
 
@@ -169,7 +197,7 @@ class World:
         self.time_s = 0.0
         self.truth = Truth()
         self._rng = random.Random(seed)
-        self._noise = np.random.Generator(np.random.PCG64(seed))
+        self._noise = self._pose_errors(np.random.Generator(np.random.PCG64(seed)))
         nodes = [node for _, node in placement]
         count = len(nodes)
         out = np.asarray([site.xy[site.successors[node][0]] - site.xy[node] for node in nodes])
@@ -198,6 +226,12 @@ class World:
         self._touching = frozenset()
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
         self._working, self._masses_kg = set(), [0.0] * count
+
+    def _pose_errors(self, rng):
+        """Yield the error of localisation (2, n) for each step [m]; many are drawn at once."""
+        bound = self.options.pose_noise_m
+        while True:
+            yield from rng.uniform(-bound, bound, (64, 2, len(self.robots)))
 
     def reset(self) -> None:
         """
@@ -259,22 +293,23 @@ class World:
     def step(self, dt: float) -> None:
         """Move everything on by `dt` seconds, in steps of at most `options.step_s`."""
         parts = max(1, ceil(dt / self.options.step_s - 1e-9))
-        self.obstacles = tuple(thing.moved(self.time_s, zip(self.x, self.y))
-                               for thing in self.obstacles)
+        if self.obstacles:
+            self.obstacles = tuple(thing.moved(self.time_s, zip(self.x, self.y))
+                                   for thing in self.obstacles)
         self.bodies.block([(thing.x_m, thing.y_m, thing.radius_m, thing.height_m)
                            for thing in self.obstacles if thing.is_there(self.time_s)])
         for _ in range(parts):
             self._step(dt / parts)
         if self.options.pose_noise_m:
-            bound = self.options.pose_noise_m
-            self._pose_error = self._noise.uniform(-bound, bound, (2, len(self.robots)))
+            self._pose_error = next(self._noise)
         self._work()
         if self.options.physics == 'gazebo':
             self._show()
-        moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
-        for robot in (moving != self._moving).nonzero()[0]:
-            self.note('moves' if moving[robot] else 'rests', robot)
-        self._moving = moving
+        if _starts_or_stops(self.bodies.v, self.bodies.w, self._moving):
+            moving = (np.abs(self.v) > MOVING) | (np.abs(self.w) > MOVING)
+            for robot in (moving != self._moving).nonzero()[0]:
+                self.note('moves' if moving[robot] else 'rests', robot)
+            self._moving = moving
         self._at_chargers = self._find_at_chargers()
         if self.obstacles or self._touching:
             self._note_touches()
@@ -350,8 +385,9 @@ class World:
         """Return whether each robot stands on a charger."""
         near_m = 2.0 * self.config.position_error_m
         if self._chargers.n * len(self.robots) <= _PAIRS_WITHOUT_TREE:
-            at = self._chargers.data
-            return (np.hypot(at[:, :1] - self.x, at[:, 1:] - self.y) < near_m).any(axis=0)
+            marks = np.empty(len(self.robots), dtype=bool)
+            mark_within(self._chargers.data, self.bodies.x, self.bodies.y, near_m, marks)
+            return marks
         off_m, _ = self._chargers.query(np.column_stack((self.x, self.y)),
                                         distance_upper_bound=near_m)
         return off_m < near_m
@@ -384,26 +420,18 @@ class World:
             due, _, robot, v, w, age_s = heappop(coming)
             self._target_v[robot], self._target_w[robot] = v, w
             self._fresh_until[robot] = due + self.config.watchdog_s - age_s
-        alive = self._fresh_until >= self.time_s - 1e-9
-        if np.count_nonzero(alive != self._alive):
+        bodies, options = self.bodies, self.options
+        if _watch(self._target_v, self._target_w, self._fresh_until, self.time_s, self._alive):
+            alive = self._fresh_until >= self.time_s - 1e-9
             for robot in np.flatnonzero(self._alive & ~alive & (np.abs(self.v) > _RESTS)):
                 self.note('watchdog', robot)
-            self.bodies.silence(~alive)
-        self._alive = alive
-        ways = self.bodies.advance(dt, np.where(alive, self._target_v, 0.0),
-                                   np.where(alive, self._target_w, 0.0))
-        self.truth.driven_m += float(ways.sum())
-        self._drain(dt)
-
-    def _drain(self, dt):
-        """Use up battery: full use while driving, a fifth at rest; at a charger it fills up."""
-        share = np.where((np.abs(self.v) > _RESTS) | (np.abs(self.w) > _RESTS),
-                         1.0, REST_SHARE)
-        left = self.battery - share * dt / (3600.0 * self.options.drive_hours * self._capacities)
-        if np.count_nonzero(self._at_chargers):
-            charges = self._at_chargers & (share < 1.0)  # the charger also powers the robot
-            left[charges] = self.battery[charges] + dt / (3600.0 * self.options.charge_hours)
-        self.battery = np.minimum(np.maximum(left, 0.0), 1.0)
+            bodies.silence(~alive)
+            self._alive = alive
+        ways = bodies.advance(dt, self._target_v, self._target_w)
+        self.truth.driven_m += float(np.add.reduce(ways))
+        self.battery = self.battery.copy()
+        _drain(self.battery, bodies.v, bodies.w, self._at_chargers, self._capacities,
+               3600.0 * options.drive_hours, 3600.0 * options.charge_hours, dt)
 
     def charge(self, robot: int, seconds: float) -> bool:
         """

@@ -14,6 +14,7 @@ from typing import Any, Dict, TypeVar
 from robot_swarm_orch.util.nan_equality import is_nan, nan_equal
 
 Class = TypeVar('Class', bound=type)
+Value = TypeVar('Value')
 
 
 def quick(cls: Class) -> Class:
@@ -30,3 +31,8 @@ def quick(cls: Class) -> Class:
     scope['__init__'].__defaults__ = kind.__init__.__defaults__
     kind.__init__ = update_wrapper(scope['__init__'], kind.__init__)
     return nan_equal(cls) if any(is_nan(item.default) for item in fields(kind)) else cls
+
+
+def changed(value: Value, **changes: Any) -> Value:
+    """Return a copy of a `quick` value with some fields changed: `replace`, without its loop."""
+    return type(value)(*{**vars(value), **changes}.values())

@@ -17,7 +17,7 @@ def prepare(program: str) -> None:
     """Call it before the slow imports, with the name of the program that this process runs."""
     global _program
     _program = program
-    if program.endswith('edge_node'):
+    if program.endswith(('edge_node', 'sim_node')):
         os.environ.setdefault('NUMBA_DISABLE_JIT', '1')  # as the launch files do: `compiled.py`
     if program.endswith('_node'):
         _shorten_imports()  # the node sets its own thresholds once it is configured

@@ -8,6 +8,7 @@ the same object, and from 3.13 on it never does.
 """
 
 from dataclasses import fields
+from operator import attrgetter
 from typing import Any, Tuple, TypeVar
 
 Class = TypeVar('Class', bound=type)
@@ -24,13 +25,16 @@ def nan_equal(cls: Class) -> Class:
     """Make the fields of a frozen dataclass compare and hash as equal if both are NaN."""
     kind: Any = cls
     names = [item.name for item in fields(kind) if item.compare]
+    values = attrgetter(*names)
 
     def key(self: object) -> Tuple[object, ...]:
-        values = (getattr(self, name) for name in names)
-        return tuple(_UNKNOWN if is_nan(value) else value for value in values)
+        return tuple(_UNKNOWN if is_nan(value) else value
+                     for value in (getattr(self, name) for name in names))
 
     def equals(self: object, other: object) -> Any:
-        return key(self) == key(other) if type(other) is type(self) else NotImplemented
+        if type(other) is not type(self):
+            return NotImplemented
+        return values(self) == values(other) or key(self) == key(other)
 
     kind.__eq__ = equals
     kind.__hash__ = lambda self: hash(key(self))

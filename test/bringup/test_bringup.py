@@ -114,7 +114,7 @@ def test_a_real_robots_process_stands_in_the_robots_namespace_and_enrols_nobody(
 def test_processes_that_plan_routes_go_without_numba_by_default():
     plan = FleetPlan(site_file='s', data_dir='/d', robots=('r1', 'r2'), simulate=True)
     assert {spec.executable: dict(spec.environment) for spec in processes(plan)} == {
-        'coordinator_node': {'NUMBA_DISABLE_JIT': '1'}, 'sim_node': {},
+        'coordinator_node': {'NUMBA_DISABLE_JIT': '1'}, 'sim_node': {'NUMBA_DISABLE_JIT': '1'},
         'edge_node': {'NUMBA_DISABLE_JIT': '1'}}
 
 

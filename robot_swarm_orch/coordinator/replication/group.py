@@ -66,8 +66,8 @@ def name_if_due(raft, speakers):
     speakers: ids of coordinators whose release knows of such ids. All members must, since the
     entry could not be read by the others.
     """
-    others = set(raft.members.all) - {raft.config.node_id}
-    if raft.members.group_id or not raft.config.group_id or not others <= speakers:
+    if raft.members.group_id or not raft.config.group_id or not (
+            set(raft.members.all) - {raft.config.node_id} <= speakers):
         return False
     with suppress(MembershipRefused):  # another change is under way: later
         raft.name_group()

@@ -288,7 +288,7 @@ class Follower:
         if base.corner is not None:
             limit = min(limit, self._speed_round(base, body.pose, spot, motion.speed_mps))
             rate = spot.bend_radpm * motion.speed_mps
-            spot = spot._replace(bend_radpm=base.corner.bend_radpm(
+            spot = Spot(*spot[:3], base.corner.bend_radpm(
                 spot.way_m + 0.5 * motion.speed_mps * self.config.tick_s))
         return self._along(spot, state, room, base.slack_m, limit, rate)
 

@@ -28,6 +28,7 @@ class ReservedNodes:
         """Work with the parts of a robot; guide: of a motion driver that is not our own."""
         self._config, self._book, self._where = config, book, where
         self._following, self._clock, self._guide = following, clock, guide
+        self._settled: Optional[tuple] = None  # `_keep` changes nothing while this is the same
 
     def hold(self, now_s: float, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
              instead: Optional[Sequence[int]]) -> Base:
@@ -43,9 +44,14 @@ class ReservedNodes:
         if where.is_inside:
             needed = (track.needed(x, y, where.committed) if zone is None
                       else where.floor.needed(track, held, (seen.pose, body.pose), speed))
-            ahead = (until_return(track.horizon(self._config.horizon), book.held, needed)
-                     if instead is None else list(instead))
-            self._keep(track, seen, speed, held, needed, self._following.to_want(track, ahead))
+            is_alone = self._guide is None and not (book.heir_of or book.vows.followed)
+            given = (track, track.nodes, needed, instead)
+            if not is_alone or self._settled != (given, book.held, book.wanted):
+                ahead = (until_return(track.horizon(self._config.horizon), book.held, needed)
+                         if instead is None else list(instead))
+                keeps_all = self._keep(track, seen, speed, held, needed,
+                                       self._following.to_want(track, ahead))
+                self._settled = (given, book.held, book.wanted) if is_alone and keeps_all else None
         else:
             book.want(() if zone is not None else track.missing(book.held, x, y))
         held = frozenset(book.held)
@@ -58,8 +64,8 @@ class ReservedNodes:
         return self._following.base(now_s, track, held, seen)
 
     def _keep(self, track: Track, seen: Odometry, speed_mps: float, held: FrozenSet[int],
-              needed: List[int], ahead: List[int]) -> None:
-        """Keep what is needed and what lies ahead, and let go of the rest."""
+              needed: List[int], ahead: List[int]) -> bool:
+        """Keep what is needed or lies ahead, and let go of the rest; return whether none was."""
         book, where = self._book, self._where
         in_order = [*self._following.kept(track), *needed, *ahead]
         keep = set(in_order)
@@ -74,3 +80,4 @@ class ReservedNodes:
         book.order(in_order)
         book.want(ahead)
         self._following.vow(track, seen, ahead)
+        return not left

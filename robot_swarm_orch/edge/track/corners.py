@@ -54,8 +54,9 @@ class Corner:
         # All of this is held to the end of the curve, whose body is in the lanes of both edges.
         self.touched = before.touched(self.start_m)
         self.needs = after.lock.union(self.touched)
+        self.spot = lru_cache(maxsize=8)(self._spot)  # a tick asks about each point many times
 
-    def spot(self, x_m: float, y_m: float) -> Spot:
+    def _spot(self, x_m: float, y_m: float) -> Spot:
         """Return where a point is beside the way from one edge by the curve to the other."""
         before, after, bend = self.before, self.after, self.bend
         along = before.along_m(x_m, y_m) - self.start_m

@@ -18,7 +18,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.edge.track.corners import Corner, corners_of, LOOKS_M
 from robot_swarm_orch.edge.track.roadmap import Roadmap, Spot
-from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD, Track
+from robot_swarm_orch.edge.track.track_geometry import Base, straight_section, Track
 from robot_swarm_orch.routing.corner_curves import BRAKE_SHARE
 from robot_swarm_orch.types import Nodes, Pose
 
@@ -40,7 +40,7 @@ class RoundBase(Base):
         super().__init__(run.node, run.edges[number + 1:], run.next_edge, run.slack_m)
         self.edges = run.edges
         self.corner: Corner = corner
-        self.lead_m = sum(edge.length_m for edge in run.edges[:number])
+        self.lead_m = straight_section(run.edges[:number])[1]
         self.straight_m += self.lead_m + corner.before.length_m - corner.shorter_m
         self._asked = (nan, nan)  # the last point: most are asked about several times in a row
 
@@ -49,8 +49,9 @@ class RoundBase(Base):
         if self._asked != (x_m, y_m):
             self._asked = (x_m, y_m)
             if self.lead_m > 0.0:
-                spot = self.edges[0].spot(x_m, y_m)
-                self._told = spot._replace(way_m=spot.way_m - self.lead_m)
+                edge = self.edges[0]
+                self._told = Spot(edge.along_m(x_m, y_m) - self.lead_m, edge.left_m(x_m, y_m),
+                                  edge.yaw_rad, 0.0)
             else:
                 self._told = self.corner.spot(x_m, y_m)
         return self._told
@@ -171,18 +172,21 @@ class RoundTrack(Track):
         """Return the run under the nodes held, round its first bend if that is a corner."""
         run = super().base(held, x_m, y_m, leaving)
         before, self._corner = self._corner, None
-        for number, (edge, after) in enumerate(zip(run.edges, run.edges[1:])):
-            if abs(wrap_rad(after.yaw_rad - edge.yaw_rad)) > BEND_RAD:
-                corner = self._corners.at(edge.a, edge.b, after.b)
-                if corner is not None:
-                    around = RoundBase(run, corner, number)
-                    way_m = around.spot(x_m, y_m).way_m
-                    if corner is before or (way_m <= corner.start_m and self._speed_mps
-                                            <= corner.speed_mps(way_m) + _BEGINS_MPS):
-                        self._corner = corner
-                        return around
-                break
-        return run
+        number = straight_section(run.edges)[0] - 1
+        if number == len(run.edges) - 1:
+            return run
+        edge, after = run.edges[number:number + 2]
+        corner = self._corners.at(edge.a, edge.b, after.b)
+        if corner is None:
+            return run
+        around = RoundBase(run, corner, number)
+        if corner is not before:
+            way_m = around.spot(x_m, y_m).way_m
+            if not (way_m <= corner.start_m
+                    and self._speed_mps <= corner.speed_mps(way_m) + _BEGINS_MPS):
+                return run
+        self._corner = corner
+        return around
 
 
 def locate_round(roadmap: Roadmap, config: RobotConfig, held: Iterable[int], pose: Pose,

@@ -12,6 +12,7 @@ Distances along the track are of the robot's centre, from the robot on, in metre
 """
 
 from dataclasses import dataclass
+from functools import lru_cache
 from itertools import pairwise
 from math import inf, sqrt
 from typing import Any, Container, FrozenSet, Iterable, List, Optional, Tuple
@@ -47,6 +48,17 @@ class Progress:
     at_node: bool        # whether the robot is stopped at `node`
 
 
+@lru_cache(maxsize=4096)
+def straight_section(edges: Tuple[Edge, ...]) -> Tuple[int, float]:
+    """Return how many edges lie before the first bend, and their length [m]."""
+    total_m = 0.0
+    for count, edge in enumerate(edges):
+        if count and abs(wrap_rad(edge.yaw_rad - edges[count - 1].yaw_rad)) > BEND_RAD:
+            return count, total_m
+        total_m += edge.length_m
+    return len(edges), total_m
+
+
 class Base:
     """
     The reserved part of the route for one tick, and the edge that follows it.
@@ -68,15 +80,8 @@ class Base:
         # Set on sites with rules: the body yaw on `turn_edge`, and at the end of the route.
         self.turn_yaw_rad: Optional[float] = None
         self.final_yaw_rad: Optional[float] = None
-        self.turn_edge = next_edge
-        total, before = 0.0, None
-        for edge in edges:
-            if before is not None and abs(wrap_rad(edge.yaw_rad - before)) > BEND_RAD:
-                self.turn_edge = edge
-                break
-            total += edge.length_m
-            before = edge.yaw_rad
-        self.straight_m = total
+        count, self.straight_m = straight_section(tuple(edges))
+        self.turn_edge = edges[count] if count < len(edges) else next_edge
 
     def move_up(self, room_m: float) -> None:
         """Extend the straight section by `room_m` into the awaited edge, unless that turns."""

@@ -7,6 +7,7 @@ from typing import Iterable, Mapping, Sequence, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.util.proximity import mark_within
 
 Doorway = Tuple[str, np.ndarray, float]
 """A door's name, the points in its doorway (k, 2) [m], and how far it is open, 0 to 1."""
@@ -33,7 +34,9 @@ class DoorChecker(Checker):
             if opened >= 1.0:
                 self._openings[name] += 1
                 continue
-            inside = (np.hypot(x - where[:, :1], y - where[:, 1:]) < self._radii).any(axis=0)
+            inside = np.empty(len(x), dtype=bool)
+            if not mark_within(where, x, y, self._radii, inside):
+                continue
             for index in np.flatnonzero(inside).tolist():
                 self.report(time_s, f'{robots[index]} is in the doorway of {name}, which is '
                             f'{100 * opened:.0f} % open', once=(name, index, self._openings[name]))
@@ -52,10 +55,10 @@ class LiftChecker(Checker):
         """Judge true positions (n,) [m] of robots, given with their names."""
         for name, stops, at, opened in lifts:
             for level, middle in stops.items():
-                away = np.hypot(x - middle[0], y - middle[1])
-                wrong = away < 2.0 * self._radii  # a cabin is no smaller than a robot
-                if not self._told and not np.count_nonzero(wrong):
+                wrong = np.empty(len(x), dtype=bool)  # a cabin is no smaller than a robot
+                if not (mark_within(middle[None], x, y, 2.0 * self._radii, wrong) or self._told):
                     continue
+                away = np.hypot(x - middle[0], y - middle[1])
                 if level == at:
                     wrong &= (away >= _IN_IT_M) & (opened < 1.0)
                 found = {(name, level, index) for index in np.flatnonzero(wrong).tolist()}

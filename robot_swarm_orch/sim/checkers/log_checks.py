@@ -279,6 +279,8 @@ class OwnerJudge(Checker):
 
         blocked: the same for the nodes under the bodies of cleared robots; None: not compared.
         """
+        if owner == self.owner and blocked in (None, self._blocked):
+            return
         pairs = ((owner, self.owner), (self._blocked if blocked is None else blocked,
                                        self._blocked))
         differ = sorted({node for theirs, ours in pairs if theirs != ours

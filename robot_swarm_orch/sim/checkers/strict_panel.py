@@ -58,6 +58,7 @@ class StrictJudges(Judges):
         self.leaders = []     # (term, id) in the order in which they began to lead
         self._leading = {}    # coordinator -> (term, boot) that was judged
         self._contact_s = {}  # coordinator -> when it could last exchange words with a majority
+        self._links, self._in_contact = None, []  # who can now, and what that follows from
         self._program_s = {}  # robot -> when its program was last dead or frozen
         self._boots = {}      # robot -> (program, boot id)
         self._sites = {}      # robot -> the version of the site that it drove by last
@@ -141,19 +142,19 @@ class StrictJudges(Judges):
     def _look_at_links(self):
         """Note who can exchange words with a majority now; return whether anybody can."""
         cluster, now = self.cluster, self.cluster.now_s
-        is_open = cluster.coordinator_network.is_open
-        running = [name for name in cluster.replicas
-                   if now >= cluster.hosts[name].frozen_until_s]
-        possible = False
-        for name in running:
-            # Of two groups, one in the log and one committed, either may be what counts.
-            voters = cluster.replicas[name].raft.members.voters
-            reached = sum(other == name or other in running and is_open(name, other)
-                          and is_open(other, name) for other in voters)
-            if reached >= len(voters) // 2 + 1:
-                self._contact_s[name] = now
-                possible = True
-        return possible
+        # Of two groups, one in the log and one committed, either may be what counts.
+        running = {name: replica.raft.members.voters for name, replica in cluster.replicas.items()
+                   if now >= cluster.hosts[name].frozen_until_s}
+        links = running, cluster.coordinator_network.cut_changes
+        if links != self._links:
+            is_open = cluster.coordinator_network.is_open
+            self._links, self._in_contact = links, [
+                name for name, voters in running.items() if len(voters) // 2 < sum(
+                    other == name or other in running and is_open(name, other)
+                    and is_open(other, name) for other in voters)]
+        for name in self._in_contact:
+            self._contact_s[name] = now
+        return bool(self._in_contact)
 
     def _look_at_leader(self, name, replica):
         """Judge a replica that leads."""
@@ -224,9 +225,9 @@ class StrictJudges(Judges):
     def _look_at_beliefs(self, robots):
         """Judge what robots hold, and whether their bodies are inside it."""
         cluster, now = self.cluster, self.cluster.now_s
-        x, y, moving = cluster.world.x, cluster.world.y, self._moving
+        bodies = cluster.world.bodies
         for robot in robots:
-            name = robot.name
+            name, index = robot.name, robot.index
             if robot.agent is not None and robot.agent.book.mode != Mode.JOINING:
                 self._sites[name] = robot.agent.site
                 held, heir_of = robot.agent.book.held, robot.agent.book.heir_of
@@ -235,14 +236,20 @@ class StrictJudges(Judges):
             else:
                 self.owner.believe(now, name, ())
                 held, heir_of = self.owner.nodes_of(name), self.owner.awaited_by(name)
-            if moving[robot.index] and held and name not in cluster.joysticks:
+            if held and self._is_driving(index):
+                x, y, speed_mps = bodies.x.item(index), bodies.y.item(index), bodies.v.item(index)
                 self.inside.on(self._sites.get(name, cluster.site)).feed(
-                    now, name, x[robot.index], y[robot.index], (*held, *heir_of))
-                speed_mps = cluster.world.v[robot.index]
+                    now, name, x, y, (*held, *heir_of))
                 if self.overshoot is not None and abs(speed_mps) > _MOVING:
-                    self.overshoot.feed(now, name, x[robot.index], y[robot.index],
-                                        cluster.world.yaw[robot.index] + pi * (speed_mps < 0.0),
+                    self.overshoot.feed(now, name, x, y,
+                                        bodies.yaw.item(index) + pi * (speed_mps < 0.0),
                                         (*held, *heir_of))
+
+    def _is_driving(self, index):
+        """Return whether a robot truly moves, and not because a person drives it."""
+        world = self.cluster.world
+        return (abs(world.v.item(index)) > _MOVING or abs(world.w.item(index)) > _MOVING) and (
+            world.robots[index] not in self.cluster.joysticks)
 
     # The whole
 
@@ -261,13 +268,12 @@ class StrictJudges(Judges):
             if replica.raft.role is Role.LEADER:
                 self._look_at_leader(name, replica)
         possible = self._look_at_links()
-        self._moving = (abs(world.v) > _MOVING) | (abs(world.w) > _MOVING)
         self._look_at_beliefs([cluster.robots[name] for name in cluster.due_robots()])
         for robot in cluster.robots.values():
             if robot.agent is None or now < robot.frozen_until_s:
                 self._program_s[robot.name] = now
-        moving = [] if possible else [world.robots[i] for i in self._moving.nonzero()[0]
-                                      if world.robots[i] not in cluster.joysticks]
+        moving = [] if possible else [name for index, name in enumerate(world.robots)
+                                      if self._is_driving(index)]
         late_s = 0.0
         if moving and any(now - self._program_s.get(name, -1e9) < 5.0 for name in moving):
             late_s = cluster.options.robot.react_s

@@ -40,6 +40,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import gaps_to
+from robot_swarm_orch.util.compiled import compiled
 
 # No robot gets this much nearer to an obstacle in one step of the physics [m].
 _NEAR_M = 0.25
@@ -55,6 +56,22 @@ def towards(now, target, up, down):
 def wrapped(yaw):
     """Return angles in -pi to pi."""
     return (yaw + pi) % (2.0 * pi) - pi
+
+
+@compiled
+def _advance(x, y, yaw, v, w, target_v, target_w, acceleration, brake, yaw_acceleration, dt, way):
+    """Move poses and speeds on in place, and write the distances driven into `way`."""
+    step = np.where((np.abs(target_v) < np.abs(v)) | (target_v * v < 0.0), brake, acceleration)
+    more_v = np.minimum(np.maximum(target_v - v, -step * dt), step * dt)
+    more_w = np.minimum(np.maximum(target_w - w, -yaw_acceleration * dt), yaw_acceleration * dt)
+    ahead, turn = 0.5 * (v + (v + more_v)) * dt, 0.5 * (w + (w + more_w)) * dt
+    middle = yaw + 0.5 * turn
+    x += ahead * np.cos(middle)
+    y += ahead * np.sin(middle)
+    np.subtract((yaw + turn + pi) % (2.0 * pi), pi, yaw)
+    v += more_v
+    w += more_w
+    np.abs(ahead, way)
 
 
 def clearances(poses: np.ndarray, radii_m: np.ndarray, polygon_of: Callable[[int], Polygon],
@@ -81,7 +98,7 @@ class LimitedBodies:
     def limit_each(self, configs: Sequence[RobotConfig]) -> None:
         """Give each base the acceleration and braking of its own RobotConfig."""
         self._limits = SimpleNamespace(**{
-            name: np.asarray([getattr(config, name) for config in configs])
+            name: np.asarray([getattr(config, name) for config in configs], dtype=float)
             for name in ('acceleration_mps2', 'brake_mps2', 'yaw_acceleration_radps2')})
 
 
@@ -94,23 +111,18 @@ class KinematicBodies(LimitedBodies):
 
     def __init__(self, site, config: RobotConfig, options, poses, seed: int, robots):
         """Stand at poses (n, 3) [m, m, rad]."""
-        self._limits = config
+        self.limit_each([config] * len(poses))
         self.x, self.y, self.yaw = np.array(poses, dtype=float).T.copy()
         self.v, self.w = np.zeros(len(poses)), np.zeros(len(poses))
 
     def advance(self, dt: float, target_v, target_w):
         """Integrate one short step with constant accelerations (an arc for each base)."""
-        limits = self._limits
-        v = towards(self.v, target_v, limits.acceleration_mps2 * dt, limits.brake_mps2 * dt)
-        turn_step = limits.yaw_acceleration_radps2 * dt
-        w = towards(self.w, target_w, turn_step, turn_step)
-        way, turn = 0.5 * (self.v + v) * dt, 0.5 * (self.w + w) * dt
-        middle = self.yaw + 0.5 * turn
-        self.x += way * np.cos(middle)
-        self.y += way * np.sin(middle)
-        self.yaw = wrapped(self.yaw + turn)
-        self.v, self.w = v, w
-        return np.abs(way)
+        limits, ways = self._limits, np.empty(len(self.x))
+        self.yaw, self.v, self.w = self.yaw.copy(), self.v.copy(), self.w.copy()
+        _advance(self.x, self.y, self.yaw, self.v, self.w, target_v, target_w,
+                 limits.acceleration_mps2, limits.brake_mps2, limits.yaw_acceleration_radps2, dt,
+                 ways)
+        return ways
 
     def put(self, robot: int, pose) -> None:
         """Set a robot down elsewhere, at rest."""

@@ -116,9 +116,11 @@ class Doors:
     def step(self, now_s: float, step_s: float, x_m: np.ndarray,
              y_m: np.ndarray) -> List[DeviceState]:
         """Move all of them on; return what they say."""
+        if not (self.doors or self.lifts or self.rides):
+            return self.panels.tell() + self.buttons.tell(now_s)
         for door in self.doors.values():
             door.step(now_s, step_s, x_m, y_m)
-        bodies = np.stack([x_m, y_m], axis=1) if self.lifts else np.zeros((0, 2))
+        bodies = np.array((x_m, y_m)).T if self.lifts else np.zeros((0, 2))
         self.rides = [ride for lift in self.lifts.values()
                       for ride in lift.step(now_s, step_s, bodies)]
         return [state for device in self._all().values()

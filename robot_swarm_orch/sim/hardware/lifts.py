@@ -55,15 +55,13 @@ class Lift(DoorDrive):
         bodies: where they truly are, (n, 2) [m].
         """
         before, self._before = self._before, bodies.copy()
-        moves = np.zeros(len(bodies), dtype=bool) if before is None else (
-            np.abs(bodies - before) > _STILL_M).any(axis=1)
         asked = self._asked
         if now_s < self.faults.sticks_until_s:
             return []
         if self.ridden > 0.0:
             return self._ride(step_s, bodies)
         goal = float(asked == self.at and now_s >= self.faults.shuts_until_s)
-        if goal < self.opened and self._is_seen(bodies, moves):
+        if goal < self.opened and self._is_seen(bodies, bodies if before is None else before):
             goal = 1.0
         self._move(goal, step_s)
         if self.opened == 0.0 and asked in self.stops and asked != self.at:
@@ -85,9 +83,9 @@ class Lift(DoorDrive):
     def _away_m(self, bodies: np.ndarray) -> np.ndarray:
         return np.hypot(*(bodies - self.stops[self.at]).T)
 
-    def _is_seen(self, bodies: np.ndarray, moves: np.ndarray) -> bool:
+    def _is_seen(self, bodies: np.ndarray, before: np.ndarray) -> bool:
         """Return whether somebody is in the door, or moves near it, by the lift's own sensors."""
-        away = self._away_m(bodies)
+        away, moves = self._away_m(bodies), (np.abs(bodies - before) > _STILL_M).any(axis=1)
         return bool(((away >= IN_IT_M) & (
             (away < self.door_m) | (away < self.sees_m) & moves)).any())
 

@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Laser scans of many robots at once: racks as boxes, robots and others as circles, far culled."""
 
-from math import pi
+from math import cos, hypot, inf, pi, sin
 
 import numpy as np
+from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
 
 
 class Scanner:
@@ -16,7 +17,7 @@ class Scanner:
 
         radius_m: of all robots, or of each.
         """
-        self._boxes = np.asarray(boxes, dtype=float).reshape(-1, 4)
+        self._boxes = np.array(boxes, dtype=float, order='C').reshape(-1, 4)
         self._radius = radius_m
         self._range = range_m
         self.angle_min_rad = -pi
@@ -31,13 +32,23 @@ class Scanner:
         robot, () for a round one.
         """
         chosen = np.arange(len(x)) if robots is None else np.asarray(robots, dtype=int)
-        angle = yaw[chosen, None] + self._angles
-        beam = np.stack([np.cos(angle), np.sin(angle)]).astype(np.float32)
-        result = np.full(angle.shape, np.inf, dtype=np.float32)
-        self._see_boxes(result, x[chosen], y[chosen], beam)
-        self._see_robots(result, x, y, chosen, beam, polygons)
+        result = np.empty((len(chosen), len(self._angles)), dtype=np.float32)
+        if IS_COMPILED:
+            beam, radii = np.empty((2, *result.shape), np.float32), np.zeros(len(x)) + self._radius
+            if polygons:
+                radii[list(map(bool, polygons))] = 0.0
+            _cast(x, y, yaw, chosen, self._angles, self._boxes, radii, float(self._range), result,
+                  beam)
+        else:
+            angle = yaw[chosen, None] + self._angles
+            beam = np.stack([np.cos(angle), np.sin(angle)]).astype(np.float32)
+            result.fill(np.inf)
+            self._see_boxes(result, x[chosen], y[chosen], beam)
+            self._see_robots(result, x, y, chosen, beam, polygons)
         for other, corners in enumerate(polygons):
-            if corners:
+            if corners and any(robot != other and hypot(x[other] - x[robot], y[other] - y[robot])
+                               < self._range + max(hypot(*corner) for corner in corners) + 0.01
+                               for robot in chosen.tolist()):
                 at = x + 1j * y
                 seen = _polygon(np.asarray(corners) @ (1.0, 1j) * np.exp(1j * yaw[other])
                                 + (at[other] - at[chosen])[:, None], beam[0] + 1j * beam[1])
@@ -86,6 +97,41 @@ class Scanner:
             return
         _lower(result, robot, _circle(dx[robot, other], dy[robot, other], radius[other],
                                       beam[0, robot], beam[1, robot]))
+
+
+@compiled
+def _cast(x, y, yaw, chosen, angles, boxes, radii, range_m, result, beam):
+    """
+    Write the ranges to boxes and round robots into `result`, and the directions into `beam`.
+
+    These loops give the same bits as `_see_boxes` and `_see_robots`, which serve without Numba.
+    """
+    single, zero, least = np.float32, np.float32(0.0), np.float32(1e-6)
+    rate = np.empty((2, len(angles)), single)
+    for row, own in enumerate(chosen):
+        seen, bx, by = result[row], beam[0, row], beam[1, row]
+        for ray, angle in enumerate(angles):
+            seen[ray], bx[ray], by[ray] = inf, cos(yaw[own] + angle), sin(yaw[own] + angle)
+            rate[0, ray] = single(1.0) / (least if abs(bx[ray]) < least else bx[ray])
+            rate[1, ray] = single(1.0) / (least if abs(by[ray]) < least else by[ray])
+        for box in boxes:
+            x0, y0, x1, y1 = box[0] - x[own], box[1] - y[own], box[2] - x[own], box[3] - y[own]
+            if max(x0, -x1, 0.0) ** 2 + max(y0, -y1, 0.0) ** 2 < range_m ** 2:
+                for ray in range(len(angles)):
+                    ax, cx = single(x0) * rate[0, ray], single(x1) * rate[0, ray]
+                    ay, cy = single(y0) * rate[1, ray], single(y1) * rate[1, ray]
+                    near, far = max(min(ax, cx), min(ay, cy)), min(max(ax, cx), max(ay, cy))
+                    if near <= far and far > 0.0:
+                        seen[ray] = min(seen[ray], max(zero, near))
+        for other, radius in enumerate(radii):
+            dx, dy = x[other] - x[own], y[other] - y[own]
+            if other != own and dx * dx + dy * dy < (range_m + radius) ** 2:
+                for ray in range(len(angles)):
+                    along = single(dx) * bx[ray] + single(dy) * by[ray]
+                    across = single(dx) * by[ray] - single(dy) * bx[ray]
+                    depth = single(radius * radius) - across * across
+                    if depth > 0.0 and along > 0.0:
+                        seen[ray] = min(seen[ray], max(zero, along - np.sqrt(depth)))
 
 
 def _circle(dx, dy, radius, bx, by):
