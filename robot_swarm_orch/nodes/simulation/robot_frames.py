@@ -53,10 +53,10 @@ class FleetFrames:
         self._steps = 0
         self._tf_out: Optional[Outlet] = None
         self._static_out: Optional[Outlet] = None  # until its message is sent
-        if HAS_TF:
+        if HAS_TF and options.publish_tf:
             self._tf_out = self._endpoints.outlet(host, topics.TF)
             self._static_out = self._endpoints.outlet(host, topics.TF_STATIC)
-        else:
+        elif options.publish_tf:
             host.get_logger().info('no TF is published: install ros-$ROS_DISTRO-tf2-msgs')
 
     def publish(self, indices: Iterable[int]) -> None:
@@ -98,6 +98,7 @@ class _Robot:
         self.outlets: Dict[str, Outlet] = {}  # by topic key; latched ones until they have sent
         self._wanted: List[str] = []  # the keys of those with subscribers
         self._turns = 0
+        self._topics = OF_ROBOT if options.publish_tf else OF_ROBOT[:2]
 
     @property
     def tree(self) -> FrameTree:
@@ -113,11 +114,11 @@ class _Robot:
 
     def has_subscribers(self) -> bool:
         """Return whether anybody waits for one of its topics."""
-        return any(self._node.count_subscribers(topic.template) for topic in OF_ROBOT)
+        return any(self._node.count_subscribers(topic.template) for topic in self._topics)
 
     def advertise(self, endpoints: Endpoints) -> None:
         """Create its publishers."""
-        self.outlets = {topic.key: endpoints.outlet(self._node, topic) for topic in OF_ROBOT}
+        self.outlets = {topic.key: endpoints.outlet(self._node, topic) for topic in self._topics}
 
     def prefixed(self, edges: Iterable[Edge]) -> List[Edge]:
         """Return edges with the frame names of /tf."""

@@ -58,6 +58,8 @@ class SimParams:
         True, 'simulate the doors of the site file; false: other nodes publish their state')
     cmd_vel_stamped: bool = param(
         True, 'message type of cmd_vel; true: TwistStamped, false: Twist')
+    publish_tf: bool = param(
+        True, "publish robots' frames on /tf and on each robot's tf; false: another node does")
     map_frame: str = param('map', 'TF frame of the poses on odom, or on pose with wheel_odometry')
     odom_frame: str = param('odom', 'TF frame of odom with wheel_odometry, as <robot>/<frame>')
     base_frame: str = param('base_link', 'TF frame of the mobile base, as <robot>/<frame>')
