@@ -178,8 +178,9 @@ class GatewayConfig:
     webhooks_dir: str = param(
         '', "directory that stores each receiver's delivery position across restarts")
     shifts: tuple = param(
-        DEFAULT_SHIFTS, 'shifts in reports: each a name and two times on quarter hours, in the '
-        "viewer's time zone; they must not overlap")
+        DEFAULT_SHIFTS, 'shifts in reports: each a name and two times on quarter hours; they '
+        'must not overlap. A time zone after one of them, as in "Early 06:00-14:00 Europe/Rome", '
+        "applies to all; otherwise the viewer's does")
     demo_dir: str = param(
         '', 'directory through which the web UI injects faults; set by `swarm demo`; empty: not a '
         'demo')

@@ -89,9 +89,10 @@ def add_site_routes(app: Api, gate: Gate, names: Names,
     @app.serve('POST /site/plan', 'operator', 'acts')
     async def plan_site(given: GivenSite) -> ToldPlan:
         """Preview what a site file would change, without applying it."""
-        told = word()
+        told, view = word(), names.last_view()
+        robots = view.robots if view else ()
         try:
-            plan = await workers.ask(**plan_question(told.now, given.site))
+            plan = await workers.ask(**plan_question(told.now, given.site, robots))
         except Refused as error:
             raise invalid(error.detail, 'body/site') from error
         return ToldPlan(version=told.number + 1, **plan)
