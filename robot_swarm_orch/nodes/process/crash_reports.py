@@ -11,6 +11,7 @@ from contextlib import suppress
 from math import inf
 import os
 from pathlib import Path
+from secrets import token_hex
 from threading import Thread
 import time
 from typing import Any, Mapping, Optional
@@ -46,8 +47,11 @@ class CrashReports:
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             crashes.gather(self._folder)
-            self._box = BlackBox(self._folder / f'{node}{SUFFIX}', {
-                'node': node, 'build': release(), 'pid': os.getpid(), 'ros_log': _ros_log()})
+            who = {'node': node, 'build': release(), 'pid': os.getpid(), 'ros_log': _ros_log()}
+            try:
+                self._box = BlackBox(self._folder / f'{node}{SUFFIX}', who)
+            except BlockingIOError:  # gateways that share a data_dir have the same name
+                self._box = BlackBox(self._folder / f'{node}.{token_hex(4)}{SUFFIX}', who)
         except OSError as error:
             # Said by a node that runs on: what ends it at once has a line of its own.
             self.trouble = f'crash reports are disabled: {error}'
