@@ -3,6 +3,7 @@
 """A virtual vehicle shares a lift with a simulated robot, over DDS and a real MQTT broker."""
 
 from dataclasses import replace
+from pathlib import Path
 
 import pytest
 import yaml
@@ -42,3 +43,4 @@ def test_a_vehicle_and_a_robot_change_floors(tmp_path):
         watcher.until(lambda: watcher.state('up') == watcher.state('down') == OrderState.DONE,
                       'both have changed floors', patience_s=300.0)
         assert watcher.reports['r002'].pose.y_m < 10.0 < watcher.reports['r001'].pose.y_m
+        assert Path(fleet.plan.data_dir, 'robots', 'r002.pause').is_file()
