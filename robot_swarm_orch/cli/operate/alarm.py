@@ -23,7 +23,7 @@ def add_alarm(verbs: Subcommands) -> None:
     command.add_argument('text', metavar='WHERE', nargs='?', default='',
                          help=f'location or cause, as free text; `{_END}` ends the alarm '
                          '(default: show the alarm state and the robots still in escape routes)')
-    command.add_argument('--area', default='', metavar='NAME', help='raise or end the alarm in '
+    command.add_argument('--area', metavar='NAME', help='raise or end the alarm in '
                          'this area, aisle or floor only (default: the whole site, and `end` ends '
                          'all alarms)')
     command.add_argument('--why', default='', metavar='TEXT', help='reason to record in the event '
@@ -38,6 +38,8 @@ def _alarm(options: argparse.Namespace) -> int:
         raise ConfigError(f'no alarm was raised: add its cause, such as `smoke`, or `{_END}`')
     if not options.text:
         return on_fleet(show_alarm, options)
-    told = (AlarmEnd(options.why, operator(), options.area) if options.text == _END
-            else Alarm(options.text, options.why, '', operator(), options.area))
+    if options.area == '' and options.text == _END:  # as from a variable that is not set
+        raise ConfigError('--area is empty: name the area, or leave it out to end all alarms')
+    told = (AlarmEnd(options.why, operator(), options.area or '') if options.text == _END
+            else Alarm(options.text, options.why, '', operator(), options.area or ''))
     return on_fleet(lambda client, _: act(client, options, told), options)

@@ -102,7 +102,8 @@ def _show(found: Understood) -> None:
     """Print the orders in a table, then what people should know, then what is wrong."""
     rows = rows_of(item.order for item in found.orders)
     print('\n'.join([
-        *lines_of(COLUMNS, [item.row for item in found.orders for _ in item.order.legs or [0]],
+        *lines_of(COLUMNS, [row for item in found.orders
+                            for row in found.leg_rows.get(item.row, [item.row])],
                   rows, _SHOWN_ALWAYS),
         *notes_of(found.remarks, found.problems),
         sum_of('orders', len(found.orders), found.problems)]))
