@@ -66,8 +66,8 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
         if row not in rows:
             rows[row] = {'row': row, **_checked(order, site, robots)}
             wrong += bool(rows[row]['errors'])
-            for error in rows[row]['errors']:
-                error['detail'] = found.with_rows(row, error['detail'])
+            for one in rows[row]['errors']:
+                one['detail'] = found.with_rows(row, one['detail'])
         elif 0.0 < order.deadline_s <= now_s:
             rows[row]['errors'].append(_error('deadline', 'is in the past'))
         if errors := rows[row]['errors']:
