@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Names the bottleneck of a site, and the one change that would raise its capacity most."""
 
-from typing import Dict, Iterator, List, NamedTuple, Optional, Sequence, Tuple
+from typing import Dict, Iterator, List, NamedTuple, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.capacity.bound import Capacity
@@ -15,12 +15,17 @@ _SAME = 1.02  # a smaller gain is none, and does not pay for a larger change
 
 
 class Bottleneck(NamedTuple):
-    """What limits a site to `per_hour`; change: what would gain most, '' if nothing does."""
+    """
+    What limits a site to `per_hour`.
+
+    change: what would gain most, '' if nothing does. rival: something else that is as busy.
+    """
 
     name: str
     per_hour: float
     change: str
     changed_per_hour: float
+    rival: str
 
 
 def find_bottleneck(site: Site, demands: Sequence[TypeDemand],
@@ -32,8 +37,10 @@ def find_bottleneck(site: Site, demands: Sequence[TypeDemand],
     alike = [index for index, one in enumerate(resources)
              if one.kind == resources[worst].kind and one.busy_s @ resources[worst].busy_s]
     full = [index for index in alike if bound.utilization[index] >= _SATURATED]
-    best = Bottleneck(resources[worst].name + f' (and {len(full) - 1} more, as busy)' * (
-        len(full) > 1), bound.per_hour, '', bound.per_hour)
+    more = f' (and {len(full) - 1} more, as busy)' * (len(full) > 1)
+    best = Bottleneck(resources[worst].name + more, bound.per_hour, '', bound.per_hour, next((
+        resources[index].name for index in np.flatnonzero(bound.utilization >= _SATURATED)
+        if index not in full), ''))
     for change, busy_s in _changes(capacity, worst, alike, full):
         per_hour = capacity.bound(busy_s).per_hour
         if per_hour > _SAME * best.changed_per_hour:
@@ -60,9 +67,9 @@ def _changes(capacity: Capacity, worst: int, alike: List[int],
             worst: 0.5 * resources[worst].busy_s}
 
 
-def capacity_lines(site: Site, demands: Optional[Sequence[TypeDemand]] = None) -> List[str]:
+def capacity_lines(site: Site) -> List[str]:
     """Return the bottleneck and the best change for people; nothing if there are no orders."""
-    demands = demands or demands_of(site)
+    demands = demands_of(site)
     if not demands:
         return []
     found, timing = find_bottleneck(site, demands), Timing()
@@ -74,4 +81,5 @@ def capacity_lines(site: Site, demands: Optional[Sequence[TypeDemand]] = None) -
             f'{timing.robot.speed_mps:g} m/s and {timing.pick_s:g} s per pick or drop',
             f'  best change: {found.change}, for up to {found.changed_per_hour:,.0f} '
             f'(+{100.0 * gain:.0f} %)' if found.change
-            else '  no single change raises this by more than 2 %']
+            else '  no single change gains more than 2 %'
+            + f', because {found.rival} is as busy' * bool(found.rival)]

@@ -21,7 +21,8 @@ from robot_swarm_orch.util.graphs import components
 from scipy import sparse
 from scipy.optimize import linprog
 
-_DOORS_MAX = 30  # the program grows with their square; leaving some out keeps the bound true
+# To leave out doors, and to merge commodities, keeps the program small and the bound true.
+_DOORS_MAX, _FLOWS_MAX = 30, 12_000
 
 
 class Bound(NamedTuple):
@@ -52,8 +53,8 @@ class Capacity:
         """Return the bound; changed: other `busy_s` of resources, by their index."""
         busy_s = [changed.get(index, one.busy_s) for index, one in enumerate(self.resources)]
         factors = np.ravel(busy_s[self._first_device:])
-        rows = sparse.block_diag((np.array(busy_s[:self._first_device]),
-                                  self._device_s.multiply(factors[:, None])), format='csr')
+        rows = sparse.block_diag([sparse.csr_matrix(block) for block in (
+            np.array(busy_s[:self._first_device]), factors[:, None] * self._device_s)], 'csr')
         solved = linprog(-1.0 * (np.arange(rows.shape[1]) < self._types), rows,
                          np.ones(len(busy_s)), self._balance, np.zeros(self._balance.shape[0]))
         if not solved.success:
@@ -62,7 +63,7 @@ class Capacity:
         return Bound(-3600.0 * solved.fun, rows @ solved.x, -solved.ineqlin.marginals)
 
 
-def _flows(roadmap: Roadmap, devices: Sequence[Device]) -> Tuple[Any, Any]:
+def _flows(roadmap: Roadmap, devices: Sequence[Device]) -> Tuple[Any, Array]:
     """Return flow conservation over (order rates, flows), and each device's time per flow [s]."""
     passages = {arc: (index, time_s) for index, device in enumerate(devices)
                 for arc, time_s in _passages_s(roadmap, device).items()}
@@ -77,9 +78,10 @@ def _flows(roadmap: Roadmap, devices: Sequence[Device]) -> Tuple[Any, Any]:
         np.add.at(by_zone, np.searchsorted(zones, zone[works]), by_node[works])
     # One commodity for the empty robots, and one for the loads that go to each zone.
     supplies: List[Array] = [drops / drops.sum(axis=0) - picks / picks.sum(axis=0)]
-    for goal in np.flatnonzero(drops.any(axis=1)):
-        supplies.append(picks * drops[goal] / roadmap.trips)
-        supplies[-1][goal] -= supplies[-1].sum(axis=0)
+    goals = np.flatnonzero(drops.any(axis=1))
+    for merged in np.array_split(goals, min(len(goals), 2 + _FLOWS_MAX // (1 + len(links)))):
+        supplies.append(picks * drops[merged].sum(axis=0) / roadmap.trips)
+        supplies[-1][merged] -= drops[merged] * picks.sum(axis=0) / roadmap.trips
     leaving, device_s = np.zeros((len(zones), len(links))), np.zeros((len(devices), len(links)))
     for column, (start, end, device, time_s) in enumerate(links):
         leaving[np.searchsorted(zones, (start, end)), column] = 1.0, -1.0
@@ -87,7 +89,7 @@ def _flows(roadmap: Roadmap, devices: Sequence[Device]) -> Tuple[Any, Any]:
             device_s[device, column] = time_s
     return (sparse.hstack([sparse.csr_matrix(-np.vstack(supplies)),
                            sparse.block_diag([sparse.csr_matrix(leaving)] * len(supplies))]),
-            sparse.csr_matrix(np.tile(device_s, len(supplies))))
+            np.tile(device_s, len(supplies)))
 
 
 def _passages_s(roadmap: Roadmap, device: Device) -> Dict[Tuple[int, int], float]:

@@ -173,7 +173,7 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
                 *run['problems'], *above('time without a completed order', quiet_s, _STALL_S,
                                          ' s'))]
     report['orders_per_hour'][name] = rows
-    report['sites'] += [f'{name}:', *capacity_lines(subject.site, subject.demands),
+    report['sites'] += [f'{name}:', *capacity_lines(subject.site),
                         f'longest waits with {robots} robots: {runs[0]["waits_at"] or "none"}']
     _add_limits(report, name, list(rows.values()))
 
