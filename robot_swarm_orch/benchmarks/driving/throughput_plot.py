@@ -45,7 +45,7 @@ def _draw_rates(axes: Any, name: str, rows: Document) -> None:
                   label=label + f' ({min(values):,.0f}, off the scale)' * (min(values) > top))
     axes.set(xlabel='robots', ylabel='orders per hour', xticks=sizes, ylim=(0, 1.1 * top))
     axes.set_title(name, parse_math=False)
-    axes.legend(fontsize='small')
+    axes.legend(fontsize='small', loc='lower right')
 
 
 def _draw_times(axes: Any, rows: Document) -> None:

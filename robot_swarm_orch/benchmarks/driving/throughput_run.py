@@ -18,7 +18,7 @@ from robot_swarm_orch.sim.site_trial import bottleneck_of
 from robot_swarm_orch.sim.world import MOVING
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.sizing.demand import Demand
-from robot_swarm_orch.types import Order, OrderKind, OrderState
+from robot_swarm_orch.types import Order, OrderKind, OrderState, Report
 
 ACTIVITIES = ('loaded', 'empty', 'working', 'traffic', 'door_or_lift', 'making_way', 'idle')
 _SAMPLE_S = 0.5
@@ -91,7 +91,7 @@ class _Fleet:
 
     def activity(self, robot: Any) -> str:
         """Return which of `ACTIVITIES` a robot is busy with."""
-        report, world, guards = robot.report, self.cluster.world, self.cluster.site.guards
+        report, world = robot.report, self.cluster.world
         if self._advised_s[robot.name] > self.cluster.now_s:
             return 'making_way'
         if report is None or robot.name not in self.order_of:
@@ -99,11 +99,19 @@ class _Fleet:
         if max(abs(world.v[robot.index]), abs(world.w[robot.index])) <= MOVING:
             if report.goal < 0 or report.held == (report.goal,):
                 return 'working'
-            if any(node in guards for node in (*report.held[:1], *report.wanted[:1])):
+            if self._waits_for_device(report):
                 return 'door_or_lift'
             if is_waiting(report):
                 return 'traffic'
         return 'loaded' if report.carrying else 'empty'
+
+    def _waits_for_device(self, report: Report) -> bool:
+        """Return whether a robot is in or before a lift, or before a door with nobody behind."""
+        guards, ahead = self.cluster.site.guards, set(report.wanted[:2])
+        devices = [guards[node] for node in (*report.held, *report.wanted[:1]) if node in guards]
+        return any(device.is_lift or all(
+            ahead.isdisjoint(other.report.held) for other in self.cluster.robots.values()
+            if other.report is not None) for device in devices)
 
 
 def measure(drawing: Dict[str, Any], groups: Sequence[Group], seed: int, settle_s: float,
