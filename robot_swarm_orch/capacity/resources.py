@@ -104,29 +104,32 @@ class Roadmap:
             trips = np.maximum((self._all_picks - picks) * drops,
                                picks * (self._all_drops - drops)) / self.trips
             if trips.any() and room == 1:
-                places[path[-1]] = self._dead_end(path, places[path[-1]], trips)
+                places[path[-1]] = self._dead_end(path, places[path[-1]])
             elif trips.any():
                 lanes.append(self._lane(path, room, trips))
         return [*places.values(), *lanes]
 
-    def _work_s(self, node: int) -> Array:
-        ready_s, timing = self._ready_s.get(node, 0.0), self._timing
-        work_s: Array = (self.picks[node] / self._all_picks * (timing.pick_s + ready_s)
-                         + self.drops[node] / self._all_drops * (timing.drop_s + ready_s))
-        return work_s
+    def _busy_s(self, node: int, change_s: float) -> Array:
+        """Return the time at a place for one order; change_s: from one robot to the next."""
+        picks, drops = self.picks[node] / self._all_picks, self.drops[node] / self._all_drops
+        # A conveyor that was ready a moment ago may be ready again as soon. A robot that drops a
+        # load can pick up the next one in the same visit.
+        change_s += min(change_s, self._ready_s.get(node, 0.0))
+        busy_s: Array = (picks * self._timing.pick_s + drops * self._timing.drop_s
+                         + np.maximum(picks, drops) * change_s)
+        return busy_s
 
     def _place(self, node: int) -> Resource:
         place = self.site.place_at(node)
         assert place is not None
-        # A robot that drops a load can pick up the next one in the same visit.
-        visits = np.maximum(self.picks[node] / self._all_picks, self.drops[node] / self._all_drops)
         kind = STORAGE if place.kind == PlaceKind.STORAGE else STATION
         return Resource(kind, f'the {kind} {place.name}',
-                        self._work_s(node) + visits * 2.0 * self.drive_s((), True))
+                        self._busy_s(node, 2.0 * self.drive_s((), True)))
 
-    def _dead_end(self, path: Sequence[int], place: Resource, visits: Array) -> Resource:
-        whole_s, half_s = (self._work_s(path[-1]) + visits * (
-            2.0 * self.drive_s(path, True, share) + self._turn_s) for share in (1.0, 0.5))
+    def _dead_end(self, path: Sequence[int], place: Resource) -> Resource:
+        whole_s, half_s = (
+            self._busy_s(path[-1], 2.0 * self.drive_s(path, True, share) + self._turn_s)
+            for share in (1.0, 0.5))
         bay = {BAY.format('the dead end'): half_s} if self._fits_bay(path) else {}
         return Resource(
             place.kind, f'{place.name} in its dead end of {self._length_m(path):.0f} m', whole_s,

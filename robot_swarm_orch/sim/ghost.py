@@ -107,7 +107,8 @@ class Ghosts:
         there, yaw = drive_alone(self._planner, node, yaw, pick)
         back, yaw = drive_alone(self._planner, pick, yaw, drop)
         self._at[robot] = (drop, yaw)
-        ready_s = self._ready_s.get(order.pick, 0.0) + self._ready_s.get(order.drop, 0.0)
+        ready_s = (self._ready_s.get(order.pick, 0.0) * (node != pick)  # else it is ready still
+                   + self._ready_s.get(order.drop, 0.0))
         return there + self._world.pick_s + back + self._world.drop_s + ready_s
 
     def _assign(self, free, now):

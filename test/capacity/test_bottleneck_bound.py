@@ -45,6 +45,11 @@ def joined(*parts):
     return site
 
 
+def conveyor(ready_s):
+    return joined(ring('a', 0, ['storage', 'storage', 'station']), {
+        'devices': {'belt': {'kind': 'conveyor', 'place': 'a_2', 'opens_s': ready_s}}})
+
+
 def dead_end(length_m=6):
     return joined(ring('a', 0, ['storage'] * 2), {
         'nodes': {'end': [4 + length_m, 4]}, 'edges': [['a2', 'end']],
@@ -84,10 +89,9 @@ def test_a_station_serves_one_robot_after_the_other():
     assert (Timing.pick_s, Timing.drop_s) == (WorldOptions.pick_s, WorldOptions.drop_s)
 
 
-def test_a_conveyor_adds_the_time_until_it_is_ready():
-    one = found(joined(ring('a', 0, ['storage'] * 3 + ['station']), {
-        'devices': {'belt': {'kind': 'conveyor', 'place': 'a_3', 'opens_s': 7}}}))
-    assert one.per_hour == pytest.approx(3600 / (12 + MOVE_UP_S))
+def test_a_conveyor_adds_the_time_until_it_is_ready_but_at_most_the_pause():
+    assert found(conveyor(2)).per_hour == pytest.approx(3600 / (5 + 2 + MOVE_UP_S))
+    assert found(conveyor(20)).per_hour == pytest.approx(3600 / (5 + 2 * MOVE_UP_S))
 
 
 def test_between_stations_a_drop_and_a_pick_share_one_visit():
@@ -194,7 +198,7 @@ def test_every_bundled_and_generated_site_has_a_bound():
 
 @pytest.mark.extended
 @pytest.mark.parametrize('drawing, robots', [
-    (dead_end(10), 3), (floors(), 3), (ring('a', 0, ['storage', 'storage', 'station']), 3)],
+    (dead_end(10), 3), (floors(), 3), (conveyor(20), 2)],
     ids=['dead end', 'lift', 'station'])
 def test_a_saturated_fleet_stays_below_the_bound_but_not_far(drawing, robots):
     site = load_site(drawing)
