@@ -3,7 +3,7 @@
 """What a replica shares with its leader role: settings, clocks, the site and derived tables."""
 
 from random import Random
-from typing import Callable, Iterable, Optional, Tuple
+from typing import Callable, Iterable, Optional, Set, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
@@ -27,7 +27,7 @@ class Context:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', '_number', 'units', 'planner', 'show_life', 'plugins')
+                 '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -42,6 +42,7 @@ class Context:
         self._use(self._worked_out(site, planner))
         self._shape = site.hash, Ways.NEW  # what of which version `site` is
         self._number = 0  # of that version; one that changes only rules can keep the hash
+        self._jobs: Set[Tuple[Drawing, Ways]] = set()  # the sites that are being worked out
         warm_up()
         self.plugins = plugins
         self.placement = tuple(placement)
@@ -63,13 +64,15 @@ class Context:
         self.site, self.travel, self.reach, self.units, self.planner = worked
         self.parking = tuple(self.site.places[name] for name in self.site.parking)
 
-    def follow(self, state: FleetState) -> bool:
+    def follow(self, state: FleetState, may_wait: bool = True) -> bool:
         """
         Go by the version of the site that a FleetState has; return whether that is news.
 
         What comes next is worked out beforehand. A state that is read anew from the disk may know
         of no version yet: it began with the site that was given. Raises OtherSite where the log
         was laid for another site and does not hold it.
+
+        may_wait: if not, the old site stays in use until a later call finds the new one ready.
         """
         versions, laid = state.versions, state.keeper.site_hash
         if versions.now is None:
@@ -87,17 +90,22 @@ class Context:
         coming = versions.coming
         announced = coming if versions.is_told else None
         shape = (laid, Ways.NEW) if announced is None else (announced.hash, Ways.BOTH)
-        if coming is not None:
-            for ways in (Ways.BOTH, Ways.NEW):
-                if (coming.hash, ways) != shape:
-                    self.workshop.begin((coming.hash, ways),
-                                        self._maker(coming.coming, versions.now, ways))
-        if (shape, versions.number) == (self._shape, self._number):
-            return False
-        self._shape, self._number = shape, versions.number
         drawing, before = ((versions.now, versions.before) if announced is None
                            else (announced.coming, versions.now))
-        self._use(self.workshop.take(shape, self._maker(drawing, before, shape[1])))
+        is_due, due = (shape, versions.number) != (self._shape, self._number), (drawing, shape[1])
+        jobs = {due: before} if is_due else {}
+        if coming is not None:
+            jobs.update({(coming.coming, ways): versions.now for ways in (Ways.BOTH, Ways.NEW)
+                         if ways is Ways.NEW or announced is None})
+        for job in self._jobs.difference(jobs):
+            self.workshop.forget(job)
+        self._jobs = set(jobs)
+        for job, earlier in jobs.items():
+            self.workshop.begin(job, self._maker(job[0], earlier, job[1]))
+        if not (is_due and (may_wait or self.workshop.is_ready(due))):
+            return False
+        self._shape, self._number = shape, versions.number
+        self._use(self.workshop.take(due, self._maker(drawing, before, shape[1])))
         return True
 
     def _maker(self, drawing: Drawing, before: Optional[Drawing],

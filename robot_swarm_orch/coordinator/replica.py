@@ -132,7 +132,7 @@ class Replica:
                          RaftLog(snapshot, entries), self._parts.rng)
         check_voters(config, self.raft.members)
         self._leader = None
-        self._follow_site()
+        self._parts.follow(self.state)
         self._messages = []
         self._proposed = {}
         self._snapshots = Snapshots(self.config.snapshot_entries, self.raft, self.store,
@@ -267,6 +267,7 @@ class Replica:
         self._tick_at_s += count * self.config.tick_s
         if self.raft.role is Role.FOLLOWER:
             count = min(count, self.raft.config.heartbeat_ticks)
+            self._follow_site()
         if not self._disk.refusal:
             for _ in range(count):
                 self.raft.tick()
@@ -411,6 +412,7 @@ class Replica:
         """Lead, if an entry of an own term was applied and places are called as on the site."""
         if self.raft.role is not Role.LEADER or entry.term != self.raft.term:
             return
+        self._parts.follow(self.state)
         names = renaming(self._parts.site, self.state)
         if names is not None:
             self.raft.propose(pack(Batch(self.state.time_ms, (names,))))
@@ -473,8 +475,12 @@ class Replica:
             self._parts.observe('commit_s', self._parts.perf() - started)
 
     def _follow_site(self):
-        """Go by the log's version of the site; refuse to work on another one."""
-        if self._parts.follow(self.state) and self._leader is not None:
+        """
+        Go by the log's version of the site; refuse to work on another one.
+
+        Only a leader needs it at once. A follower that waited for it would miss heartbeats.
+        """
+        if self._parts.follow(self.state, self._leader is not None) and self._leader is not None:
             self._leader.change_site()
 
     def _take_snapshot(self):

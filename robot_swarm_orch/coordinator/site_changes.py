@@ -103,8 +103,8 @@ class SiteChanges:
         if versions.is_told and self._taken:
             taken, self._taken = tuple(sorted(self._taken.items())), {}
             return [events.SiteTaken(taken)]
-        shape = versions.coming.hash, Ways.NEW if versions.is_told else Ways.BOTH
-        if in_the_way(self._state) or not self._workshop.is_ready(shape):
+        job = versions.coming.coming, Ways.NEW if versions.is_told else Ways.BOTH
+        if in_the_way(self._state) or not self._workshop.is_ready(job):
             return []
         return [events.SiteOpened() if versions.is_told else events.SiteTold()]
 

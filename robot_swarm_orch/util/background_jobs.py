@@ -39,3 +39,7 @@ class BackgroundJobs:
         self.begin(key, make)
         made = self._made.pop(key)
         return made if self._run is None else made.result()
+
+    def forget(self, key: Hashable) -> None:
+        """Drop what is no longer needed, whether it is made or under way."""
+        self._made.pop(key, None)

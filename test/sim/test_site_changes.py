@@ -2,14 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Whole fleets in virtual time whose site changes while they drive."""
 
+from concurrent.futures import Future
 import random
 
 import pytest
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.verification.site_edits import SiteEdits
 from robot_swarm_orch.site import load_site, written_out
 from robot_swarm_orch.types import SiteChange
+from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
 DRAWING = written_out({'name': 'hall', 'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 
@@ -80,3 +82,33 @@ def test_robots_that_are_too_large_for_a_changed_site_do_not_go_over():
     leader = cluster.replicas[cluster.leader()]
     assert versions(cluster) == {0} and in_the_way(leader.state) == [
         'r001 has not switched yet', 'r002 has not switched yet']
+
+
+class SlowJob(Future):
+    """A background job that does not end until somebody waits for it."""
+
+    def __init__(self, make, waits):
+        super().__init__()
+        self._make, self._waits = make, waits
+
+    def result(self, timeout=None):
+        self._waits.append(self)
+        return self._make()
+
+
+def test_followers_do_not_wait_for_a_new_site_until_they_lead():
+    cluster, waits = Cluster(SITE, 1, 1, ClusterOptions(orders=False)), []
+    cluster.run(5.0, until=cluster.leader)
+    cluster.run(1.0)
+    first = cluster.leader()
+    for name in cluster.replicas.keys() - {first}:
+        cluster.replicas[name]._parts.workshop = BackgroundJobs(
+            lambda make: SlowJob(make, waits), BackgroundJobs())
+    edits = SiteEdits(DRAWING, random.Random(1))
+    place = edits.do(edits.add_place).split()[0]
+    assert propose(cluster, edits.text) == (True, '')
+    cluster.run(30.0, until=lambda: versions(cluster) == {1})
+    assert versions(cluster) == {1} and not waits
+    cluster.kill_replica(first)
+    cluster.run(2.0)
+    assert len(waits) == 1 and place in cluster.replicas[cluster.leader()].site.places
