@@ -8,7 +8,7 @@ This also runs on the package of an earlier release, so it imports only what tha
 
 from collections import Counter, defaultdict
 import gc
-from typing import Any, Dict, List, Sequence, Set
+from typing import Any, cast, Dict, List, Sequence, Set
 
 from robot_swarm_orch.client.waiting import is_waiting
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
@@ -71,7 +71,7 @@ class _Fleet:
         self.order_of: Dict[str, str] = {}  # robot -> the order that it has
         self._advised_s: Dict[str, float] = defaultdict(float)  # until when
         self.client = self.cluster.client = Client(site, seed, len(starts), stream=self)
-        self.cluster.overhear = self._overhear
+        cast(Any, self.cluster).overhear = self._overhear
 
     def refill(self, _: int) -> List[Order]:
         status, orders, self.order_of = self.client.status, [], {}

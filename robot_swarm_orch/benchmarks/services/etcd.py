@@ -195,6 +195,7 @@ class EtcdGroup:
 
     def fail_over(self) -> Failover:
         """Kill the leader; ask the others for a write and for their leader, again and again."""
+        self._wait_in_step(list(self._ports), 0)  # the leader may have changed
         survivors = [port for name, port in self._ports.items() if name != self._leader]
         before_id, self._killed = self._leader_id, self._leader
         body = self._put()
