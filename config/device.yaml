@@ -37,3 +37,4 @@
     # Device table and connections of a device node.
     doors_file: ''  # device table: YAML file with the MQTT topics or Modbus addresses of each door, lift, conveyor and fire panel; see docs/how_to/devices.md
     look_s: 0.1  # interval at which the device node polls its devices [s]; 0.02 to 1.0
+    data_dir: ''  # directory for button presses that no leader has taken yet; empty: memory only

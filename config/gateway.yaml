@@ -94,6 +94,6 @@
     data_dir: ''  # directory for what the gateway stores, such as users, sessions and order templates; empty: robot_swarm_orch/SITE/gateway in ROS_HOME (default ~/.ros)
     webhooks_file: ''  # file that lists the webhook receivers of order events (docs/how_to/integrate.md); empty: none
     webhooks_dir: ''  # directory that stores each receiver's delivery position across restarts
-    shifts: ['Early 06:00-14:00', 'Late 14:00-22:00', 'Night 22:00-06:00']  # shifts in reports: each a name and two times on quarter hours, in the viewer's time zone; they must not overlap
+    shifts: ['Early 06:00-14:00', 'Late 14:00-22:00', 'Night 22:00-06:00']  # shifts in reports: each a name and two times on quarter hours; they must not overlap. A time zone after one of them, as in "Early 06:00-14:00 Europe/Rome", applies to all; otherwise the viewer's does
     demo_dir: ''  # directory through which the web UI injects faults; set by `swarm demo`; empty: not a demo
     floor_plans: []  # Nav2 maps to draw beneath a robot's laser points: one map.yaml, or LEVEL=map.yaml for each level; empty: the floor plan chosen in the site editor

@@ -56,6 +56,7 @@
     obstacles: []  # simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] [hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person; it walks to x y when a robot is within `trigger` of there, and back after `stay`
     doors: true  # simulate the doors of the site file; false: other nodes publish their state
     cmd_vel_stamped: true  # message type of cmd_vel; true: TwistStamped, false: Twist
+    publish_tf: true  # publish robots' frames on /tf and on each robot's tf; false: another node does
     map_frame: 'map'  # TF frame of the poses on odom, or on pose with wheel_odometry
     odom_frame: 'odom'  # TF frame of odom with wheel_odometry, as <robot>/<frame>
     base_frame: 'base_link'  # TF frame of the mobile base, as <robot>/<frame>

@@ -1219,6 +1219,7 @@ parameters:
     physics_step_s: double, default 0.02, 0.001 to 0.05, read-only
     position_error_m: double, default 0.1, 0.0 to 1.0, read-only
     publish_clock: bool, (given by the test), read-only
+    publish_tf: bool, default True, read-only
     qos_overrides./diagnostics.publisher.depth: integer, default 10, read-only
     qos_overrides./diagnostics.publisher.durability: string, default 'volatile', read-only
     qos_overrides./diagnostics.publisher.history: string, default 'keep_last', read-only
