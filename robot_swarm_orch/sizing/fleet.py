@@ -3,7 +3,7 @@
 """The simulated fleet of a sizing run, which starts as if it had been working for hours."""
 
 from dataclasses import replace
-from math import ceil
+from math import ceil, inf
 from typing import Any, Dict, List, Optional
 
 import numpy as np
@@ -19,6 +19,27 @@ from robot_swarm_orch.sizing.study import Study, usable
 
 CHARGER_UTILIZATION = 0.75
 """Chargers are planned to be occupied for at most this share of the time."""
+
+_ALLOCATION_PERIOD_S = 2.0
+_AFTER_CHANGE_S = 0.25  # until robots have reported what became of their commands
+
+
+class _SparingLeader(Leader):
+    """Allocates at once when orders or commands change, else rarely: most rounds find nothing."""
+
+    _attentive_until_s = -inf
+
+    def applied(self, now_s: float, effects: Any) -> None:
+        """Note a change that may give a robot something to do."""
+        super().applied(now_s, effects)
+        if effects.orders or effects.closed or effects.booted:
+            self._attentive_until_s = now_s + _AFTER_CHANGE_S
+
+    def decide(self, now_s: float, propose: Any) -> bool:
+        """Decide, with an allocation round if something has just changed."""
+        if now_s <= self._attentive_until_s:
+            self._allocation_s = now_s
+        return super().decide(now_s, propose)
 
 
 class _NoChecks(Judges):
@@ -59,7 +80,7 @@ class SizedFleet(MixedCluster):
                             if nodes[index] in self.chargers]] = high
 
     def _lead(self, *args: Any, **more: Any) -> Leader:
-        self._leader = Leader(*args, **more)
+        self._leader = _SparingLeader(*args, **more)
         return self._leader
 
     def away(self) -> Dict[str, str]:
@@ -87,7 +108,8 @@ def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
         position_error_m=site.pose_error_m, arrive_m=min(RobotConfig.arrive_m, site.pose_error_m),
         scan_required=False, battery_drive_h=settings.battery_h)
     vehicle = study.factsheet.limit(robot)
-    coordinator = CoordinatorConfig(voters=('c1',))
+    coordinator = CoordinatorConfig(voters=('c1',), lease_period_s=robot.tick_s,
+                                    allocation_period_s=_ALLOCATION_PERIOD_S)
     return ClusterOptions(
         robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False, scans=False,
         step_s=COARSE_STEP_S, coordinator=replace(coordinator, robot_silent_s=(
