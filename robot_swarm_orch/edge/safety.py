@@ -41,7 +41,7 @@ authority reaches the end of its base first, and never meets these two rules.
 """
 
 from functools import lru_cache
-from math import copysign, cos, hypot, isfinite, pi, sin, sqrt
+from math import copysign, cos, hypot, inf, isfinite, pi, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
 
 import numpy as np
@@ -254,7 +254,7 @@ class Limiter:
         if scan is None:
             return config.speed_mps, Reason.SCAN, '', False
         ranges = np.asarray(scan.ranges_m)
-        nearest, sectors = float(ranges.min()), ()
+        nearest, sectors = float(ranges[ranges.argmin()]), ()  # faster than `min`
         if nearest != nearest:  # some beams measured nothing
             sectors = self._blind(scan, ranges)
             nearest = float(np.fmin.reduce(ranges, initial=_BEYOND_ANY_SCAN_M))
@@ -446,6 +446,8 @@ class Limiter:
         def meets_m(x, y, gap):
             """Return how far the robot may go until it would touch a circle there."""
             if turns:
+                if not s.base.corner.is_near(x + pose.x_m, y + pose.y_m, gap + _BREADTH_M):
+                    return inf
                 return s.base.room_m(pose, np.array([x]), np.array([y]), gap + _BREADTH_M)
             return _contact_m(x * c + y * n, y * c - x * n, gap)
         for peer in s.peers:

@@ -290,6 +290,8 @@ class Cluster:
 
     def due_robots(self) -> list:
         """Return the names of the robots that tick in this step."""
+        if self.stride == 1:
+            return list(self._by_slot[self.steps % _SLOTS])
         return [name for step in range(self.steps - self.stride, self.steps)
                 for name in self._by_slot[(step + 1) % _SLOTS]]
 

@@ -36,7 +36,7 @@ from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
 from robot_swarm_orch.sim.hardware.scanner import Scanner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Scan
-from robot_swarm_orch.util.compiled import compiled
+from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
 from robot_swarm_orch.util.proximity import mark_within
 from scipy.spatial import cKDTree
 
@@ -44,8 +44,8 @@ from scipy.spatial import cKDTree
 MOVING = 0.02
 # Slower than this nothing turns at all; physics never ends in an exact zero.
 _RESTS = 1e-3
-# Comparing so many robots and chargers with each other is faster than one query of a tree.
-_PAIRS_WITHOUT_TREE = 500
+# Comparing the robots with so many chargers is faster than one query of a tree.
+_CHARGERS_WITHOUT_TREE = 40 if IS_COMPILED else 6
 
 REST_SHARE = 0.2
 """What a robot at rest uses of its battery, as a share of what it uses while driving."""
@@ -185,6 +185,7 @@ class World:
         self._capacities = np.asarray([one.battery_drive_h / config.battery_drive_h
                                        for one in own])
         self.radii_m = np.asarray([one.footprint_radius_m for one in own])
+        self._near_m = np.full(len(own), 2.0 * config.position_error_m)  # to be at a charger
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
         self._initial = site, tuple(placement), seed, tuple(obstacles)
         self._start(PHYSICS[options.physics])
@@ -384,9 +385,9 @@ class World:
     def _find_at_chargers(self):
         """Return whether each robot stands on a charger."""
         near_m = 2.0 * self.config.position_error_m
-        if self._chargers.n * len(self.robots) <= _PAIRS_WITHOUT_TREE:
-            marks = np.empty(len(self.robots), dtype=bool)
-            mark_within(self._chargers.data, self.bodies.x, self.bodies.y, near_m, marks)
+        if self._chargers.n <= _CHARGERS_WITHOUT_TREE:
+            marks = np.zeros(len(self.robots), dtype=bool)
+            mark_within(self._chargers.data, self.bodies.x, self.bodies.y, self._near_m, marks)
             return marks
         off_m, _ = self._chargers.query(np.column_stack((self.x, self.y)),
                                         distance_upper_bound=near_m)

@@ -46,7 +46,7 @@ def bonus_s(now_ms, now_s, placed_ms, priority, deadline_s, must_begin_s=np.inf)
     now_ms: log time. now_s: ROS time, as deadlines are; 0: unknown. must_begin_s: ROS time from
     which on an appointment hangs on the order. Numbers or arrays of them.
     """
-    slack_s = np.clip(deadline_s - now_s, 0.0, DEADLINE_HORIZON_S)
+    slack_s = np.minimum(np.maximum(deadline_s - now_s, 0.0), DEADLINE_HORIZON_S)
     hurry_s = np.where((np.asarray(deadline_s) > 0.0) & (now_s > 0.0),
                        DEADLINE_WEIGHT * (DEADLINE_HORIZON_S - slack_s), 0.0)
     meet_s = np.where(now_s >= must_begin_s, APPOINTMENT_S, 0.0)
@@ -157,7 +157,7 @@ class Backlog:
 
     def least_tail_s(self) -> float:
         """Return the least tail of the waiting orders for which a battery matters [s], or 0."""
-        used = np.unique(self._lane[:len(self._ids)]).tolist()
+        used = np.bincount(self._lane[:len(self._ids)]).nonzero()[0].tolist()
         tails_s = (self.lanes[lane].tail_s for lane in used)
         return min((tail_s for tail_s in tails_s if tail_s >= 0.0), default=0.0)
 
@@ -180,7 +180,7 @@ class Backlog:
         """Return the ids of orders with the highest priority, but those in `without`."""
         _, priority, _, _ = self._terms[:, :len(self._ids)]
         most = min(count + len(without), len(priority))
-        rows = np.argsort(-priority, kind='stable')[:most].tolist()
+        rows = (-priority).argsort(kind='stable')[:most].tolist()
         return [order_id for order_id in map(self._ids.__getitem__, rows)
                 if order_id not in without][:count]
 
@@ -235,9 +235,10 @@ class Queues:
         self._ids, self.pick_nodes = backlog._ids, backlog.pick_nodes
         in_order = np.lexsort((-bonuses_s, lane))
         self._rows, self.bonus_s = rows[in_order], bonuses_s[in_order]
-        numbers, lengths = np.unique(lane, return_counts=True)
+        lengths = np.bincount(lane)
+        numbers = lengths.nonzero()[0]
         self.lanes = [backlog.lanes[number] for number in numbers.tolist()]
-        self.first = np.concatenate([[0], np.cumsum(lengths)])
+        self.first = np.concatenate([[0], lengths[numbers].cumsum()])
 
     def of_lanes(self, lanes):
         """Return (bonuses [s], where each lane begins in them) of some lanes, by number."""
@@ -252,7 +253,7 @@ class Queues:
 
     def urgent_goals(self):
         """Return the nodes where orders begin, those of the most urgent first."""
-        goals = [self.lanes[lane].goal for lane in np.argsort(-self.heads_s(), kind='stable')]
+        goals = [self.lanes[lane].goal for lane in (-self.heads_s()).argsort(kind='stable')]
         return tuple(dict.fromkeys(goal for goal in goals if goal >= 0))
 
     def order_ids(self, lane, count):

@@ -50,7 +50,8 @@ class Corner:
         self._across, self._x, self._y, self._yaw, self._bend = (
             part.tolist() for part in (across, bend.x_m, bend.y_m, bend.yaw_rad, bend.bend_radpm))
         self._step_m = bend.length_m / (len(self._x) - 1)
-        self._ahead = self._lay_ahead()
+        self._ahead = _, x, y, _, _ = self._lay_ahead()
+        self._box = float(x.min()), float(y.min()), float(x.max()), float(y.max())
         # All of this is held to the end of the curve, whose body is in the lanes of both edges.
         self.touched = before.touched(self.start_m)
         self.needs = after.lock.union(self.touched)
@@ -96,14 +97,21 @@ class Corner:
             return 0.0
         return self.side * _between(self._bend, int(place), place - int(place))
 
+    def is_near(self, x_m: float, y_m: float, gap_m: float) -> bool:
+        """Return whether a point may be within a gap of the way, so that `room_m` has to look."""
+        x0, y0, x1, y1 = self._box
+        return not max(x0 - x_m, x_m - x1, y0 - y_m, y_m - y1) > gap_m + _LOOK_STEP_M
+
     def room_m(self, way_m: float, x_m: np.ndarray, y_m: np.ndarray, gap_m: float) -> float:
         """Return how far a body may drive on until it comes nearer than a gap to one of points."""
         way, x, y, ux, uy = self._ahead
-        first = max(0, int(np.searchsorted(way, way_m)) - 1)
+        first = max(0, int(way.searchsorted(way_m)) - 1)
         part = slice(first, first + int(2.0 * LOOKS_M / _LOOK_STEP_M))
         x, y = x_m - x[part, None], y_m - y[part, None]
-        meets = ((x * x + y * y < gap_m * gap_m)
-                 & (x * ux[part, None] + y * uy[part, None] > 0.0)).any(axis=1)
+        near = x * x + y * y < gap_m * gap_m
+        if not np.count_nonzero(near):
+            return inf
+        meets = (near & (x * ux[part, None] + y * uy[part, None] > 0.0)).any(axis=1)
         return float(way[first + meets.argmax()]) - _LOOK_STEP_M - way_m if meets.any() else inf
 
     def _lay_ahead(self) -> Tuple[np.ndarray, ...]:

@@ -42,6 +42,8 @@ from robot_swarm_orch.sim.checkers.word_checks import (
 from robot_swarm_orch.sim.checkers.zone_checks import ZoneRule
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.site.node_names import node_labels
+from robot_swarm_orch.util.compiled import IS_COMPILED
+from robot_swarm_orch.util.proximity import any_overlap
 from scipy.spatial import cKDTree
 
 __all__ = [
@@ -54,7 +56,7 @@ __all__ = [
 # How much of the past a judge keeps, to weigh words that arrive late [s].
 _MEMORY_S = 10.0
 # Comparing so many bodies with each other is faster than building a tree.
-_BODIES_WITHOUT_TREE = 32
+_BODIES_WITHOUT_TREE = 300 if IS_COMPILED else 12
 
 
 class OverlapJudge(Checker):
@@ -70,9 +72,9 @@ class OverlapJudge(Checker):
 
     def feed(self, time_s: float, x, y):
         """Judge true positions (n,) [m]; return the contacts that began as (a, b, gap in m)."""
-        if len(x) <= _BODIES_WITHOUT_TREE and not self._touching and np.count_nonzero(
-                np.hypot(x[:, None] - x, y[:, None] - y) < self._reach) == len(x):
-            return []  # each body is within reach of itself only
+        if len(x) <= _BODIES_WITHOUT_TREE and not (
+                self._touching or any_overlap(x, y, self._reach)):
+            return []
         near = cKDTree(np.column_stack((x, y))).query_pairs(self._most_m, output_type='ndarray')
         one, two = np.sort(near, axis=1).T
         gap_m = np.hypot(x[one] - x[two], y[one] - y[two]) - self._reach[one, two]

@@ -34,7 +34,7 @@ class DoorChecker(Checker):
             if opened >= 1.0:
                 self._openings[name] += 1
                 continue
-            inside = np.empty(len(x), dtype=bool)
+            inside = np.zeros(len(x), dtype=bool)
             if not mark_within(where, x, y, self._radii, inside):
                 continue
             for index in np.flatnonzero(inside).tolist():
@@ -55,7 +55,7 @@ class LiftChecker(Checker):
         """Judge true positions (n,) [m] of robots, given with their names."""
         for name, stops, at, opened in lifts:
             for level, middle in stops.items():
-                wrong = np.empty(len(x), dtype=bool)  # a cabin is no smaller than a robot
+                wrong = np.zeros(len(x), dtype=bool)  # a cabin is no smaller than a robot
                 if not (mark_within(middle[None], x, y, 2.0 * self._radii, wrong) or self._told):
                     continue
                 away = np.hypot(x - middle[0], y - middle[1])

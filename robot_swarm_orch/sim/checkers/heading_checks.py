@@ -24,6 +24,7 @@ class HeadingChecker(Checker):
     def __init__(self) -> None:
         """Have seen nothing."""
         self._entered: Dict[str, Tuple[int, float]] = {}  # robot -> no-turn node, yaw on arrival
+        self._checked: Dict[int, tuple] = {}  # the last state of each robot; at rest it repeats
 
     def feed(self, now_s: float, site: Site, world: World,
              happenings: Iterable[Happening]) -> None:
@@ -35,9 +36,12 @@ class HeadingChecker(Checker):
                 if heading and _off_rad(yaw, heading.yaw_rad) > heading.tolerance_rad:
                     self._report(now_s, one.robot, f'works at {one.place} outside its heading',
                                  yaw)
-        for index, robot in enumerate(world.robots):
-            if site.driving_of(robot, loaded=True).restricts_motion:
+        for index, state in enumerate(zip(world.x.tolist(), world.y.tolist(), world.yaw.tolist(),
+                                          world.v.tolist())):
+            if (state[3] or self._checked.get(index) != (site, state)) and site.driving_of(
+                    world.robots[index], loaded=True).restricts_motion:
                 self._check_motion(now_s, site, world, index)
+            self._checked[index] = site, state
 
     def _check_motion(self, now_s: float, site: Site, world: World, index: int) -> None:
         robot, x, y = world.robots[index], float(world.x[index]), float(world.y[index])
