@@ -51,8 +51,8 @@ class _Subject:
     def demands(self) -> List[TypeDemand]:
         demands = demands_of(self.site)
         check(bool(demands), f'{self.name} has no orders to measure: it needs a station, and a '
-              'storage place or a second station. Add them with `swarm map import --kind` or '
-              '`swarm map edit`')
+              'storage place or a second station. Add them with `swarm map edit FILE`, or with '
+              'the option --kind of `swarm map import FILE`')
         return demands
 
     @cached_property
