@@ -90,6 +90,7 @@ class Ghosts:
         self._world = world
         self._strategy = ALLOCATORS[allocator]
         self._travel = TravelTimes(self._planner)
+        self._knows_all_ways = stream is not None
         self._at = {}  # robot -> (node, yaw)
         for name, node in placement or site.place_robots(robots):
             self._at[name] = (node, heading_of(site, node, site.successors[node][0]))
@@ -117,6 +118,8 @@ class Ghosts:
         for order in self._stream.refill(len(self._waiting)):
             self._waiting[order.order_id] = _Waiting(order.order_id, order.priority, now_ms, order)
             self._backlog.put(self._waiting[order.order_id])
+            if self._knows_all_ways:  # else a round learns one, and a small fleet has few rounds
+                self._planner.table(self._node(order.pick)).finish()
         given = allocate(self._strategy, [Candidate(robot, *self._at[robot]) for robot in free],
                          self._backlog.look(now_ms, 0.0), self._travel)
         for _, order_id, _ in given:

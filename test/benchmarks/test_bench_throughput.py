@@ -3,6 +3,7 @@
 """`swarm bench throughput`: its runs, its limits, its plot, and what it rejects."""
 
 import json
+from math import pi
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,7 @@ from robot_swarm_orch.benchmarks.other_python import in_checkout
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.ghost import drive_alone
+from robot_swarm_orch.sim.ghost import drive_alone, Ghosts
 from robot_swarm_orch.site import load_site
 from test_bottleneck_bound import dead_end, floors, joined, ring
 import yaml
@@ -77,6 +78,15 @@ def test_the_congestion_free_bound_keeps_speed_limits():
                       'edges': [['a', 'b', 'both', 0.5], ['b', 'c', 'both', 1.0]]})
     time_s, _ = drive_alone(Planner(site, RobotConfig()), 0, 0.0, 2)
     assert 20 + 10 + 0.75 < time_s < 20 + 10 + 1.5
+
+
+@pytest.mark.parametrize('start', range(3))
+def test_the_congestion_free_bound_begins_with_the_nearest_order(start):
+    site = load_site(ring('a', 0, ['storage'] * 3 + ['station']))
+    orders = GroupOrders({'starts': 'r', 'picks': site.storage, 'drops': ['a_3'], 'tools': []}, 1)
+    yaw_rad = start * pi / 2
+    assert Ghosts(site, 1, 1, stream=orders, placement=[('r', start)]).cycles(1) == [
+        pytest.approx(10 + drive_alone(Planner(site, RobotConfig()), start, yaw_rad, 3)[0])]
 
 
 def test_a_checkout_finds_the_benchmark_modules_that_it_lacks(tmp_path):
