@@ -13,10 +13,12 @@ elect a new leader.
 
 import inspect
 import json
+from math import inf
 import random
 import secrets
 import time
 
+from robot_swarm_orch.bringup.plan import holds_log
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
@@ -100,9 +102,13 @@ class CoordinatorNode(Host):
         """Return whose key it needs."""
         return (self._config.node_id,)
 
+    def rejoins(self) -> bool:
+        """Return whether it starts on the log of an earlier process."""
+        return holds_log(run_folder(self._options.data_dir, self.run))
+
     def build(self) -> None:
         """Open the log, make the replica and the endpoints, and start to tick."""
-        config, options = self._config, self._options
+        config, options, rejoins = self._config, self._options, self.rejoins()
         self._plugins = PluginHost(config, lambda text: self.event_log.event(
             'plugin_failed', WARNING, reason=text))
         self.resources.callback(self._plugins.close)
@@ -148,8 +154,9 @@ class CoordinatorNode(Host):
         self._cadence = Cadence(config)
         period_s = self._cadence.busy_period_s
         self._pace = Pace(period_s, self.metrics, 'consensus_', self.clock.now_s)
+        # The first step replays the log; simulation time waits only for the steps after it.
         self.pulse = Pulse(period_s, self._tick, self._ears, self._hear, self.clock,
-                           self._cadence.slack_s(period_s), on_grid=False)
+                           inf if rejoins else self._cadence.slack_s(period_s), on_grid=False)
 
     def _open(self, placement) -> None:
         """Open all endpoints; those of the enrolled robots too, before they are needed."""

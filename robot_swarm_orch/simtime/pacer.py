@@ -37,6 +37,7 @@ class Pacer:
                                 real_time_factor=min(1.0, speed))
         self.run = 0
         self._speed, self._rate, self._factor = speed, self.state.rate, self.state.rate
+        self._flowing = self._factor  # the same without the windows in which time stood still
         self._pause_at_s = inf
         self._ahead_s = -inf  # the latest time that a follower has reached by itself
         self._acks: Dict[str, Tuple[TickAck, float]] = {}  # with when each was received
@@ -129,7 +130,9 @@ class Pacer:
             achieved = (time_s - began_time_s) / (steady_s - began_s)
             headroom = HEADROOM_IDLE if achieved >= 0.99 * self.state.rate else HEADROOM
             self._factor = 0.5 * (self._factor + achieved)
-            # The better of two measures, so that one hiccup does not slow the next window too.
-            self._rate = min(self._speed, SPEED_MAX,
-                             max(SPEED_MIN, headroom * max(achieved, self._factor)))
+            if achieved > 0.0:  # a wait for one process says nothing about the machine
+                self._flowing = 0.5 * (self._flowing + achieved)
+                # The better of two measures, so that one hiccup does not slow the next window too.
+                self._rate = min(self._speed, SPEED_MAX,
+                                 max(SPEED_MIN, headroom * max(achieved, self._flowing)))
         self._window = steady_s, time_s

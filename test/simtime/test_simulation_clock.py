@@ -126,6 +126,14 @@ def test_time_waits_for_a_slow_process_but_not_for_a_dead_one():
     assert fleet.run(1.0) == pytest.approx(1.0, abs=0.02)
 
 
+def test_time_runs_on_at_once_after_a_long_wait_for_one_process():
+    costs_s = [8.0]
+    fleet = Fleet([taking(0.01), lambda: costs_s.pop() if costs_s else 0.01])
+    assert fleet.run(8.0) < 0.05
+    fleet.run(2.0)
+    assert fleet.run(1.0) == pytest.approx(1.0, abs=0.02)
+
+
 def test_a_process_on_another_machine_is_given_up_after_a_timeout():
     pacer = Pacer(0.0, 0)
     pacer.acknowledge(0.0, TickAck('far', 0.1))

@@ -118,6 +118,10 @@ class Host(LifecycleNode):
         """Return the members whose keys it needs; none: one called like this kind of node."""
         return ()
 
+    def rejoins(self) -> bool:
+        """Return whether the fleet runs without it, so that simulation time does not wait."""
+        return False
+
     def build(self) -> None:
         """Make endpoints, cores and timers; may raise SwarmError."""
         raise NotImplementedError
@@ -213,7 +217,7 @@ class Host(LifecycleNode):
     def _build(self) -> None:
         self.clock.poll()
         self.run = self.clock.run
-        if isinstance(self.clock, FollowerClock):
+        if isinstance(self.clock, FollowerClock) and not self.rejoins():
             self.clock.acknowledge(self.clock.now_s(), self.run)  # time waits while it is built
         if self.shared.frame_groups and self.uses_frames:
             self.endpoints.frames = Frames(self.endpoints, self._clock_node, self.wire,

@@ -6,7 +6,6 @@ from math import inf
 import time
 from typing import Callable, List, Optional
 
-import psutil
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_ack, read_control, write_time
@@ -21,15 +20,15 @@ HEARTBEAT_S = 0.05
 """The clock is published about this often even while it stands still [s, real]."""
 # Once time has stood still for this long, the laggards' processes are looked up [s, real].
 _SUSPECT_S = 0.005
-_HALTED = (psutil.STATUS_STOPPED, psutil.STATUS_TRACING_STOP, psutil.STATUS_ZOMBIE,
-           psutil.STATUS_DEAD)
+_HALTED = b'TtZXx'  # states of proc(5): stopped, traced, zombie, dead
 
 
 def is_running(pid: int) -> bool:
     """Return whether a process of this machine is neither gone nor stopped."""
     try:
-        return psutil.Process(pid).status() not in _HALTED
-    except psutil.Error:
+        with open(f'/proc/{pid}/stat', 'rb', buffering=0) as stat:  # psutil is far slower
+            return stat.read(256).rpartition(b') ')[2][:1] not in _HALTED
+    except OSError:
         return False
 
 
