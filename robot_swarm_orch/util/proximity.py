@@ -14,7 +14,7 @@ def mark_within(points: np.ndarray, x: np.ndarray, y: np.ndarray, reach_m: np.nd
     """Mark the bodies that have one of some points (k, 2) within their reach; return if any do."""
     for index in range(len(points)):
         marks |= np.hypot(x - points[index, 0], y - points[index, 1]) < reach_m
-    return marks.any()
+    return bool(marks.any())
 
 
 @compiled
