@@ -210,3 +210,9 @@ def test_forklifts_and_round_robots_share_a_free_zone():
 def test_a_door_of_a_free_zone_must_allow_turning():
     with pytest.raises(SiteError, match='must be able to turn at the door.*remove e from'):
         load_site({**RING, **with_zone(), 'no_turn': [{'nodes': ['e']}]})
+
+
+def test_a_load_may_go_to_a_place_that_a_change_has_added_to_its_group():
+    fleet = run_through({'place_groups': {'out': ['P']}}, {'place_groups': {'out': ['T']}},
+                        {'FL1': 'P'}, GO, {'kind': 'move', 'pick': 'S', 'drop': 'out'})
+    assert not fleet.world.load(0).carrying

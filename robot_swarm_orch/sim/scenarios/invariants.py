@@ -3,7 +3,7 @@
 """The invariant checkers of `swarm verify`, extended to orders of every kind."""
 
 from dataclasses import replace
-from typing import Callable, Collection, Dict, Iterable, List, Mapping, Optional, Set, Tuple
+from typing import Callable, Collection, Dict, Iterable, List, Mapping, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
@@ -20,7 +20,7 @@ class ScenarioCheckers(VehicleCheckers):
         """Judge a fleet that has not started yet."""
         super().__init__(fleet)
         orders = [timed.order for timed in fleet.script.orders]
-        self.order = DeliveryChecker(orders, fleet.site.place_groups)
+        self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups)
         self.ack = _SubmissionChecker({order.order_id for order in orders})
 
 
@@ -34,11 +34,12 @@ class DeliveryChecker(OrderJudge):
     """
 
     def __init__(self, orders: Iterable[Order],
-                 groups: Optional[Mapping[str, Tuple[str, ...]]] = None):
-        """Know the orders that will be submitted, and the site's place groups."""
+                 groups: Callable[[], Mapping[str, Tuple[str, ...]]] = dict):
+        """Know the orders that will be submitted; groups(): those of the site as it is now."""
         super().__init__()
+        self._groups = groups
         self._left: Dict[str, List[Tuple[str, ...]]] = {
-            order.order_id: _deliveries(order, groups or {}) for order in orders}
+            order.order_id: _deliveries(order, groups()) for order in orders}
         self._stranded: Dict[str, str] = {}  # order -> where a person has put its load
 
     def feed(self, happening: Happening) -> None:
@@ -53,7 +54,7 @@ class DeliveryChecker(OrderJudge):
         if happening.kind not in ('drop', 'unloaded'):
             return
         left = self._left.get(happening.order)  # None: the fleet created it, such as a repetition
-        if left and happening.place in left[0]:
+        if left and happening.place in (*left[0], *self._groups().get(left[0][0], ())):
             del left[0]
         elif happening.kind == 'unloaded':
             self._stranded[happening.order] = happening.place
@@ -69,9 +70,9 @@ class DeliveryChecker(OrderJudge):
 
 
 def _deliveries(order: Order, groups: Mapping[str, Tuple[str, ...]]) -> List[Tuple[str, ...]]:
-    """Return the places at which each load of an order may end."""
+    """Return where each load of an order may end; the first is its drop as it was ordered."""
     legs = order.legs or (Leg(order.kind, order.pick, order.drop, order.alternates),)
-    return [groups.get(leg.drop, (leg.drop, *leg.alternates))
+    return [(leg.drop, *groups.get(leg.drop, leg.alternates))
             for leg in legs if leg.kind == OrderKind.MOVE]
 
 
