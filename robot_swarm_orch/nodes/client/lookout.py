@@ -17,6 +17,7 @@ from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Tuple
 
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.simulation import age_scale, is_paused
+from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.insight.links import LinkBook
@@ -322,7 +323,8 @@ class Lookout:
     def _follow_site(self):
         """Return the leader's site, else the known one; building a new version takes a while."""
         word = self.wire.hear_newest(self.wire.read_site, self._in.sites)
-        if word is not None and (self._site is None or self._site.hash != word.hash):
+        known = self._site
+        if word is not None and (known is None or is_news(word, known.hash, known.source)):
             self._site = site_of(word.now, word.before)
         return self._site
 
