@@ -14,11 +14,12 @@ from robot_swarm_orch.errors import OtherSite
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.routing.reachability import Reachability
+from robot_swarm_orch.routing.schedule.timed_moves import suits, TimedMoves
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
 
-Worked = Tuple[Site, TravelTimes, Reachability, Units, Planner]
+Worked = Tuple[Site, TravelTimes, Reachability, Units, Planner, Optional[TimedMoves]]
 """A site with what has to be worked out of it; by followers too, so that they can lead at once."""
 
 
@@ -27,7 +28,8 @@ class Context:
 
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
-                 '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins')
+                 '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins',
+                 'timed_moves')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -58,10 +60,12 @@ class Context:
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
         planner = planner or Planner(site, self.robot)
         travel = TravelTimes(planner)
-        return site, travel, Reachability(site), Units(site), planner
+        return site, travel, Reachability(site), Units(site), planner, (
+            TimedMoves(site, self.robot) if self.config.schedule_robots_max and suits(site)
+            else None)
 
     def _use(self, worked: Worked) -> None:
-        self.site, self.travel, self.reach, self.units, self.planner = worked
+        self.site, self.travel, self.reach, self.units, self.planner, self.timed_moves = worked
         self.parking = tuple(self.site.places[name] for name in self.site.parking)
 
     def follow(self, state: FleetState, may_wait: bool = True) -> bool:

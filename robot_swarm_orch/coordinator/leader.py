@@ -26,6 +26,7 @@ from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.intake import (
     of_its_kind, place_groups_of, refusal, visits_group, why_another, why_none, why_not_after,
     why_refused)
+from robot_swarm_orch.coordinator.itineraries import ExpectedWaits, itinerary_of
 from robot_swarm_orch.coordinator.mileage import Mileage
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
@@ -34,6 +35,7 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
+from robot_swarm_orch.coordinator.right_of_way.scheduling import ScheduleInputs
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.robot_commands import RobotCommands
 from robot_swarm_orch.coordinator.site_changes import SiteChanges
@@ -112,13 +114,17 @@ class Leader:
 
     def _new_traffic(self):
         parts = self._parts
+        schedule = parts.timed_moves and ScheduleInputs(
+            parts.timed_moves, lambda number: itinerary_of(self.availability, number),
+            parts.config.schedule_robots_max, parts.show_life)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
-                       obstacles=parts.floor)
+                       obstacles=parts.floor, schedule=schedule)
 
     def _begin_tasking(self):
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
                                          self.commanding.why_not_begin)
+        self.availability.waits = ExpectedWaits(self.availability, self.traffic.scheduling)
         self.tasking = Tasking(self.availability, self.commanding.to_place, self.term)
         self.evacuation = Evacuation(self.availability)
 

@@ -35,6 +35,8 @@ MOMENTS = {'deadline_s': 'deadline', 'created_s': 'created_at', 'not_before_s': 
 _NAMES = ('pick', 'drop', 'alternates', 'places')
 _GROUP = re.compile(r'[^\x00-\x1f\x7f/\\%]{1,64}').fullmatch
 
+NORMAL_PRIORITY = 100
+
 
 class OrderKind(IntEnum):
     """What an order, or one leg of it, asks for; the same numbers as TaskOrder.KIND_*."""
@@ -110,7 +112,7 @@ class OrderSpec:
     pick: str
     drop: str
     load_id: str = ''
-    priority: int = 100
+    priority: int = NORMAL_PRIORITY
     deadline_s: float = 0.0
     alternates: Tuple[str, ...] = ()
     places: Tuple[str, ...] = ()
@@ -272,7 +274,7 @@ class OrderStatus:
     state: OrderState
     robot: str = ''
     reason: str = ''
-    priority: int = 100
+    priority: int = NORMAL_PRIORITY
     deadline_s: float = 0.0
     content: int = 0
     leg: int = 0

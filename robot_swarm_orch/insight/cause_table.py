@@ -320,6 +320,8 @@ class Why(ReasonTable):
     DRAINING = DRAINED.variant('is drained: it gets no further orders until {command}',
                                'is out of service: it gets no further orders')
     ONCOMING = Row(INFO, '{waiting} for {holder} to leave the single lane at {target}')
+    SCHEDULED_LATER = Row(INFO, '{waiting} for {holder}, which is scheduled to pass {target} '
+                          'first')
     NODE_KEPT_FREE = Row(INFO, '{waiting} for {target} (free, but entering it would cause a '
                          'deadlock)')
     MAKING_WAY = Row(INFO, '{waiting} for {target}, which it may enter after other robots have '

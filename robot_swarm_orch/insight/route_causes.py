@@ -14,9 +14,10 @@ from robot_swarm_orch.insight.stalls import first_stall
 from robot_swarm_orch.insight.subject import Subject
 
 # By the kind of a wait: those for another robot, and those that need no further argument.
-_FOR_ROBOT = {'held': Why.NODE_HELD, 'promised': Why.NODE_PROMISED, 'oncoming': Why.ONCOMING}
+_FOR_ROBOT = {'held': Why.NODE_HELD, 'promised': Why.NODE_PROMISED, 'oncoming': Why.ONCOMING,
+              'turn': Why.SCHEDULED_LATER}
 _PLAIN = {'area': Why.AREA_FULL, 'barred': Why.BARRED, 'plan': Why.MAKING_WAY,
-          'junction': Why.JUNCTION, 'ring': Why.NODE_KEPT_FREE}
+          'turn': Why.MAKING_WAY, 'junction': Why.JUNCTION, 'ring': Why.NODE_KEPT_FREE}
 
 
 def authority(subject: Subject) -> Cause:

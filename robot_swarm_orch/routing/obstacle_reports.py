@@ -28,6 +28,9 @@ LASTS_S = 180.0
 PERSON, PERSON_LASTS_S = 'person', 10.0
 """What cameras call a person, and how long one counts: people go on [s]."""
 
+PERSON_COST_S = 10.0
+"""What driving into a node costs near which a person was just seen [s]."""
+
 SIGHTINGS_MAX = 16
 """More than this one robot does not remember; the oldest go first."""
 
@@ -78,6 +81,11 @@ class ObstacleBoard:
         """Return the ways of a site (from, to) that something bars, each in both directions."""
         return frozenset(way for start, node in self.blocked(now_s) if start != ANYWHERE
                          for way in ((start, node), (node, start)) if site.is_edge(*way))
+
+    def people(self, now_s: float, site: Site) -> Dict[int, float]:
+        """Return the cost of driving into each node of a site near which a person was seen [s]."""
+        return {node: PERSON_COST_S for (_, node), (what, _, _) in self.blocked(now_s).items()
+                if what == PERSON and site.is_point(node)}
 
     def all_news(self, now_s: float) -> List[FloorNews]:
         """Return what is known of each robot that saw something, for who comes new."""

@@ -23,7 +23,8 @@ def run(duration_s, lanes=3, second=(), **more):
                **dict(second)}]
     result = run_scenario(load_scenario({
         'site': comb(lanes), 'robots': {'r1': {'at': 'p1'}, 'r2': {'at': 'p2'}}, 'orders': orders,
-        'duration_s': duration_s, 'step_s': 0.05, **more}))
+        'duration_s': duration_s, 'step_s': 0.05, 'coordinator': {'schedule_robots_max': 0},
+        **more}))
     assert not result.violations
     return result.orders
 

@@ -22,7 +22,8 @@ def run(robots, orders, duration_s, kinds=(), **more):
                       *map(list, MOUTHS.items())]}
     result = run_scenario(load_scenario({
         'site': site, 'robots': {name: {'at': at} for name, at in robots.items()},
-        'orders': orders, 'duration_s': duration_s, 'step_s': 0.05, **more}))
+        'orders': orders, 'duration_s': duration_s, 'step_s': 0.05, **more,
+        'coordinator': {'schedule_robots_max': 0, **more.get('coordinator', {})}}))
     assert not result.violations
     return result
 

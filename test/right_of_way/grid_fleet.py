@@ -31,7 +31,8 @@ class Fleet(Cluster):
         self.errands = Errands({name: iter(way[1:]) for name, way in nodes.items()})
         super().__init__(site, len(ways), seed, ClusterOptions(
             robot=RobotConfig(scan_required=False, **robot), network=network, orders=False,
-            coordinator=CoordinatorConfig(voters=('c1',)), scans=bool(box)),
+            coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=0),
+            scans=bool(box)),
             leader=self.errands.lead, placement=[(name, way[0]) for name, way in nodes.items()])
         self.world.obstacles = (parse_obstacle(box),) if box else ()
         self.judges.overlap = OverlapJudge(self.world.robots, NEAREST_M / 2.0)

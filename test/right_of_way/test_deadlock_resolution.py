@@ -31,7 +31,8 @@ def go(robot, place, **more):
 
 def run(site, robots, orders, duration_s=90, step_s=0.05, **more):
     return run_scenario(load_scenario({'site': site, 'robots': robots, 'orders': orders,
-                                       'duration_s': duration_s, 'step_s': step_s, **more}))
+                                       'duration_s': duration_s, 'step_s': step_s,
+                                       'coordinator': {'schedule_robots_max': 0}, **more}))
 
 
 def swap(r1=(), r2=(), **more):
@@ -124,7 +125,8 @@ def test_robots_on_their_way_into_and_out_of_a_free_zone_pass_in_its_only_corrid
     node = site.node_named
     errands = Errands({'r1': iter([node('pad')]), 'r2': iter([node('west')])})
     cluster = Cluster(site, 2, 1, ClusterOptions(
-        coordinator=CoordinatorConfig(voters=('c1',)), orders=False, step_s=0.05),
+        coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=0), orders=False,
+        step_s=0.05),
         leader=errands.lead, placement=[('r1', node('n4')), ('r2', node('n5'))])
     cluster.run(120.0, until=lambda: len(errands.reached) == 2)
     assert len(errands.reached) == 2 and not cluster.judges.violations()

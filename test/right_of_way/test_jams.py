@@ -61,24 +61,25 @@ def read_scenario(path):
     return site, robots, float(words[1]) if words[0] == 'within' else None
 
 
-def fleet(site, errands, placement, network, seed):
+def fleet(site, errands, placement, network, seed, scheduled=0):
     """Return robots that run errands under one coordinator."""
     return Cluster(
         site, len(placement), seed, ClusterOptions(
             robot=RobotConfig(scan_required=False),
-            coordinator=CoordinatorConfig(voters=('c1',), robot_silent_s=3.0), network=network,
-            coordinator_network=QUIET, orders=False, scans=False),
+            coordinator=CoordinatorConfig(voters=('c1',), robot_silent_s=3.0,
+                                          schedule_robots_max=scheduled),
+            network=network, coordinator_network=QUIET, orders=False, scans=False),
         leader=errands.lead, placement=placement)
 
 
-def run(path, network, seed=1):
+def run(path, network, seed=1, scheduled=0):
     """Play a scenario; return (cluster, errands, who goes somewhere, seconds or None)."""
     site, robots, within_s = read_scenario(path)
     going = {letter: goal for letter, (_, goal) in robots.items() if goal is not None}
     errands = Errands({letter: iter([going[letter]] if letter in going else [])
                        for letter in robots})
     cluster = fleet(site, errands, [(letter, robots[letter][0]) for letter in sorted(robots)],
-                    network, seed)
+                    network, seed, scheduled)
     if 'X' in robots:
         cluster.run(3.0)
         cluster.kill_robot('X')
@@ -87,11 +88,12 @@ def run(path, network, seed=1):
 
 
 @pytest.mark.extended(only='corridor|shared_lane|dead_end|crossing|broken_down')
-@pytest.mark.parametrize(
-    'network', [pytest.param(QUIET, marks=pytest.mark.slow), BAD], ids=['quiet', 'bad'])
+@pytest.mark.parametrize('network, scheduled', [
+    pytest.param(QUIET, 0, marks=pytest.mark.slow), (BAD, 0), (BAD, 20)],
+    ids=['quiet', 'bad', 'scheduled'])
 @pytest.mark.parametrize('path', SCENARIOS, ids=lambda path: path.stem)
-def test_everybody_gets_where_they_go(path, network):
-    cluster, errands, going, within_s = run(path, network)
+def test_everybody_gets_where_they_go(path, network, scheduled):
+    cluster, errands, going, within_s = run(path, network, scheduled=scheduled)
     arrived = sorted(robot for _, robot, _ in errands.reached)
     assert cluster.judges.violations() == []
     if within_s is None:

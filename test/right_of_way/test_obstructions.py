@@ -15,8 +15,15 @@ SHORT, LONG = 'a0 a1 a2 a3 a4 a5', 'a1 b1 c1 c2 c3 c4 c5 b5 a5'
 BACK = 'c3 d3 d2 d1 d0 c0 b0 a0'
 
 
+@pytest.fixture(autouse=True, params=[0, 20], ids=['rules', 'schedule'])
+def with_and_without_a_schedule(request, monkeypatch):
+    monkeypatch.setattr(Floor, 'scheduled', request.param)
+
+
 class Floor(Cluster):
     """Robots that start at some nodes; those named x... fail before the others set out."""
+
+    scheduled = 0
 
     def __init__(self, starts, two_way=(), one_way=(), fault='kill', moved=None, **site_keys):
         edges = [[a, b, *way] for paths, way in ((two_way, ()), (one_way, ('oneway',)))
@@ -27,7 +34,8 @@ class Floor(Cluster):
         self.errands, self.entered = Errands({name: iter(()) for name in starts}), set()
         super().__init__(site, len(starts), 1, ClusterOptions(
             robot=RobotConfig(scan_required=False), orders=False, scans=False, step_s=0.05,
-            coordinator=CoordinatorConfig(voters=('c1',))), leader=self.errands.lead,
+            coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=self.scheduled)),
+            leader=self.errands.lead,
             placement=[(name, site.node_named(node)) for name, node in starts.items()])
         self.run(2.0)
         for name in (name for name in starts if name.startswith('x')):

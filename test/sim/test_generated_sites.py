@@ -74,7 +74,8 @@ def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
         *edges_ahead(units, request), *((request.end, node) for node in request.next_unit[:1]
                                         if (request.end, node) in units._units.edges)))
     monkeypatch.setattr(DeadEndLimits, 'of', lambda limits, order: ())
-    result = run_scenario(load_scenario({**generate(128).scenario, 'duration_s': 200}))
+    result = run_scenario(load_scenario({**generate(128).scenario, 'duration_s': 200,
+                                         'coordinator': {'schedule_robots_max': 0}}))
     assert result.passed, result.summary()
 
 

@@ -87,7 +87,10 @@ class _Fleet:
 
     def _overhear(self, _: str, outputs: Any) -> None:
         for grant in outputs.grants:
-            self._advised_s[grant.robot] = (grant.advice >= 0) * (self.cluster.now_s + _ADVICE_S)
+            report = self.cluster.robots[grant.robot].report
+            if grant.advice >= 0 and report is not None:
+                self._advised_s[grant.robot] = (grant.advice != report.goal) * (
+                    self.cluster.now_s + _ADVICE_S)
 
     def activity(self, robot: Any) -> str:
         """Return which of `ACTIVITIES` a robot is busy with."""

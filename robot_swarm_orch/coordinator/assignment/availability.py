@@ -13,7 +13,8 @@ from functools import lru_cache
 from itertools import islice
 from math import inf
 from typing import (
-    Any, Collection, Dict, FrozenSet, Iterable, Iterator, List, Mapping, Optional, Sequence, Tuple)
+    Any, Collection, Dict, FrozenSet, Iterable, Iterator, List, Mapping, Optional, Protocol,
+    Sequence, Tuple)
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -68,6 +69,17 @@ def _summary(*reasons: str) -> str:
     return OrderReason.BESIDES(why=first, other=other)
 
 
+class Waits(Protocol):
+    """The waits in traffic, as the schedule expects them."""
+
+    @property
+    def are_known(self) -> bool:
+        """Return whether a schedule is in force."""
+
+    def wait_s(self, robot: str, order: OrderRecord) -> float:
+        """Return how long traffic would hold up an idle robot that began an order now."""
+
+
 class Availability(RobotFacts):
     """
     The floor as of the last `update`. The robot '' stands for any working robot.
@@ -79,9 +91,10 @@ class Availability(RobotFacts):
     def __init__(self, *facts: Any):
         """Take the arguments of RobotFacts, and start with nothing closed."""
         super().__init__(*facts)
-        self.stays = Stays(self.state)
+        self.stays = Stays(self.state, self.site)
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
+        self.waits: Optional[Waits] = None
         self._has_types = bool(self.site.only or self.site.driving)
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
         self._shut: Lanes = frozenset()            # closed by operators and alarms
@@ -92,6 +105,11 @@ class Availability(RobotFacts):
         self._reasons: Dict[Tuple[TypeLanes, int, str], str] = {}
         self._rests: Dict[Region, FrozenSet[int]] = {}
         self._regions: Optional[List[List[str]]] = None
+
+    @property
+    def is_scheduled(self) -> bool:
+        """Return whether `waits` can be asked, so that no order need be held back for traffic."""
+        return self.waits is not None and self.waits.are_known
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],
                out_of_order: Mapping[str, str], may_interrupt: bool) -> None:

@@ -16,7 +16,7 @@ missed, goes before all that have not waited for a day.
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
 import numpy as np
-from robot_swarm_orch.domain.orders import OrderKind
+from robot_swarm_orch.domain.orders import NORMAL_PRIORITY, OrderKind
 
 AGE_WEIGHT = 0.5
 """Seconds of travel that one second of waiting is worth."""
@@ -32,8 +32,6 @@ DEADLINE_WEIGHT = 1.0
 
 APPOINTMENT_S = 86_400.0
 """Seconds of waiting that an appointment is worth, once its order has to begin."""
-
-NORMAL_PRIORITY = 100
 
 _ROOM = 256
 _SPARE_LANES = 4096  # lanes without orders that are kept

@@ -6,7 +6,8 @@ Limits how many orders are under way to each dead end.
 A dead end serves one robot at a time. By Little's law it is fully used when the orders under way
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
-very robot. A crowded site counts as a single dead end, since each trip needs all its free nodes.
+very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
+end, since each trip needs all its free nodes.
 
 An order waits only for orders that are about as urgent or more, and that still advance. There are
 finitely many of those, so none waits for ever.
@@ -105,4 +106,5 @@ class DeadEndLimits:
         lanes_s = [site.edge_length_m(a, b) / min(speed_mps, site.speed_mps(a, b))
                    for a, b in zip(dead_end, dead_end[1:]) if site.is_street(a, b)]
         per_robot_s = 2.0 * sum(lanes_s) + _CHANGE_LANES * min(lanes_s, default=inf)
-        return max(1, int(self._routes.longest_s / per_robot_s))
+        return max(1, int(self._routes.longest_s / per_robot_s)) + (
+            bool(dead_end) and self._view.is_scheduled)

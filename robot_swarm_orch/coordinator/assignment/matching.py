@@ -3,8 +3,9 @@
 """Matches robots with waiting orders: by a built-in allocator with look-ahead, or a plugin."""
 
 from math import inf
-from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
+from typing import Callable, Collection, Dict, Hashable, List, Sequence, Set, Tuple
 
+import numpy as np
 from robot_swarm_orch.config import ALLOCATORS
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate, Problem
 from robot_swarm_orch.coordinator.assignment.availability import Availability
@@ -16,6 +17,7 @@ from robot_swarm_orch.coordinator.assignment.strategies import AT_ONCE, hungaria
 from robot_swarm_orch.domain.order_reasons import OrderReason
 
 _REPLAN_S = 1.0  # how often plans are revised while no order or idle robot comes or goes
+_WAITS_MAX = 6  # searches for expected waits in one allocation
 
 
 class Matching:
@@ -49,7 +51,7 @@ class Matching:
         pairs = self._plugins.allocate(problem)
         self._is_by_plugin = pairs is not None
         if pairs is None:
-            pairs = problem.solve(self._strategy, ahead.costs_s(
+            pairs = self._solve(problem, ahead.costs_s(
                 now_s, parts.ros_time(), problem, topping_up, self._busy.load), has_time)
         reasons, starts = problem.reasons(pairs), {}
         for row, _, order_id in pairs:
@@ -66,6 +68,29 @@ class Matching:
         self._unchanged = situation if is_settled else None
         self._unchanged_until_s = now_s + _REPLAN_S
         return starts
+
+    def _solve(self, problem: Problem, costs_s: np.ndarray,
+               has_time: Callable[[], bool]) -> List[Tuple[int, int, str]]:
+        """
+        Return the best pairs, counting the waits that the schedule expects for idle robots.
+
+        Each wait takes a search, so it is added only once its pair has been chosen.
+        """
+        waits, costs_s = self._view.waits, np.array(costs_s)
+        known: Set[Tuple[int, int]] = set()
+        while True:
+            pairs: List[Tuple[int, int, str]] = problem.solve(self._strategy, costs_s, has_time)
+            if waits is None or not waits.are_known:
+                return pairs
+            new = [pair for pair in pairs
+                   if pair[0] < problem.idle_count and pair[:2] not in known]
+            new = new[:_WAITS_MAX - len(known)]
+            if not new or not has_time():
+                return pairs
+            for row, column, order_id in new:
+                known.add((row, column))
+                costs_s[row, column] += waits.wait_s(
+                    problem.robots[row].name, self._view.state.live[order_id])
 
     def why_waits(self, order_id: str) -> str:
         """Return why an order did not get an idle robot that could do it, '' if unknown."""

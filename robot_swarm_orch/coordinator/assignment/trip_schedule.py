@@ -6,7 +6,8 @@ Predicts when robots pass the single lanes, so that an order starts only when it
 A robot that meets another one head-on has to wait on the lanes or back out, and both lose time.
 So its order stays unassigned for as long as such a meeting is predicted, or while a busy robot
 would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
-control handles the meetings that happen all the same.
+control handles the meetings that happen all the same. While a traffic schedule is in force, no
+order is held back here: allocation counts the waits that the schedule expects.
 
 Only orders that still advance hold back others. A meeting counts only with one that is about as
 urgent or more, and there are finitely many of those. Waiting for a busy robot does not depend on
@@ -80,7 +81,7 @@ class TripSchedule:
 
     def holds_back(self, robot: str, order: OrderRecord) -> bool:
         """Return whether an order should wait rather than start now with an idle robot."""
-        own = None if order.only_robot else self._trip_for(robot, order)
+        own = None if order.only_robot or self._view.is_scheduled else self._trip_for(robot, order)
         if own is None or not own.has_long_passage:
             return False
         floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s

@@ -110,6 +110,17 @@ class DeadlockResolution:
         """Return whether any node or robot is subject to a plan."""
         return bool(self._running or self._frozen)
 
+    @property
+    def must_go_on(self) -> bool:
+        """Return whether a plan is for a robot that an earlier one did not bring to its goal."""
+        return any(one.first in self._requests and self._watch.attempts(one.first) > 1
+                   for one in self._running)
+
+    def abandon(self) -> None:
+        """End all searches and plans."""
+        self._running, self._efforts, self._frozen = [], {}, set()
+        self._short = self._long = self._next = None
+
     def involves(self, robot: int) -> bool:
         """Return whether a robot has an unfinished trip."""
         return bool(self._running) and any(robot in one.plan.robots for one in self._running)

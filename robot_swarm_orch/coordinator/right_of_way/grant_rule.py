@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import Site
@@ -28,11 +29,13 @@ class GrantRule:
 
     def __init__(self, site: Site, keeper: Keeper, survey: NextUnits, claims: Claims,
                  waits: WaitGraph, areas: Areas, limits: Restrictions, advisor: Advisor,
-                 resolution: DeadlockResolution, oncoming: Oncoming, obstructions: Obstructions):
+                 resolution: DeadlockResolution, oncoming: Oncoming, obstructions: Obstructions,
+                 scheduling: Scheduling):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._survey, self._claims = site, keeper, survey, claims
         self._waits, self._areas, self._limits, self._advisor = waits, areas, limits, advisor
         self._resolution, self._oncoming, self._obstructions = resolution, oncoming, obstructions
+        self._scheduling = scheduling
         self.open_doors: FrozenSet[int] = frozenset()
 
     def why_not(self, wish: ReservationRequest) -> Optional[Obstacle]:
@@ -41,10 +44,15 @@ class GrantRule:
         first = wish.report.wanted[wish.count]
         if self._limits.is_paused(number) or self._limits.is_in_paused_area(unit):
             return Obstacle(first, 'paused')
+        if self._scheduling.leads(number):
+            if refusal := self._scheduling.refusal(number, unit, first):
+                return wish.cut_off or refusal
+            return (self._why_shut(wish) or self._why_barred(wish) or self._why_area(wish)
+                    or self.why_not_free(wish) or self.why_door(wish))
         if self._obstructions.nodes and (obstruction := self._why_cut_off(wish)):
             return obstruction
-        if self._resolution.is_active and (refusal := self._resolution.refusal(number, unit)):
-            return Obstacle(refusal[0], 'plan', refusal[1])
+        if self._resolution.is_active and (kept := self._resolution.refusal(number, unit)):
+            return Obstacle(kept[0], 'plan', kept[1])
         if not unit:
             return Obstacle(wish.report.wanted[-1], 'junction')
         return (self._why_shut(wish) or self._why_barred(wish) or self._why_area(wish)

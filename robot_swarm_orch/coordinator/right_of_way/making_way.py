@@ -5,7 +5,8 @@ Finds robots that cannot get on by themselves, and tells robots where to go so t
 
 Deadlocks are first left to pushing (`advice.py`), which is quick where robots have alternatives.
 The complete solver (`deadlock_resolution.py`) takes those at a bridge of the roadmap, and every
-robot that makes no progress (`progress_watch.py`).
+robot that makes no progress (`progress_watch.py`). Neither runs while a schedule is in force
+(`scheduling.py`), which has no deadlocks; a robot without progress ends it.
 """
 
 from typing import Callable, Dict, Iterable, List, Mapping, Optional, Tuple
@@ -18,6 +19,7 @@ from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWat
 from robot_swarm_orch.coordinator.right_of_way.pushing import Stander
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import deadlocked, WaitGraph
 from robot_swarm_orch.routing.move_graph import MoveGraph
@@ -39,11 +41,11 @@ class MakingWay:
     def __init__(self, graph: MoveGraph, requests: Mapping[int, ReservationRequest],
                  situation: Situation, units: NextUnits, claims: Claims, waits: WaitGraph,
                  restrictions: Restrictions, cost_s: Callable[[int, int], float],
-                 admit: Optional[Callable[[Iterable[int]], object]]):
+                 admit: Optional[Callable[[Iterable[int]], object]], scheduling: Scheduling):
         """Look at what the traffic policy knows; `cost_s` and `admit` are those of an Advisor."""
         self._graph, self._requests, self._units = graph, requests, units
         self._claims, self._waits, self._restrictions = claims, waits, restrictions
-        self._situation = situation
+        self._situation, self._scheduling = situation, scheduling
         self._watch = ProgressWatch(requests, waits, situation.waits_for_device)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit,
                                situation.obstructions.barred_to, restrictions.closed_to)
@@ -59,16 +61,35 @@ class MakingWay:
 
     def aim(self, request: ReservationRequest) -> int:
         """Return the node at which a robot is to stop next: as advised, else its goal."""
+        if self._scheduling.leads(request.number):
+            return self._scheduling.next_stop(request.number, request.report.goal)
         aim: int = self.advisor.to.get(request.number, request.report.goal)
         if request.number in self._routes:
             return self.resolution.next_stop(request.number, aim)
         return aim
+
+    def schedule(self, now_s: float, knows_all: bool) -> None:
+        """Advance the schedule before a traffic decision, unless the solver is needed."""
+        scheduling = self._scheduling
+        if not scheduling.is_possible:
+            return
+        if not knows_all or self.resolution.must_go_on or (
+                now_s >= self._due_s and self._watch.stalled(now_s, self._move_s, True)):
+            scheduling.suspend(now_s)
+        scheduling.advance(now_s)
+        if scheduling.is_in_force:
+            self.resolution.abandon()
+            self.advisor.withdraw(lambda robot: True)
 
     def step(self, now_s: float, knows_all: bool) -> None:
         """Do what is due after a traffic decision; knows_all: whether all robots have reported."""
         is_due = knows_all and now_s >= self._due_s
         if is_due:
             self._due_s = now_s + _PERIOD_S
+        if self._scheduling.is_in_force:
+            self._send_schedule(is_due)
+            return
+        if is_due:
             self._advise(now_s)
         self.resolution.search(now_s)
         before, self._routes = self._routes, self.resolution.routes()
@@ -77,6 +98,17 @@ class MakingWay:
         self._advice += [
             (robot, node) for robot, (node, route) in sorted(self._routes.items())
             if is_due or robot not in before or before[robot][1][-1] != route[-1]]
+
+    def _send_schedule(self, is_due: bool) -> None:
+        """Advise the scheduled routes: all if that is due, otherwise those that have changed."""
+        if not (is_due or self._scheduling.has_news):
+            return
+        self._scheduling.has_news = False
+        before, self._routes = self._routes, {
+            robot: (route[-1], route) for robot, route in self._scheduling.routes().items()}
+        self._advice = [
+            (robot, node) for robot, (node, route) in sorted(self._routes.items())
+            if is_due or robot not in before or before[robot][1][-len(route):] != route]
 
     def take_advice(self) -> List[Tuple[int, int]]:
         """Return (robot, the node that it should go to) of what is to be sent now."""

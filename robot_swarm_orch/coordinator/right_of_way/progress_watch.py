@@ -16,8 +16,11 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import Reserv
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.types import Reason
 
-_VISITS = 3
-"""A robot that enters one node this often on the way to one goal is in a livelock."""
+_VISITS, _SCHEDULED_VISITS = 3, 7
+"""A robot that enters one node this often on the way to one goal is in a livelock.
+
+A schedule has it pass a junction twice more for each robot that it lets by.
+"""
 
 _QUIET_S = 3.0
 """Robots that wait for this long, with none of them active, are in a deadlock [s]."""
@@ -43,7 +46,7 @@ class ProgressWatch:
         """Watch the requests of the traffic policy as they change."""
         self._requests, self._waits, self._waits_for_device = requests, waits, waits_for_device
         self._journeys: Dict[int, _Journey] = {}
-        self._circling: Set[int] = set()
+        self._circling: Dict[int, int] = {}  # robot -> its most visits, from _VISITS on
 
     def observe(self, request: ReservationRequest) -> None:
         """Take in a robot's newest report."""
@@ -53,7 +56,7 @@ class ProgressWatch:
         journey = self._journeys.get(robot)
         if journey is None or journey.goal != request.goal:
             self._journeys[robot] = _Journey(request.goal, held[0])
-            self._circling.discard(robot)
+            self._circling.pop(robot, None)
             return
         if len(held) > journey.held:
             journey.granted_s = request.heard_s
@@ -62,7 +65,7 @@ class ProgressWatch:
             journey.node = held[0]
             journey.visits[held[0]] = journey.visits.get(held[0], 0) + 1
             if journey.visits[held[0]] >= _VISITS and journey.goal >= 0:
-                self._circling.add(robot)
+                self._circling[robot] = max(journey.visits.values())
 
     def attempts(self, robot: int) -> int:
         """Return how many plans were made for a robot since it got its goal."""
@@ -73,17 +76,27 @@ class ProgressWatch:
         journey = self._journeys[robot]
         journey.attempts += 1
         journey.visits.clear()
-        self._circling.discard(robot)
+        self._circling.pop(robot, None)
 
-    def stalled(self, now_s: float, move_s: Callable[[int], float]) -> Set[int]:
-        """Return the robots without progress; move_s(robot): about how long its moves take [s]."""
+    def stalled(self, now_s: float, move_s: Callable[[int], float],
+                is_scheduled: bool = False) -> Set[int]:
+        """
+        Return the robots without progress.
+
+        move_s(robot): about how long its moves take [s]. is_scheduled: whether robots wait for
+        others' work on purpose, as no detour is quicker.
+        """
         waited_s = {robot: for_s for robot, request in self._requests.items()
                     if (for_s := now_s - max(request.active_s, request.goal_s)) >= _QUIET_S
                     and request.goal >= 0 and request.report.wanted and request.report.held}
         starved = {robot for robot, for_s in waited_s.items()
                    if for_s > _STARVED_S and for_s > _STARVED_S + _STARVED_MOVES * move_s(robot)}
-        deadlocked = self._waits.stuck(waited_s, lambda robot: self._is_active(now_s, robot))
-        return self._circling.intersection(self._requests) | deadlocked | starved
+        deadlocked = self._waits.stuck(waited_s, lambda robot: self._is_active(now_s, robot) or (
+            is_scheduled and robot in self._requests
+            and now_s - self._requests[robot].worked_s < _QUIET_S))
+        return deadlocked | starved | {
+            robot for robot, visits in self._circling.items()
+            if robot in self._requests and (visits >= _SCHEDULED_VISITS or not is_scheduled)}
 
     def _is_active(self, now_s: float, robot: int) -> bool:
         """Return whether a robot moves, is about to, works, or waits for a plan or device."""

@@ -35,7 +35,7 @@ _LENDS_S, _IN_VAIN_S = 10.0, 120.0
 _TRAFFIC = frozenset(('held', 'promised', 'ring', 'junction', 'plan', 'oncoming'))
 """Obstacles that a gap ends. Before others a robot would lend its turn to all who drive past."""
 
-_ORDERED = ('oncoming', 'plan')
+_ORDERED = ('oncoming', 'plan', 'turn')
 """Obstacles by which the leader orders traffic. A robot that looks for a detour only turns."""
 
 

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One robot's pending request for nodes, as stored by the leader's traffic control."""
 
+from math import inf
 from typing import Any, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
@@ -20,7 +21,8 @@ class Obstacle(NamedTuple):
     street to it; in an `area` that is full; `barred` to robots of its kind; `paused`, the robot or
     an area; to be entered later by a `plan`; a `junction`, where nobody may wait, and the robot
     wants nothing behind it; free, but to give it would close a `ring`; in a single lane that the
-    `oncoming` holder has to leave first; or in the doorway of a `device` that is not open.
+    `oncoming` holder has to leave first; scheduled for the holder's `turn` before this robot's, or
+    not scheduled for it at all; or in the doorway of a `device` that is not open.
     """
 
     node: int
@@ -40,14 +42,16 @@ class ReservationRequest:
     it goes now, by its own goal or as it was told to. told: what end and unit follow from, None if
     they have to be found anew (`next_units.py`). awaits: (from, to) of the streets up to `end`
     that lead to a node whose heir it is. active_s: when it was last seen to drive or turn.
-    is_at_work: whether it works at a place or is about to, so that it is not to be moved.
+    is_at_work: whether it works at a place or is about to, so that it is not to be moved;
+    worked_s: when that was last so.
     is_immobile: whether it cannot drive. cut_off: the obstruction that leaves no route to its
     goal; meanwhile `goal` is -1, as of an idle robot (`obstructions.py`).
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
-                 'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad')
+                 'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad',
+                 'worked_s')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -55,6 +59,7 @@ class ReservationRequest:
         self.report: Any = None
         self.heard_s = self.since_s = self.ahead_m = self.moved_s = self.goal_s = 0.0
         self.active_s = self._yaw_rad = 0.0
+        self.worked_s = -inf
         self.priority = self.count = 0
         self.front = self.end = self.goal = self.aim = -1
         self.is_at_work = self.is_immobile = False
@@ -90,6 +95,8 @@ class ReservationRequest:
         """Note the newest report of the robot's present incarnation."""
         self.report, self.heard_s, self.priority = report, now_s, priority
         self.is_at_work = report.goal < 0 and (awaits_work or bool(report.order_id))
+        if self.is_at_work:
+            self.worked_s = now_s
         if abs(report.speed_mps) >= STILL_MPS:
             self.moved_s = self.active_s = now_s
             self._yaw_rad = report.pose.yaw_rad

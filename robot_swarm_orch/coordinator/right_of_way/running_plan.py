@@ -25,7 +25,7 @@ class RunningPlan:
                  requests: Mapping[int, ReservationRequest], situation: Situation):
         """Begin now."""
         self.plan, self.is_urgent = plan, situation.is_urgent(first)
-        self._first, self._goal, self._active_s = first, requests[first].goal, now_s
+        self.first, self._goal, self._active_s = first, requests[first].goal, now_s
         self._idle = [robot for robot in plan.robots if requests[robot].goal < 0]
         self._young_s = now_s + _YOUNG_S
         self._requests, self._situation = requests, situation
@@ -33,7 +33,7 @@ class RunningPlan:
     def advance(self, now_s: float) -> bool:
         """Take in the newest reports; return False if the plan is done or has failed."""
         plan, requests = self.plan, self._requests
-        if self._first not in requests or requests[self._first].goal != self._goal:
+        if self.first not in requests or requests[self.first].goal != self._goal:
             return False
         if now_s < self._young_s and any(
                 robot in requests and requests[robot].goal >= 0 for robot in self._idle):

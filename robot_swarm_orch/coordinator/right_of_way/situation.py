@@ -42,7 +42,7 @@ class Situation:
         """Keep the sources."""
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
-        self._obstacles, self.obstructions = obstacles, obstructions
+        self.site, self._obstacles, self.obstructions = graph.site, obstacles, obstructions
         self._unwelcome = graph.site.escape.union(
             (graph.site.places[name].node for name in graph.site.stations),
             *(zone.doors for zone in graph.site.free_zones))
@@ -116,6 +116,10 @@ class Situation:
     def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
         """Return the lanes that people have closed, or on which robots have seen an obstacle."""
         return self._obstacles.barred(now_s, self._graph.site).union(self.keeper.shut_edges)
+
+    def people(self, now_s: float) -> Mapping[int, float]:
+        """Return the cost of entering each node near which robots have seen a person [s]."""
+        return self._obstacles.people(now_s, self.site)
 
     def problem(self, now_s: float, first: int, horizon: int, reserved: Iterable[int],
                 busy: FrozenSet[int], estimate_s: Callable[[int], float]) -> Optional[Problem]:

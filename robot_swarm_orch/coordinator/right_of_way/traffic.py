@@ -41,6 +41,9 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 12. *Single lanes.* A robot does not enter one against oncoming traffic (`oncoming.py`).
 13. *Obstructions.* A robot is given no node from which robots that cannot drive would cut it off
     from its goal, and is not pushed into a trap (`obstructions.py`).
+14. *Schedule.* A small fleet on two-way lanes is given single moves in the order of a schedule
+    (`scheduling.py`). While that is in force, it takes the place of rules 1, 3, 4, 11 and 12, and
+    its routes keep rule 13.
 
 What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
@@ -66,6 +69,7 @@ from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRout
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
@@ -91,13 +95,14 @@ class Traffic:
     """Decides rows from reports and the keeper's state; one object a leadership."""
 
     def __init__(self, site, robot, coordinator, keeper, lookahead_m=None, travel=None,
-                 pauses=None, devices=None, units=None, obstacles=None):
+                 pauses=None, devices=None, units=None, obstacles=None, schedule=None):
         """
         Read the site once. `lookahead_m` overrides the computed look-ahead [m].
 
         travel: allocation.TravelTimes, what ways are left; distances if None. pauses: who is to
         come to rest; nobody if None. devices: the doors on the way; all shut if None. units: of
         the site, if they are worked out already. obstacles: what robots have seen on the lanes.
+        schedule: ScheduleInputs; without them, robots always plan for themselves.
         """
         self.keeper = keeper
         self._site = site
@@ -122,14 +127,15 @@ class Traffic:
         situation = Situation(graph, keeper, self._wishes, self._survey, limits, self._devices,
                               self._by_hand, obstacles or ObstacleBoard(), coordinator,
                               self.obstructions)
+        self.scheduling = Scheduling(schedule, self._wishes, situation, limits)
         self._making_way = MakingWay(graph, self._wishes, situation, self._survey, self._claims,
-                                     self.waits, limits, cost_s, admit)
+                                     self.waits, limits, cost_s, admit, self.scheduling)
         self._resolution = self._making_way.resolution
         self._hindrances = GrantRule(
             site, keeper, self._survey, self._claims, self.waits, self._areas, limits,
             self._making_way.advisor, self._resolution,
             Oncoming(graph, self._units.single_lanes, self._wishes, self._claims, cost_s),
-            self.obstructions)
+            self.obstructions, self.scheduling)
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
         self.queues = Queues(self._wishes, self.waits)
@@ -174,7 +180,8 @@ class Traffic:
         self._forget()
         self.obstructions.update(now_s)
         self._resolution.advance(now_s)
-        promised = {
+        self._making_way.schedule(now_s, not self.waits.is_new)
+        promised = {} if self.scheduling.is_in_force else {
             node: wish.number for wish in self._wishes.values()
             if wish.end >= 0 and self._junction[wish.end] and now_s - wish.heard_s < _PROMISE_S
             and not wish.stays for node in wish.next_unit}
@@ -261,9 +268,11 @@ class Traffic:
                     break
                 self._give(wish.number, wish.next_unit)
                 self._survey.go_on(wish)
-            elif (wish.obstacle.kind not in ('held', 'promised')
+            elif (wish.obstacle.kind not in ('held', 'promised') or self.scheduling.is_in_force
                   or wish.obstacle.node in self.obstructions.nodes or not self._follow(wish)):
                 break
+            if self.scheduling.is_in_force:
+                break  # it goes on to the next move when this grant is committed
         wish.obstacle = self.heirs.awaited(wish) or wish.obstacle
         if wish.count > before or not self.keeper.owned[wish.number].isdisjoint(wanted):
             return wanted[:wish.count]

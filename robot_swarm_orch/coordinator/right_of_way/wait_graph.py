@@ -42,7 +42,7 @@ class WaitGraph:
             return []
         needs, obstacle = request.needs, request.obstacle
         if obstacle and obstacle.holder is not None and (
-                request.stays or obstacle.kind in ('oncoming', 'plan')):
+                request.stays or obstacle.kind in ('oncoming', 'plan', 'turn')):
             return [obstacle.holder]
         others = [other for node in needs for other in (claims.holder(node),
                                                         claims.promised.get(node))

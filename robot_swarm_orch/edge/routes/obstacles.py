@@ -16,14 +16,12 @@ from robot_swarm_orch.domain.robot_reasons import BLIND, SafetyDetail
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.track.roadmap import Edge, Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
-from robot_swarm_orch.routing.obstacle_reports import OwnObstacles, PERSON
+from robot_swarm_orch.routing.obstacle_reports import OwnObstacles
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Odometry, Reason, Safety
 
 _NOWHERE = (-1, -1)
 _SEES = (Reason.SCAN, Reason.DETECTION)
-_PERSON_COST_S = 10.0
-"""What driving into a node costs near which a person was just seen [s]."""
 
 _SURE_S = 1.5
 """Who stands before an obstacle for so long tells the others [s]."""
@@ -79,8 +77,7 @@ class Obstacles:
         if self._known[0] is blocked and self._known[1] is site:
             return
         self._known, self.edges = (blocked, site), self._notes.board.barred(now_s, site)
-        self.people = {node: _PERSON_COST_S for (_, node), (what, _, _) in blocked.items()
-                       if what == PERSON and site.is_point(node)}
+        self.people = self._notes.board.people(now_s, site)
 
     def _is_a_robot(self, now_s: float, body: Odometry, track: Track) -> bool:
         """Return whether what bars the way may be a neighbour."""

@@ -62,7 +62,7 @@ def family_of(seed: int, family: str = '') -> str:
 
 
 def generate(seed: int, family: str = '') -> Generated:
-    """Return the scenario of a seed; every third seed has faults."""
+    """Return the scenario of a seed; every third has faults, and every sixth no schedule."""
     family = family_of(seed, family)
     rng = Random(f'size {seed}')
     robots, = rng.choices(range(ROBOTS_MIN, ROBOTS_MAX + 1), _SIZE_WEIGHTS)
@@ -98,6 +98,8 @@ def _attempt(rng: Random, seed: int, family: str, count: int,
                  if any(key in robot for robot in robots.values())]
     scenario = {'name': f'{family}_{seed}', 'seed': seed, 'site': document, 'robots': robots,
                 **_draw_work(rng, site, robots, speed_mps, has_faults=seed % 3 == 0)}
+    if seed % 6 == 0:  # the traffic rules are all that larger fleets have
+        scenario['coordinator'] = {'schedule_robots_max': 0}
     return Generated(seed, family, tuple(features), is_at_limit, scenario)
 
 

@@ -1,0 +1,185 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Describes each robot to the schedule: where its base ends, when it gets there, and its stops."""
+
+from itertools import pairwise
+from math import atan2, hypot
+from typing import Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple
+
+from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
+from robot_swarm_orch.coordinator.right_of_way.situation import Situation
+from robot_swarm_orch.domain.kinematics import speeding_up_s
+from robot_swarm_orch.domain.orders import NORMAL_PRIORITY
+from robot_swarm_orch.routing.planning import stop_cost_s, turn_time_s
+from robot_swarm_orch.routing.schedule.errands import Errand, Stop
+from robot_swarm_orch.routing.schedule.timed_moves import OpenMoves, TimedMove, TimedMoves
+from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.types import Pose, Report
+
+_NEXT_COMMAND_S = 1.0
+"""After its work a robot is left alone for this long, since a command usually follows [s]."""
+
+_AT_NODE_M = 0.3
+
+_UNKNOWN_WAY_M = 20.0
+"""A longer distance to the end of a base is taken for a ride, as levels lie side by side [m]."""
+
+_AGING_S, _DOUBLING = 300.0, 64.0
+"""A weight grows by one after driving to one goal for so long [s], and doubles with priority."""
+
+_WITHOUT_ORDER, _URGENT = 0.5, 8.0
+"""The weights of a robot without an order, and of one that must charge at once."""
+
+_AFTER_ORDER, _FROM_REST, _FROM_CHARGER = 0.2, 2.0, 10.0
+"""What a second of making way costs. After an order, the robot will probably leave anyway."""
+
+
+class Itinerary(NamedTuple):
+    """What allocation knows of a robot: the stops that its order has left, and its pace."""
+
+    stops: Tuple[Stop, ...] = ()
+    pace: float = 1.0
+
+
+class Base:
+    """
+    What has been granted to one robot.
+
+    node: where its base ends. behind: the nodes before that which it may still be on or between.
+    moves: those that lead to `node`, as far as known. driven_s: when it last had a goal.
+    """
+
+    def __init__(self, now_s: float, node: int, behind: Sequence[int]):
+        """Begin on a node."""
+        self.node, self.behind = node, [one for one in behind if one != node]
+        self.moves: List[TimedMove] = []
+        self.driven_s = now_s
+
+    def extend(self, move: TimedMove) -> None:
+        """Add a move that has been granted."""
+        self.behind += move.path[:-1]
+        self.moves.append(move)
+        self.node = move.end
+
+    def is_detained(self, now_s: float, request: ReservationRequest) -> bool:
+        """Return whether the robot has to stop at `node` first, or to wait for its next goal."""
+        return request.goal == self.node or request.is_at_work or (
+            request.goal < 0 and now_s - request.worked_s < _NEXT_COMMAND_S)
+
+
+class RobotErrands:
+    """Reads errands off the reports, as they change."""
+
+    def __init__(self, moves: TimedMoves, requests: Mapping[int, ReservationRequest],
+                 situation: Situation, restrictions: Restrictions,
+                 itinerary: Callable[[int], Itinerary]):
+        """Keep the sources."""
+        self._moves, self._requests, self._itinerary = moves, requests, itinerary
+        self._situation, self._restrictions = situation, restrictions
+        self._xy: List[List[float]] = moves.site.xy.tolist()
+
+    def of(self, now_s: float, bases: Mapping[int, Base]) -> Dict[int, Errand]:
+        """Return the errands of some robots; the nodes of all others are closed to them."""
+        situation, limits = self._situation, self._restrictions
+        closed: FrozenSet[int] = frozenset(situation.closed_nodes()).union(
+            node for node, robot in situation.keeper.owner.items() if robot not in bases)
+        lanes, people = situation.closed_lanes(now_s), situation.people(now_s)
+        errands = {}
+        for robot, base in bases.items():
+            open_moves = self._moves.open_to(situation.obstructions.barred_to(robot), closed,
+                                             lanes | limits.closed_to(robot))
+            errands[robot] = self._errand(now_s, self._requests[robot], base, people, open_moves)
+        return errands
+
+    def _errand(self, now_s: float, request: ReservationRequest, base: Base,
+                people: Mapping[int, float], open_moves: OpenMoves) -> Errand:
+        order_stops, pace = self._itinerary(request.number)
+        arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
+        stay_s, stops = self._stops(now_s, request, base, order_stops)
+        is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
+        leaves_anyway = has_order or is_detained and request.goal < 0
+        return Errand(
+            self._moves, open_moves, base.node, ready_s=arrives_s + stay_s,
+            turns=self._moves.turns(base.node, yaw_rad, not (is_there or is_detained)),
+            leaving=self._leaving(now_s, request.number, base.node, arrives_s, pace), pace=pace,
+            weight=self._weight(now_s, request, has_order), penalties_s=people,
+            aside=_AFTER_ORDER if leaves_anyway else self._aside(
+                stops[-1].node if stops else base.node)).with_stops(stops)
+
+    def _arrival(self, now_s: float, request: ReservationRequest, base: Base,
+                 pace: float) -> Tuple[float, float, bool]:
+        """Return when a robot reaches the end of its base, its heading, and if it stands there."""
+        robot, report, moves = self._moves.robot, request.report, base.moves
+        pose = report.pose
+        if self._off_m(pose, base.node, base.node) < _AT_NODE_M:
+            # It has braked already, which its next move counts again.
+            return now_s - 0.5 * stop_cost_s(robot), pose.yaw_rad, True
+        if not moves:  # granted before the schedule began
+            x_m, y_m = self._xy[base.node]
+            way_m = min(hypot(x_m - pose.x_m, y_m - pose.y_m), _UNKNOWN_WAY_M)
+            return (now_s + pace * way_m / robot.speed_mps,
+                    atan2(y_m - pose.y_m, x_m - pose.x_m), False)
+        _, index, lane = max(  # the nearest lane; on a node, the one that leaves it
+            (-round(self._off_m(pose, a, b), 1), index, lane) for index, move in enumerate(moves)
+            for lane, (a, b) in enumerate(pairwise(move.path))
+            if (a, b) not in self._moves.site.rides)
+        left_s = self._left_s(report, moves[index], lane, pace) + sum(
+            self._moves.rolling[before.number][move.number] + move.drive_s
+            for before, move in pairwise(moves[index:]))
+        return now_s + pace * left_s, moves[-1].last_yaw_rad, False
+
+    def _left_s(self, report: Report, move: TimedMove, lane: int, pace: float) -> float:
+        """Return the time until a robot ends a move, on whose lane of some index it is."""
+        robot, pose = self._moves.robot, report.pose
+        start, end = move.path[lane:lane + 2]
+        (from_x_m, from_y_m), (x_m, y_m) = self._xy[start], self._xy[end]
+        way_m, speed_mps = hypot(x_m - pose.x_m, y_m - pose.y_m), abs(report.speed_mps)
+        left_s = move.drive_s - move.passes_s[lane] + way_m / min(
+            robot.speed_mps, self._moves.site.speed_mps(start, end))
+        if way_m < _AT_NODE_M or way_m < robot.brake_distance_m and speed_mps >= STILL_MPS:
+            return left_s  # it may be braking for a turn, which that counts
+        if speed_mps < STILL_MPS:
+            left_s += turn_time_s(atan2(y_m - from_y_m, x_m - from_x_m) - pose.yaw_rad, robot)
+        return left_s + speeding_up_s(min(pace * speed_mps, robot.speed_mps), robot.speed_mps,
+                                      robot.acceleration_mps2)
+
+    def _off_m(self, pose: Pose, start: int, end: int) -> float:
+        """Return how far a pose is from the line between two nodes."""
+        origin = complex(*self._xy[start])
+        along, to = complex(*self._xy[end]) - origin, complex(pose.x_m, pose.y_m) - origin
+        return abs(to - along * min(1.0, max(0.0, (to / along).real))) if along else abs(to)
+
+    def _stops(self, now_s: float, request: ReservationRequest, base: Base,
+               stops: Tuple[Stop, ...]) -> Tuple[float, Tuple[Stop, ...]]:
+        """Return how long a robot is held up at the end of its base, and its stops."""
+        nodes = [stop.node for stop in stops]
+        if request.goal >= 0:
+            stops = (stops[nodes.index(request.goal):] if request.goal in nodes
+                     else (Stop(request.goal),))
+        elif not base.is_detained(now_s, request):
+            return 0.0, ()
+        elif nodes[:1] != [base.node]:  # an unforeseen wait is expected to last as long again
+            return max(0.5 * _NEXT_COMMAND_S, now_s - base.driven_s), stops
+        return 0.0, stops
+
+    def _leaving(self, now_s: float, robot: int, end: int, arrives_s: float,
+                 pace: float) -> Dict[int, float]:
+        """Return when a robot will have released each of its nodes but the last."""
+        site, (x_m, y_m) = self._moves.site, self._xy[end]
+        slowness = pace / self._moves.robot.speed_mps
+        return {node: max(now_s, arrives_s - (node not in site.guards) * slowness * max(
+            0.0, hypot(self._xy[node][0] - x_m, self._xy[node][1] - y_m) - site.clearance_m))
+            for node in self._situation.keeper.owned[robot] if node != end}
+
+    def _weight(self, now_s: float, request: ReservationRequest, has_order: bool) -> float:
+        if self._situation.is_urgent(request.number):
+            return _URGENT
+        weight = (2.0 ** ((request.priority - NORMAL_PRIORITY) / _DOUBLING) if has_order
+                  else _WITHOUT_ORDER)
+        return float(weight + (request.goal >= 0) * (now_s - request.goal_s) / _AGING_S)
+
+    def _aside(self, node: int) -> float:
+        place = self._moves.site.place_at(node)
+        return _FROM_CHARGER if place and place.kind == PlaceKind.CHARGER else _FROM_REST

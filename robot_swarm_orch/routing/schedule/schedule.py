@@ -1,0 +1,265 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The routes of all robots, and the order in which they use each node.
+
+The routes never conflict: each ends on a node that no later step needs, so a robot without a route
+simply stays. Only the order of the steps binds the robots. Times are estimates, by which routes
+are chosen. The earliest step can therefore always be made, however late any robot is.
+
+Routes improve by large neighborhood search (J. Li et al., "Anytime multi-agent path finding via
+large neighborhood search", IJCAI 2021): a delayed robot and a few in its way are planned again in
+a random order, and the result is kept if their weighted arrival times sum to less.
+"""
+
+from math import inf
+from random import Random
+from statistics import median
+from typing import Callable, Dict, List, Mapping, Optional, Sequence, Set, Tuple
+
+from robot_swarm_orch.routing.schedule.errands import Errand, Hold, Step, Stop, Walk
+from robot_swarm_orch.routing.schedule.search import Reservations, Search
+from robot_swarm_orch.routing.schedule.timed_moves import TimedMove
+
+_GAIN_S = 0.7
+"""Routes change only for a larger gain than this, since the times are estimates [s]."""
+
+_NO_ROUTE_S = 10_000.0
+"""The delay of a robot whose route misses a stop [s]."""
+
+_GROUP_MAX = 5
+"""Robots that are planned again together."""
+
+_YIELDS = (0.0, 0.0, 0.5, 1.0, 2.0, 4.0)
+"""The first robot of a group lets the others get out of its way for so many of its moves."""
+
+_STAYS_S = 25.0
+"""For estimates, a robot keeps the last node of its route for this long [s]."""
+
+_SEARCH_STATES, _GROUP_STATES = 300, 1000
+"""An estimate gives up after the first number of states, and `improve` after the second."""
+
+Routes = Dict[int, List[Step]]
+
+
+class Schedule:
+    """`steps` holds each robot's moves that are not granted yet."""
+
+    def __init__(self, rng: Random, show_life: Callable[[], None] = lambda: None):
+        """Start without robots; `rng` chooses whom to plan. `show_life` follows each search."""
+        self._rng, self._show_life = rng, show_life
+        self.steps: Routes = {}
+        self._errands: Mapping[int, Errand] = {}
+        self._queues: Dict[int, List[int]] = {}  # resource -> the robots of its steps
+        self._alone: Dict[int, Optional[List[Step]]] = {}
+        self._holds: Dict[int, List[Hold]] = {}
+        self._tried: Dict[int, int] = {}  # robot -> attempts since its goal or group plan
+        self._work = 0
+
+    def queue(self, resource: int) -> Sequence[int]:
+        """Return the robots that will reserve a resource, in that order; once for each step."""
+        return self._queues.get(resource, ())
+
+    def pop(self, robot: int) -> Step:
+        """Remove and return a robot's first step, which has been granted."""
+        step = self.steps[robot].pop(0)
+        for resource in step.move.resources:
+            self._queues[resource].remove(robot)
+        return step
+
+    def update(self, errands: Mapping[int, Errand]) -> None:
+        """Time all steps anew in their order. A route ends where it has become impossible."""
+        for robot, errand in errands.items():
+            known = self._errands.get(robot)
+            if known is None or [stop.node for stop in known.stops][-1:] != [
+                    stop.node for stop in errand.stops][-1:]:
+                self._tried[robot] = 0
+        self._errands, self._alone = errands, {}
+        self._adopt(_retimed(errands, self.steps))
+
+    def _adopt(self, steps: Routes) -> None:
+        self.steps, self._queues, self._holds = steps, {}, {}
+        for _, robot, move in _in_turn(steps):
+            for resource in move.resources:
+                self._queues.setdefault(resource, []).append(robot)
+
+    def without_route(self) -> List[int]:
+        """Return the robots whose steps do not lead to all their stops."""
+        return [robot for robot, errand in self._errands.items()
+                if errand.cost_s(self.steps[robot]) == inf]
+
+    def is_cut_off(self, robot: int) -> bool:
+        """Return whether a robot would have no route even if it were alone."""
+        return self._route_alone(robot) is None
+
+    def improve(self, attempts: int, states: int) -> bool:
+        """Plan again within the limits; return whether any route has changed."""
+        has_changed, self._work = False, 0
+        for _ in range(attempts):
+            robot = self._most_delayed()
+            if robot is None or self._work >= states:
+                break
+            group = self._group_for(robot)
+            routes = self._plan(group, self._yield_s(group[0])
+                                if self._tried[robot] and len(group) > 1 else 0.0)
+            self._tried[robot] += 1
+            if routes and self._total_s(routes) < self._total_s(self.steps) - _GAIN_S:
+                has_changed = True
+                self._tried.update(dict.fromkeys(group, int(len(group) == 1)))
+                self._adopt(routes)
+        return has_changed
+
+    def expected_wait_s(self, robot: int, stops: Tuple[Stop, ...]) -> float:
+        """Return the time that a robot would lose on new stops if it yielded to all others."""
+        errand = self._errands[robot].with_stops(stops)
+        alone = errand.alone()
+        if not alone:
+            return 0.0
+        least_s, own, holds = errand.cost_s(alone), errand.moves.resource[errand.node], []
+        for other in self._errands.keys() - {robot}:
+            # No robot stays for ever, and none takes this robot's node from under it.
+            holds += [(one, since_s, until_s if until_s < inf
+                       else max(since_s, errand.ready_s) + _STAYS_S)
+                      for one, since_s, until_s in self._holds_of(other)
+                      if one != own or since_s > errand.ready_s + _STAYS_S]
+        search = Search(errand, Reservations(holds), None)
+        search.run(inf, _SEARCH_STATES)
+        self._show_life()
+        return max(0.0, search.least_s - least_s)
+
+    def _most_delayed(self) -> Optional[int]:
+        """Return a robot without a route, or else one drawn by delay; None if none is delayed."""
+        lost = self.without_route()
+        if lost:
+            return min(lost, key=lambda robot: (self._tried[robot], robot))
+        delays_s = {robot: delay_s / (1.0 + self._tried[robot]) for robot in self._errands
+                    if (delay_s := self._delay_s(robot, self.steps[robot])) > _GAIN_S}
+        return self._rng.choices(list(delays_s), list(delays_s.values()))[0] if delays_s else None
+
+    def _route_alone(self, robot: int) -> Optional[List[Step]]:
+        if robot not in self._alone:
+            self._alone[robot] = self._errands[robot].alone()
+            self._show_life()
+        return self._alone[robot]
+
+    def _least_s(self, robot: int) -> float:
+        return self._errands[robot].cost_s(self._route_alone(robot) or ())
+
+    def _delay_s(self, robot: int, steps: Sequence[Step]) -> float:
+        """Return the weighted time that a route loses against driving alone."""
+        errand = self._errands[robot]
+        cost_s = errand.cost_s(steps)
+        return _NO_ROUTE_S if cost_s == inf else errand.weight * (cost_s - self._least_s(robot))
+
+    def _holds_of(self, robot: int) -> List[Hold]:
+        if robot not in self._holds:
+            self._holds[robot] = list(self._errands[robot].holds(self.steps[robot]))
+        return self._holds[robot]
+
+    def _in_the_way(self, robot: int) -> Tuple[List[int], List[int]]:
+        """Return whom a robot would meet on its quickest route: those who stay, and the others."""
+        errand, route = self._errands[robot], self._route_alone(robot) or []
+        wanted: Dict[int, List[Hold]] = {}
+        for hold in errand.holds(route):
+            wanted.setdefault(hold[0], []).append(hold)
+        staying: List[int] = []
+        passing: List[int] = []
+        for other in self._errands:
+            ends_s = [until_s for node, since_s, until_s in self._holds_of(other) if node in wanted
+                      and any(until_s == inf or since_s < to_s and from_s < until_s
+                              for _, from_s, to_s in wanted[node])] if other != robot else []
+            if ends_s:
+                (staying if inf in ends_s else passing).append(other)
+        return staying, passing
+
+    def _group_for(self, robot: int) -> List[int]:
+        """Return the robots to plan again for the sake of one, in the order of planning."""
+        staying, passing = self._in_the_way(robot)
+        rng, tried = self._rng, self._tried[robot]
+        if tried == 0:
+            return [*staying[:_GROUP_MAX - 1], robot]
+        if tried == 1 and staying:
+            return [robot, *staying[:_GROUP_MAX - 1]]
+        if not passing or rng.random() < 0.2:
+            passing = [other for other in self._errands if other != robot and other not in staying]
+        others = staying + rng.sample(passing, min(len(passing), rng.choice((1, 1, 2, 3))))
+        group = rng.sample(others, min(len(others), _GROUP_MAX - 1))
+        group.insert(rng.choice((0, rng.randint(0, len(group)))), robot)
+        return group
+
+    def _plan(self, group: Sequence[int], yield_s: float) -> Optional[Routes]:
+        """
+        Plan some robots again, one after another; return all routes, or None if no gain is left.
+
+        The first robot is planned `yield_s` later, so that the others have time to get out of its
+        way. Timing the result anew leaves only as much of that wait as they need.
+        """
+        errands, routes = self._errands, dict(self.steps)
+        spare_s = sum(self._delay_s(robot, routes[robot]) for robot in group) - _GAIN_S
+        fixed = [hold for robot in errands if robot not in group for hold in self._holds_of(robot)]
+        for index, robot in enumerate(group):
+            errand, later = errands[robot], group[index + 1:]
+            search = Search(errand._replace(ready_s=errand.ready_s + yield_s), Reservations([
+                *fixed, *(hold for other in later for hold in errands[other].holds(
+                    (), errands[other].gone_s()))]), self._keep_clear(robot, later))
+            steps = search.run(self._least_s(robot) + yield_s + spare_s / errand.weight,
+                               _GROUP_STATES - self._work)
+            self._work += search.expanded
+            self._show_life()
+            if steps is None:
+                return None
+            routes[robot] = steps
+            spare_s -= max(0.0, self._delay_s(robot, steps) - errand.weight * yield_s)
+            fixed += errand.holds(steps)
+            yield_s = 0.0
+        return _retimed(errands, routes)
+
+    def _yield_s(self, robot: int) -> float:
+        """Draw how long a robot lets others get out of its way, by the length of its moves."""
+        errand, route = self._errands[robot], self._route_alone(robot)
+        return self._rng.choice(_YIELDS) * errand.pace * (errand.moves.lead_s + median(
+            step.move.drive_s for step in route)) if route else 0.0
+
+    def _total_s(self, routes: Routes) -> float:
+        return sum(self._delay_s(robot, steps) for robot, steps in routes.items())
+
+    def _keep_clear(self, robot: int, others: Sequence[int]) -> Set[int]:
+        """Return where a robot must not stay: on the quickest routes of others, unless passed."""
+        errand = self._errands[robot]
+        last = errand.moves.resource[errand.stops[-1].node] if self._route_alone(robot) else -1
+        arrives_s = self._least_s(robot)
+        return {resource for other in others if (route := self._route_alone(other))
+                for resource, _, until_s in self._errands[other].holds(route)
+                if resource != last or until_s > arrives_s}
+
+
+def _in_turn(routes: Routes) -> List[Tuple[float, int, TimedMove]]:
+    """Return (departure, robot, move) of all steps, in the order in which they use nodes."""
+    return sorted((step.depart_s, robot, step.move)
+                  for robot, steps in routes.items() for step in steps)
+
+
+def _retimed(errands: Mapping[int, Errand], routes: Routes) -> Routes:
+    """Return the steps in their order, each as early as it can be, up to impossible ones."""
+    # resource -> when its last user so far releases it, and who that is
+    free = {resource: (until_s, robot) for until_s, resource, robot in sorted(
+        (until_s, resource, robot) for robot, errand in errands.items()
+        for resource, _, until_s in errand.holds(()))}
+    walks = {robot: Walk(errand) for robot, errand in errands.items()}
+    timed: Routes = {robot: [] for robot in errands}
+    for _, robot, move in _in_turn(routes):
+        if robot not in walks:
+            continue
+        errand, walk = errands[robot], walks[robot]
+        free_s = max((free[one][0] for one in move.resources
+                      if one in free and free[one][1] != robot), default=-inf)
+        if (free_s == inf or move.number not in walk.turns
+                or not errand.open_moves.is_open[move.number]):
+            del walks[robot]
+            continue
+        timed[robot].append(step := walk.take(move, free_s + errand.moves.lead_s))
+        resource, pace = errand.moves.resource, errand.pace
+        free[resource[move.start]] = step.depart_s + pace * move.clear_s, robot
+        free.update((one, (step.depart_s + pace * held_s, robot)) for one, held_s in move.holds)
+        free[resource[move.end]] = inf, robot
+    return timed

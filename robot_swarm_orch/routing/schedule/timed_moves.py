@@ -1,0 +1,189 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The moves of a site with their durations, and how long each keeps its nodes reserved."""
+
+from heapq import heapify, heappop, heappush
+from math import atan2, inf
+from typing import Dict, FrozenSet, List, NamedTuple, Tuple
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
+from robot_swarm_orch.routing.planning import round_time_s, stop_cost_s, turn_time_s
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.util.bounded_dict import BoundedDict
+
+_GRANT_S = 0.3
+"""From the release of a node until the next robot has its grant [s]."""
+
+_DRIVING_SHARE = 0.15
+"""Driving costs this much more than waiting, so that a robot that is early stands still."""
+
+LANES_MAX = 1000
+"""Sites with more directed lanes get no schedule, which bounds the time of a decision."""
+
+_TABLES, _VIEWS = 256, 16
+
+
+def suits(site: Site) -> bool:
+    """Return whether a site has a third of two-way lanes, and no rules that schedules lack."""
+    lanes = [(a, b) for a, following in enumerate(site.successors) for b in following]
+    if len(lanes) > LANES_MAX or site.free_zones or site.escape:
+        return False
+    stubs = frozenset(site.stubs)
+    through = [(a, b) for a, b in lanes if a not in stubs and b not in stubs]
+    return 2 * sum(site.is_edge(b, a) for a, b in through) >= len(through)
+
+
+class TimedMove(NamedTuple):
+    """
+    A move at cruising speed; times count from its departure [s].
+
+    locks: the nodes that it reserves, without `start`, and resources: those of these nodes.
+    passes_s: when it reaches each node of `path` after the first. holds: when each resource is
+    released; for that of `end`, not before it is reached. clear_s: when `start` is released.
+    penalty_s: its cost beyond its time, unless `end` is a stop.
+    """
+
+    number: int
+    start: int
+    end: int
+    path: Nodes
+    locks: FrozenSet[int]
+    resources: FrozenSet[int]
+    drive_s: float
+    passes_s: Tuple[float, ...]
+    holds: Tuple[Tuple[int, float], ...]
+    clear_s: float
+    penalty_s: float
+    first_yaw_rad: float
+    last_yaw_rad: float
+
+
+Turns = Dict[int, float]
+"""The moves from one node by number, each with the time lost before it by turning [s]."""
+
+
+class TimedMoves:
+    """
+    All moves of a site.
+
+    resource: for each node, what one robot at a time may have. That is the node itself, but one
+    node stands for all of an area with `robots_max: 1`.
+    rolling, after_stop: for each move, the Turns into the next one without and with a stop.
+    lead_s: a robot needs its nodes this long before it departs, or it has to brake.
+    """
+
+    def __init__(self, site: Site, robot: RobotConfig):
+        """Time the moves for the robot that the coordinators know."""
+        self.site, self.robot, self._stop_s = site, robot, stop_cost_s(robot)
+        self.lead_s = _GRANT_S + robot.react_s + robot.brake_distance_m / robot.speed_mps
+        self.resource = _resources_of(site)
+        graph = MoveGraph(site, robot.speed_mps)
+        self.all = [self._timed(number, move) for number, move in enumerate(
+            move for node in site.points for move in graph.moves_from(node))]
+        self._from: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
+        self.into: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
+        for move in self.all:
+            self._from[move.start].append(move)
+            self.into[move.end].append(move)
+        self.rolling = [self.turns(move.end, move.last_yaw_rad, True) for move in self.all]
+        self.after_stop = [self.turns(move.end, move.last_yaw_rad, False) for move in self.all]
+        self._views: BoundedDict[object, OpenMoves] = BoundedDict(_VIEWS)
+
+    def turns(self, node: int, yaw_rad: float, is_rolling: bool) -> Turns:
+        """Return the moves of a robot that arrives at a node with a heading."""
+        return {move.number: self._turn_s(move.first_yaw_rad - yaw_rad, is_rolling)
+                for move in self._from[node]}
+
+    def open_to(self, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
+                closed_lanes: FrozenSet[Lane]) -> 'OpenMoves':
+        """Return the moves that enter no `barred` node, and lock or drive nothing closed."""
+        key = barred, closed_nodes, closed_lanes
+        if key not in self._views:
+            self._views[key] = OpenMoves(self, [
+                barred.isdisjoint(move.path[1:]) and closed_nodes.isdisjoint(move.locks)
+                and closed_lanes.isdisjoint(zip(move.path, move.path[1:])) for move in self.all])
+        self._views.move_to_end(key)
+        return self._views[key]
+
+    def _turn_s(self, angle_rad: float, is_rolling: bool) -> float:
+        turn_s = turn_time_s(angle_rad, self.robot)
+        if not is_rolling:
+            return turn_s + self._stop_s
+        return turn_s and min(turn_s + self._stop_s,
+                              round_time_s(abs(wrap_rad(angle_rad)), self.robot))
+
+    def _timed(self, number: int, move: Move) -> TimedMove:
+        site, at_s, is_rolling = self.site, 0.0, True
+        yaws: List[float] = []
+        passes_s = []
+        released_s: Dict[int, float] = {}
+        for a, b in move.lanes:
+            if (a, b) in site.rides:
+                at_s += site.guards[a].opens_s + site.rides[a, b]
+                is_rolling = False
+                passes_s.append(at_s)
+                continue
+            if b in site.guards and site.guards[b].is_lift:
+                at_s += site.guards[b].opens_s
+            dx, dy = (site.xy[b] - site.xy[a]).tolist()
+            yaws.append(atan2(dy, dx))
+            if len(yaws) > 1:
+                at_s += self._turn_s(yaws[-1] - yaws[-2], is_rolling)
+            speed_mps = min(self.robot.speed_mps, site.speed_mps(a, b))
+            released_s.update((node, at_s + way_m / speed_mps)
+                              for node, way_m in site.release_m(a, b).items())
+            at_s += site.edge_length_m(a, b) / speed_mps
+            passes_s.append(at_s)
+        released_s[move.end] = at_s
+        penalty_s = _DRIVING_SHARE * at_s + (
+            site.pass_cost_s.item(move.end) if site.place_at(move.end) else 0.0)
+        holds = dict(sorted((self.resource[node], released_s.get(node, at_s))
+                            for node in move.locks))  # of each resource, the latest
+        return TimedMove(number, move.start, move.end, move.path, move.locks, frozenset(holds),
+                         at_s, tuple(passes_s), tuple(holds.items()),
+                         released_s.get(move.start, at_s), penalty_s, yaws[0], yaws[-1])
+
+
+def _resources_of(site: Site) -> List[int]:
+    resource = list(range(site.node_count))
+    for area in site.areas:
+        if area.robots_max == 1:
+            merged = {resource[node] for node in area.nodes}
+            resource = [min(merged) if one in merged else one for one in resource]
+    return resource
+
+
+class OpenMoves:
+    """The moves that one robot may make, and what they cost without traffic."""
+
+    def __init__(self, moves: TimedMoves, is_open: List[bool]):
+        """Keep whether each move is open."""
+        self._moves, self.is_open = moves, is_open
+        self._tables: BoundedDict[int, List[float]] = BoundedDict(_TABLES)
+
+    def costs_to(self, goal: int) -> List[float]:
+        """Return for each move the cost from its departure to a goal [s]; inf without a route."""
+        if goal not in self._tables:
+            self._tables[goal] = self._search(goal)
+        self._tables.move_to_end(goal)
+        return self._tables[goal]
+
+    def _search(self, goal: int) -> List[float]:
+        moves, is_open = self._moves, self.is_open
+        costs_s = [inf] * len(moves.all)
+        heap = [(move.drive_s, move.number)  # a goal may be of another version of the site
+                for move in moves.into.get(goal, ()) if is_open[move.number]]
+        heapify(heap)
+        while heap:
+            cost_s, number = heappop(heap)
+            if costs_s[number] < inf:
+                continue
+            costs_s[number] = cost_s
+            for before in moves.into[moves.all[number].start]:
+                if is_open[before.number] and costs_s[before.number] == inf:
+                    heappush(heap, (before.drive_s + before.penalty_s + cost_s
+                                    + moves.rolling[before.number][number], before.number))
+        return costs_s

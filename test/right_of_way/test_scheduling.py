@@ -1,0 +1,146 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Whole fleets under the leader's schedule, and what happens when it has to end."""
+
+from itertools import permutations
+
+import pytest
+from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
+from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
+from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
+from robot_swarm_orch.edge.routes.advice import Advice
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+
+# A corridor with a bay in its middle, and a station at each end.
+CORRIDOR = {
+    'name': 'corridor', 'nodes': {**{f'n{i}': [5 * i, 0] for i in range(7)}, 'side': [15, 3]},
+    'edges': [*([f'n{i}', f'n{i + 1}'] for i in range(6)), ['n3', 'side']],
+    'places': {'w': ['station', 'n0'], 'e': ['station', 'n6']}}
+SWAP = {'robots': {'r001': {'at': 'w'}, 'r002': {'at': 'e'}},
+        'orders': [{'order_id': 'east', 'kind': 'go', 'drop': 'e', 'robot': 'r001', 'at_s': 2},
+                   {'order_id': 'west', 'kind': 'go', 'drop': 'w', 'robot': 'r002', 'at_s': 2}]}
+NO_SCHEDULE = {'coordinator': {'schedule_robots_max': 0}}
+
+
+def run(site=CORRIDOR, **more):
+    result = run_scenario(load_scenario({'site': site, 'duration_s': 200, 'step_s': 0.05, **more}))
+    assert result.passed, result.summary()
+    return result
+
+
+def ended_s(result):
+    return {order.order_id: order.ended_s for order in result.orders}
+
+
+@pytest.fixture
+def solver_plans(monkeypatch):
+    """List the robots for which the deadlock solver has begun a plan."""
+    plans = []
+
+    def begin(now_s, plan, first, *more):
+        plans.append(first)
+        return RunningPlan(now_s, plan, first, *more)
+    monkeypatch.setattr(deadlock_resolution, 'RunningPlan', begin)
+    return plans
+
+
+@pytest.fixture
+def in_force(monkeypatch):
+    """List (time, whether a schedule is in force) whenever that changes."""
+    changes, advance = [(0.0, False)], Scheduling.advance
+
+    def noted(self, now_s):
+        advance(self, now_s)
+        if self.is_in_force != changes[-1][1]:
+            changes.append((now_s, self.is_in_force))
+    monkeypatch.setattr(Scheduling, 'advance', noted)
+    return changes
+
+
+def test_robots_pass_at_the_bay_without_a_deadlock_or_backing_out(solver_plans, in_force):
+    assert run(**SWAP).driven_m == pytest.approx(66.0, abs=1.0)
+    assert not solver_plans and [state for _, state in in_force] == [False, True]
+
+
+def test_a_fleet_between_three_dead_ends_is_a_fifth_faster_than_without_a_schedule():
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'a': [5, -3], 'b': [25, -3]},
+            'edges': [*CORRIDOR['edges'], ['n1', 'a'], ['n5', 'b']],
+            'places': {**CORRIDOR['places'], 'mid': ['station', 'side']}}
+    work = {'robots': {**SWAP['robots'], 'r003': {'at': 'mid'}}, 'duration_s': 900, 'orders': [
+        {'kind': 'move', 'pick': pick, 'drop': drop}
+        for pick, drop in permutations(('w', 'mid', 'e'), 2)] * 2}
+    assert run(site, **work).time_s < 0.8 * run(site, **work, **NO_SCHEDULE).time_s
+
+
+@pytest.mark.parametrize('first, second', [('east', 'west'), ('west', 'east')])
+def test_the_order_with_the_higher_priority_does_not_step_aside(first, second):
+    orders = [{**order, 'priority': 250 if order['order_id'] == first else 50}
+              for order in SWAP['orders']]
+    times_s = ended_s(run(**{**SWAP, 'orders': orders}))
+    assert times_s[first] < times_s[second] - 5.0
+
+
+def test_a_schedule_outlasts_message_loss_and_a_new_leader_makes_its_own(solver_plans, in_force):
+    run(**SWAP, coordinators=3, step_s=0.01, network={'loss_ratio': 0.3},
+        events=[{'at_s': 4, 'for_s': 10, 'kill': 'leader'}])
+    assert [state for _, state in in_force] == [False, True, False, True] and not solver_plans
+
+
+def test_robots_of_releases_without_advised_routes_end_the_schedule_and_still_arrive(
+        monkeypatch, in_force):
+    hear = Advice.hear
+    monkeypatch.setattr(Advice, 'hear', lambda self, now_s, node, route: hear(self, now_s, node))
+    run(robots={**SWAP['robots'], 'r002': {'at': 'n4'}}, orders=SWAP['orders'][:1])
+    assert [state for _, state in in_force[:3]] == [False, True, False]
+
+
+def test_a_larger_fleet_than_the_limit_plans_for_itself(in_force):
+    run(**SWAP, coordinator={'schedule_robots_max': 1})
+    assert in_force == [(0.0, False)]
+
+
+def test_the_schedule_goes_on_around_a_paused_robot(solver_plans, in_force):
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'other': [15, -3]},
+            'edges': [*CORRIDOR['edges'], ['n3', 'other']]}
+    run(site, robots={**SWAP['robots'], 'r003': {'at': 'side'}},
+        orders=[{**order, 'at_s': 8} for order in SWAP['orders']],
+        events=[{'at_s': 2, 'pause': 'r003'}], expect=[{'state': 'done'},
+                                                       {'robot': 'r003', 'at': 'side'}])
+    assert in_force[-1][0] < 8 and in_force[-1][1] and not solver_plans
+
+
+def test_a_charging_robot_is_not_moved_to_make_a_passing_bay_of_its_charger():
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'far': [5, 3]},
+            'edges': [*CORRIDOR['edges'], ['n1', 'far']],
+            'places': {**CORRIDOR['places'], 'dock': ['charger', 'side']}}
+    result = run(site, robots={**SWAP['robots'], 'r003': {'at': 'dock', 'battery': 0.2}},
+                 orders=SWAP['orders'])
+    assert result.driven_m == pytest.approx(66.0, abs=1.0)
+
+
+def test_swarm_why_names_the_robot_that_is_scheduled_first():
+    run(robots={'r001': {'at': 'side'}, 'r002': {'at': 'e'}}, orders=SWAP['orders'], expect=[
+        {'robot': 'r001', 'by_s': 12,
+         'why_contains': 'waiting for r002, which is scheduled to pass n3 first'}])
+
+
+def test_a_site_change_may_remove_the_goal_that_a_robot_still_reports():
+    site = {**CORRIDOR, 'places': {**CORRIDOR['places'], 'bay': ['parking', 'side']}}
+    without_bay = {**CORRIDOR, 'edges': CORRIDOR['edges'][:-1],
+                   'nodes': {f'n{i}': [5 * i, 0] for i in range(7)}}
+    result = run(site, robots=SWAP['robots'], duration_s=30, events=[
+        {'at_s': 5, 'change_site': without_bay}, {'at_s': 29, 'pause': 'r001'}])
+    assert all(robot.near != 'bay' for robot in result.robots)
+
+
+def test_of_two_equal_orders_a_robot_first_takes_the_one_without_oncoming_traffic():
+    """r002 stands between two corridors, and r001 comes down the eastern one."""
+    site = {'name': 'two_ways', 'places': {'w': ['station', 'n0'], 'e': ['station', 'n8'],
+                                           'mid': ['station', 'top'], 'p': ['parking', 'low']},
+            'nodes': {**{f'n{i}': [5 * i, 0] for i in range(9)}, 'top': [20, 3], 'low': [20, -3]},
+            'edges': [*([f'n{i}', f'n{i + 1}'] for i in range(8)), ['n4', 'top'], ['n4', 'low']]}
+    times_s = ended_s(run(site, robots={'r001': {'at': 'e'}, 'r002': {'at': 'mid'}}, orders=[
+        {'order_id': 'park', 'kind': 'go', 'drop': 'p', 'robot': 'r001', 'at_s': 2},
+        {'order_id': 'a_east', 'kind': 'go', 'drop': 'e', 'robot': 'r002', 'at_s': 3},
+        {'order_id': 'b_west', 'kind': 'go', 'drop': 'w', 'robot': 'r002', 'at_s': 3}]))
+    assert times_s['b_west'] < times_s['a_east']

@@ -1,0 +1,200 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The schedule without robots: its routes never conflict, and run in any order of arrivals."""
+
+from itertools import combinations, pairwise
+from math import inf
+from random import Random
+
+import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.routing.schedule.errands import Errand, Stop, Walk
+from robot_swarm_orch.routing.schedule.schedule import Schedule
+from robot_swarm_orch.routing.schedule.search import Reservations, Search
+from robot_swarm_orch.routing.schedule.timed_moves import LANES_MAX, suits, TimedMoves
+from robot_swarm_orch.sim.sites.generator import generate
+from robot_swarm_orch.site import load_site
+
+NOTHING = frozenset()
+CORRIDOR = {
+    'name': 'corridor', 'nodes': {**{f'n{i}': [5 * i, 0] for i in range(7)}, 'bay': [15, 3]},
+    'edges': [*([f'n{i}', f'n{i + 1}'] for i in range(6)), ['n3', 'bay']]}
+
+
+def errand(moves, node, *goals, closed=NOTHING, **more):
+    return Errand(moves, moves.open_to(NOTHING, closed, NOTHING), node, 0.0,
+                  moves.turns(node, 0.0, False), **more).with_stops(
+                      tuple(Stop(goal, 5.0) for goal in goals))
+
+
+def planned(errands, seed=0, rounds=12):
+    schedule = Schedule(Random(seed))
+    schedule.update(errands)
+    for _ in range(rounds):
+        schedule.improve(4, 400)
+    return schedule
+
+
+@pytest.fixture(scope='module')
+def corridor():
+    site = load_site(CORRIDOR)
+    return TimedMoves(site, RobotConfig()), site.node_names.index
+
+
+def route_of(schedule, moves, robot):
+    return [moves.site.node_names[step.move.end] for step in schedule.steps[robot]]
+
+
+def test_one_of_two_robots_that_meet_head_on_waits_in_the_bay(corridor):
+    moves, at = corridor
+    schedule = planned({0: errand(moves, at('n0'), at('n6')),
+                        1: errand(moves, at('n6'), at('n0'))})
+    routes = sorted((route_of(schedule, moves, robot) for robot in (0, 1)), key=len)
+    assert not schedule.without_route()
+    assert (len(routes[0]), routes[1][2:5]) == (6, ['n3', 'bay', 'n3'])
+
+
+@pytest.mark.parametrize('urgent', [0, 1])
+def test_the_robot_with_the_larger_weight_keeps_its_lane(corridor, urgent):
+    moves, at = corridor
+    schedule = planned({robot: errand(moves, at(start), at(goal), weight=1 + 7 * (robot == urgent))
+                        for robot, (start, goal) in enumerate([('n0', 'n6'), ('n6', 'n0')])})
+    assert 'bay' not in route_of(schedule, moves, urgent)
+    assert 'bay' in route_of(schedule, moves, 1 - urgent)
+
+
+def test_an_idle_robot_steps_aside_and_returns_to_rest_when_nobody_comes(corridor):
+    moves, at = corridor
+    schedule = planned({0: errand(moves, at('n0'), at('n6')), 1: errand(moves, at('n3'))})
+    assert route_of(schedule, moves, 1) == ['bay']
+    schedule.update({0: errand(moves, at('n0'), at('n1')), 1: errand(moves, at('n3'))})
+    for _ in range(4):
+        schedule.improve(4, 400)
+    assert (route_of(schedule, moves, 0), route_of(schedule, moves, 1)) == (['n1'], [])
+
+
+def test_a_robot_that_is_early_waits_instead_of_driving_around(corridor):
+    moves, at = corridor
+    late = errand(moves, at('n6'), at('bay'))._replace(ready_s=60.0)
+    schedule = planned({0: errand(moves, at('n0'), at('n6')), 1: late})
+    assert route_of(schedule, moves, 0) == [f'n{i}' for i in range(1, 7)]
+    assert route_of(schedule, moves, 1) == ['n5', 'n4', 'n3', 'bay']
+
+
+def test_a_closure_ends_the_routes_through_it_and_those_that_wait_for_them(corridor):
+    moves, at = corridor
+    errands = {0: (at('n0'), at('n6')), 1: (at('n6'), at('n0'))}
+    schedule = planned({robot: errand(moves, *ends) for robot, ends in errands.items()})
+    schedule.update({robot: errand(moves, *ends, closed=frozenset([at('bay')]))
+                     for robot, ends in errands.items()})
+    assert schedule.without_route() == [0, 1] and not schedule.is_cut_off(0)
+    assert drive(moves.site, schedule, {robot: ends[0] for robot, ends in errands.items()},
+                 Random(0))
+    schedule.update({robot: errand(moves, *ends, closed=frozenset([at('n3')]))
+                     for robot, ends in errands.items()})
+    assert schedule.is_cut_off(0)
+
+
+def test_the_expected_wait_is_that_for_oncoming_traffic(corridor):
+    moves, at = corridor
+    schedule = planned({0: errand(moves, at('n1'), at('n6')), 1: errand(moves, at('bay'))})
+    waits_s = [schedule.expected_wait_s(1, (Stop(at(goal)),)) for goal in ('bay', 'n0', 'n6')]
+    assert 0.0 == waits_s[0] < waits_s[1] < waits_s[2]
+
+
+@pytest.mark.parametrize('changes, expected', [
+    ({}, True),
+    ({'edges': [[f'n{i}', f'n{(i + 1) % 4}', 'oneway'] for i in range(4)],
+      'nodes': {'n0': [0, 0], 'n1': [5, 0], 'n2': [5, 5], 'n3': [0, 5]}}, False),
+    ({'nodes': {f'n{i}': [3 * i, 0] for i in range(LANES_MAX // 2 + 2)},
+      'edges': [[f'n{i}', f'n{i + 1}'] for i in range(LANES_MAX // 2 + 1)]}, False)])
+def test_only_small_sites_with_two_way_lanes_get_a_schedule(changes, expected):
+    assert suits(load_site({**CORRIDOR, **changes})) == expected
+
+
+def drive(site, schedule, at, rng):
+    """
+    Make all steps, each time that of a random robot whose turn it is; return the nodes visited.
+
+    This checks by the site alone that no step meets another robot or overfills an area.
+    """
+    at, visited = dict(at), {robot: [] for robot in at}
+    while any(schedule.steps.values()):
+        able = []
+        for robot, steps in schedule.steps.items():
+            if not steps or {schedule.queue(one)[0] for one in steps[0].move.resources} != {robot}:
+                continue
+            path, others = steps[0].move.path, {at[other] for other in at if other != robot}
+            locked = {node for lane in pairwise(path) for node in site.lock_set(*lane)}
+            assert path[0] == at[robot]
+            if others.isdisjoint(locked) and all(
+                    area.nodes.isdisjoint(locked) or area.nodes.isdisjoint(others)
+                    for area in site.areas if area.robots_max == 1):
+                able.append(robot)
+        assert able, f'deadlock at {at}'
+        robot = rng.choice(able)
+        at[robot] = schedule.pop(robot).move.end
+        visited[robot].append(at[robot])
+    return visited
+
+
+def random_fleet(seed):
+    """Return the moves of a generated site, and errands of robots with different paces."""
+    scenario, rng = generate(seed).scenario, Random(seed)
+    site = load_site(scenario['site'])
+    moves = TimedMoves(site, RobotConfig())
+    nodes = [node for node in site.points if node not in site.guards]
+    starts = rng.sample(sorted({moves.resource[node]: node for node in nodes}.values()),
+                        min(len(scenario['robots']), 6))
+    return moves, {robot: errand(moves, node, *rng.sample(nodes, rng.randint(0, 2)),
+                                 pace=rng.choice((1.0, 1.0, 3.0)))
+                   for robot, node in enumerate(starts)}
+
+
+def test_routes_never_overlap_and_reach_their_stops_in_any_order_of_arrivals():
+    complete = 0
+    for seed in range(48):
+        moves, errands = random_fleet(seed)
+        schedule = planned(errands, seed)
+        holds = [(robot, *hold) for robot, one in errands.items()
+                 for hold in one.holds(schedule.steps[robot])]
+        for (robot, node, since_s, until_s), other in combinations(holds, 2):
+            assert (robot == other[0] or node != other[1]
+                    or min(until_s, other[3]) - max(since_s, other[2]) < 1e-6), seed
+        lost = schedule.without_route()
+        visited = drive(moves.site, schedule, {robot: one.node for robot, one in errands.items()},
+                        Random(seed))
+        for robot in errands.keys() - lost:
+            nodes = iter(visited[robot])
+            assert all(stop.node in nodes for stop in errands[robot].stops), seed
+        complete += not lost
+    assert complete >= 36
+
+
+def test_improving_never_makes_the_weighted_sum_of_arrivals_worse():
+    for seed in range(16):
+        _, errands = random_fleet(seed)
+        schedule, before = planned(errands, seed, rounds=0), (inf, inf)
+        for _ in range(10):
+            schedule.improve(1, 400)
+            lost = schedule.without_route()
+            now = len(lost), sum(one.cost_s(schedule.steps[robot])
+                                 for robot, one in errands.items() if robot not in lost)
+            assert now[0] <= before[0] and (lost or now <= (before[0], before[1] + 1e-6)), seed
+            before = now
+
+
+def test_without_traffic_the_search_finds_the_cheapest_of_all_short_routes():
+    for seed in range(16):
+        moves, errands = random_fleet(seed)
+        one = errands[0].with_stops((Stop(errands[1].node),))
+        routes, cheapest_s = [[]], inf
+        for _ in range(7):
+            routes = [[*route, moves.all[number]] for route in routes
+                      for number in (moves.rolling[route[-1].number] if route else one.turns)]
+            for route in routes:
+                if route[-1].end == errands[1].node:
+                    cheapest_s = min(cheapest_s, one.cost_s(list(map(Walk(one).take, route))))
+        found_s = one.cost_s(Search(one, Reservations(()), NOTHING).run(inf, 10_000))
+        assert found_s == pytest.approx(one.cost_s(one.alone()), abs=0.01)
+        assert found_s <= cheapest_s + 0.01
