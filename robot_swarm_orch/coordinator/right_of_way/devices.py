@@ -71,6 +71,8 @@ class Devices:
         self._since_s, self._asking = now_s, DevicePolling(term, _ASK_S)
         self._doors: Dict[str, _Door] = {}
         self.closed: FrozenSet[int] = frozenset()  # doorways that robots had better go round
+        # Lifts that may have a robot in their door, at a level that this leader has yet to hear.
+        self._unplaced = {device.name for device in site.devices if device.is_lift}
         self.change_site(site, units)
 
     def change_site(self, site: Site, units: Optional[Units] = None) -> None:
@@ -201,6 +203,9 @@ class Devices:
             self._ask(now_s, name, door, SHUT if not is_due else self._level(
                 now_s, name, owner, reports, comers.get(name, ()))
                 if self._devices[name].is_lift else OPEN)
+        self._unplaced = {name for name in self._unplaced.intersection(self._doors)
+                          if since.get(name) == -inf and not self._doors[name].asked
+                          and now_s - self._since_s < self._config.device_silent_s}
 
     def _is_shut(self, now_s: float, name: str) -> bool:
         door = self._doors[name]
@@ -261,7 +266,7 @@ class Devices:
         seq = self._asking.due(now_s) if self._doors else None
         return () if seq is None else tuple(
             DeviceRequest(name, door.asked, seq, self._config.node_id)
-            for name, door in self._doors.items())
+            for name, door in self._doors.items() if name not in self._unplaced)
 
 
 def patience_s(device: Device) -> float:
