@@ -162,7 +162,8 @@ def _waiting(picture, status):
         return Why.SOON.of(picture, name, **args)
     if all(bar.code is Bar.BUSY for bar in reason.args['bars']):
         return Why.NO_ROBOT.of(picture, name, **args)
-    if reason.part(Bar.BUSY, Bar.CHARGING):  # one will come by itself
+    # One will come by itself, unless a lost robot is in its way.
+    if reason.part(Bar.BUSY, Bar.CHARGING) and not reason.part(Bar.LOST):
         return Why.NO_ROBOT_YET.of(picture, name, hint=remedy_for(picture, reason), **args)
     return Why.NO_ROBOT.of(picture, name, advice=reason, **args)
 

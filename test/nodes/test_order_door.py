@@ -66,7 +66,8 @@ def batch(door, *names, all_or_none=False, bad=''):
     door._batches.append(msg)
 
 
-def test_a_long_message_is_read_some_orders_at_a_time(door):
+def test_a_long_message_is_read_some_orders_at_a_time(door, monkeypatch):
+    monkeypatch.setattr(f'{OrderTopics.__module__}._READING_S', float('inf'))
     batch(door, *'abcde')
     batch(door, 'f')
     door.serve(0.0, 2)
