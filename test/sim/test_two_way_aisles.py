@@ -26,11 +26,11 @@ AISLE = {
 ROUND = {**AISLE, 'robots': {}}
 
 
-def drive(site, robots, orders, duration_s=120):
+def drive(site, robots, orders, duration_s=120, **more):
     """Run a scenario; return the lowest speed of any robot, which is negative in reverse."""
     run = Run(load_scenario({
         'site': site, 'robots': {name: {'at': at} for name, at in robots.items()},
-        'duration_s': duration_s, 'step_s': 0.05,
+        'duration_s': duration_s, 'step_s': 0.05, **more,
         'orders': [{'order_id': f'o{number}', **one} for number, one in enumerate(orders)]}))
     world, speeds = run.fleet.world, []
     step = world.step
@@ -81,7 +81,8 @@ def test_a_robot_backs_out_at_the_end_where_it_came_in(site, start, pick, drop):
 
 @pytest.mark.extended
 @pytest.mark.parametrize('site', (AISLE, ROUND), ids=('polygon', 'round'))
-def test_robots_that_meet_in_the_aisle_get_past_each_other(site):
-    assert drive(site, {'FL1': 'SW', 'FL2': 'NW'}, [
+def test_robots_that_meet_in_the_aisle_get_past_each_other_and_scheduled_ones_do_not_meet(site):
+    work = site, {'FL1': 'SW', 'FL2': 'NW'}, [
         {'kind': 'move', 'pick': 'A1', 'drop': 'NE', 'robot': 'FL1'},
-        {'kind': 'move', 'pick': 'A2', 'drop': 'SE', 'robot': 'FL2'}], 300) < -0.2
+        {'kind': 'move', 'pick': 'A2', 'drop': 'SE', 'robot': 'FL2'}], 300
+    assert drive(*work, coordinator={'schedule_robots_max': 0}) < -0.2 < -0.01 < drive(*work)

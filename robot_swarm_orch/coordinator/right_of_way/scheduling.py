@@ -62,7 +62,7 @@ class Scheduling:
         self._resource = inputs.moves.resource if inputs else []
         self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
         self._bases: Dict[int, Base] = {}
-        self._goals: Dict[int, int] = {}
+        self._planned_for: object = None
         self._now_s = self._due_s = self._resumes_s = -inf
         self._period_s = _PERIOD_S
         self._trouble_s: Dict[int, float] = {}  # robot -> since when it has no route
@@ -88,9 +88,11 @@ class Scheduling:
             return
         strayed = [robot for robot in robots if self._follow(now_s, robot)]
         goals = {robot: self._requests[robot].goal for robot in robots}
-        if strayed or goals != self._goals:
+        keeper = self._situation.keeper
+        closures = len(keeper.shut_nodes), len(keeper.shut_edges)
+        if strayed or (goals, closures) != self._planned_for:
             self._bases = {robot: self._bases[robot] for robot in robots}
-            self._goals, self.has_news = goals, True
+            self._planned_for, self.has_news = (goals, closures), True
             if self.is_in_force:
                 self._due_s, self._period_s = now_s, _PERIOD_S
         if now_s >= self._due_s:

@@ -53,6 +53,7 @@ class WayFinder:
         self._navigator, self._peers, self._rng = Navigator(robot, planner), peers, rng
         self._blocked = self._blocked_edges = self._obstructed = frozenset()
         self._is_outdated = False  # obstructions have changed since the way was found
+        self._is_closing = False  # more may be blocked than at the last tick
         self._told_edges = ()
         self._stuck_s = inf  # from when on it has waited for too long
         self._passed = -1  # the node at which it last thought of a better way
@@ -62,6 +63,8 @@ class WayFinder:
 
     def hear(self, view: FleetView, now_s: float = -inf) -> None:
         """Take in what the leader says is blocked; with a time also where others drive."""
+        self._is_closing |= not (self._blocked.issuperset(view.blocked)
+                                 and self._told_edges == view.blocked_edges)
         self._blocked = frozenset(view.blocked)
         obstructed = frozenset(view.obstructed)
         self._is_outdated |= obstructed != self._obstructed
@@ -97,6 +100,9 @@ class WayFinder:
         if not self._obstructed.isdisjoint(held):
             self._obstructed = self._obstructed.difference(held)  # it is not in its own way
         self.obstacles.look_out(now_s, body, track, safety)
+        if self._is_closing and self._is_blocked(track.nodes[committed:]):
+            self.advice.forget()  # or it would keep the closed nodes that it can still give back
+        self._is_closing = False
         if self.advice.lead(now_s, track, committed, standing_at, held):
             return
         if self.obstacles.turn_back(now_s, body, track, committed, held):
@@ -132,6 +138,11 @@ class WayFinder:
         track.nodes = (track.nodes[:committed] + tuple(route) if route
                        else track.nodes[:committed + 1])
         self._waiting_since_s, self._look_again_s = None, now_s + _NO_WAY_RETRY_S
+
+    def _is_blocked(self, ahead):
+        """Return whether a route enters a node or a lane that is closed."""
+        return not (self._blocked.isdisjoint(ahead[1:])
+                    and self._blocked_edges.isdisjoint(zip(ahead, ahead[1:])))
 
     def _revise(self, now_s, body, track, committed, held, awaited):
         """Think of a better way behind what the robot has been given."""
