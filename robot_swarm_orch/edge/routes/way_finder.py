@@ -104,6 +104,7 @@ class WayFinder:
             self.advice.forget()  # or it would keep the closed nodes that it can still give back
         self._is_closing = False
         if self.advice.lead(now_s, track, committed, standing_at, held):
+            self.no_way = self.no_way and track.nodes[-1] != goal
             return
         if self.obstacles.turn_back(now_s, body, track, committed, held):
             return
