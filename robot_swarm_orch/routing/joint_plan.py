@@ -18,7 +18,7 @@ from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.trips import needs_at, needs_of, Trip
 from robot_swarm_orch.types import Nodes
 
-_ROUTE_MOVES = 24
+ROUTE_MOVES = 24
 """A robot is sent this many moves of its trip at a time."""
 
 
@@ -74,7 +74,7 @@ class JointPlan:
     def route(self, robot: int) -> Nodes:
         """Return the route that a robot is to drive; only its first node until it stops there."""
         run = self._runs[robot][0]
-        path = Trip(robot, run.trip.moves[:_ROUTE_MOVES]).path
+        path = Trip(robot, run.trip.moves[:ROUTE_MOVES]).path
         return path if run.has_begun else path[:1]
 
     def next_stop(self, robot: int, held: Nodes) -> int:

@@ -16,7 +16,7 @@ from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, Pose, Reason, Report
 
-_AT_NODE_M = 0.3
+AT_NODE_M = 0.3
 """Whoever stands nearer than this to a node stands on it [m]."""
 
 _SEES_SOMETHING = (Reason.SCAN, Reason.DETECTION)
@@ -36,7 +36,7 @@ class NextUnits:
 
     def is_at(self, pose: Pose, node: int) -> bool:
         """Return whether a pose is on a node."""
-        return self.off_m(pose, node) < _AT_NODE_M
+        return self.off_m(pose, node) < AT_NODE_M
 
     def look(self, wish: ReservationRequest, aim: int) -> Nodes:
         """
@@ -97,7 +97,7 @@ class NextUnits:
                 (b, a) in self._units.edges and report.safety not in _SEES_SOMETHING):
             return False
         return (self.off_m(report.pose, a) + self.off_m(report.pose, b)
-                < self._units.edges[a, b][0] + _AT_NODE_M)
+                < self._units.edges[a, b][0] + AT_NODE_M)
 
     def _next(self, wish: ReservationRequest) -> None:
         """Find the unit that follows the base's end."""

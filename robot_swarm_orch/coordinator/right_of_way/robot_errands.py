@@ -7,6 +7,7 @@ from math import atan2, hypot
 from typing import Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.coordinator.right_of_way.next_units import AT_NODE_M
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
@@ -20,8 +21,6 @@ from robot_swarm_orch.types import Pose, Report
 
 _NEXT_COMMAND_S = 1.0
 """After its work a robot is left alone for this long, since a command usually follows [s]."""
-
-_AT_NODE_M = 0.3
 
 _UNKNOWN_WAY_M = 20.0
 """A longer distance to the end of a base is taken for a ride, as levels lie side by side [m]."""
@@ -113,7 +112,7 @@ class RobotErrands:
         """Return when a robot reaches the end of its base, its heading, and if it stands there."""
         robot, report, moves = self._moves.robot, request.report, base.moves
         pose = report.pose
-        if self._off_m(pose, base.node, base.node) < _AT_NODE_M:
+        if self._off_m(pose, base.node, base.node) < AT_NODE_M:
             # It has braked already, which its next move counts again.
             return now_s - 0.5 * stop_cost_s(robot), pose.yaw_rad, True
         if not moves:  # granted before the schedule began
@@ -138,7 +137,7 @@ class RobotErrands:
         way_m, speed_mps = hypot(x_m - pose.x_m, y_m - pose.y_m), abs(report.speed_mps)
         left_s = move.drive_s - move.passes_s[lane] + way_m / min(
             robot.speed_mps, self._moves.site.speed_mps(start, end))
-        if way_m < _AT_NODE_M or way_m < robot.brake_distance_m and speed_mps >= STILL_MPS:
+        if way_m < AT_NODE_M or way_m < robot.brake_distance_m and speed_mps >= STILL_MPS:
             return left_s  # it may be braking for a turn, which that counts
         if speed_mps < STILL_MPS:
             left_s += turn_time_s(atan2(y_m - from_y_m, x_m - from_x_m) - pose.yaw_rad, robot)

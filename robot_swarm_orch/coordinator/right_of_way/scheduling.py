@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Base, Itinerary, RobotErrands
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
+from robot_swarm_orch.routing.joint_plan import ROUTE_MOVES
 from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove, TimedMoves
@@ -35,9 +36,6 @@ _PATIENCE_S = 2.0
 
 _RESUME_S = 0.5
 """A schedule that was suspended is sought again after this long [s]."""
-
-_ROUTE_MOVES = 24
-"""A robot is sent this many moves at a time."""
 
 
 class ScheduleInputs(NamedTuple):
@@ -166,7 +164,7 @@ class Scheduling:
         passed = {*base.behind, base.node}
         owned = {self._resource[node] for node in self._situation.keeper.owned[robot]}
         locked: Counter[int] = Counter()
-        for move, _ in self._schedule.steps.get(robot, ())[:_ROUTE_MOVES]:
+        for move, _ in self._schedule.steps.get(robot, ())[:ROUTE_MOVES]:
             if not passed.isdisjoint(move.path[1:]) or any(
                     self._schedule.queue(one)[locked[one]] != robot
                     for one in move.resources if locked[one] or one in owned):
