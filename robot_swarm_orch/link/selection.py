@@ -13,6 +13,7 @@ from robot_swarm_orch.link.channels import Message, ROBOT_STOP, ROBOT_STOP_HISTO
 from robot_swarm_orch.stops.relay import PERIOD_S, StopState
 from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import FleetView, Ways
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 ROUTES_MAX = 32
 """A robot gets the planned routes of this many robots, the nearest ones."""
@@ -64,7 +65,8 @@ class StopHistory:
 
     def __init__(self) -> None:
         """Start empty."""
-        self._messages: Dict[str, Deque[Message]] = {}
+        self._messages: Dict[str, Deque[Message]] = BoundedDict(
+            ROBOT_STOP_HISTORY.depth // ROBOT_STOP.depth)
         self._is_stopped = False
 
     def __iter__(self) -> Iterator[Message]:
@@ -75,8 +77,6 @@ class StopHistory:
         """Keep a message, at the expense of its own source's oldest; return whether it is new."""
         kept = self._messages.pop(source, None) or deque(maxlen=ROBOT_STOP.depth)
         self._messages[source] = kept
-        if len(self._messages) > ROBOT_STOP_HISTORY.depth // ROBOT_STOP.depth:
-            del self._messages[next(iter(self._messages))]
         is_new = message not in kept
         kept.extend([message] * is_new)
         return is_new

@@ -18,6 +18,7 @@ from robot_swarm_orch.link.connection import Connection
 from robot_swarm_orch.link.datagram import (
     Datagram, Interest, Kind, LinkKeys, parse, Service, SESSION_S, split_interest, TOKEN_SIZE)
 from robot_swarm_orch.link.quality import LinkState, PeerStatus
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 from robot_swarm_orch.util.spelling import is_ros_name
 
 SESSIONS_MAX = 512
@@ -99,9 +100,9 @@ class LinkServer:
         self.sessions: Dict[bytes, Session] = {}
         self.admitted: List[Session] = []  # new ones, for the caller to take
         self._site_id, self._keys, self._rng = site_id, keys, rng
-        self._offers: Dict[bytes, Tuple[Address, str]] = {}  # by token
-        self._latest: Dict[str, Session] = {}  # by robot; it may have ended
-        self._refused: Dict[str, Tuple[Address, LinkState, float]] = {}
+        self._offers: Dict[bytes, Tuple[Address, str]] = BoundedDict(_OFFERS_MAX)  # by token
+        self._latest: Dict[str, Session] = BoundedDict(SESSIONS_MAX)  # by robot; it may have ended
+        self._refused: Dict[str, Tuple[Address, LinkState, float]] = BoundedDict(SESSIONS_MAX)
         self._admitted_s = -inf
 
     def receive(self, address: Address, raw: bytes, now_s: float) -> Received:
@@ -129,7 +130,8 @@ class LinkServer:
             session.owes_answer = not (session.is_streaming and interest.is_active)
             session.interest, session.key_id, session.heard_s = interest, datagram.key_id, now_s
             session.is_port_closed = False
-            _remember(self._latest, robot, session)
+            if self._latest.get(robot) is not session:
+                self._latest[robot] = session
         if any(channel is channels.REPORT for channel, _ in received):
             session.note_report()
         return Received(b'', robot, [(channel, decode_message(encoded))
@@ -146,7 +148,7 @@ class LinkServer:
             if applies:
                 return self._refuse(address, hello, robot, state, now_s)
         token = self._rng.randbytes(TOKEN_SIZE)
-        _remember(self._offers, token, (address, robot), _OFFERS_MAX)
+        self._offers[token] = address, robot
         return self._reply(hello, Kind.WELCOME, token)
 
     def _admit(self, datagram: Datagram, now_s: float) -> Optional[Session]:
@@ -161,7 +163,7 @@ class LinkServer:
 
     def _refuse(self, address: Address, datagram: Datagram, robot: str, state: LinkState,
                 now_s: float) -> bytes:
-        _remember(self._refused, robot, (address, state, now_s))
+        self._refused[robot] = address, state, now_s
         return self._reply(datagram, Kind.REFUSAL, state.value.encode())
 
     def _reply(self, to: Datagram, kind: Kind, body: bytes) -> bytes:
@@ -199,10 +201,3 @@ class LinkServer:
             if now_s - refused_s <= _REACH_S and not is_connected:
                 peers[robot] = PeerStatus(address[0], state, False, 0.0, 0.0, now_s - refused_s)
         return peers
-
-
-def _remember(table: Dict[Any, Any], key: object, value: object, most: int = SESSIONS_MAX) -> None:
-    """Enter a value into a bounded table, which forgets its oldest key."""
-    table[key] = value
-    if len(table) > most:
-        del table[next(iter(table))]

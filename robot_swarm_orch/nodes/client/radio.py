@@ -32,6 +32,7 @@ from robot_swarm_orch.nodes.process.rclpy_internals import Wakeup
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.simtime.state import Control
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 from robot_swarm_orch.util.precedence import PRECEDENCE
 
 # Words that nobody could say are given up: what waits here is said again anyway.
@@ -65,7 +66,7 @@ class Radio:
         self._views_in = endpoints.inbox(node, topics.FLEET_STATUS)
         self._leases_in = endpoints.inbox(node, topics.LEASE)
         # For each service its client, and the desk's number of each call by rcl's.
-        self._services = {query: (endpoints.caller(node, query.topic), {})
+        self._services = {query: (endpoints.caller(node, query.topic), BoundedDict(CALLS_KEPT))
                           for query in (COMMAND, *QUERIES.values())}
         callers = [caller for caller, _ in self._services.values()]
         self._reports = ReportFeed(node, endpoints, wire, self._clock, standby)
@@ -257,6 +258,4 @@ class Radio:
     def _say_call(self, number, question):
         query = QUERIES.get(type(question), COMMAND)
         caller, calls = self._services[query]
-        if len(calls) >= CALLS_KEPT:
-            calls.pop(next(iter(calls)))
         calls[caller.call(query.write(self._wire, question))] = number

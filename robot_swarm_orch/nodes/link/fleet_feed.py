@@ -29,6 +29,7 @@ from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.types import Lease
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 # A step cuts the status down for at most this many robots, so that leases do not wait.
 _EXCERPTS_MAX = 8
@@ -63,7 +64,8 @@ class FleetFeed:
         self._status: Optional[StatusExcerpts] = None
         self._status_count = 0
         self._site, self._site_sum = b'', 0
-        self._rollout: Dict[object, Message] = {}  # by what each says about the fleet
+        # By what each says about the fleet.
+        self._rollout: Dict[object, Message] = BoundedDict(channels.ROLLOUT.depth)
 
     def has_leader(self, now_s: float) -> bool:
         """Return whether leases are arriving."""
@@ -156,8 +158,6 @@ class FleetFeed:
         key = rollout.plan, rollout.signature, frozenset(rollout.said.items())
         if rollout.plan and key not in self._rollout and (
                 not self._verify_rollout or self._verify_rollout(data)):
-            if len(self._rollout) >= channels.ROLLOUT.depth:
-                del self._rollout[next(iter(self._rollout))]
             self._rollout[key] = Message(data)
             send_to(sessions, channels.ROLLOUT, self._rollout[key])
 
