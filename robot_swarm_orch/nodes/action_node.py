@@ -72,10 +72,8 @@ class ActionNode(Host):
                 thread.loop.call_soon_threadsafe(server.receive, call)
         self.pulse = Pulse(IDLE_PERIOD_S, lambda: None, lambda: endpoints.wait_set, receive)
 
-    def health(self) -> Tuple[int, str]:
+    def active_health(self) -> Tuple[int, str]:
         """Return whether goals are accepted."""
-        if not self.active:
-            return 1, 'inactive'
         if self._refuses:
             return 0, 'aborts all goals, because the fleet uses message authentication'
         count = self._server.open_goals

@@ -531,10 +531,8 @@ class CoordinatorNode(Host):
         """Hand the lead over before the process ends, so that no election is needed."""
         return not self.active or self._replica is None or self._replica.hand_over()
 
-    def health(self):
+    def active_health(self):
         """Return who leads; a warning while nobody does, an error while the disk refuses."""
-        if not self.active:
-            return 1, 'inactive'
         leader, sync_worst_s, self._sync_worst_s = self.details['leader'], self._sync_worst_s, 0.0
         refusal = self.details['disk_refusal']
         if refusal:

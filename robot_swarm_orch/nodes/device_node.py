@@ -76,10 +76,8 @@ class DeviceNode(Host):
             self.get_logger().info(f'{name}: fault cleared')
         self._faults = faults
 
-    def health(self) -> tuple:
+    def active_health(self) -> tuple:
         """Return which doors have a fault."""
-        if not self.active:
-            return 1, 'inactive'
         words = [f'{name}: {fault}' for name, fault in sorted(self._faults.items())]
         if words:
             return 1, '; '.join(words)

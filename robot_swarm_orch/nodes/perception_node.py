@@ -131,10 +131,8 @@ class PerceptionNode(Host):
                  f'{self._allowed_s:.2f} s: set `deadline_s: {3.0 * self._took_s:.2f}` in their '
                  'camera_offload_rules')]
 
-    def health(self) -> tuple:
+    def active_health(self) -> tuple:
         """Return who looks with which model."""
-        if not self.active:
-            return 1, 'inactive'
         workers = self._crew.workers
         if self._lost:
             return (2 if self._lost == workers else 1,

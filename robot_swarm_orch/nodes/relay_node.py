@@ -174,10 +174,8 @@ class RelayNode(Host):
         """Return the status of each robot's link."""
         return {RELAY_KEY: peers_to_json(self._peers)}
 
-    def health(self) -> Tuple[int, str]:
+    def active_health(self) -> Tuple[int, str]:
         """Return how many robots it serves; a warning while it receives no leases."""
-        if not self.active:
-            return 1, 'inactive'
         if not self._feed.has_leader(time.monotonic() - _PATIENCE_S):
             return 1, 'no leases from a leader: run `swarm doctor` on this host'
         return 0, (f'{self.metrics.counters["link_robots"]:.0f} robots on UDP port '

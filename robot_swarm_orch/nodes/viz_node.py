@@ -159,10 +159,8 @@ class VizNode(Host):
             self.metrics.set('viewers', self._markers_out.listeners)
             self.metrics.set('drawn_robots', self._scene.robots if self._inboxes else 0)
 
-    def health(self):
+    def active_health(self):
         """Return what is drawn for whom."""
-        if not self.active:
-            return 1, 'inactive'
         if not self._inboxes:
             return 0, 'no viewers'
         return 0, f'{self._scene.robots} robots, {self._markers_out.listeners} viewers'

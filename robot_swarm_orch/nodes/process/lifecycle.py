@@ -61,8 +61,8 @@ class Host(LifecycleNode):
 
     A subclass gives `build`, which makes endpoints and a `pulse` or timer, and enters into
     `resources` whatever else must be closed. It may give `stop_safely` (called by deactivate and
-    error) and its status: `health`, `troubles`, `samples`, `robot_statuses`, `words`. The flag
-    `active` says whether the robots may move.
+    error) and its status: `active_health`, `troubles`, `samples`, `robot_statuses`, `words`. The
+    flag `active` says whether the robots may move.
     """
 
     def __init__(self, name: str, map_frame: str = 'map'):
@@ -161,7 +161,11 @@ class Host(LifecycleNode):
 
     def health(self):
         """Return (level, word): 0 and a word when all is well, 1 to warn, 2 for an error."""
-        return 0, 'active' if self.active else 'inactive'
+        return self.active_health() if self.active else (1, 'inactive')
+
+    def active_health(self):
+        """Return the `health` of a node that is built and active."""
+        return 0, 'active'
 
     def troubles(self) -> list:
         """Return (level, sentence) of all that is wrong around this process and needs a person."""
@@ -304,15 +308,15 @@ class Host(LifecycleNode):
     def on_deactivate(self, state) -> TransitionCallbackReturn:
         """Stop safely, and stay at rest."""
         self.active = False
-        self._end_bond()
+        if self._bond is not None:
+            self._bond.end()
+            self._bond = None
         self.stop_safely()
         return SUCCESS
 
     def on_cleanup(self, state) -> TransitionCallbackReturn:
         """Take everything down."""
-        self.active = False
-        self._end_bond()
-        self.stop_safely()
+        self.on_deactivate(state)
         self.clock.acknowledge(inf)
         self.dismantle()
         return SUCCESS
@@ -323,11 +327,6 @@ class Host(LifecycleNode):
         self.site = site
         self.dismantle()
         self._build()
-
-    def _end_bond(self):
-        if self._bond is not None:
-            self._bond.end()
-            self._bond = None
 
     def on_shutdown(self, state) -> TransitionCallbackReturn:
         """Stop safely and take everything down, for good: the process ends soon."""
