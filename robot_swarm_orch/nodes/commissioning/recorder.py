@@ -10,19 +10,19 @@ from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
 import numpy as np
 from robot_swarm_orch.commissioning.recording import RawScan, Recording, Stream
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.transforms import LatestTransforms, yaw_of
+from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
 from robot_swarm_orch.edge.poses import compose
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
-from robot_swarm_orch.nodes.messages.frames import ExpectedFrame, Mounting
+from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
 from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.robot_wire import read_map, read_odometry, read_pose
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, seconds_of
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
-from robot_swarm_orch.nodes.robot.tf_listener import store_transforms, tree_with
+from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms, store_transforms
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 from sensor_msgs.msg import LaserScan
 
@@ -42,7 +42,7 @@ class Recorder:
         self.recording = Recording(
             footprint_m, {key: Stream(name) for key, name in self.names.items()})
         self._robot = robot
-        self._own, self._shared = LatestTransforms(), LatestTransforms()
+        self._tf = RobotTransforms()
         self._laser: Optional[Laser] = None  # once odometry has named the base's frame
         self._twist = TwistCheck()
         self._odom_frame = ''
@@ -66,20 +66,11 @@ class Recorder:
             if key in self._readers:
                 stream.times_s.append((arrival_s, self._readers[key](data, arrival_s)))
             else:
-                store_transforms([self._own if key.startswith('robot_') else self._shared],
+                store_transforms([self._tf.own if key.startswith('robot_') else self._tf.shared],
                                  key.endswith('_static'), read_message(data, topics.TF.message))
             stream.fault = ''
         except WireError as error:
             stream.fault = str(error)
-
-    def mounting(self, base: str, frame: str) -> Optional[Mounting]:
-        """Return where TF has one frame in another, as `TfListener` does."""
-        base, frame = base.lstrip('/'), frame.lstrip('/')
-        found = tree_with(self._own, self._shared, base, frame).find(base, frame)
-        if found is None:
-            return None
-        x_m, y_m, _, x, y, z, w = found[0]
-        return x_m, y_m, (x, y, z, w)
 
     def _read_odometry(self, data: bytes, _: float) -> float:
         msg, recording = sensor_fields(data, OdometryMsg), self.recording
@@ -93,7 +84,7 @@ class Recorder:
                 name: frame for name, frame in (('base_frame', base),
                                                 ('odom_frame', self._odom_frame))
                 if frame != getattr(_OPTIONS, name)})
-            self._laser = Laser(_OPTIONS, base, _ROBOT.scan_stale_s, lambda: self, self._robot,
+            self._laser = Laser(_OPTIONS, base, _ROBOT.scan_stale_s, lambda: self._tf, self._robot,
                                 recording.footprint_m + _ROBOT.scan_margin_m)
         if not recording.odometry or seen.taken_s > recording.odometry[-1].taken_s:
             recording.odometry.append(seen)
@@ -123,7 +114,7 @@ class Recorder:
     def _locate_by_tf(self, taken_s: float) -> None:
         """Note the pose by TF, for a localizer that publishes no pose messages."""
         recording = self.recording
-        found = self.mounting(_OPTIONS.map_frame, self._odom_frame)
+        found = self._tf.mounting(_OPTIONS.map_frame, self._odom_frame)
         if found is not None and recording.parameters.setdefault('pose_source', 'tf') == 'tf':
             recording.estimates.append(Odometry(
                 compose(Pose(found[0], found[1], yaw_of(found[2])), recording.pose_at(taken_s)),

@@ -27,8 +27,29 @@ _DEPTH = 100  # as in tf2_ros
 _EARLIEST_S = 1e-9  # stands for a stamp of zero, which would mean static
 
 
-class TfListener:
-    """The transforms that the robots of one process share."""
+class RobotTransforms:
+    """The latest transforms in a robot's namespace, `own`, and on the global topics, `shared`."""
+
+    def __init__(self) -> None:
+        """Start without frames."""
+        self.own, self.shared = LatestTransforms(), LatestTransforms()
+
+    def mounting(self, base: str, frame: str) -> Optional[Mounting]:
+        """Return where a part is on the base; None if a transform is not found."""
+        found = self._find(base, frame)
+        if found is None:
+            return None
+        x_m, y_m, _, x, y, z, w = found[0]
+        return x_m, y_m, (x, y, z, w)
+
+    def _find(self, target: str, source: str) -> Optional[Tuple[Transform, List[float]]]:
+        target, source = target.lstrip('/'), source.lstrip('/')
+        is_own = self.own.knows(source) or self.own.has_static and self.own.knows(target)
+        return (self.own if is_own else self.shared).find(target, source)
+
+
+class TfListener(RobotTransforms):
+    """The transforms that the robots of one process share; old ones are not found."""
 
     def __init__(self, node: Node):
         """Subscribe on a node; raises ConfigError if tf2_msgs is not installed."""
@@ -36,13 +57,13 @@ class TfListener:
                        'pose_source pose'):
             message = topics.TF.message
         self._clock = node.get_clock()
-        self._own, self._shared = LatestTransforms(), LatestTransforms()
+        super().__init__()
         static = QoSProfile(depth=_DEPTH, durability=DurabilityPolicy.TRANSIENT_LOCAL)
         for own, shared, qos in ((topics.ROBOT_TF, topics.TF, QoSProfile(depth=_DEPTH)),
                                  (topics.ROBOT_TF_STATIC, topics.TF_STATIC, static)):
-            trees = {own.template: [self._own], shared.template: [self._shared]}
+            trees = {own.template: [self.own], shared.template: [self.shared]}
             if node.resolve_topic_name(own.template) == node.resolve_topic_name(shared.template):
-                trees = {shared.template: [self._own, self._shared]}
+                trees = {shared.template: [self.own, self.shared]}
             for name, receivers in trees.items():
                 node.create_subscription(
                     message, name, partial(store_transforms, receivers, qos is static), qos)
@@ -56,14 +77,6 @@ class TfListener:
         return (Pose(transform[0], transform[1], yaw_of(transform[3:])),
                 max(min(stamps), _EARLIEST_S) if stamps else 0.0)
 
-    def mounting(self, base: str, frame: str) -> Optional[Mounting]:
-        """Return where a part is on the base; None if a transform is missing or old."""
-        found = self._find(base, frame)
-        if found is None:
-            return None
-        x_m, y_m, _, x, y, z, w = found[0]
-        return x_m, y_m, (x, y, z, w)
-
     def above_floor(self, base: str, frame: str) -> Optional[Transform]:
         """Return a part in `base_footprint`, or else in the base; None as in `mounting`."""
         prefix, slash, _ = base.rpartition('/')
@@ -71,18 +84,11 @@ class TfListener:
         return found and found[0]
 
     def _find(self, target: str, source: str) -> Optional[Tuple[Transform, List[float]]]:
-        target, source = target.lstrip('/'), source.lstrip('/')
-        found = tree_with(self._own, self._shared, target, source).find(target, source)
+        found = super()._find(target, source)
         if found is None or not found[1]:
             return found
         now_s = self._clock.now().nanoseconds * 1e-9
         return found if all(abs(now_s - stamp_s) <= STALE_S for stamp_s in found[1]) else None
-
-
-def tree_with(own: LatestTransforms, shared: LatestTransforms, target: str,
-              source: str) -> LatestTransforms:
-    """Return where to look two frames up: in the robot's namespace if they appear there."""
-    return own if own.knows(source) or own.has_static and own.knows(target) else shared
 
 
 def store_transforms(trees: List[LatestTransforms], is_static: bool, msg: Any) -> None:
