@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collects the quality of the robots' links from /diagnostics, while somebody asks for it."""
 
-from contextlib import suppress
 from math import inf
 from typing import Any, Optional
 
@@ -10,13 +9,10 @@ from rclpy.node import Node
 from robot_swarm_orch.insight.links import LinkBook
 from robot_swarm_orch.link.quality import RELAY_KEY, ROBOT_KEY
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.lookout import site_statuses
+from robot_swarm_orch.nodes.client.lookout import statuses_with
 from robot_swarm_orch.nodes.client.wait_reasons import LINGER_S, LISTEN_S
-from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.util.documents import Document
-
-_KEYS = [key.encode() + b'\0' for key in (ROBOT_KEY, RELAY_KEY)]  # others are not decoded
 
 
 class LinkFeed:
@@ -45,9 +41,5 @@ class LinkFeed:
             return
         if self._inbox is None:
             self._inbox = self._endpoints.tap(self._node, topics.DIAGNOSTICS)
-        for data in self._inbox.all_raw():
-            if any(key in data for key in _KEYS):
-                with suppress(RuntimeError):  # no such message
-                    msg = message_of(data, topics.DIAGNOSTICS.message)
-                    for status, values in site_statuses(msg, self._site_id):
-                        self._book.receive(status.name, values, now_s)
+        for status, values in statuses_with((ROBOT_KEY, RELAY_KEY), self._inbox, self._site_id):
+            self._book.receive(status.name, values, now_s)

@@ -24,6 +24,7 @@ from robot_swarm_orch.insight.links import LinkBook
 from robot_swarm_orch.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.robot_wire import read_safety
@@ -54,6 +55,16 @@ def site_statuses(msg: Any, site_id: str) -> Iterator[Tuple[Any, Dict[str, str]]
     for status in msg.status:
         if status.hardware_id == site_id:
             yield status, {pair.key: pair.value for pair in status.values}
+
+
+def statuses_with(keys: Iterable[str], inbox: Any,
+                  site_id: str) -> Iterator[Tuple[Any, Dict[str, str]]]:
+    """Yield the `site_statuses` of new messages; those without any of the keys are not decoded."""
+    encoded = [key.encode() + b'\0' for key in keys]
+    for data in inbox.all_raw():
+        if any(key in data for key in encoded):
+            with suppress(RuntimeError):  # no such message
+                yield from site_statuses(message_of(data, topics.DIAGNOSTICS.message), site_id)
 
 
 class Lookout:
@@ -236,19 +247,20 @@ class Lookout:
             values = {pair.key: pair.value for pair in status.values}
             if is_ours and LACKS in values:
                 self._lacks[status.hardware_id] = lacks_from_json(values[LACKS]), now_s
-            if WAITS in values and status.hardware_id == self.site_id:
+            if status.hardware_id != self.site_id:
+                continue
+            if WAITS in values:
                 self._words = (waits_from_json(values[WAITS]),
                                silent_from_json(values.get(SILENT, '{}')),
                                doors_from_json(values.get('doors', '{}')), now_s)
                 with suppress(ValueError):
                     self._leading_s = float(values.get('leading_s', inf))
-            if status.hardware_id == self.site_id:
-                self._links.receive(status.name, values, now_s)
+            self._links.receive(status.name, values, now_s)
             word = read_word(values.get('group', ''))
-            if word is not None and status.hardware_id == self.site_id:
+            if word is not None:
                 self._voters = set(word['voters'])
                 self._members[word['node_id']] = word, now_s
-            if 'metrics' in values and status.hardware_id == self.site_id:
+            if 'metrics' in values:
                 level = status.level[0] if isinstance(status.level, bytes) else int(status.level)
                 before = self._processes.get(status.name)
                 self._processes[status.name] = (level, status.message, values['metrics'],

@@ -7,7 +7,6 @@ Every open web UI asks for them continually. A `Lookout` would read the reports 
 that, on the thread that also publishes emergency stops.
 """
 
-from contextlib import suppress
 from math import inf
 import time
 from typing import Mapping, Optional, Tuple
@@ -16,13 +15,11 @@ from rclpy.node import Node
 from robot_swarm_orch.insight.group import offline_voters, read_word
 from robot_swarm_orch.insight.picture import Wait, waits_from_json
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.lookout import site_statuses, WAITS
-from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.client.lookout import statuses_with, WAITS
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 
 _FRESH_S = 3.0
-_KEY = WAITS.encode() + b'\0'  # only the leader's messages have it, so others are not decoded
 
 
 class StallListener:
@@ -36,14 +33,7 @@ class StallListener:
 
     def look(self) -> None:
         """Take in all that has arrived."""
-        for data in self._inbox.all_raw():
-            if _KEY in data:
-                with suppress(RuntimeError):  # no such message
-                    self._receive(data)
-
-    def _receive(self, data: bytes) -> None:
-        for _, values in site_statuses(message_of(data, topics.DIAGNOSTICS.message),
-                                       self._site_id):
+        for _, values in statuses_with((WAITS,), self._inbox, self._site_id):
             if WAITS in values:
                 self._text, self._group = values[WAITS], values.get('group', '')
                 self._received_s = time.monotonic()  # diagnostics come in real time
