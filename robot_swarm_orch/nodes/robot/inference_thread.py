@@ -19,11 +19,11 @@ _THREADS: 'weakref.WeakKeyDictionary[Any, InferenceThread]' = weakref.WeakKeyDic
 class InferenceThread:
     """Runs functions one after the other. Unlike an executor, it never delays the exit."""
 
-    def __init__(self) -> None:
+    def __init__(self, name: str = 'inference') -> None:
         """Start the thread; it ends when this object is collected."""
         self._jobs: 'SimpleQueue[Optional[_Job]]' = SimpleQueue()
         self._last: Optional['Future[Any]'] = None
-        Thread(target=_run, args=(self._jobs,), name='inference', daemon=True).start()
+        Thread(target=_run, args=(self._jobs,), name=name, daemon=True).start()
         weakref.finalize(self, self._jobs.put, None)
 
     @property

@@ -22,7 +22,7 @@ from robot_swarm_orch.nodes.robot.lane_camera import eye_of, LaneCamera
 from robot_swarm_orch.nodes.robot.model_store import ModelStore
 from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.model_rollout import (
-    in_words, Model, name_of, read_plan, Rollout, Stage)
+    in_words, Model, name_of, Plan, read_plan, Rollout, Stage)
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.model_swap import ModelSwap, SwapCriteria
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
@@ -30,6 +30,7 @@ from robot_swarm_orch.perception.onboard.perception import LaneModel
 from robot_swarm_orch.security.file_signatures import check, read_keys
 from robot_swarm_orch.telemetry.event_log import WARNING
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.error_messages import explained
 from std_msgs.msg import String
 
 PERIOD_S = 0.5
@@ -71,12 +72,12 @@ class ModelManager:
         now_s = time.monotonic()
         for msg in self._in.all():
             self._host.wire.hear(self._take, msg)
-        if self._is_unsaved:
-            with suppress(OSError):
-                self._write()
         if self.rollout is not None:
+            if self._is_unsaved:
+                with suppress(OSError):
+                    self._write(self.rollout.plan)
             for robot, camera in self._cameras.items():
-                self._lead(now_s, robot, camera)
+                self._lead(now_s, self.rollout, robot, camera)
         self._tell(now_s)
 
     def _take(self, msg: String) -> None:
@@ -84,15 +85,13 @@ class ModelManager:
         word, known = read_model_word(msg), self.rollout
         if not word.plan:
             return
-        try:
+        with explained('String.models', ConfigError, ValueError, kind=WireError):
             plan = known.plan if known and word.plan == self._word.plan else read_plan(word.plan)
             if known is None or plan.number > known.plan.number:
                 check(word.plan.encode(), word.signature, self._keys)
                 if plan.site != self._host.site_id:
                     raise ConfigError(f'it is for the site {plan.site[:80]!r}')
                 self._word, known = word, Rollout(plan)
-        except (ConfigError, ValueError) as error:
-            raise WireError(f'String.models: {error}') from error
         self._know(known.joined(Rollout(plan, word.said)))
 
     def _know(self, rollout: Rollout) -> None:
@@ -104,41 +103,35 @@ class ModelManager:
         if before is None or before.plan != rollout.plan:
             self._refused.clear()
         try:
-            self._write()
+            self._write(rollout.plan)
         except OSError as error:  # `step` retries
             self._host.event_log.event('model_rollout_not_kept', WARNING, reason=str(error))
         self._host.metrics.set('model_undone', rollout.stage is Stage.UNDONE)
         self._host.event_log.event('model_rollout', reason=in_words(rollout))
 
-    def _write(self) -> None:
+    def _write(self, plan: Plan) -> None:
         """Keep what is known, and of the models those that may be needed."""
-        rollout = self.rollout
-        assert rollout is not None
-        plan, self._is_unsaved = rollout.plan, True
+        self._is_unsaved = True
         self._file.parent.mkdir(parents=True, exist_ok=True)
         write_whole(self._file, write_model_word(self._word).data.encode())
         self._is_unsaved = False
         self._store.keep({model.digest for model in (plan.model, plan.before) if model})
 
-    def _lead(self, now_s: float, robot: str, camera: LaneCamera) -> None:
+    def _lead(self, now_s: float, rollout: Rollout, robot: str, camera: LaneCamera) -> None:
         """Bring a robot's camera to the model that it is to have, and hear how it does."""
-        rollout = self.rollout
-        assert rollout is not None
         wanted = rollout.model_for(robot)
         if wanted != self._uses[robot]:
             if robot not in self._refused:
-                self._go_over(now_s, robot, camera, wanted)
+                self._go_over(now_s, rollout, robot, camera, wanted)
         elif wanted is not None and camera.eye.verdict is not None:
             if rollout.tries(robot):
-                self._say(robot, camera.eye.verdict)
+                self._say(rollout, robot, camera.eye.verdict)
             elif camera.eye.verdict:
                 self._refused[robot] = camera.eye.verdict
 
-    def _go_over(self, now_s: float, robot: str, camera: LaneCamera,
+    def _go_over(self, now_s: float, rollout: Rollout, robot: str, camera: LaneCamera,
                  wanted: Optional[Model]) -> None:
         """Let a camera look with another model, once that is there."""
-        rollout = self.rollout
-        assert rollout is not None
         plan, old = rollout.plan, camera.eye
         try:
             model = self._own if wanted is None else self._store.get(now_s, wanted)
@@ -150,18 +143,16 @@ class ModelManager:
         except ConfigError as error:
             self._refused[robot] = f'{name_of(wanted)} cannot be used: {error}'
             if rollout.tries(robot):
-                self._say(robot, self._refused[robot])
+                self._say(rollout, robot, self._refused[robot])
             return
         self._uses[robot] = wanted
         self._host.metrics.count('model_changes')
         self._host.event_log.event('model_taken', robot_id=robot, model=name_of(wanted))
 
-    def _say(self, robot: str, why_not: str) -> None:
+    def _say(self, rollout: Rollout, robot: str, why_not: str) -> None:
         """Say what came of a trial, once and for all."""
         if why_not:
             self._host.event_log.event('model_failed', WARNING, robot_id=robot, reason=why_not)
-        rollout = self.rollout
-        assert rollout is not None
         self._know(rollout.with_word(robot, why_not))
 
     def _tell(self, now_s: float) -> None:

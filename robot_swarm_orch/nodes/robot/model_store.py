@@ -2,16 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Downloads, verifies and loads models outside the control loop."""
 
+from concurrent.futures import Future
 from contextlib import suppress
 import errno
 from hashlib import sha256
 import os
 from pathlib import Path
-from threading import Thread
 from typing import Callable, Collection, Dict, Optional, TYPE_CHECKING, Union
 from urllib.request import urlopen
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.nodes.robot.inference_thread import InferenceThread
 from robot_swarm_orch.perception.model_rollout import Model
 
 if TYPE_CHECKING:
@@ -63,63 +64,48 @@ def _digest_of(path: Path) -> str:
         return ''
 
 
-class _Job(Thread):
-    """Fetches and loads one model."""
-
-    def __init__(self, model: Model, folder: Path, load: Callable[[str], 'LoadedModel']):
-        super().__init__(name='model', daemon=True)
-        self._model, self._folder, self._load = model, folder, load
-        self.loaded: Optional['LoadedModel'] = None
-        self.error: Optional[Exception] = None
-        self.ended_s = 0.0
-
-    def run(self) -> None:
-        try:
-            self.loaded = self._load_file(str(fetch(self._model, self._folder)))
-        except Exception as error:  # told by `ModelStore.get`
-            self.error = error
-
-    def _load_file(self, path: str) -> 'LoadedModel':
-        try:
-            return self._load(path)
-        except ConfigError as error:
-            # The status of a rollout is short, and the cached file's path would fill it.
-            raise ConfigError(str(error).replace(path, 'the file')) from error
-
-
 class ModelStore:
     """The models of one process, by their digests."""
 
     def __init__(self, folder: Path, load: Callable[[str], 'LoadedModel']):
         """Keep files in a folder; `load` makes a model of one, or raises ConfigError."""
         self._folder, self._load = folder, load
-        self._jobs: Dict[str, _Job] = {}
+        self._jobs: Dict[str, 'Future[LoadedModel]'] = {}
+        self._failed_s: Dict[str, float] = {}
         self.trouble = ''  # why a model is not there yet
 
     def get(self, now_s: float, model: Model) -> Optional['LoadedModel']:
         """Return a model, None while it is not there; ConfigError if it is none for robots."""
-        job = self._jobs.get(model.digest)
-        if job is None:
-            self._jobs[model.digest] = job = _Job(model, self._folder, self._load)
-            job.start()
-        if job.is_alive():
+        digest = model.digest
+        if digest not in self._jobs:
+            self._jobs[digest] = InferenceThread('model').submit(lambda: self._loaded(model))
+            self._failed_s.pop(digest, None)
+        job = self._jobs[digest]
+        if not job.done():
             return None
-        if job.error is None:
+        error = job.exception()
+        if error is None:
             self.trouble = ''
-            return job.loaded
-        if isinstance(job.error, ConfigError):
-            raise job.error
-        self.trouble = f'{model.name} is unavailable: {job.error}'
-        job.ended_s = job.ended_s or now_s
-        if now_s - job.ended_s > _AGAIN_S:
-            del self._jobs[model.digest]
+            return job.result()
+        if isinstance(error, ConfigError):
+            raise error
+        self.trouble = f'{model.name} is unavailable: {error}'
+        if now_s - self._failed_s.setdefault(digest, now_s) > _AGAIN_S:
+            del self._jobs[digest]
         return None
+
+    def _loaded(self, model: Model) -> 'LoadedModel':
+        path = str(fetch(model, self._folder))
+        try:
+            return self._load(path)
+        except ConfigError as error:
+            # The status of a rollout is short, and the cached file's path would fill it.
+            raise ConfigError(str(error).replace(path, 'the file')) from error
 
     def keep(self, digests: Collection[str]) -> None:
         """Forget all other models, on disk too."""
-        for digest in [one for one, job in self._jobs.items()
-                       if one not in digests and not job.is_alive()]:
-            del self._jobs[digest]
+        self._jobs = {digest: job for digest, job in self._jobs.items()
+                      if digest in digests or not job.done()}
         for path in self._folder.glob('*.onnx'):
             if path.stem not in digests and path.stem not in self._jobs:
                 path.unlink(missing_ok=True)
