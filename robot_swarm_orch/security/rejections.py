@@ -8,6 +8,7 @@ can see whether a key is on it. Nothing is verified here: the result is only for
 """
 
 from functools import lru_cache
+import re
 from typing import Iterable, Optional
 
 from robot_swarm_orch.security.key_files import KEYS
@@ -56,5 +57,7 @@ def why_robot_is_rejected(lease: bytes, report: bytes, complaints: Iterable[str]
     if robot not in listeners:
         return (f"its key {robot.hex()} is not on the leader's roster: it was revoked, or the "
                 'coordinators have an old roster')
-    is_named = any(f'RobotReport.stranger: key {robot.hex()}' in text for text in complaints)
+    # Each refusal in a status begins with its code, and ends at a semicolon.
+    is_named = any(re.search(rf'RobotReport\.stranger:[^;]*{robot.hex()}', text)
+                   for text in complaints)
     return f'its key {robot.hex()} has expired' if is_named else ''
