@@ -107,11 +107,8 @@ def _judge(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]
     """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
     check_policies(values)
-    made: Dict[type, Any] = {}
-    for config_class, start in KINDS[spec.kind].classes():
-        given = {item.name: fits(item, start + item.name, values[start + item.name])
-                 for item in fields(config_class) if start + item.name in values}
-        made[config_class] = config_class(**given)
+    made: Dict[type, Any] = {config_class: _settings(config_class, values, prefix)
+                             for config_class, prefix in KINDS[spec.kind].classes()}
     check_ids(site_id)
     if CoordinatorConfig in made:
         config = made[CoordinatorConfig]
@@ -136,8 +133,12 @@ def settings_in(path: str, config_class: Type[_Settings]) -> _Settings:
     for _, given in _sections(read_yaml(path, 'parameter file')):
         values.update(_flat(given))
     check_names(values, DEFAULT_SITE)
-    return config_class(**{item.name: fits(item, item.name, values[item.name])
-                           for item in fields(config_class) if item.name in values})
+    return _settings(config_class, values)
+
+
+def _settings(config_class: Type[_Settings], values: Document, prefix: str = '') -> _Settings:
+    return config_class(**{item.name: fits(item, prefix + item.name, values[prefix + item.name])
+                           for item in fields(config_class) if prefix + item.name in values})
 
 
 def values_of(spec: ProcessSpec) -> Document:

@@ -9,10 +9,11 @@ from typing import Callable, Iterator, Set, Tuple
 import cv2
 import numpy as np
 from robot_swarm_orch.config import check
-from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes.commissioning.bag import messages_in
 from robot_swarm_orch.nodes.messages.camera_wire import read_compressed_frame, read_frame
 from robot_swarm_orch.perception.onboard.letterbox import Letterbox
+from robot_swarm_orch.util.error_messages import explained
 
 _READERS = {'sensor_msgs/msg/Image': read_frame,
             'sensor_msgs/msg/CompressedImage': read_compressed_frame}
@@ -31,10 +32,8 @@ def images_in(path: Path, topic: str, every_s: float,
         if name != topic or abs(time_s - last_s) < every_s:
             continue
         first_s, last_s = time_s if first_s == -inf else first_s, time_s
-        try:
+        with explained(f'{path}, topic {name}', WireError):
             image = _READERS[kind](data).decode()
-        except WireError as error:
-            raise ConfigError(f'{path}, topic {name}: {error}') from error
         pixels = Letterbox(*image.pixels.shape[:2]).fit(image).pixels
         yield f'{time_s - first_s:.1f} s', cv2.cvtColor(pixels, cv2.COLOR_RGB2BGR)
     check(topic in topics, f'{path} has no images on {topic or "any color topic"}; choose one '

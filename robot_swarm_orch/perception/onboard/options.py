@@ -5,7 +5,7 @@
 from dataclasses import dataclass
 from math import pi
 
-from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.config import check_choice, check_ranges, param
 from robot_swarm_orch.perception.onboard.description import Description, HEADS, SCALES
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
 
@@ -66,10 +66,9 @@ class DetectorOptions:
         check_ranges(self)
         for name in ('camera_classes', 'camera_ignores', 'camera_providers'):
             object.__setattr__(self, name, tuple(getattr(self, name)))
-        check(self.camera_head in ('', *HEADS),
-              f'camera_head {self.camera_head!r} is not one of {", ".join(HEADS)}')
-        check(self.camera_scale in SCALES,
-              f'camera_scale {self.camera_scale!r} is not one of {", ".join(SCALES)}')
+        if self.camera_head:
+            check_choice('camera_head', self.camera_head, HEADS)
+        check_choice('camera_scale', self.camera_scale, SCALES)
 
     @property
     def description(self) -> Description:

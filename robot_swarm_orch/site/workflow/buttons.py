@@ -21,6 +21,7 @@ from robot_swarm_orch.domain.orders import CHOICES_MAX, Leg, LEGS_MAX, Order, Or
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import names_of
 from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 _PARAMETERS = ('parameters', 'pick_parameters', 'drop_parameters')
@@ -45,13 +46,11 @@ def buttons_of(buttons: Mapping[Any, Any], site: Site,
     """Return the buttons by name; devices: the names of the site's other devices."""
     found = {}
     for name, given in zip(map(str, names_of('button', buttons)), buttons.values()):
-        try:
+        with explained(f'button {name[:80]}', ValueError, kind=SiteError):
             if not is_button_name(name) or name in devices:
                 raise ValueError('its name must be 1 to 32 of A-Z a-z 0-9 _ -, and not that of a '
                                  'device')
             found[name] = _button(name, given, site)
-        except ValueError as error:
-            raise SiteError(f'button {name[:80]}: {error}') from error
     return found
 
 
