@@ -8,7 +8,14 @@ without `option` are not on the command line.
 """
 
 from dataclasses import dataclass, field, MISSING
-from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TypeVar
+from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TYPE_CHECKING, TypeVar
+
+if TYPE_CHECKING:
+    from typing_extensions import dataclass_transform
+else:
+    def dataclass_transform(**_):
+        """Do nothing; `typing` has this from Python 3.11 on."""
+        return lambda decorator: decorator
 
 Count = Annotated[int, 'count']
 Whole = Annotated[int, 'whole']
@@ -39,11 +46,13 @@ BENCHMARKS: Dict[type, Benchmark] = {}
 """By the class of their options, whose docstring is the help text."""
 
 
+@dataclass_transform(frozen_default=True)
 def benchmark(name: str, module: str, out: str = '', is_isolated: bool = False
               ) -> Callable[[_Class], _Class]:
-    """Declare a dataclass as the options of a subcommand, which `module.build_report` measures."""
+    """Make a frozen dataclass of a subcommand's options, which `module.build_report` measures."""
     def register(options: _Class) -> _Class:
         BENCHMARKS[options] = Benchmark(name, f'{__package__}.{module}', out, is_isolated)
+        dataclass(frozen=True)(options)
         return options
     return register
 
@@ -72,7 +81,6 @@ def _seed(of: str) -> Any:
 
 
 @benchmark('page', 'page')
-@dataclass(frozen=True)
 class PageOptions:
     """
     Measure the performance page again, and rewrite its figures.
@@ -89,7 +97,6 @@ class PageOptions:
 
 
 @benchmark('perception', 'fleet.perception')
-@dataclass(frozen=True)
 class PerceptionOptions:
     """Latency from a camera image to the lane check result."""
 
@@ -102,7 +109,6 @@ class PerceptionOptions:
 
 
 @benchmark('approach', 'fleet.approaches', 'swarm-bench-approach')
-@dataclass(frozen=True)
 class ApproachOptions:
     """
     Whether robots stop for photographs of people, or for forks in depth images.
@@ -125,7 +131,6 @@ class ApproachOptions:
 
 
 @benchmark('offload', 'fleet.offload', 'swarm-bench-offload')
-@dataclass(frozen=True)
 class OffloadOptions:
     """
     Offloaded inference when the perception node fails, lags or is faulty.
@@ -141,7 +146,6 @@ class OffloadOptions:
 
 
 @benchmark('consensus', 'fleet.consensus', 'swarm-bench')
-@dataclass(frozen=True)
 class BenchOptions:
     """
     Commit latency and failover time, compared with etcd.
@@ -161,7 +165,6 @@ class BenchOptions:
 
 
 @benchmark('avoidance', 'driving.avoidance')
-@dataclass(frozen=True)
 class AvoidanceBenchOptions:
     """
     Collision avoidance in a free zone.
@@ -181,7 +184,6 @@ class AvoidanceBenchOptions:
 
 
 @benchmark('traffic', 'driving.traffic_run')
-@dataclass(frozen=True)
 class TrafficBenchOptions:
     """
     Throughput, waiting and contacts of a fleet on a map, in virtual time.
@@ -215,7 +217,6 @@ class TrafficBenchOptions:
 
 
 @benchmark('contacts', 'driving.contacts')
-@dataclass(frozen=True)
 class ContactsOptions:
     """
     Collisions under network faults and crashes.
@@ -239,7 +240,6 @@ class ContactsOptions:
 
 
 @benchmark('route', 'driving.route')
-@dataclass(frozen=True)
 class RouteBenchOptions:
     """
     Route planning latency after a new order.
@@ -257,7 +257,6 @@ class RouteBenchOptions:
 
 
 @benchmark('shards', 'fleet.shards', 'swarm-bench-shards')
-@dataclass(frozen=True)
 class ShardBenchOptions:
     """
     Isolation between two sites when one is flooded with orders.
@@ -276,7 +275,6 @@ class ShardBenchOptions:
 
 
 @benchmark('gateway', 'fleet.gateway', 'swarm-bench-gateway')
-@dataclass(frozen=True)
 class GatewayOptions:
     """
     Latency of orders submitted over HTTP.
@@ -302,7 +300,6 @@ class GatewayOptions:
 
 
 @benchmark('bridge', 'fleet.bridge', 'swarm-bench-bridge')
-@dataclass(frozen=True)
 class BridgeOptions:
     """
     Event delivery to a message broker while processes are killed.
@@ -322,7 +319,6 @@ class BridgeOptions:
 
 
 @benchmark('overload', 'fleet.overload', 'swarm-bench-overload')
-@dataclass(frozen=True)
 class OverloadOptions:
     """
     Fleet behavior when the coordinators are overloaded.
@@ -343,7 +339,6 @@ class OverloadOptions:
 
 
 @benchmark('orders', 'orders')
-@dataclass(frozen=True)
 class OrdersOptions:
     """
     Cost of order allocation, storage and snapshots.
@@ -369,7 +364,6 @@ class OrdersOptions:
 
 
 @benchmark('desk', 'services.web_ui')
-@dataclass(frozen=True)
 class DeskOptions:
     """
     Web UI load time, frame rate, memory and viewers.
@@ -387,7 +381,6 @@ class DeskOptions:
 
 
 @benchmark('site', 'driving.site_change')
-@dataclass(frozen=True)
 class SiteBenchOptions:
     """
     Cost of changing the site of a working fleet.
@@ -404,7 +397,6 @@ class SiteBenchOptions:
 
 
 @benchmark('vda5050', 'fleet.vda5050', 'swarm-bench-vda5050')
-@dataclass(frozen=True)
 class VdaOptions:
     """
     Cost of driving VDA 5050 vehicles.
@@ -419,7 +411,6 @@ class VdaOptions:
 
 
 @benchmark('seals', 'services.authentication')
-@dataclass(frozen=True)
 class AuthenticationOptions:
     """Cost of message authentication."""
 
@@ -428,7 +419,6 @@ class AuthenticationOptions:
 
 
 @benchmark('leader', 'fleet.large_fleet', 'swarm-bench-leader')
-@dataclass(frozen=True)
 class LeaderOptions:
     """The leader's CPU load and failover time with a large fleet."""
 
@@ -439,7 +429,6 @@ class LeaderOptions:
 
 
 @benchmark('stop', 'fleet.emergency_stop', 'swarm-bench-stop')
-@dataclass(frozen=True)
 class StopOptions:
     """Emergency stop latency after a single message, with one process per robot."""
 
@@ -450,7 +439,6 @@ class StopOptions:
 
 
 @benchmark('gateway-stop', 'fleet.stop_under_load', 'swarm-bench-gateway-stop')
-@dataclass(frozen=True)
 class GatewayStopOptions:
     """Emergency stop latency over HTTP while the gateway processes its costliest inputs."""
 
@@ -463,7 +451,6 @@ class GatewayStopOptions:
 
 
 @benchmark('gateway-site', 'fleet.stop_during_site_changes', 'swarm-bench-gateway-site')
-@dataclass(frozen=True)
 class GatewaySiteOptions:
     """Emergency stop latency over HTTP while the site of the running fleet changes."""
 
@@ -473,7 +460,6 @@ class GatewaySiteOptions:
 
 
 @benchmark('start', 'services.edge_start', 'swarm-bench-start')
-@dataclass(frozen=True)
 class StartOptions:
     """Start time and memory of an edge node without a camera."""
 
@@ -482,7 +468,6 @@ class StartOptions:
 
 
 @benchmark('demo-cpu', 'services.demo_cpu')
-@dataclass(frozen=True)
 class DemoCpuOptions:
     """CPU time per simulated second of `swarm demo`."""
 
@@ -494,7 +479,6 @@ class DemoCpuOptions:
 
 
 @benchmark('monitoring', 'fleet.observability', 'swarm-bench-monitoring')
-@dataclass(frozen=True)
 class MonitoringOptions:
     """CPU cost of diagnostics, JSON logs and Prometheus scrapes."""
 
@@ -503,7 +487,6 @@ class MonitoringOptions:
 
 
 @benchmark('order-table', 'fleet.order_table', 'swarm-bench-order-table')
-@dataclass(frozen=True)
 class OrderTableOptions:
     """Filtering and sorting of the web UI's order table, in headless Chromium."""
 
@@ -513,7 +496,6 @@ class OrderTableOptions:
 
 
 @benchmark('dispatch', 'driving.dispatch')
-@dataclass(frozen=True)
 class DispatchOptions:
     """Order time, empty travel and throughput, compared with a baseline, in virtual time."""
 
@@ -530,7 +512,6 @@ class DispatchOptions:
 
 
 @benchmark('throughput', 'driving.throughput')
-@dataclass(frozen=True)
 class ThroughputOptions:
     """
     Orders per hour against fleet size, and where the robots' time goes.
@@ -555,7 +536,6 @@ class ThroughputOptions:
 
 
 @benchmark('batch', 'driving.batch_gap')
-@dataclass(frozen=True)
 class BatchOptions:
     """Allocation of 200 orders, compared with PyVRP's offline plan."""
 
@@ -563,7 +543,6 @@ class BatchOptions:
 
 
 @benchmark('charging', 'driving.charging_day')
-@dataclass(frozen=True)
 class ChargingOptions:
     """Orders in the peaks of a day, with and without opportunity charging."""
 
@@ -572,7 +551,6 @@ class ChargingOptions:
 
 
 @benchmark('parking', 'driving.parking')
-@dataclass(frozen=True)
 class ParkingOptions:
     """Time to the pick when idle robots park near the expected demand."""
 
@@ -580,7 +558,6 @@ class ParkingOptions:
 
 
 @benchmark('sizes', 'driving.robot_sizes')
-@dataclass(frozen=True)
 class SizesOptions:
     """Throughput of 80 small robots, alone and beside 20 large ones."""
 
@@ -588,7 +565,6 @@ class SizesOptions:
 
 
 @benchmark('obstacle', 'driving.blocked_aisle')
-@dataclass(frozen=True)
 class ObstacleOptions:
     """Throughput with a box in the busiest aisle, with and without obstacle reports."""
 
@@ -597,7 +573,6 @@ class ObstacleOptions:
 
 
 @benchmark('physics', 'driving.physics')
-@dataclass(frozen=True)
 class PhysicsOptions:
     """CPU time of the physics engines."""
 
@@ -612,7 +587,6 @@ class PhysicsOptions:
 
 
 @benchmark('camera', 'fleet.camera_scene')
-@dataclass(frozen=True)
 class CameraOptions:
     """Distance to a person who steps into an aisle, and detection latency."""
 
@@ -623,7 +597,6 @@ class CameraOptions:
 
 
 @benchmark('sizing', 'fleet.sizing_check', 'swarm-bench-sizing')
-@dataclass(frozen=True)
 class SizingOptions:
     """The newest prediction of `swarm size`, compared with a more detailed run."""
 
@@ -635,7 +608,6 @@ class SizingOptions:
 
 
 @benchmark('network', 'network.report', 'swarm-bench-network', is_isolated=True)
-@dataclass(frozen=True)
 class NetworkOptions:
     """
     Traffic on each link, and network faults, with every robot on a host of its own.
