@@ -7,37 +7,29 @@ Coordinator, edge node and simulator are the real processes. This one plays the 
 each gap from the robot's true position. Every robot has a straight lane of its own.
 """
 
-from contextlib import ExitStack
 from dataclasses import replace
 from math import inf, pi, radians
-import os
 from pathlib import Path
 from random import Random
-import shutil
 import time
-from typing import Any, Dict, List, Optional
+from typing import Dict, List, Optional
 
 import numpy as np
-from rclpy.context import Context
-from rclpy.node import Node
 from robot_swarm_orch.benchmarks.catalog import ApproachOptions
 from robot_swarm_orch.benchmarks.figures import above
 from robot_swarm_orch.benchmarks.fleet import photo_camera
 from robot_swarm_orch.benchmarks.fleet.photo_camera import MOUNT, Person, PhotoCamera
+from robot_swarm_orch.benchmarks.fleet.rig import Rig
 from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
-from robot_swarm_orch.bringup import FleetPlan, processes
-from robot_swarm_orch.bringup.supervisor import Supervisor
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.camera_wire import write_image
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.simulation.camera_feed import camera_info
 from robot_swarm_orch.perception.onboard.ground_projection import geometry_of
 from robot_swarm_orch.sim.hardware.depth_rendering import Block, DepthRenderer, forks
-from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Image, Order, OrderKind
 from robot_swarm_orch.util.documents import Document
 from std_msgs.msg import Header
@@ -56,12 +48,12 @@ _DEPTH_PX = 320, 240
 class _Robot:
     """The cameras of one robot, and what is in its way. `gaps_m`: the least of each approach."""
 
-    def __init__(self, name: str, node: Node, endpoints: Endpoints, options: ApproachOptions,
+    def __init__(self, name: str, fleet: Connection, options: ApproachOptions,
                  backgrounds: List[np.ndarray], people: List[np.ndarray]):
         self.name, self._rng, self._people = name, Random(f'{options.seed} {name}'), people
         self._camera = PhotoCamera(backgrounds, self._rng)
-        self._odom_in = endpoints.inbox(node, topics.ODOM.of_a_robot, robot=name)
-        self._out = {topic: endpoints.outlet(node, topic.of_a_robot, robot=name)
+        self._odom_in = fleet.endpoints.inbox(fleet.node, topics.ODOM.of_a_robot, robot=name)
+        self._out = {topic: fleet.endpoints.outlet(fleet.node, topic.of_a_robot, robot=name)
                      for topic in (topics.IMAGE, topics.DEPTH_IMAGE, topics.DEPTH_INFO)}
         self._depth: Optional[DepthRenderer] = None
         if not people:
@@ -139,13 +131,12 @@ def _site(lanes: int, length_m: float) -> Document:
     return {'name': 'lanes', 'nodes': nodes, 'edges': edges, 'places': places}
 
 
-def _plan(options: ApproachOptions, folder: Path, names: List[str]) -> FleetPlan:
+def _rig(options: ApproachOptions, folder: Path) -> Rig:
     site_file = folder / 'site.yaml'
     length_m = 40.0 + (20.0 * options.approaches + 2.0 * options.free_s) / options.robots
     site_file.write_text(yaml.safe_dump(_site(options.robots, length_m)), encoding='utf-8')
-    return FleetPlan(
-        str(site_file), str(folder), robots=tuple(names), coordinators=('c1',), simulate=True,
-        domain=int(os.environ.get('ROS_DOMAIN_ID', 0)), frames=False,
+    return Rig(
+        folder, options.robots, site_file=str(site_file), coordinators=('c1',), frames=False,
         robot_parameters={'camera': True}, edge_parameters={
             'camera_model': options.model, 'camera_pitch_rad': MOUNT.pitch_rad,
             'camera_depth': not options.people,
@@ -158,27 +149,11 @@ def build_report(options: ApproachOptions, folder: Path) -> Document:
     """Let the robots drive freely, then at people, or at forks if there are none."""
     backgrounds = photo_camera.read_backgrounds(options.backgrounds)
     people = photo_camera.read_people(options.people) if options.people else []
-    folder = folder / 'run'
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
-    names = [f'r{number + 1:03}' for number in range(options.robots)]
-    plan = _plan(options, folder, names)
-    site = load_site(plan.site_file)
-    with ExitStack() as resources:
-        supervisor, context = Supervisor(processes(plan), folder, dict(os.environ)), Context()
-        resources.callback(supervisor.stop)
-        supervisor.start(*supervisor.names)
-        context.init(domain_id=plan.domain)
-        resources.callback(context.try_shutdown)
-        node = Node('cameras', context=context, enable_rosout=False,
-                    start_parameter_services=False)
-        endpoints = Endpoints(node, site.name, Traffic())
-        resources.callback(endpoints.close)
-        robots = [_Robot(name, node, endpoints, options, backgrounds, people) for name in names]
-        wire = Wire(site.name)
-        orders = [wire.write_order(Order(f'go-{name}', '', OrderKind.GO, '', f'end_{lane:03}',
-                                         robot=name)) for lane, name in enumerate(names)]
-        _drive(robots, options, supervisor, endpoints.outlet(node, topics.ORDER), orders)
+    with _rig(options, folder) as rig, Connection(
+            Wire(rig.site.name), 'cameras', make_guard=lambda _: None,
+            make_clock=lambda *_: None) as fleet:
+        robots = [_Robot(name, fleet, options, backgrounds, people) for name in rig.plan.robots]
+        _drive(robots, options, rig, fleet)
     gaps_m = sorted(gap_m for robot in robots for gap_m in robot.gaps_m)
     contacts, stops = sum(gap_m <= 0.0 for gap_m in gaps_m), sum(one.stops for one in robots)
     return {'model': options.model, 'obstacles': 'people' if people else 'forks',
@@ -190,19 +165,21 @@ def build_report(options: ApproachOptions, folder: Path) -> Document:
                        *above('needless stops', stops, options.free_s // 600)]}
 
 
-def _drive(robots: List[_Robot], options: ApproachOptions, supervisor: Supervisor, orders_out: Any,
-           orders: List[Any]) -> None:
+def _drive(robots: List[_Robot], options: ApproachOptions, rig: Rig, fleet: Connection) -> None:
+    orders = fleet.endpoints.outlet(fleet.node, topics.ORDER)
     due_s = progress_s = time.monotonic()
     told = 0, 0
     while (done := sum(len(robot.gaps_m) for robot in robots)) < options.approaches:
-        for robot, order in zip(robots, orders):
+        for lane, robot in enumerate(robots):
             due_s = max(due_s + _PERIOD_S / len(robots), time.monotonic() - _PERIOD_S)
             time.sleep(max(0.0, due_s - time.monotonic()))
             begun = sum(len(one.gaps_m) + one.is_approaching for one in robots)
             robot.step(robot.free_s < options.free_s / len(robots), begun < options.approaches)
             if not (robot.free_s or robot.speed_mps):
-                orders_out.send(order)
-        supervisor.check()
+                order = Order(f'go-{robot.name}', '', OrderKind.GO, '', f'end_{lane:03}',
+                              robot=robot.name)
+                orders.send(fleet.wire.write_order(order))
+        rig.check()
         now = done, int(sum(robot.free_s for robot in robots) / 60.0)
         if now != told:
             told, progress_s = now, due_s

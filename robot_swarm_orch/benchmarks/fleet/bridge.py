@@ -13,9 +13,8 @@ from contextlib import closing, suppress
 from pathlib import Path
 import shutil
 import signal
-from threading import Thread
 import time
-from typing import Awaitable, Callable, Dict, List
+from typing import Callable, Dict, List
 
 from robot_swarm_orch.benchmarks.catalog import BridgeOptions
 from robot_swarm_orch.benchmarks.fleet.rig import Rig, UNLIMITED
@@ -45,59 +44,48 @@ def build_report(options: BridgeOptions, folder: Path) -> Document:
     (folder / 'broker').mkdir()
     with closing(kind(folder / 'broker')) as broker:
         bridge = receiver_parameters(folder, {'bench': {'url': broker.address, 'timeout_s': 5.0}})
-        with Rig(folder, 0, [UNLIMITED, {**UNLIMITED, **bridge}], _PATIENT) as rig:
-            return _Trial(rig, broker, options, folder / 'places').figures()
+        with Rig(folder, 0, [UNLIMITED, {**UNLIMITED, **bridge}], _PATIENT) as rig, \
+                Client(rig.site.name, rig.site.node_count) as client:
+            rig.until(lambda: _prepare(broker), 'the broker was not up', _START_S)
+            rig.until((folder / 'places' / 'bench.json').exists, 'the bridge did not start',
+                      _START_S)
+            trial = _Trial(rig, broker, client, options)
+            return asyncio.run(trial.run(trial.time_commits()))
+
+
+def _prepare(broker: Broker) -> bool:
+    """Let a broker store events; return False if it is not up yet."""
+    with suppress(*LOST):
+        asyncio.run(asyncio.wait_for(broker.prepare(), 10.0))
+        return True
+    return False
 
 
 class _Trial:
-    """One run; its event loop, in a thread of its own, is that of customers and of the reader."""
+    """One run; the customers, the broker's reader and the kills share an event loop."""
 
-    def __init__(self, rig: Rig, broker: Broker, options: BridgeOptions, places: Path):
-        """Wait until the broker stores events, and the bridge has begun."""
-        self._rig, self._broker, self._options = rig, broker, options
+    def __init__(self, rig: Rig, broker: Broker, client: Client, options: BridgeOptions):
+        self._rig, self._broker, self._client, self._options = rig, broker, client, options
         self._stream = OrderStream(rig.site, 1, 0)
-        self._client = Client(rig.site.name, rig.site.node_count)
-        self._loop = asyncio.new_event_loop()
-        Thread(target=self._loop.run_forever, daemon=True).start()
-        self._when_up(broker.prepare)
-        self._until(lambda: (places / 'bench.json').exists(), 'the bridge did not start')
 
-    def figures(self) -> Dict[str, object]:
-        """Return what came of it."""
-        options = self._options
-        try:
-            commits = self._commits()
-            tell('commit timing is done')
-            customers = Customers(self._rig.ports[0], self._rig.token(), (
-                {'order_id': one.order_id, 'kind': 'move', 'pick': one.pick, 'drop': one.drop}
-                for one in iter(self._stream.next, None)))
-            reader = asyncio.run_coroutine_threadsafe(self._read(), self._loop)
-            handing_in = asyncio.run_coroutine_threadsafe(
-                customers.run(options.orders), self._loop)
-            kills = self._kill_in_turns(customers)
-            handing_in.result(_START_S + options.orders)
-            tell('all orders submitted')
-            self._hear_out(customers)
-            reader.cancel()
-            return bridge_report(judge(customers.told, self._broker.heard), kills,
-                                 customers.repeated, commits)
-        finally:
-            self._client.close()
-            asyncio.run_coroutine_threadsafe(self._end(), self._loop).result()
-            self._loop.call_soon_threadsafe(self._loop.stop)
-
-    @staticmethod
-    async def _end() -> None:
-        """End what still runs, if the trial has failed."""
-        tasks = asyncio.all_tasks() - {asyncio.current_task()}
-        for task in tasks:
-            task.cancel()
-        if tasks:
-            await asyncio.wait(tasks, timeout=5.0)
+    async def run(self, commits: Dict[str, List[float]]) -> Document:
+        """Submit the orders while processes are killed; return the report."""
+        customers = Customers(self._rig.ports[0], self._rig.token(), (
+            {'order_id': one.order_id, 'kind': 'move', 'pick': one.pick, 'drop': one.drop}
+            for one in iter(self._stream.next, None)))
+        reader = asyncio.create_task(self._read())
+        submitting = asyncio.create_task(customers.run(self._options.orders))
+        kills = await self._kill_in_turns(customers)
+        await asyncio.wait_for(submitting, _START_S + self._options.orders)
+        tell('all orders submitted')
+        await self._hear_out(customers)
+        reader.cancel()
+        return bridge_report(judge(customers.told, self._broker.heard), kills, customers.repeated,
+                             commits)
 
     # -- what the bridge takes from consensus ---------------------------------------------------
 
-    def _commits(self) -> Dict[str, List[float]]:
+    def time_commits(self) -> Dict[str, List[float]]:
         """Return the times of commits with the broker frozen, and at work."""
         found: Dict[str, List[float]] = {'at_rest': [], 'at_work': []}
         for _ in range(self._options.rounds):
@@ -105,47 +93,36 @@ class _Trial:
                 self._broker.signal(number)
                 end_s = time.monotonic() + self._options.round_s
                 while time.monotonic() < end_s:
-                    found[name].append(self._commit())
+                    found[name].append(self._client.commit([self._stream.next()], _START_S))
+                    time.sleep(max(0.0, 1.0 / self._options.rate_per_s - found[name][-1]))
+        tell('commit timing is done')
         return found
-
-    def _commit(self) -> float:
-        """Return how long an order took until it was accepted [s], at the rate that is asked."""
-        order, began_s = self._stream.next(), time.monotonic()
-        self._client.hand_in(order)
-        while self._client.unanswered:
-            self._client.hear(0.5)
-        took_s = time.monotonic() - began_s
-        time.sleep(max(0.0, 1.0 / self._options.rate_per_s - took_s))
-        return took_s
 
     # -- kills ----------------------------------------------------------------------------------
 
-    def _kill_in_turns(self, customers: Customers) -> Dict[str, int]:
+    async def _kill_in_turns(self, customers: Customers) -> Dict[str, int]:
         """Kill bridge, broker and leader, evenly over all orders; return how often."""
-        sides = {'bridge': lambda: self._restart(_BRIDGE), 'broker': self._kill_broker,
-                 'leader': self._kill_leader}
-        turns, kills = list(sides) * self._options.kills, dict.fromkeys(sides, 0)
+        kills = {'bridge': 0, 'broker': 0, 'leader': 0}
+        turns = list(kills) * self._options.kills
         for number, side in enumerate(turns, 1):
             due = number * self._options.orders // (len(turns) + 1)
-            self._until(lambda: len(customers.told) >= due, f'{due} orders were not answered')
-            sides[side]()
+            await self._until(lambda: len(customers.told) >= due and self._client.leader,
+                              f'no leader answered {due} orders')
+            await self._restart(side)
             kills[side] += 1
             tell(f'{due} orders, {len(self._broker.heard)} events received: killed the {side}')
         return kills
 
-    def _kill_leader(self) -> None:
-        self._until(lambda: self._client.leader, 'no leader')
-        self._restart(f'coordinator_{self._client.leader}')
-
-    def _restart(self, name: str) -> None:
-        self._rig.kill(name)
-        time.sleep(_DOWN_S)
-        self._rig.start(name)
-
-    def _kill_broker(self) -> None:
-        self._broker.kill()
-        time.sleep(_DOWN_S)
-        self._broker.start()
+    async def _restart(self, side: str) -> None:
+        if side == 'broker':
+            self._broker.kill()
+            await asyncio.sleep(_DOWN_S)
+            self._broker.start()
+        else:
+            name = _BRIDGE if side == 'bridge' else f'coordinator_{self._client.leader}'
+            self._rig.kill(name)
+            await asyncio.sleep(_DOWN_S)
+            self._rig.start(name)
 
     # -- what is heard --------------------------------------------------------------------------
 
@@ -156,7 +133,7 @@ class _Trial:
                 await self._broker.take()
             await asyncio.sleep(0.2)
 
-    def _hear_out(self, customers: Customers) -> None:
+    async def _hear_out(self, customers: Customers) -> None:
         """Wait until all is heard, or nothing has come for a while."""
         wanted, heard, since_s = len(LIFE) * len(customers.told), -1, time.monotonic()
         names = set(customers.told)
@@ -165,19 +142,15 @@ class _Trial:
                 heard, since_s = len(self._broker.heard), time.monotonic()
                 if sum(one.order_id in names for one in once(self._broker.heard)) >= wanted:
                     return
-            time.sleep(0.5)
+            await asyncio.sleep(0.5)
             self._rig.check()
 
-    def _when_up(self, step: Callable[[], Awaitable[None]]) -> None:
-        """Carry out a step of the broker as soon as it is up."""
-        def is_done() -> bool:
-            with suppress(*LOST):
-                asyncio.run_coroutine_threadsafe(
-                    asyncio.wait_for(step(), 10.0), self._loop).result()
-                return True
-            return False
-        self._until(is_done, 'the broker was not up')
-
-    def _until(self, holds: Callable[[], object], otherwise: str) -> None:
-        """Hear the fleet until something holds; raises BenchFailed."""
-        self._rig.until(holds, otherwise, _START_S, lambda: self._client.hear(0.05))
+    async def _until(self, holds: Callable[[], object], failure: str) -> None:
+        """Follow the leader until something holds; raises BenchFailed, or ProcessDied."""
+        end_s = time.monotonic() + _START_S
+        while not holds():
+            if time.monotonic() > end_s:
+                raise BenchFailed(f'{failure} within {_START_S:g} s, see {self._rig.run / "logs"}')
+            await asyncio.sleep(0.05)
+            self._client.hear(0.0)
+            self._rig.check()

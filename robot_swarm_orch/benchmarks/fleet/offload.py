@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm bench offload`: offloaded inference with a failing, slow or faulty perception node."""
 
-from contextlib import closing
 import os
 from pathlib import Path
 import shutil
@@ -26,9 +25,8 @@ Figures = Dict[str, Dict[str, float]]
 def build_report(options: OffloadOptions, folder: Path) -> Document:
     """Measure a span after each fault."""
     shutil.rmtree(folder / 'run', ignore_errors=True)
-    with closing(OffloadRig(
-            folder / 'run', int(os.environ.get('ROS_DOMAIN_ID', 0)), dict(os.environ),
-            ray=options.ray, ray_cpu_workers=options.workers)) as rig:
+    with OffloadRig(folder / 'run', int(os.environ.get('ROS_DOMAIN_ID', 0)), dict(os.environ),
+                    ray=options.ray, ray_cpu_workers=options.workers) as rig:
         if not rig.start(_START_S):
             raise BenchFailed(f'no offload request was answered within {_START_S:g} s')
         figures = {name: _span(rig, change, options.span_s) for name, change in _spans(rig)}

@@ -13,15 +13,14 @@ import time
 from typing import Callable, Dict, List, Tuple
 
 import numpy as np
-from rclpy.context import Context
-from rclpy.node import Node
 from robot_swarm_orch.bringup import default_site_file, FleetPlan, processes
 from robot_swarm_orch.bringup.supervisor import Supervisor
+from robot_swarm_orch.evaluation.trials.demo_client import metrics_in
 from robot_swarm_orch.msg import Detection, Detections, LookRequest
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.camera_wire import write_image
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.perception.onboard.offload_rules import Rule
 from robot_swarm_orch.site import load_site
@@ -55,7 +54,7 @@ def garbage(asked: LookRequest) -> List[Detections]:
         person(asked, detections=[Detection(**_PERSON)] * 1000)]
 
 
-class OffloadRig:
+class OffloadRig(Connection):
     """Runs the processes and the camera; `answers`: 'none', 'slow', 'garbage' or 'prompt'."""
 
     def __init__(self, folder: Path, domain: int, environment: Dict[str, str],
@@ -73,16 +72,14 @@ class OffloadRig:
             edge_parameters={'pose_source': 'pose', 'laser_from_tf': False, 'camera_offload': True,
                              'camera_offload_rules': str(rules), 'camera_model': camera_model})
         self.supervisor = Supervisor(processes(plan), folder, environment)
-        self._context = Context()
-        self._context.init(domain_id=domain)
-        self._node = Node('camera', namespace=f'/{ROBOT}', context=self._context,
-                          enable_rosout=False, start_parameter_services=False)
-        self._endpoints = Endpoints(self._node, site.name, Traffic())
-        self._images = self._endpoints.outlet(self._node, topics.IMAGE)
-        self._asked = self._endpoints.inbox(self._node, topics.LOOK_REQUEST)
-        self._answers = self._endpoints.outlet(self._node, topics.LOOK_ANSWER, robot=ROBOT)
-        self._health = self._endpoints.inbox(self._node, topics.DIAGNOSTICS)
-        self._ears = WaitSet(self._context, [self._asked])
+        super().__init__(Wire(site.name), 'camera', make_guard=lambda _: None,
+                         make_clock=lambda *_: None, domain_id=domain)
+        self._resources.callback(self.supervisor.stop)
+        self._images = self.endpoints.outlet(self.node, topics.IMAGE.of_a_robot, robot=ROBOT)
+        self._asked = self.endpoints.inbox(self.node, topics.LOOK_REQUEST)
+        self._answers = self.endpoints.outlet(self.node, topics.LOOK_ANSWER, robot=ROBOT)
+        self._health = self.endpoints.inbox(self.node, topics.DIAGNOSTICS)
+        self._ears = WaitSet(self.node.context, [self._asked])
         rng = np.random.default_rng(1)  # an even floor: the lane model takes it for clear
         self.pictures = [rng.integers(112, 128, (120, 160, 3), np.uint8)
                          for _ in range(_PICTURES)]
@@ -115,7 +112,8 @@ class OffloadRig:
             if self._ears.wait(min(0.01, max(0.0, self._due_s - now_s))):
                 for msg in self._asked.all():
                     self._answer(msg)
-            self._hear()
+            for name, _, metrics in metrics_in(*self._health.all()):
+                self.told[name.replace(f'{ROBOT}/edge', EDGE)] = metrics
             self.supervisor.check()
         return True
 
@@ -130,7 +128,7 @@ class OffloadRig:
     def _show(self) -> None:
         """Send the next image."""
         self._sent += 1
-        header = Header(stamp=self._node.get_clock().now().to_msg(), frame_id='camera')
+        header = Header(stamp=self.node.get_clock().now().to_msg(), frame_id='camera')
         self._images.send(write_image(
             Image(self.pictures[self._sent % len(self.pictures)], 'rgb8', 0.0), header))
 
@@ -143,19 +141,3 @@ class OffloadRig:
         elif self.answers == 'garbage':
             for msg in garbage(asked):
                 self._answers.send(msg)
-
-    def _hear(self) -> None:
-        """Take in what the processes tell of themselves."""
-        for msg in self._health.all():
-            for status in msg.status:
-                for pair in status.values:
-                    if pair.key == 'metrics':
-                        name = status.name.strip('/').replace(f'{ROBOT}/edge', EDGE)
-                        self.told[name] = Metrics.from_json(pair.value)
-
-    def close(self) -> None:
-        """End everything."""
-        self.supervisor.stop()
-        self._endpoints.close()
-        self._node.destroy_node()
-        self._context.try_shutdown()

@@ -50,8 +50,8 @@ def _measure(options, quiet, busy) -> Dict[str, dict]:
     spawn = multiprocessing.get_context('spawn')
     rate, accepted = spawn.Value('d', options.rate_per_s), spawn.Value('L', 0)
     found = {kind: {'commit_s': [], 'busy_per_s': []} for kind in ('calm', 'flooded')}
-    with closing(quiet.client()) as client, Child('flood', _flood, rate, accepted, busy.plan,
-                                                  options.seed) as flooder:
+    with quiet.client() as client, \
+            Child('flood', _flood, rate, accepted, busy.plan, options.seed) as flooder:
         for number in range(2 * options.windows):
             kind = ('calm', 'flooded')[number % 2]
             rate.value = options.rate_per_s * (FLOOD if kind == 'flooded' else 1)
@@ -74,13 +74,7 @@ def _window(options, client: Client, order_of, for_s: float) -> List[float]:
         client.hear(max(0.0, due_s - time.monotonic()))
         if time.monotonic() < due_s:
             continue
-        order, sent_s = order_of(), time.monotonic()
-        client.hand_in(order)  # as any client does, and it counts as waiting
-        while order.order_id not in client.accepted(0.05):
-            if time.monotonic() - sent_s > _PATIENCE_S:
-                raise BenchFailed(f'an order of the quiet shard was not accepted within '
-                                  f'{_PATIENCE_S:g} s')
-        times.append(time.monotonic() - sent_s)
+        times.append(client.commit([order_of()], _PATIENCE_S))
         due_s = max(due_s + 1.0 / options.rate_per_s, time.monotonic())
     return times
 

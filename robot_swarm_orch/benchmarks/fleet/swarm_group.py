@@ -8,19 +8,20 @@ leaves once the order is on disk on a majority. The client is told of the leader
 Both are heard the moment they come (`WaitSet`), with no executor between.
 """
 
-from contextlib import closing, ExitStack, suppress
+from contextlib import ExitStack
 import os
 from pathlib import Path
 import time
-from typing import Optional, Set
+from typing import Iterable, Optional, Set
 
 from robot_swarm_orch.benchmarks.fleet.rig import Rig
+from robot_swarm_orch.benchmarks.harness import wait_until
 from robot_swarm_orch.benchmarks.subjects import (
     BenchFailed, Failover, MEMBERS, PATIENCE_S, RETRY_S, Timers)
 from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.client.current_leader import CurrentLeader
 from robot_swarm_orch.client.retries import Unanswered
-from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.evaluation.trials.demo_client import metrics_in
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -29,7 +30,6 @@ from robot_swarm_orch.security.key_files import KEYS
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderState
-from robot_swarm_orch.util.metrics import Metrics
 
 RESEND_S = 0.5     # as the command line's client
 _IDS = tuple(f'c{number + 1}' for number in range(MEMBERS))
@@ -67,7 +67,7 @@ class SwarmGroup:
             return
         self._rig = self._open.enter_context(Rig(self._folder, **self._options))
         self.plan = self._rig.plan
-        self._client = self._open.enter_context(closing(self.client()))
+        self._client = self._open.enter_context(self.client())
         self._wait_in_step(0)
         self._await(lambda: self._client.robots >= len(self.plan.robots),
                     f'not all of {len(self.plan.robots)} robots were enrolled')
@@ -115,16 +115,7 @@ class SwarmGroup:
 
     def write_many(self, count: int, at_once: int) -> None:
         """Have `count` orders accepted, up to `at_once` of them under way."""
-        client, begun = self._client, 0
-        end_s = time.monotonic() + PATIENCE_S + 0.05 * count
-        while begun < count or client.unanswered:
-            while begun < count and client.unanswered < at_once:
-                client.hand_in(self.order())
-                begun += 1
-            client.accepted(RESEND_S)
-            if time.monotonic() > end_s:
-                raise BenchFailed(f'{client.unanswered} orders were not accepted; the logs are in '
-                                  f'{self._rig.run / "logs"}')
+        self._client.commit((self.order() for _ in range(count)), PATIENCE_S, at_once)
 
     def fail_over(self) -> Failover:
         """Kill the leader, and hand one new order in again and again until it is accepted."""
@@ -150,21 +141,19 @@ class SwarmGroup:
         return Failover(write_s - killed_s, lead_s - killed_s)
 
 
-class Client:
+class Client(Connection):
     """Hands orders in, and hears what becomes of them, who leads, and how the processes do."""
 
     def __init__(self, site_id: str, node_count: int, domain: Optional[int] = None):
         """Join ROS, on the domain of the environment if None; signals stay with the caller."""
         self.commits = {}  # process id -> the commit index that it told last
-        self._fleet = Connection(Wire(site_id, node_count), 'swarm_bench', domain_id=domain,
-                                 make_clock=lambda *_: None)
-        self._wire, self._node, self._endpoints = (
-            self._fleet.wire, self._fleet.node, self._fleet.endpoints)
-        self._orders = self._endpoints.outlet(self._node, topics.ORDER)
+        super().__init__(Wire(site_id, node_count), 'swarm_bench', domain_id=domain,
+                         make_clock=lambda *_: None)
+        self._orders = self.endpoints.outlet(self.node, topics.ORDER)
         self._statuses, self._leases, self._views, self._health = (
-            self._endpoints.inbox(self._node, topic) for topic in (
+            self.endpoints.inbox(self.node, topic) for topic in (
                 topics.TASK_STATUS, topics.LEASE, topics.FLEET_STATUS, topics.DIAGNOSTICS))
-        self._ears = WaitSet(self._node.context, (self._statuses, self._leases))
+        self._ears = WaitSet(self.node.context, (self._statuses, self._leases))
         self._reign = CurrentLeader()
         self._accepted: Set[str] = set()
         self._unanswered: Unanswered[Order] = Unanswered(RESEND_S)
@@ -193,12 +182,25 @@ class Client:
 
     def send(self, order) -> None:
         """Say an order once."""
-        self._orders.send(self._wire.order_to_send(order))
+        self._orders.send(self.wire.order_to_send(order))
 
     def hand_in(self, order) -> None:
         """Say an order now, and again until it is accepted."""
         self._unanswered.add(order.order_id, order)
         self._say_due()
+
+    def commit(self, orders: Iterable[Order], patience_s: float, at_once: int = 1) -> float:
+        """Submit orders, so many at a time; return how long until all were accepted [s]."""
+        def wait(open_max: int) -> None:
+            wait_until(lambda: self.unanswered <= open_max, patience_s,
+                       'an order was not accepted (logs: below --out)',
+                       lambda: self.accepted(0.05))
+        began_s = time.monotonic()
+        for order in orders:
+            self.hand_in(order)
+            wait(at_once - 1)
+        wait(0)
+        return time.monotonic() - began_s
 
     def _say_due(self) -> None:
         for order in self._unanswered.due(time.monotonic()):
@@ -213,16 +215,13 @@ class Client:
     def hear(self, for_s: float) -> None:
         """Take in what has come, or comes first within a time."""
         self._ears.wait(for_s)
-        for data in self._statuses.all_raw():
-            status = self._wire.hear(self._wire.read_status_bytes, data)
-            if status is not None and OrderState.ACCEPTED <= status.state <= OrderState.DONE:
+        for status in self.wire.hear_all(self.wire.read_status_bytes, self._statuses.all_raw()):
+            if OrderState.ACCEPTED <= status.state <= OrderState.DONE:
                 self._accepted.add(status.order_id)
                 self._unanswered.answered(status.order_id)
         self._say_due()
-        for msg in self._leases.all():
-            lease = self._wire.hear(self._wire.read_lease, msg)
-            if lease is not None:
-                self._reign.hear_lease(lease)
+        for lease in self.wire.hear_all(self.wire.read_lease, self._leases.all()):
+            self._reign.hear_lease(lease)
         now_s = time.monotonic()
         if now_s >= self._slow_due_s:
             self._slow_due_s = now_s + 0.05
@@ -230,26 +229,8 @@ class Client:
 
     def _hear_slow(self):
         """Take in what comes once a second, and is not timed."""
-        for msg in self._views.all():
-            view = self._wire.hear(self._wire.read_view, msg)
-            if view is not None:
-                self._reign.hear_view(view)
-        for msg in self._health.all():
-            for status in msg.status:
-                values = {pair.key: pair.value for pair in status.values}
-                commit = _commit_index(values.get('metrics'))
-                if commit is not None:
-                    self.commits[int(values['pid'])] = commit
-
-    def close(self) -> None:
-        """Leave ROS."""
-        self._fleet.close()
-
-
-def _commit_index(text: Optional[str]) -> Optional[int]:
-    """Return the commit index among a process's metrics; None for what is no coordinator."""
-    if text is None:
-        return None
-    with suppress(WireError):
-        return Metrics.from_json(text).counters.get('consensus_commit_index')
-    return None
+        for view in self.wire.hear_all(self.wire.read_view, self._views.all()):
+            self._reign.hear_view(view)
+        for _, values, metrics in metrics_in(*self._health.all()):
+            if 'consensus_commit_index' in metrics.counters:
+                self.commits[int(values['pid'])] = metrics.counters['consensus_commit_index']

@@ -7,9 +7,10 @@ It shares the cores with the fleet that it measures, so it costs little: everyth
 executor runs, and reports are read by a glance at their bytes.
 """
 
+from contextlib import suppress
 from math import inf
 import time
-from typing import Sequence
+from typing import Any, Dict, Iterator, Sequence, Tuple
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.evaluation.demo.observation import Observation
@@ -33,6 +34,15 @@ SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this mu
 def _is_for_action(order: Order) -> bool:
     """Return whether the storm submits an order as an action goal: a fifth of them."""
     return not order.terms and order.order_id.endswith(('3', '8'))
+
+
+def metrics_in(*messages: Any) -> Iterator[Tuple[str, Dict[str, str], Metrics]]:
+    """Yield name, values and metrics of each status in diagnostics that has valid metrics."""
+    for status in (status for msg in messages for status in msg.status):
+        values = {pair.key: pair.value for pair in status.values}
+        if 'metrics' in values:
+            with suppress(WireError):
+                yield status.name.lstrip('/'), values, Metrics.from_json(values['metrics'])
 
 
 class DemoClient:
@@ -177,12 +187,5 @@ class DemoClient:
         return min(now_s, self.clock.now_s() - age_s)
 
     def _read_diagnostics(self, now_s: float, msg) -> None:
-        for status in msg.status:
-            text = next((pair.value for pair in status.values if pair.key == 'metrics'), None)
-            if text is None:
-                continue
-            try:
-                metrics = Metrics.from_json(text)
-            except WireError:
-                continue
-            self._observation.hear_metrics(now_s, status.name.lstrip('/'), metrics)
+        for process, _, metrics in metrics_in(msg):
+            self._observation.hear_metrics(now_s, process, metrics)
