@@ -10,7 +10,7 @@ their own, and brake by themselves when commands stay out. True positions are ju
 `sim.checks.OverlapJudge`, which knows nothing of gate or words.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from math import atan2, cos, hypot, pi, sin
 import random
 from typing import Callable, Dict, Optional, Tuple
@@ -170,7 +170,7 @@ class Floor:
         now_s = robot.clock_s + self.time_s
         body = self._sense(index, robot, now_s)
         # Peers are made here, as the shell makes them of messages; the decision begins after.
-        heard = [(self._as_heard(peer, now_s), sent_s) for peer, sent_s in robot.mail]
+        heard = [(replace(peer, heard_s=now_s), sent_s) for peer, sent_s in robot.mail]
         robot.mail.clear()
         wanted = (0.0, 0.0)
         if robot.goal is not None and robot.name not in self._arrived:
@@ -207,13 +207,6 @@ class Floor:
         for other in range(len(self.robots)):
             if other != index:
                 self.network.send(self.time_s, robot.name, other, (peer, now_s))
-
-    @staticmethod
-    def _as_heard(peer, heard_s):
-        """Return a word with the time at which it was heard."""
-        return Peer(peer.robot, peer.boot_id, peer.seq, peer.mode, peer.pose, peer.motion,
-                    peer.footprint_radius_m, peer.held, heard_s, peer.carrying,
-                    peer.pose_error_m)
 
     def _move(self):
         """Let the bases obey for one step."""

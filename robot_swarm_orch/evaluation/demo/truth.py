@@ -22,8 +22,6 @@ class Truth:
         self.robots: Tuple[str, ...] = ()
         self.ended = False
         self.motions: List[Tuple[float, str, bool]] = []  # t, robot, moves from now on
-        self.picks_started: Counter = Counter()  # order -> times
-        self.drops_started: Counter = Counter()
         self.drops: List[Tuple[float, str]] = []  # t, order: loads set down
         self.picks: Counter = Counter()  # order -> loads taken up
         self.dropped_at: Dict[str, List[str]] = {}  # order -> where its load was set down
@@ -36,14 +34,10 @@ class Truth:
         event, t = line['event'], float(line['t'])
         if event in ('pick_started', 'drop_started'):
             self.started.setdefault(line['order'], []).append((event[:4], line.get('place', '')))
-        if event == 'moves' or event == 'rests':
+        elif event in ('moves', 'rests'):
             self.motions.append((t, line['robot'], event == 'moves'))
         elif event == 'positions':
             self.positions.append((t, line['xy']))
-        elif event == 'pick_started':
-            self.picks_started[line['order']] += 1
-        elif event == 'drop_started':
-            self.drops_started[line['order']] += 1
         elif event == 'drop':
             self.drops.append((t, line['order']))
             self.dropped_at.setdefault(line['order'], []).append(line.get('place', ''))
@@ -94,11 +88,9 @@ class Truth:
 
     def repeated(self) -> Dict[str, str]:
         """Return the orders of which a pick or a drop was started more than once, and which."""
-        picks = {order: f'{count} picks' for order, count in self.picks_started.items()
-                 if count > 1}
-        drops = {order: f'{count} drops' for order, count in self.drops_started.items()
-                 if count > 1}
-        return {**picks, **drops}
+        return {order: f'{count} {kind}s' for kind in ('pick', 'drop')
+                for order, steps in self.started.items()
+                if (count := sum(begun == kind for begun, _ in steps)) > 1}
 
     def not_once(self, asked: Mapping[str, str]) -> Dict[str, str]:
         """

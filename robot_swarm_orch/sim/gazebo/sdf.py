@@ -74,10 +74,15 @@ def inertial(mass: float, ixx: float, iyy: float, izz: float, middle: float = 0.
             '</inertia></inertial>')
 
 
+def collision(name: str, geometry: str, where: str, contact: str) -> str:
+    """Return a collision shape. where: a pose. contact: a surface."""
+    return f'<collision name="{name}">{where}<geometry>{geometry}</geometry>{contact}</collision>'
+
+
 def ball(name: str, middle: Sequence[float], radius: float, contact: str) -> str:
     """Return a collision sphere with a surface."""
-    return (f'<collision name="{name}">{pose(middle)}<geometry><sphere><radius>{radius:.6g}'
-            f'</radius></sphere></geometry>{contact}</collision>')
+    sphere = f'<sphere><radius>{radius:.6g}</radius></sphere>'
+    return collision(name, sphere, pose(middle), contact)
 
 
 def surface(bits: int, grip: Optional[float] = None) -> str:

@@ -113,17 +113,16 @@ def thing_sdf(name: str, x: float, y: float, radius: float, height: float, kind:
     """Return an obstacle as a model of its own; only robots on wheels collide with it."""
     looks = temporary_assets().mesh(kind, props.obstacle(kind, radius, height))
     return sdf.document(sdf.static_model(name, [
-        f'<collision name="body">{sdf.pose((0.0, 0.0, 0.5 * height))}<geometry>'
-        f'{sdf.cylinder(radius, height)}</geometry>{sdf.surface(TOUCHES_FLOOR)}</collision>',
+        sdf.collision('body', sdf.cylinder(radius, height), sdf.pose((0.0, 0.0, 0.5 * height)),
+                      sdf.surface(TOUCHES_FLOOR)),
         sdf.visual('thing', looks)], sdf.pose((x, y, 0.0), yaw)))
 
 
 def oil_sdf(spots: Iterable[Sequence[float]], radius: float, grip: float) -> str:
     """Return slippery patches as a model: discs that lie a millimetre high; '' without any."""
     return sdf.static_model('oil', [
-        f'<collision name="oil{number}">{sdf.pose((x, y, 0.0))}<geometry>'
-        f'{sdf.cylinder(radius, 0.002)}</geometry>'
-        f'{sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES, grip)}</collision>'
+        sdf.collision(f'oil{number}', sdf.cylinder(radius, 0.002), sdf.pose((x, y, 0.0)),
+                      sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES, grip))
         for number, (x, y) in enumerate(spots)])
 
 
@@ -140,8 +139,8 @@ def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: b
     x0, y0, x1, y1 = site.bounds
     x, y = (500.0 * round(0.5 * both / 500.0) for both in (x0 + x1, y0 + y1))
     floor = sdf.static_model('floor', [
-        f'<collision name="floor_body">{sdf.pose((x, y, 0.0))}'
-        f'<geometry>{plane}</geometry>{sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES)}</collision>',
+        sdf.collision('floor_body', plane, sdf.pose((x, y, 0.0)),
+                      sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES)),
         visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
     return floor + _racks(site, assets) + sdf.static_model('places', [
         visuals(False, marks=place_markings(layout)),
@@ -179,9 +178,8 @@ def _walls(boxes: Sequence[Sequence[float]], assets: Assets) -> str:
 def _block(name: str, box: Sequence[float]) -> str:
     """Return a collision box that reaches to the height of racks and touches everybody."""
     x, y, yaw, length, width = box
-    return (f'<collision name="{name}_body">{sdf.pose((x, y, 0.5 * RACK_HEIGHT_M), yaw)}<geometry>'
-            f'{sdf.box((length, width, RACK_HEIGHT_M))}</geometry>{sdf.surface(_TOUCHES_ALL)}'
-            '</collision>')
+    return sdf.collision(f'{name}_body', sdf.box((length, width, RACK_HEIGHT_M)),
+                         sdf.pose((x, y, 0.5 * RACK_HEIGHT_M), yaw), sdf.surface(_TOUCHES_ALL))
 
 
 def _robots(site: Site, robots: Mapping[str, Sequence[float]], hulls: Mapping[str, Hull],
@@ -220,8 +218,7 @@ def _upright(hull: Hull, height: float, contact: str) -> str:
     """Return a collision prism or cylinder with its middle at the height of its link."""
     shape, z = ((sdf.prism(convex_hull(hull.polygon), height), -0.5 * height) if hull.polygon
                 else (sdf.cylinder(hull.radius_m, height), 0.0))
-    return (f'<collision name="hull_body">{sdf.pose((0.0, 0.0, z))}<geometry>{shape}</geometry>'
-            f'{contact}</collision>')
+    return sdf.collision('hull_body', shape, sdf.pose((0.0, 0.0, z)), contact)
 
 
 def _rolling(name: str, pose: Sequence[float], hull: Hull, wheels: Wheels, looks: str) -> str:

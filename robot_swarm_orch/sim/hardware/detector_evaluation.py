@@ -7,6 +7,7 @@ from typing import Dict, Iterable, List, Optional, Sequence, Tuple, TYPE_CHECKIN
 
 import numpy as np
 
+from robot_swarm_orch.perception.onboard.output_decoding import overlap_of as overlap
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, Truth
 from robot_swarm_orch.types import Image
 from robot_swarm_orch.util.documents import Document
@@ -82,13 +83,3 @@ def _best(truth: Truth, things: List['Thing']) -> Optional['Thing']:
     """Return the thing of that class that shares most with the truth, None without one."""
     return max((thing for thing in things if thing.label == truth.label),
                key=lambda thing: overlap(truth.box, thing.box), default=None)
-
-
-def overlap(one: Sequence[float], other: Sequence[float]) -> float:
-    """Return the share of two boxes' area that both have."""
-    wide = min(one[2], other[2]) - max(one[0], other[0])
-    high = min(one[3], other[3]) - max(one[1], other[1])
-    if wide <= 0 or high <= 0:
-        return 0.0
-    areas = sum((box[2] - box[0]) * (box[3] - box[1]) for box in (one, other))
-    return wide * high / (areas - wide * high)
