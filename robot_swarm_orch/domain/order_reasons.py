@@ -72,6 +72,12 @@ class Clause(ReasonTable):
     LOAD_AT = Code(INFO, '; its load is at {place}')
 
 
+class FieldError(ReasonTable):
+    """One error in a rejection. A form shows it at its field, so without the leg's number."""
+
+    IN_LEG = Code(ERROR, 'leg {leg:d}: {words}', '{words}')
+
+
 _AROUND: Dict[str, Any] = {'again': (_NONE, Clause.AGAIN), 'behind': (_NONE, Clause.BEHIND)}
 _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it is clear'
 _END_IT = 'when all is safe, end it with {command}', 'when all is safe, end the alarm'

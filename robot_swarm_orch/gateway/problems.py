@@ -13,8 +13,7 @@ from typing import Callable, Dict, Optional, Tuple
 
 from fastapi.responses import Response
 from robot_swarm_orch.domain.error_codes import code_of, faults_of, Refusal, words_of
-from robot_swarm_orch.domain.order_reasons import for_operator, OrderReason
-from robot_swarm_orch.domain.reasons import Code, ERROR, ReasonTable
+from robot_swarm_orch.domain.order_reasons import FieldError, for_operator, OrderReason
 from starlette.exceptions import HTTPException
 
 MEDIA_TYPE = 'application/problem+json'
@@ -60,12 +59,6 @@ OF_REFUSAL: Dict[Refusal, str] = {
     Refusal.TOO_OLD: 'too-old', Refusal.QUEUE_FULL: 'queue-full',
     Refusal.UNDECIDED: 'no-consensus'}
 """The kind of problem for each code with which a coordinator refuses."""
-
-
-class _FieldError(ReasonTable):
-    """An error from a coordinator. A form shows it at its field, so without the leg's number."""
-
-    IN_LEG = Code(ERROR, 'leg {leg:d}: {words}', '{words}')
 
 
 class Problem(HTTPException):
@@ -131,7 +124,7 @@ def of_reason(reason: str, otherwise: str, **more) -> Problem:
     kind = otherwise if code is None else OF_REFUSAL[code]
     if kind == 'invalid':
         more['errors'] = [{'where': f'body/{fault.where}'.rstrip('/'), 'detail': fault.words,
-                           'operator_detail': _FieldError.read(fault.words).operator_text}
+                           'operator_detail': FieldError.read(fault.words).operator_text}
                           for fault in faults_of(reason)]
     return Problem(kind, words_of(reason), RETRY_QUEUE_S if kind == 'queue-full' else None, **more)
 

@@ -16,8 +16,9 @@ from robot_swarm_orch.domain.orders import content_digest, Order
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.given import words_of
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
+from robot_swarm_orch.sheets.file_options import OptionHint
 from robot_swarm_orch.sheets.listing import PROBLEMS_MAX
-from robot_swarm_orch.sheets.orders import NO_ID_COLUMN, read_orders, Settings
+from robot_swarm_orch.sheets.orders import read_orders, Settings
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean, meant
@@ -25,18 +26,11 @@ from robot_swarm_orch.util.spelling import did_you_mean, meant
 _ERRORS_MAX = 25  # of one row: more than it has columns
 _COLUMNS = {'order_id': 'order', 'pick': 'from', 'drop': 'to', 'load_id': 'load',
             'load_mass_kg': 'mass', 'legs': 'step'}
-# The options of `swarm import` in messages, and what the page offers instead.
-_OPTIONS = {'use --dates dmy or mdy': 'choose the date format under File options',
-            'choose one with --sheet,': 'enter one under File options:',
-            'specify --encoding': 'choose the encoding under File options',
-            'use another name or --ids': 'use another name'}
 
 
 def for_page(message: str) -> str:
     """Return a message without options of the command line."""
-    for option, control in _OPTIONS.items():
-        message = message.replace(option, control)
-    return message
+    return OptionHint.read(message).operator_text
 
 
 def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]], now_s: float,
@@ -50,7 +44,7 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
     try:
         found = read_orders(name, datetime.fromtimestamp(now_s), Settings(*settings), data)
     except ConfigError as error:
-        raise ConfigError(for_page(str(error))) from error
+        raise ConfigError(for_page(error.args[0])) from error
     rows: Dict[int, Document] = {}
     for row, column, words in found.problems:
         rows.setdefault(row, {'row': row, 'errors': []})['errors'].append(
@@ -75,7 +69,7 @@ def preview(name: str, data: bytes, site: Site, robots: Optional[Sequence[str]],
     return json.dumps({
         'rows': [rows[row] for row in sorted(rows)], 'notes': [for_page(note) for note in notes],
         'has_ids': found.has_ids, 'operator_notes': [  # the page offers new ids by itself
-            for_page(note) for note in notes if getattr(note, 'code', None) is not NO_ID_COLUMN]
+            for_page(note) for note in notes if OptionHint.read(note).code is not OptionHint.IDS]
     }).encode()
 
 

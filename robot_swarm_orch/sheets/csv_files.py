@@ -15,6 +15,7 @@ from typing import Callable, Iterator, List, Sequence
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import Row, ROWS_MAX, Table, unguarded
+from robot_swarm_orch.sheets.file_options import OptionHint
 from robot_swarm_orch.util.text_files import decoded, is_text
 
 SEPARATORS = (';', ',', '\t', '|')
@@ -129,5 +130,4 @@ def _text_of(data: bytes, file: str, known: Known) -> str:
             return texts[names.index(max(names))]
     readings = ' or '.join(f'{unclear[:80].decode(page, "replace")!r} ({page})'
                            for page in (*_PAGES, 'cp850'))
-    raise ConfigError(f'{file} is not UTF-8 and could be read as {readings}: save it as "CSV '
-                      'UTF-8" or .xlsx, or specify --encoding')
+    raise ConfigError(OptionHint.ENCODING(file=file, readings=readings))

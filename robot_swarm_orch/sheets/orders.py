@@ -12,12 +12,14 @@ from zlib import crc32
 
 from robot_swarm_orch.domain.action_parameters import pairs_text, read_pairs, Work
 from robot_swarm_orch.domain.confirmations import confirm_of
+from robot_swarm_orch.domain.error_codes import ALSO
+from robot_swarm_orch.domain.order_reasons import FieldError
 from robot_swarm_orch.domain.orders import Leg, LEGS_MAX, Order, OrderKind
-from robot_swarm_orch.domain.reasons import Code, INFO
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.columns import notes_in
+from robot_swarm_orch.sheets.file_options import OptionHint
 from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import ORDERS
 from robot_swarm_orch.sheets.time_zones import is_unique, zone_in
@@ -30,13 +32,9 @@ COLUMNS = ('order', 'kind', 'from', 'to', 'priority', 'deadline', 'load', 'mass'
            'confirm', 'step')
 """What the columns of a table of orders are called when it is written."""
 
-_LEG = re.compile(r'(?:^|(?<=; also ))leg ([0-9]{1,2}): ')
 _ID = re.compile(r'[A-Za-z0-9_.-]{1,56}').fullmatch
 _STEM_MAX = 44  # with the number of a row behind it, an id still has at most 56
 _LATEST_S = 2 ** 31  # ROS times end in 2038
-NO_ID_COLUMN = Code(
-    INFO, 'there is no id column, so ids are built from the file name and row: {first}. A file '
-    'with this name is submitted only once; for a new list, use another name or --ids')
 _MOMENTS = {'deadline': values.DAYS_END, 'not before': time(), 'appointment': None}
 _TELLING = {'kind', 'from', 'to', 'places'}  # a row without any of them is no order
 _PARAMETERS = ('parameters', 'pick parameters', 'drop parameters')
@@ -79,8 +77,9 @@ class Understood(NamedTuple):
     def with_rows(self, row: int, words: str) -> str:
         """Return the fleet's rejection of the order in a row, with rows in place of legs."""
         rows = dict(enumerate(self.leg_rows.get(row, ())))
-        return _LEG.sub(lambda leg: f'step in row {rows[int(leg[1])]}: ' if int(leg[1]) in rows
-                        else leg[0], words)
+        return ALSO.join(f'step in row {rows[error.args["leg"]]}: {error.operator_text}'
+                         if error.args.get('leg') in rows else error
+                         for error in map(FieldError.read, words.split(ALSO)))
 
 
 class Settings(NamedTuple):
@@ -306,7 +305,7 @@ class _Reader:
         """Return what people should know of how the rows were read."""
         remarks = self._listing.remarks('an order')
         if orders and 'order' not in self._columns:
-            remarks.append(NO_ID_COLUMN(first=orders[0].order_id))
+            remarks.append(OptionHint.IDS(first=orders[0].order_id))
         for field in _MOMENTS:
             column = self._columns.get(field)
             zone = self._styles[field].zone if column else None

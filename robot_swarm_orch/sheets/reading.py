@@ -8,6 +8,7 @@ from typing import List, Optional
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.cells import ROWS_MAX, Table
 from robot_swarm_orch.sheets.csv_files import HEAD_ROWS, Known, read_csv
+from robot_swarm_orch.sheets.file_options import OptionHint
 from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.missing_packages import importing, pip_install
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -68,8 +69,8 @@ def _chosen(path: str, tables: List[Table], known: Known, sheet: str) -> Table:
              for table in tables]
     best = [table for table, count in zip(tables, found) if count > 1 and count == max(found)]
     if len(best) > 1:
-        raise ConfigError(f'{path} has several possible sheets: choose one with --sheet, '
-                          + ' or '.join(repr(table.name) for table in best))
+        raise ConfigError(OptionHint.SHEET(
+            file=path, sheets=' or '.join(repr(table.name) for table in best)))
     if best or tables:
         return (best or tables)[0]
     raise ConfigError(f'{path} has no visible sheet')

@@ -15,6 +15,7 @@ from typing import Iterable, NamedTuple, Optional
 
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.sheets.cells import CELL_MAX, Moment, Number, plain
+from robot_swarm_orch.sheets.file_options import OptionHint
 from robot_swarm_orch.sheets.time_zones import is_unique
 from robot_swarm_orch.util.error_messages import explained
 
@@ -239,8 +240,8 @@ def _date(cell: str, found: 're.Match[str]', style: Style) -> datetime:
         day_first = True if sign == '.' or int(first) > 12 else (
             False if int(second) > 12 else first == second or style.day_first)
         if day_first is None:
-            raise ValueError(f'{cell!r} is ambiguous: the day could be {first} or {second}. Write '
-                             f'it as {third.rjust(4, "2")}-MM-DD, or use --dates dmy or mdy')
+            raise ValueError(OptionHint.DATES(cell=repr(cell), first=first, second=second,
+                                              year=third.rjust(4, '2')))
         day, month, year = (first, second, third) if day_first else (second, first, third)
     with explained(f'{cell!r} is not a date', ValueError, kind=ValueError):
         return datetime(int(year) + 2000 * (len(year) == 2), int(month), int(day))
