@@ -52,10 +52,13 @@ class NoteTopic(ReasonTable):
     REASON = Code(INFO, REASON_FOR + '{subject}')
 
 
+_BECAUSE = Code(INFO, ': {reason}')
+
+
 class NoteResult(ReasonTable):
     """The `result` of a note, which is stored in the same way."""
 
-    REFUSED = Code(WARNING, 'refused{rest}')
+    REFUSED = Code(WARNING, 'refused{whom}{because}', because=(ReasonTable.NONE, _BECAUSE))
     UNCONFIRMED = Code(
         WARNING, '{obeyed:d} of {asked:d} robots confirmed{when}; not confirmed: {robots}')
     CONFIRMED = Code(INFO, '{obeyed:d} of {asked:d} robots confirmed{when}')

@@ -11,6 +11,8 @@ from datetime import datetime, timedelta, tzinfo
 from types import MappingProxyType
 from typing import Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
+from robot_swarm_orch.domain.reasons import Code, ERROR, ReasonTable
+
 HOUR_S = 3600
 QUARTER_S = 900
 QUARTERS_KEPT_S = 35 * 24 * HOUR_S
@@ -101,6 +103,13 @@ class Row(NamedTuple):
     span: int
     name: str
     sums: Sequence[int]
+
+
+class ReportReason(ReasonTable):
+    """The reasons of a `Report` on which clients act."""
+
+    INVALID_QUERY = Code(ERROR, 'group a report by one of {groups}, and give a start before the '
+                         'end')
 
 
 class Report(NamedTuple):

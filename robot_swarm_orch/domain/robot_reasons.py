@@ -59,6 +59,12 @@ class Diagnosis(ReasonTable):
     CHOOSER_FAILED = Code(ERROR, '{choice:s}_chooser plugin {plugin:s} failed: {why}')
 
 
+class ObstacleReport(ReasonTable):
+    """The two parts of a `Diagnosis.OBSTACLE`, in the wording of any release."""
+
+    WITH_ADVICE = Code(WARNING, '{sighting}: {advice}')
+
+
 class JoinRefusal(ReasonTable):
     """Why the leader does not let an enrolled robot join."""
 
@@ -67,6 +73,12 @@ class JoinRefusal(ReasonTable):
                      'parameters if it is smaller, otherwise adapt the site to its size')
     OTHER_BOOT = Code(ERROR, 'another boot of it {does}', '',
                       'if this persists, switch off the other one')
+
+
+class GrantReason(JoinRefusal):
+    """A refusal as the leader sends it to a robot."""
+
+    ADDRESSED = Code(ERROR, '{robot:s}: {why}', why=())
 
 
 class DeviceTrouble(ReasonTable):

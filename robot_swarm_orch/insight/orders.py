@@ -120,12 +120,10 @@ def _under_way(picture, status):
     first = replace(Why.UNDER_WAY.of(
         picture, _name(status.order_id), holder=status.robot, step=_UNDER_WAY[status.state],
         why=_reason(Part.BRACKETS, status.reason)), kind=status.state.name.lower())
-    causes, text = account(picture, status.robot)
-    told = text[len(status.robot) + 1:]
-    joint = '; the robot ' if chain(picture, status.robot)[1] else ', which '
-    causes = (first, *causes)
-    return Answer(status.order_id, f'{first.who} {first.text}{joint}{told}', causes,
-                  unheard(picture, causes[1:]))
+    joint, subject = (';', 'the robot') if chain(picture, status.robot)[1] else (',', 'which')
+    causes, text = account(picture, status.robot, subject)
+    return Answer(status.order_id, f'{first.who} {first.text}{joint} {text}', (first, *causes),
+                  unheard(picture, causes))
 
 
 def _waiting(picture, status):

@@ -10,7 +10,7 @@ from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.domain.reasons import Reason
-from robot_swarm_orch.domain.robot_reasons import Diagnosis
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
 from robot_swarm_orch.insight.links import GONE, LinkRow, Links, SAME_OUTAGE_S
 from robot_swarm_orch.simtime.state import ClockState
 from robot_swarm_orch.site import Site
@@ -131,7 +131,8 @@ class Picture:
     @property
     def obstacles(self) -> Tuple[str, ...]:
         """Return what lies in robots' way, and where, without the advice to remove it."""
-        return tuple(report.partition(': ')[0] for report in self.obstacle_reports)
+        return tuple(ObstacleReport.read(str(report)).args['sighting']
+                     for report in self.obstacle_reports)
 
     def is_known(self, robot: str) -> bool:
         """Return whether a robot is enrolled, or was heard."""

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Callable, Dict, Optional, Tuple
 
 from robot_swarm_orch.domain import reasons
-from robot_swarm_orch.domain.robot_reasons import Diagnosis, JoinRefusal, SafetyDetail
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, GrantReason, SafetyDetail
 from robot_swarm_orch.insight.cause import Cause, CauseCode, remedy_for
 from robot_swarm_orch.insight.cause_table import (
     LinkFault, NoLeader, Part, StopSource, VehicleTrouble, Why)
@@ -137,7 +137,8 @@ def _joining(subject: Subject) -> Cause:
     picture, robot = subject.picture, subject.robot
     grant, view = picture.grants.get(robot), picture.view
     if grant is not None and grant.status == GrantStatus.REFUSED:
-        why = JoinRefusal.read(grant.reason.removeprefix(f'{robot}: '))
+        sent = GrantReason.read(grant.reason)
+        why = sent.args.get('why', sent)
         cause = subject.cause(Why.JOINING_REFUSED, why=why)
         return replace(cause, remedy=why.remedy() or cause.remedy)
     is_unlisted = picture.lease is not None and view is not None and robot not in view.robots

@@ -62,17 +62,18 @@ def explain(picture: Picture, robot: str) -> Answer:
     return Answer(robot, '. In addition, '.join([text, *others]), causes, unheard(picture, causes))
 
 
-def account(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], str]:
+def account(picture: Picture, robot: str, subject: str = '') -> Tuple[Tuple[Cause, ...], str]:
     """Return the causes of what a robot does and their text, after any stall that it is in."""
     causes, ring = chain(picture, robot)
     stall = first_stall(picture, [cause.who for cause in causes])
     if stall is None:
-        return causes, sentence(causes, ring)
+        return causes, sentence(causes, ring, subject)
     if stall.who != robot:
-        return (*causes, stall), f'{sentence(causes)}. {sentence((stall,))}'
+        return (*causes, stall), f'{sentence(causes, subject=subject)}. {sentence((stall,))}'
+    stalled = sentence((stall,), subject=subject)
     if causes[0].kind == 'starting':  # a stalled robot turns now and then to try another route
-        return (stall,), sentence((stall,))
-    return (stall, *causes), f'{sentence((stall,))}. At the moment, {sentence(causes)}'
+        return (stall,), stalled
+    return (stall, *causes), f'{stalled}. At the moment, {sentence(causes)}'
 
 
 def explain_stalls(waits: Optional[Mapping[str, Wait]],
@@ -123,10 +124,10 @@ def chain(picture: Picture, robot: str) -> Tuple[Tuple[Cause, ...], Tuple[str, .
     return tuple(causes), ()
 
 
-def sentence(causes, ring=()) -> str:
-    """Return the sentence that tells a chain of causes."""
+def sentence(causes, ring=(), subject='') -> str:
+    """Return the sentence that tells a chain of causes; `subject` replaces the first name."""
     first = causes[0]
-    words = f'{first.who} {first.text}'
+    words = f'{subject or first.who} {first.text}'
     for cause in causes[1:]:
         words += f'; {cause.who} {cause.link}'
     if ring:

@@ -16,7 +16,7 @@ from robot_swarm_orch.coordinator.state.keeper import NOBODY
 from robot_swarm_orch.domain.orders import OrderKind, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.node_names import node_label
+from robot_swarm_orch.site.node_names import node_label, node_name
 from robot_swarm_orch.types import CommandKind
 from robot_swarm_orch.util.wording import aligned
 
@@ -31,8 +31,11 @@ def show_replay(chronicle: Chronicle, options) -> int:
         index = history[-1].index if history else chronicle.reach()[1]
     state = state_at(chronicle, index)
     kept = next(chronicle.entries(index, index), None)
-    facts = picture(state, _namer(options.site_file, state) if options.json or options.site_file
-                    else partial(node_label, logged_site(chronicle, state)))
+    if options.json or options.site_file:
+        facts = picture(state, _namer(options.site_file, state))
+    else:
+        site = logged_site(chronicle, state)
+        facts = picture(state, partial(node_label, site), partial(node_name, site))
     facts['term'] = kept.entry.term if kept else 0
     facts['ros_time_s'] = 0.001 * kept.ros_time_ms if kept else 0.0
     if options.order:
@@ -51,9 +54,9 @@ def _namer(site_file, state):
     return lambda node: site.node_names[node] if site.is_point(node) else node_label(site, node)
 
 
-def picture(state: FleetState, name_of=str) -> dict:
-    """Return a state as JSON can carry it; `name_of` turns a node's number into its name."""
-    keeper = state.keeper
+def picture(state: FleetState, name_of=str, end_of=None) -> dict:
+    """Return a state as JSON can carry it; `name_of` names a node, `end_of` the end of a lane."""
+    keeper, end_of = state.keeper, end_of or name_of
     return {
         'index': state.index, 'log_time_s': 0.001 * state.time_ms,
         'digest': state.digest().hex(),
@@ -67,7 +70,7 @@ def picture(state: FleetState, name_of=str) -> dict:
         'drained': sorted(state.pauses.drained),
         'blocked': {
             'nodes': [name_of(node) for node in sorted(keeper.shut_nodes)],
-            'streets': [[name_of(node) for node in edge] for edge in sorted(keeper.shut_edges)],
+            'streets': [[end_of(node) for node in edge] for edge in sorted(keeper.shut_edges)],
             'bodies': [[name_of(node), keeper.names[number]]
                        for node, number in sorted(keeper.blocked.items())]}}
 
@@ -104,8 +107,7 @@ def lines_of(facts: dict) -> list:
              'orders retained']
     blocked = facts['blocked']
     told = list(blocked['nodes'])
-    told += ['lane ' + '-'.join(end.removeprefix('node ') for end in edge)
-             for edge in blocked['streets']]
+    told += ['lane ' + '-'.join(edge) for edge in blocked['streets']]
     told += [f'{node} occupied by {robot}' for node, robot in blocked['bodies']]
     lines += ['', 'blocked: ' + ('; '.join(told) or 'nothing')]
     paused = facts['paused']

@@ -29,7 +29,7 @@ from robot_swarm_orch.coordinator.event_log.hourly_aggregation import (
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditQuery, AuditRecord, QUERY_MARK
 from robot_swarm_orch.domain.report_fields import (
-    EXACT_MARK, GROUPS, HOUR_S, QUARTER_S, QUARTERS_KEPT_S, Report, Row, SUMS)
+    EXACT_MARK, GROUPS, HOUR_S, QUARTER_S, QUARTERS_KEPT_S, Report, ReportReason, Row, SUMS)
 from robot_swarm_orch.util.codec import pack, unpack
 
 NAME = 'hours.sqlite3'
@@ -97,8 +97,7 @@ class ReportStore(chronicle_file.Database):
         """
         hours = [-(-time_s // HOUR_S) for time_s in bounds]
         if group not in ('', *GROUPS) or len(hours) < 2 or hours != sorted(hours):
-            return Report(reason=f'group a report by one of {", ".join(GROUPS)}, and give a '
-                          'start before the end')
+            return Report(reason=ReportReason.INVALID_QUERY(groups=', '.join(GROUPS)))
         quarters = [_QUARTERS * hour if time_s % QUARTER_S else time_s // QUARTER_S
                     for time_s, hour in zip(bounds, hours)]
         if not exact or quarters != sorted(quarters):

@@ -19,7 +19,6 @@ from robot_swarm_orch.types import OrderKind, Outcome
 from robot_swarm_orch.util.wording import first_few
 
 _NAMES_MAX = 4
-_ERROR_CODE = re.compile(r' \[[a-z_-]+\]$')
 
 _REQUESTS: Tuple[Tuple[str, str], ...] = (
     *((f'POST /(?:robots|areas|places|orders)/([^/]+)/{name}', one.attempt or f'{name} {{}}')
@@ -143,18 +142,20 @@ def _note(_: str, details: _Details) -> Words:
         if found:
             what = words.format(*found.groups())
             break
-    text, rest = f'Tried to {what}, which was rejected', result.args['rest']
-    whom, colon, why = rest.partition(': ')
-    return Words('rejected', '', text + _ERROR_CODE.sub('', rest),
-                 text + whom + colon + for_operator(words_of(why)))
+    return _with_reason('rejected', '',
+                        f'Tried to {what}, which was rejected{result.args["whom"]}',
+                        result.args['because'].args.get('reason', ''))
 
 
 def _failure(robot: str, details: _Details) -> Words:
     text = (f'{robot} cannot tell whether its pick or drop succeeded'
             if details['outcome'] == Outcome.IN_DOUBT else f'{robot} could not finish a step')
-    why = details['reason']
-    text += ': ' if why else ''
-    return Words('failure', robot, text + why, text + for_operator(words_of(why)))
+    return _with_reason('failure', robot, text, details['reason'])
+
+
+def _with_reason(action: str, target: str, text: str, reason: str) -> Words:
+    start, why = f'{text}: ' if reason else text, words_of(reason)
+    return Words(action, target, start + why, start + for_operator(why))
 
 
 # Records that are no operator commands; those have their text in their descriptors.

@@ -12,8 +12,8 @@ from fastapi.responses import Response
 from pydantic import BaseModel, create_model, Field
 from robot_swarm_orch.client.port import FleetPort, GetReport
 from robot_swarm_orch.domain.report_fields import (
-    bounds, columns, exact_bounds, EXACT_MARK, exact_time, GROUPS, HOUR_S, PERIODS, SHARES,
-    SPANS_MAX, TITLES, told, WORDS)
+    bounds, columns, exact_bounds, EXACT_MARK, exact_time, GROUPS, HOUR_S, PERIODS, ReportReason,
+    SHARES, SPANS_MAX, TITLES, told, WORDS)
 from robot_swarm_orch.domain.shifts import DailyShift, read_shifts, shifts_between
 from robot_swarm_orch.gateway.audit.export import download, Format, local, range_name, RESPONSES
 from robot_swarm_orch.gateway.middleware.api import Api
@@ -182,7 +182,8 @@ async def _read(port: FleetPort, daily: Sequence[DailyShift], since: Optional[fl
                       'day, or choose a shorter range')
     mark = EXACT_MARK * any(time_s % HOUR_S for time_s in spans)
     report = await port.ask(GetReport(tuple(spans), mark + group))
-    if mark and report.reason.startswith('group a report by'):  # a leader of an earlier release
+    # A leader of an earlier release does not know the mark.
+    if mark and ReportReason.read(report.reason).code is ReportReason.INVALID_QUERY:
         spans = sorted({-(-time_s // HOUR_S) * HOUR_S for time_s in spans[1:]}
                        | {spans[0] // HOUR_S * HOUR_S})
         shifts = {-(-time_s // HOUR_S) * HOUR_S: name for time_s, name in shifts.items()}
