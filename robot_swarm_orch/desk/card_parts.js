@@ -74,10 +74,11 @@ export function whyView(desk, why) {
   // The chain ends at a robot that it has passed before.
   const isDeadlock = why.causes.some(
     ({ holder }, index) => why.causes.slice(0, index).some(({ who }) => who === holder));
+  const name = first.who === why.subject ? first.who : `Order ${why.subject}`;
   const buttons = mending(desk, why.causes);
   return [
     el('div', { className: `why${why.person_needed ? ' alarm' : ''}` },
-      el('p', {}, `${first.who.replace(/^order /, 'Order ')} ${first.operator_text}.`),
+      el('p', {}, `${name} ${first.operator_text}.`),
       others.length > 0 && el('ol', {}, ...others.map((cause) => el('li', {},
         button(cause.who, () => desk.chooseByName(cause.who), { className: 'link' }), ` ${cause.operator_text}`))),
       isDeadlock && el('p', {},

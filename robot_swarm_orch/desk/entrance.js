@@ -3,6 +3,7 @@
 
 import { button, el, field, note, sleep, useStyle } from './dom.js';
 import { refusal, Refused, ROOT } from './link.js';
+import { sentence } from './wording.js';
 
 /**
  * How a page reaches its gateway: it retries while that is away, and asks the user to sign in.
@@ -74,9 +75,6 @@ function takeFailure() {
   history.replaceState(history.state, '', address);
   return failure;
 }
-
-/** @param {string} text */
-const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1).replace(/\.$/, '')}.`;
 
 /** @param {Link} link @param {SessionStatus} status @param {string} why @returns {Promise<void>} */
 function showDialog(link, status, why) {

@@ -14,7 +14,8 @@ import { matches } from './glob.js';
  * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
  *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons
  * @typedef {{area: string, nodes: number[], robots_max?: number | null}} Area  a part with a name
- * @typedef {{nodes: string[], streets: [string, string][], words: string, area?: Area}} Block  what people blocked
+ * @typedef {{nodes: string[], streets: [string, string][], words: string, title?: string, area?: Area}} Block
+ *   what people blocked
  * @typedef {{place: string, kind: 'storage' | 'station' | 'charger' | 'parking', node: number}} Place
  */
 
@@ -76,13 +77,14 @@ export class Floor {
   }
 
   /** Where a node is, for an operator, who knows the places but not the nodes. @param {number} node */
-  describe(node) {
+  describe(node, { isTitle = false } = {}) {
     if (!this.isPoint(node)) return 'a crossing';
     const own = this.placeAt.get(node);
     if (own || !this.places.size) return this.nameOf(node);
     const [x, y] = this.nodes[node];
     const gap = (/** @type {Place} */ { node: at }) => Math.hypot(this.nodes[at][0] - x, this.nodes[at][1] - y);
-    return `the lane near ${this.plan.places.reduce((one, two) => (gap(two) < gap(one) ? two : one)).place}`;
+    const { place } = this.plan.places.reduce((one, two) => (gap(two) < gap(one) ? two : one));
+    return `${isTitle ? 'Lane' : 'the lane'} near ${place}`;
   }
 
   /** The aisle of a node, else its smallest area. @param {number} node @returns {Area | undefined} */
@@ -133,10 +135,11 @@ export class Floor {
       for (const node of stretch) {
         for (const next of left) if (this.isStreet(node, next)) stretch.push(next) && left.delete(next);
       }
-      const ends = new Set([first, stretch[stretch.length - 1]].map((node) => this.describe(node)));
+      const [start, end] = [first, stretch[stretch.length - 1]].map((node) => this.describe(node));
+      const rest = start === end ? '' : ` to ${end}`;
       found.push({
         nodes: stretch.map((node) => this.plan.node_names[node]), streets: [],
-        words: [...ends].join(' to ') });
+        words: start + rest, title: this.describe(first, { isTitle: true }) + rest });
     }
     let single = streets;
     for (const area of [...this.areas.values()].sort((one, two) => two.nodes.length - one.nodes.length)) {

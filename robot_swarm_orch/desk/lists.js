@@ -103,10 +103,10 @@ function ofClosures(desk) {
       `Paused${closures.origin('pause', name === '*' ? '' : name)}`)),
     ...(view?.drained ?? []).map((name) => row(name, pick(name), 0,
       `Out of service${closures.origin('out_of_service', name)}`)),
-    ...closures.blocks.map(({ area, nodes, streets, words }) => {
+    ...closures.blocks.map(({ area, nodes, streets, words, title }) => {
       if (area) return row(words, pick(words), 0, `Closed${closures.origin('close', words)}`);
       const place = floor.nameOf(floor.find(nodes[0] ?? streets[0][1]));
-      return row(words.replace(/^the lane/, 'Lane'), () => desk.chooseByName(place), 0,
+      return row(title ?? words, () => desk.chooseByName(place), 0,
         `Blocked${closures.origin('close', nodes[0] ?? place)}`);
     })];
 }

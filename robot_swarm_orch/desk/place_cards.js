@@ -42,7 +42,7 @@ export function placeCard(desk, name) {
   const occupied = isStorage && !past.isPast ? stock.occupied : null;
   const isClosed = floor.isClosed(node, view?.blocked_streets ?? []);
   return [
-    head(desk, place ? name : floor.describe(node).replace('the lane', 'Lane')),
+    head(desk, place ? name : floor.describe(node, { isTitle: true })),
     facts([
       ['Kind', place && PLACE_KINDS[place.kind]],
       ['Holds', occupied && (linkTo(desk, occupied.get(name), 'load')

@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { Poll } from './poll.js';
+
 /**
  * What the storage places hold, read again every few seconds while somebody looks.
  *
@@ -18,15 +20,16 @@ export class Stock {
     this.occupied = null;
     this.changes = 0;
     this.text = 'null';
-    this.readAt = -Infinity;
+    this.poll = new Poll(PERIOD_MS, () => this.read());
   }
 
   /** Read it again if that is due. */
-  async follow() {
-    if (!this.link.isOpen || performance.now() < this.readAt + PERIOD_MS) return;
-    this.readAt = Infinity;  // one request at a time
+  follow() {
+    if (this.link.isOpen) this.poll.update();
+  }
+
+  async read() {
     const told = await this.link.get('/stock').catch(() => null);
-    this.readAt = performance.now();
     const text = told ? JSON.stringify(told.occupied) : this.text;
     if (text === this.text) return;
     this.text = text;

@@ -4,6 +4,7 @@
 import { button, byId, el, lasting, refill } from './dom.js';
 import { Poll } from './poll.js';
 import { shape } from './shape.js';
+import { counted } from './wording.js';
 
 /**
  * The Wi-Fi layer of the map: where robots lost their connection, and the robots with the worst links.
@@ -51,7 +52,8 @@ export class Wifi {
     this.gaps = links.flatMap((one) => one.gaps);
     this.changes += 1;
     const up = links.filter((one) => one.state === 'connected').length;
-    const summary = links.length ? `${countGaps(this.gaps)}; ${up} of ${links.length} robots connected` : otherwise;
+    const summary = links.length
+      ? `${counted(this.gaps.length, 'gap')}; ${up} of ${links.length} robots connected` : otherwise;
     byId('wifi-summary', HTMLElement).textContent = summary;
     const worst = links.filter((one) => one.state !== 'connected' || one.is_poor || one.gaps.length);
     refill(byId('wifi-worst', HTMLElement), worst.slice(0, WORST).map((one) => el('li', {},
@@ -59,17 +61,12 @@ export class Wifi {
   }
 }
 
-/** @param {Gap[]} gaps */
-function countGaps({ length }) {
-  return `${length} gap${length === 1 ? '' : 's'}`;
-}
-
 /** @param {RobotLink} link */
 function describe({ state, gaps, loss_up: up, loss_down: down, round_trip_s: trip }) {
   if (state !== 'connected') return `offline: ${DOWN[state] ?? 'not admitted'}`;
   const longest = Math.max(...gaps.map((gap) => gap.duration_s));
   return `${Math.round(100 * Math.max(up ?? 0, down ?? 0))} % loss, ${Math.round(1000 * trip)} ms${gaps.length
-    ? `, ${countGaps(gaps)} up to ${longest < 10 ? `${longest.toFixed(1)} s` : lasting(longest)}` : ''}`;
+    ? `, ${counted(gaps.length, 'gap')} up to ${longest < 10 ? `${longest.toFixed(1)} s` : lasting(longest)}` : ''}`;
 }
 
 /** A diamond for each gap, which no robot or place resembles. Many at one spot add up to a solid one.

@@ -6,6 +6,11 @@ export function sentence(text) {
   return text && text[0].toUpperCase() + text.slice(1) + (/[.!?…]$/.test(text) ? '' : '.');
 }
 
+/** `1 order` or `2 orders`. @param {number} count @param {string} noun */
+export function counted(count, noun) {
+  return `${count.toLocaleString()} ${noun}${count === 1 ? '' : 's'}`;
+}
+
 /** A time for people: with the date unless it is today. @param {string | number} time */
 export function clockTime(time) {
   const at = new Date(time);

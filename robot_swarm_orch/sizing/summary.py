@@ -138,7 +138,6 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int, scarce: Optional[floa
 def _congestion(run: Measurement) -> List[str]:
     if not run.bottleneck_node:
         return []
-    where = run.bottleneck if run.bottleneck.startswith('near ') else f'in {run.bottleneck}'
     return [('Bottleneck: ' if run.blocked_share >= _CONGESTED else 'Little congestion: ')
             + f'{counted(run.run.robots, "busy robot")} wait for each other '
-            f'{100 * run.blocked_share:.0f} % of the time, mostly {where}.']
+            f'{100 * run.blocked_share:.0f} % of the time. Longest waits: {run.bottleneck}.']

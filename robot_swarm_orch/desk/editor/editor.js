@@ -181,7 +181,7 @@ export class Editor extends EventTarget {
       if (area) this.take('', only('areas', [area.key]));
     } else {
       this.version += 1;
-      note(words.startsWith('0 ') ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
+      note(TOOLS[this.tool].needsLane ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
     }
   }
 

@@ -82,8 +82,5 @@ export class Simulations extends EventTarget {
   }
 }
 
-/** A bottleneck's name as part of a sentence. @param {string} name an aisle, or `near` a place */
-export const where = (name) => name.replace(/^(?!near )/, 'in ');
-
 /** @param {number} value */
 export const whole = (value) => Math.round(value).toLocaleString('en');

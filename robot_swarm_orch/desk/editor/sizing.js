@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, byId, el, field, lasting, note, pair, selectField } from '../dom.js';
+import { counted } from '../wording.js';
 import { toBase64 } from './base64.js';
 import { charts } from './charts.js';
 import { scopesOf } from './rules.js';
-import { where, whole } from './simulations.js';
-import { many } from './tools.js';
+import { whole } from './simulations.js';
 
 /**
  * Fleet sizing: asks for the demand, follows the sweep and shows its result. The documents are those of
@@ -126,7 +126,7 @@ export class Sizing {
     const { bottleneck } = result;
     this.simulations.mark(bottleneck?.blocked ?? {}, bottleneck && {
       node: bottleneck.node,
-      words: `${bottleneck.blocked_share >= CONGESTED ? 'Bottleneck' : 'Longest waits'} ${where(bottleneck.name)}` });
+      words: `${bottleneck.blocked_share >= CONGESTED ? 'Bottleneck' : 'Longest waits'}: ${bottleneck.name}` });
     this.showResult(result);
   }
 
@@ -135,7 +135,7 @@ export class Sizing {
     const { robots, chargers } = result;
     this.show(
       el('p', { role: 'status' }, robots && chargers
-        ? el('b', { id: 'recommended' }, `${many(robots, 'robot')}, ${many(chargers, 'charger')}`)
+        ? el('b', { id: 'recommended' }, `${counted(robots, 'robot')}, ${counted(chargers, 'charger')}`)
         : el('b', { className: 'wrong' }, `No fleet found for ${whole(result.target)} orders per hour`)),
       result.drawing && result.drawing !== this.simulations.fingerprint
         ? el('p', { className: 'caution' }, 'This result is for a different layout.') : '',

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { counted } from '../wording.js';
 import { freeName } from './changes.js';
 import { rounded } from './drawing.js';
 import { layPockets, layRacks, layStations, runsAcross } from './blocks.js';
@@ -20,7 +21,8 @@ import { layLoop, layStreet } from './laying.js';
  *   what people chose; lengths [m]; run: how lanes do, '' from street to street
  * @typedef {keyof How} Option
  * @typedef {{name: string, letter: string, help: string, shape: 'line' | 'rect', options: Option[],
- *   isChained?: boolean, lay: (drawing: Drawing, from: Point, to: Point, how: How) => string}} Tool
+ *   isChained?: boolean, needsLane?: boolean,
+ *   lay: (drawing: Drawing, from: Point, to: Point, how: How) => string}} Tool
  *   lay: returns what it drew, in words
  */
 
@@ -28,11 +30,6 @@ import { layLoop, layStreet } from './laying.js';
 export const USUAL = {
   spacing: 2, aisle: 4, station: 4, pocket: 2, both: false, run: '', clockwise: false, kind: 'parking',
   chargerEvery: 4 };
-
-/** @param {number} number @param {string} word */
-export function many(number, word) {
-  return `${number} ${word}${number === 1 ? '' : 's'}`;
-}
 
 /** The `lay` of a block of lanes; it counts the new places. @param {typeof layRacks} lay
  * @param {'aisle' | 'station'} gap the option for the distance of lanes @param {string} kind @param {string} word
@@ -43,7 +40,7 @@ function block(lay, gap, kind, word) {
     const [rect, before] = [rectOf([from, to]), count()];
     const isAcross = how.run ? how.run === 'across' : runsAcross(drawing, rect);
     lay(drawing, rect, { spacing: how.spacing, gap: how[gap], isAcross });
-    return many(count() - before, word);
+    return counted(count() - before, word);
   };
 }
 
@@ -82,19 +79,19 @@ export const TOOLS = {
     },
   },
   stations: {
-    name: 'Stations', letter: 't', shape: 'rect', options: ['station', 'run', 'spacing'],
+    name: 'Stations', letter: 't', shape: 'rect', options: ['station', 'run', 'spacing'], needsLane: true,
     help: 'Drag a rectangle between two lanes to add a row of stations, each with room for a queue.',
     lay: block(layStations, 'station', 'station', 'station'),
   },
   racks: {
-    name: 'Racks', letter: 'r', shape: 'rect', options: ['aisle', 'run', 'spacing'],
+    name: 'Racks', letter: 'r', shape: 'rect', options: ['aisle', 'run', 'spacing'], needsLane: true,
     help: 'Drag a rectangle between two lanes to add rows of racks, one-way aisles and storage places.',
     lay: block(layRacks, 'aisle', 'storage', 'storage place'),
   },
   pockets: {
-    name: 'Parking', letter: 'p', shape: 'line', options: ['kind', 'chargerEvery', 'pocket'],
+    name: 'Parking', letter: 'p', shape: 'line', options: ['kind', 'chargerEvery', 'pocket'], needsLane: true,
     help: 'Drag a line next to a lane to add parking places and chargers along it.',
-    lay: (drawing, from, to, how) => many(layPockets(drawing, from, to, { ...how, gap: how.pocket }), 'place'),
+    lay: (drawing, from, to, how) => counted(layPockets(drawing, from, to, { ...how, gap: how.pocket }), 'place'),
   },
   wall: {
     name: 'Obstacle', letter: 'w', shape: 'rect', options: [],

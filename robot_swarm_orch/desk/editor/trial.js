@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, byId, el, field, lasting, pair, refill } from '../dom.js';
-import { where, whole } from './simulations.js';
+import { whole } from './simulations.js';
 
 /**
  * Tries the drawing with robots in the fleet's own simulation, and says what the hall does and where robots wait.
@@ -63,7 +63,7 @@ export class Trial {
           : 'Waiting for the first results …'),
       told.without_traffic && el('p', {}, `${whole(told.without_traffic)} without congestion (upper bound)`),
       rate && el('p', {}, told.waiting_share > HARDLY
-        ? `Robots wait ${whole(100 * told.waiting_share)} % of the time, mostly ${where(told.bottleneck)}`
+        ? `Robots wait ${whole(100 * told.waiting_share)} % of the time. Longest waits: ${told.bottleneck}`
         : 'Robots rarely wait for each other'),
       told.stuck > 0 && el('p', { className: 'wrong' }, `${told.stuck} robots have been stuck for minutes`),
       Boolean(told.drawing) && told.drawing !== this.simulations.fingerprint

@@ -3,9 +3,9 @@
 
 import { ask, download, el, note } from '../dom.js';
 import { retrying } from '../order_ids.js';
-import { localText } from '../wording.js';
+import { counted, localText } from '../wording.js';
 import { PriorityFields, showFirstError } from './order_fields.js';
-import { counted, sentence, TIME_ZONE } from './order_labels.js';
+import { sentence, TIME_ZONE } from './order_labels.js';
 import { DeadlineFields } from './order_timing.js';
 
 /**

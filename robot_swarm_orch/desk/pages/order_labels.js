@@ -48,11 +48,6 @@ export function duration(seconds) {
   return seconds < 172_800 ? lasting(seconds).replace('.0 h', ' h') : `${Math.round(seconds / 86_400)} days`;
 }
 
-/** @param {number} count @param {string} noun */
-export function counted(count, noun) {
-  return `${count.toLocaleString()} ${noun}${count === 1 ? '' : 's'}`;
-}
-
 /** @param {number} priority */
 export function priorityLabel(priority) {
   return PRIORITIES[priority] ?? String(priority);

@@ -4,9 +4,10 @@
 import { button, el, note, refill } from '../dom.js';
 import { retrying } from '../order_ids.js';
 import { ENDED } from '../orders.js';
+import { counted } from '../wording.js';
 import { cancelOrders, changeDeadline, changePriority, exportOrders } from './order_actions.js';
 import {
-  counted, duration, lateness, needsPerson, orderLink, priorityLabel, routeOf, sentence, SHORT_KINDS, stateLabel,
+  duration, lateness, needsPerson, orderLink, priorityLabel, routeOf, sentence, SHORT_KINDS, stateLabel,
   statePill, taskOf, when,
 } from './order_labels.js';
 import { Table } from './table.js';

@@ -4,8 +4,9 @@
 import { button, download, el, note, refill, select } from '../dom.js';
 import { Refused } from '../link.js';
 import { retrying, shortId } from '../order_ids.js';
+import { counted } from '../wording.js';
 import { Field, textInput } from './order_fields.js';
-import { counted, orderLink, priorityLabel, ruleLabel, sentence, taskOf, TIME_ZONE, when } from './order_labels.js';
+import { orderLink, priorityLabel, ruleLabel, sentence, taskOf, TIME_ZONE, when } from './order_labels.js';
 import { Table } from './table.js';
 
 /**
