@@ -10,8 +10,9 @@ over by their names, all of them, or (drained) those that are in a part now. Wha
 leader gets one act, which is done as a whole or not at all.
 """
 
+import asyncio
 from dataclasses import dataclass
-from typing import Dict, List, Mapping, Optional, Tuple, Union
+from typing import Dict, Iterable, List, Mapping, Optional, Tuple, Union
 
 from robot_swarm_orch.client.bulk_summaries import on_part, on_robots, places_in, robots_in
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
@@ -27,6 +28,8 @@ ON_WAYS, PAUSES = ('close', 'open'), ('pause', 'resume')
 ON_ORDERS, BY_HAND = ('drain', 'undrain'), ('manual', 'automatic')
 VERBS = (*ON_WAYS, *PAUSES, *ON_ORDERS, *BY_HAND)
 """All that can be asked for; each second one takes the one before it back."""
+
+_AT_ONCE = 50  # commands that wait for their commit together
 
 
 class Misnamed(ConfigError):
@@ -132,6 +135,16 @@ async def carry_out(port: FleetPort, site: Optional[Site], asked: Asked, who: st
     reports = _newest(await port.reports())
     return Outcome(True, on_part(asked.verb, part, site, view, reports), places_in(part, site),
                    robots_in(part, view, reports))
+
+
+async def operate_each(port: FleetPort, commands: Iterable[object]) -> List[Tuple[bool, str]]:
+    """Carry out independent commands, several at a time; return (done, reason) for each."""
+    turns = asyncio.Semaphore(_AT_ONCE)
+
+    async def operate(command: object) -> Tuple[bool, str]:
+        async with turns:
+            return await port.operate(command)
+    return await asyncio.gather(*map(operate, commands))
 
 
 def _newest(heard: Mapping[str, Tuple[Report, float]]) -> Dict[str, Report]:

@@ -131,8 +131,8 @@ class GetReport:
     group: str = ''
 
 
-class Listener(Protocol):
-    """Who wants to hear what the fleet says; called in the port's own loop."""
+class Listener:
+    """Receives the fleet's messages in the port's loop; a subclass overrides what it needs."""
 
     def hear_status(self, status: OrderStatus) -> None:
         """Take in what became of an order."""

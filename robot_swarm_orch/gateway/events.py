@@ -14,6 +14,7 @@ import re
 import secrets
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.client.port import Listener
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 
@@ -66,7 +67,7 @@ class Ring:
                 for index in range(begin, min(len(self._events), begin + most))]
 
 
-class Hub:
+class Hub(Listener):
     """
     Listens to the fleet, fills the ring, and wakes who streams from it.
 

@@ -13,7 +13,8 @@ import json
 from math import inf
 from typing import Dict, List, NamedTuple, Optional
 
-from robot_swarm_orch.types import FleetView, LastPlace, Mode, OrderStatus, Report
+from robot_swarm_orch.client.port import Listener
+from robot_swarm_orch.types import FleetView, LastPlace, Mode, Report
 from robot_swarm_orch.util.documents import Document
 
 # Robots report five times a second: one that was silent for so long is not heard [s].
@@ -62,7 +63,7 @@ def _place_of(report: Report) -> List[int]:
             for value in (pose.x_m, pose.y_m, pose.yaw_rad, report.speed_mps)]
 
 
-class Frames:
+class Frames(Listener):
     """Takes reports in, and makes the frames of a fleet; a listener of a `port.FleetPort`."""
 
     def __init__(self, kept_s: float = 600.0):
@@ -82,9 +83,6 @@ class Frames:
         self._full: Optional[Frame] = None
 
     # -- hearing --------------------------------------------------------------------------------
-
-    def hear_status(self, status: OrderStatus) -> None:
-        """Pass over what becomes of orders."""
 
     def hear_view(self, view: FleetView) -> None:
         """Remember who is enrolled, and where the offline robots are."""

@@ -6,22 +6,17 @@ from collections import deque
 from dataclasses import replace
 from typing import Callable, Deque, List, Tuple
 
-from robot_swarm_orch.types import FleetView, OrderStatus, Report, Ways
+from robot_swarm_orch.client.port import Listener
+from robot_swarm_orch.types import FleetView, Ways
 
 
-class ViewHistory:
+class ViewHistory(Listener):
     """A listener of a `port.FleetPort`. clock: the fleet's time [s]."""
 
     def __init__(self, clock: Callable[[], float], kept_s: float):
         """Start empty; keep views for `kept_s`."""
         self._clock, self._kept_s = clock, kept_s
         self._views: Deque[Tuple[float, FleetView]] = deque()
-
-    def hear_status(self, status: OrderStatus) -> None:
-        """Ignore orders."""
-
-    def hear_report(self, report: Report) -> None:
-        """Ignore robots; the frames have them."""
 
     def hear_view(self, view: FleetView) -> None:
         """Keep a view without its large parts, if it differs from the last."""

@@ -12,8 +12,9 @@ from contextlib import contextmanager
 from math import inf
 from typing import Any, Callable, Deque, Dict, Iterator, Tuple
 
+from robot_swarm_orch.client.port import Listener
 from robot_swarm_orch.client.waiting import is_waiting
-from robot_swarm_orch.types import FleetView, OrderStatus, Report
+from robot_swarm_orch.types import Report
 
 SLOT_S = 300.0
 KEPT_S = 86_400.0
@@ -21,7 +22,7 @@ KEPT_S = 86_400.0
 _GAP_S = 1.0
 
 
-class Heatmap:
+class Heatmap(Listener):
     """A listener of a `port.FleetPort`. clock: steady or simulation time [s]."""
 
     def __init__(self, clock: Callable[[], float], age_scale: Callable[[], float] = lambda: 1.0):
@@ -31,12 +32,6 @@ class Heatmap:
         self._clock, self._began_s = clock, clock()
         self._slots: Deque[Tuple[float, Counter]] = deque()  # (when it began, node -> seconds)
         self._heard_s: Dict[str, float] = {}
-
-    def hear_status(self, status: OrderStatus) -> None:
-        """Pass over what becomes of orders."""
-
-    def hear_view(self, view: FleetView) -> None:
-        """Pass over the leader's words."""
 
     def hear_report(self, report: Report) -> None:
         """Count the time since the last word of a robot that stands and waits."""

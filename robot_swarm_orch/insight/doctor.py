@@ -19,6 +19,7 @@ from robot_swarm_orch.insight.link_checks import address, links, relays
 from robot_swarm_orch.insight.machine_checks import (  # noqa: F401: the numbers are released
     crashes, disk, domain, DOMAIN_MAX, LOCALHOST_MAX, multicast, participants, PARTICIPANTS_MANY,
     PARTICIPANTS_MAX, shared_memory, SHM_FREE_BYTES, SYNC_ERROR_S, SYNC_WARN_S)
+from robot_swarm_orch.util.wording import counted
 
 
 @dataclass(frozen=True)
@@ -81,8 +82,7 @@ def lines(results: Mapping[str, list], table: Sequence[str] = ()) -> List[str]:
         for finding in findings:
             out += [f'      - {finding.text}', f'        -> {finding.remedy}']
     count = len(_faults(results))
-    return out + [*table, '', 'Nothing is wrong.' if not count else
-                  f'{count} finding{"s" if count > 1 else ""}.']
+    return out + [*table, '', f'{counted(count, "finding")}.' if count else 'Nothing is wrong.']
 
 
 def is_healthy(results: Mapping[str, list]) -> bool:

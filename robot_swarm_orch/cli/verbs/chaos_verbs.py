@@ -14,7 +14,7 @@ from pathlib import Path
 import signal
 import sys
 import time
-from typing import Any, Dict, List, NamedTuple, Optional, Set
+from typing import Any, Dict, List, Set
 
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.evaluation.demo.chaos import BETWEEN_S
@@ -50,9 +50,7 @@ def harm(client: FleetClient, options: argparse.Namespace) -> int:
         return NOT_AGREED
     is_whole = True
     for fault in faults:
-        told = _carry_out(client, watch, fault)
-        print(_line(told), flush=True)
-        is_whole = is_whole and not told.broken
+        is_whole &= _carry_out(client, watch, fault)
         client.wait(BETWEEN_S)
     return 0 if is_whole else 1
 
@@ -107,19 +105,8 @@ class _Watch:
                 and any(self.nodes[name] in word for word in words))
 
 
-class _Told(NamedTuple):
-    """What became of a fault."""
-
-    kind: str
-    hit: List[str]
-    leader: str
-    led_again_s: Optional[float]
-    stopped: int
-    broken: List[str]
-
-
-def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
-    """Harm the fleet once, wait until it is whole again, and return what was seen."""
+def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> bool:
+    """Harm the fleet once, wait until it is whole again, and report; False if it failed."""
     hit = victims(fault, watch.leader, sorted(watch.pids))
     if not all(map(watch.is_here, hit)):
         raise SwarmError(f'{", ".join(hit)}: no longer running on this machine, so the test was '
@@ -128,7 +115,7 @@ def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
     watch.stopped.clear()
     began_s = time.monotonic()
     broken: List[str] = []
-    led_s: Optional[float] = None
+    led_s = None
     try:
         for pid in before.values():
             os.kill(pid, signal.SIGSTOP if fault.kind == FREEZE else signal.SIGKILL)
@@ -150,12 +137,7 @@ def _carry_out(client: FleetClient, watch: _Watch, fault: Fault) -> _Told:
         broken.append(f'{", ".join(gone)} did not restart within {_BACK_S:g} s')
     if fault.kind != MAJORITY and watch.stopped:
         broken.append(f'{len(watch.stopped)} robots stopped because their lease expired')
-    return _Told(fault.kind, hit, watch.leader, led_s, len(watch.stopped), broken)
-
-
-def _line(told: _Told) -> str:
-    """Return what became of a fault, for people."""
-    led = ('' if told.led_again_s is None
-           else f'; {told.leader} was leader after {told.led_again_s:.2f} s')
-    bad = ''.join(f'\n  BROKEN: {text}' for text in told.broken)
-    return (f'{told.kind} {", ".join(told.hit)}{led}; {told.stopped} robots stopped{bad}')
+    led = '' if led_s is None else f'; {watch.leader} was leader after {led_s:.2f} s'
+    print(f'{fault.kind} {", ".join(hit)}{led}; {len(watch.stopped)} robots stopped',
+          *(f'  BROKEN: {text}' for text in broken), sep='\n', flush=True)
+    return not broken

@@ -82,9 +82,7 @@ def enrol_robot(client: FleetClient, options) -> int:
     status = act(client, options, Enrolment(robot, node, operator()))
     if status != 0:
         return status
-    client.port.want_reports(True)
-    client.wait(_REPORT_S, lambda: client.port.last_report(robot)[0] is not None)
-    report = client.port.last_report(robot)[0]
+    report = _report_of(client, robot, _REPORT_S)
     if report is not None and site is not None and (away := _away_from(site, node, report)):
         print(f'But {robot} {away}. It cannot join until you drive it there (`swarm manual '
               f'{robot}`), or correct its pose.')
@@ -96,18 +94,18 @@ def enrol_robot(client: FleetClient, options) -> int:
 
 def _node_of(client, options, site) -> int:
     """Return the number of the node that the options name; ConfigError for none."""
-    if options.node:
-        node = node_called(options.node, site)
-        if node is None and site is not None:
-            raise ConfigError(f'{options.node!r} is not a place or node of {site.name}'
-                              + did_you_mean(options.node, [*site.places, *site.node_names]))
-        if node is not None:
-            return node
+    if options.node and (node := node_called(options.node, site)) is not None:
+        return node
     if site is None:
         raise ConfigError(f'the site of {client.site_id} is unknown here, because the leader did '
                           f'not send it within {options.timeout:g} s: increase --timeout, or pass '
                           '--site-file or a node number')
+    if options.node:
+        raise _unknown_node(options.node, site)
     report = _report_of(client, options.robot, options.timeout)
+    if report is None:
+        raise NoAnswer(f'no report from {options.robot} within {options.timeout:g} s: specify the '
+                       'node')
     node = site.node_near(report.pose.x_m, report.pose.y_m)
     if away := _away_from(site, node, report):
         raise ConfigError(f'{options.robot} {away}, the nearest node: drive it there by hand, '
@@ -145,17 +143,20 @@ def node_numbers(nodes: Sequence[Union[int, str]], site: Optional[Site]) -> Tupl
             raise ConfigError(f'{name!r} is not a node number: pass --site-file to use names')
         node = site.node_named(name)
         if node is None:
-            raise ConfigError(f'{name!r} is not a place or node of {site.name}'
-                              + did_you_mean(name, [*site.places, *site.node_names]))
+            raise _unknown_node(name, site)
         return node
     return tuple(node if isinstance(node, int) else number(node) for node in nodes)
 
 
+def _unknown_node(name: str, site: Site) -> ConfigError:
+    return ConfigError(f'{name!r} is not a place or node of {site.name}'
+                       + did_you_mean(name, [*site.places, *site.node_names]))
+
+
 def _report_of(client, robot, timeout_s):
-    """Return a robot's newest report; raises NoAnswer."""
+    """Return a robot's newest report, None if it sends none in time."""
     client.port.want_reports(True)
-    if not client.wait(timeout_s, lambda: client.port.last_report(robot)[0] is not None):
-        raise NoAnswer(f'no report from {robot} within {timeout_s:g} s: specify the node')
+    client.wait(timeout_s, lambda: client.port.last_report(robot)[0] is not None)
     return client.port.last_report(robot)[0]
 
 

@@ -3,7 +3,6 @@
 """The ROS side of `swarm where`, `swarm occupy` and `swarm vacate`."""
 
 import argparse
-import asyncio
 from dataclasses import asdict
 from datetime import datetime
 import sys
@@ -11,7 +10,7 @@ from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
-from robot_swarm_orch.client.port import FleetPort
+from robot_swarm_orch.client.bulk_commands import operate_each
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
@@ -23,7 +22,7 @@ from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import aligned
 
-_PAGE, _AT_ONCE = 500, 50
+_PAGE = 500
 
 
 def show_load(client: FleetClient, options: argparse.Namespace) -> int:
@@ -100,7 +99,7 @@ def take_stock(client: FleetClient, options: argparse.Namespace, words: Sequence
     if len(words) == 1 and not rows:
         return act(client, options, words[0])
     try:
-        answers = client.call(_say_all(client.port, words))
+        answers = client.call(operate_each(client.port, words))
     except NoAnswer as error:
         raise NoAnswer(f'{error} Some places may have been updated: run the same command again'
                        ) from error
@@ -110,13 +109,3 @@ def take_stock(client: FleetClient, options: argparse.Namespace, words: Sequence
               for name, (done, reason) in zip(names, answers) if not done]
     print('\n'.join([*missed, f'{len(words) - len(missed)} of {len(words)} places updated']))
     return 1 if missed else 0
-
-
-async def _say_all(port: FleetPort, words: Sequence[SlotWord]) -> List[Tuple[bool, str]]:
-    """Return (done, reason) for each word, many of them under way together."""
-    turns = asyncio.Semaphore(_AT_ONCE)
-
-    async def say(word: SlotWord) -> Tuple[bool, str]:
-        async with turns:
-            return await port.operate(word)
-    return await asyncio.gather(*map(say, words))

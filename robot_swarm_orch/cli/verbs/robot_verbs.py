@@ -16,7 +16,6 @@ from robot_swarm_orch.commissioning.motion_checks import check_motion
 from robot_swarm_orch.commissioning.report import read_parameters, Report
 from robot_swarm_orch.commissioning.sensor_checks import check_sensors
 from robot_swarm_orch.config import check, RobotConfig
-from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.findings import Finding
 from robot_swarm_orch.nodes.client.connection import client_node
 from robot_swarm_orch.nodes.commissioning.bag import read_bag
@@ -24,6 +23,7 @@ from robot_swarm_orch.nodes.commissioning.live_robot import LiveRobot
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.robot.assumptions import CONFIRMABLE
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.spelling import is_ros_name
 
 _ENDING = signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP
@@ -53,11 +53,9 @@ def check_robot(options: argparse.Namespace) -> int:
     if report.has_failed:
         print(f'{robot} must not join a fleet yet; {out} was not written.')
         return 1
-    try:
+    with file_errors(f'cannot write {out}'):
         out.write_text(report.parameter_file({**asdict(RobotConfig()), **asdict(EdgeParams())},
                                              CONFIRMABLE), encoding='utf-8')
-    except OSError as error:
-        raise ConfigError(f'cannot write {out}: {error.strerror}') from error
     print(f'Wrote {out}.' + bool(report.unmeasured) * (
         f' NOT MEASURED, and left out: {", ".join(report.unmeasured)}.'))
     if error_m := report.parameters.get('position_error_m'):

@@ -22,7 +22,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.stops.overview import (
     affecting, HeldStop, naming, older_release_notice, summary)
 from robot_swarm_orch.stops.stop_set import published_s, unique_seq
-from robot_swarm_orch.types import EmergencyStop, FleetView, OrderStatus, Report
+from robot_swarm_orch.types import EmergencyStop, Report
 from robot_swarm_orch.util.spelling import did_you_mean, meant
 from robot_swarm_orch.util.wording import first_few
 
@@ -38,12 +38,6 @@ class _Reporting(Listener):
 
     def __init__(self) -> None:
         self.robots: Set[str] = set()
-
-    def hear_status(self, status: OrderStatus) -> None:
-        return None
-
-    def hear_view(self, view: FleetView) -> None:
-        return None
 
     def hear_report(self, report: Report) -> None:
         self.robots.add(report.robot)

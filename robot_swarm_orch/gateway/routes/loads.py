@@ -8,9 +8,10 @@ however many look.
 """
 
 import asyncio
-from typing import Annotated, Callable, Dict, List, Optional
+from typing import Annotated, Callable, Dict, Optional
 
 from fastapi import Query, Request
+from robot_swarm_orch.client.bulk_commands import operate_each
 from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
@@ -18,15 +19,14 @@ from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import route
-from robot_swarm_orch.gateway.schemas.given import GivenSlots, GivenStock, NAME
+from robot_swarm_orch.gateway.routes.commands import route, who
+from robot_swarm_orch.gateway.schemas.given import GivenSlots, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (
     tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldLoadSearch, ToldSlots, ToldStock)
 from robot_swarm_orch.gateway.schemas.told import tell_places, ToldPlaces
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 SHELF_S = 1.0
-_AT_ONCE = 50  # acts that wait for their commit together
 
 
 class Shelf:
@@ -110,18 +110,14 @@ def add_load_routes(app: Api, gate: Gate, names: Names, clock: Callable[[], floa
         """
         for number, slot in enumerate(given.slots):
             names.check_slot_in(slot.place, f'body/slots/{number}/place')
-        who, turns = request.state.caller.subject, asyncio.Semaphore(_AT_ONCE)
-
-        async def say(slot: GivenStock) -> str:
-            async with turns:
-                done, reason = await port.operate(SlotWord(
-                    composed(slot.place), slot.is_occupied, slot.load_id, who))
-            return '' if done else f'{slot.place}: {reason}'
         try:
-            missed: List[str] = [one for one in await asyncio.gather(*map(say, given.slots))
-                                 if one]
+            results = await operate_each(port, [
+                SlotWord(composed(slot.place), slot.is_occupied, slot.load_id, who(request))
+                for slot in given.slots])
         finally:
             shelf.forget()
+        missed = [f'{slot.place}: {reason}'
+                  for slot, (done, reason) in zip(given.slots, results) if not done]
         if missed:
             gate.note(request.state.caller, what_of(request), f'refused: {missed[0]}')
         return ToldSlots(done=len(given.slots) - len(missed), missed=missed)

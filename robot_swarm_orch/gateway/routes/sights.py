@@ -75,18 +75,13 @@ def add_sight_routes(app: Api, gate: Gate, names: Names) -> None:
         """
         return tell_log(await port.ask(GetLog(after, limit, order_id or '', robot or '')))
 
-    def health(ready):
-        leader = port.leader()
-        return ToldHealth(ready=ready, leader=leader['leader'], term=leader['term'],
-                          heard_ago_s=leader['heard_ago_s'], coordinators=leader['coordinators'])
-
     @app.serve('GET /health/live', ANYBODY, 'health')
     async def is_live() -> ToldHealth:
         """Liveness probe: returns 200 while the process runs."""
-        return health(names.view() is not None)
+        return ToldHealth(ready=names.view() is not None, **port.leader())
 
     @app.serve('GET /health/ready', ANYBODY, 'health')
     async def is_ready() -> ToldHealth:
         """Readiness probe: returns 200 while there is a leader to accept orders, else 503."""
         names.seen()
-        return health(True)
+        return ToldHealth(ready=True, **port.leader())

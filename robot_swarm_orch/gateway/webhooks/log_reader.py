@@ -7,14 +7,14 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Collection, Dict, List, NamedTuple, Optional
 
-from robot_swarm_orch.client.port import FleetPort, GetLog, GetOrder, LogPage
+from robot_swarm_orch.client.port import FleetPort, GetLog, GetOrder, Listener, LogPage
 from robot_swarm_orch.client.replica_reads import (
     EventLogUnavailable, from_any_replica, is_pending)
 from robot_swarm_orch.domain.orders import OrderStatus
 from robot_swarm_orch.gateway.schemas.order_responses import status_of, with_order_terms
 from robot_swarm_orch.gateway.webhooks.event_messages import (
     changes_in, EventMessage, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
-from robot_swarm_orch.types import FleetView, Report
+from robot_swarm_orch.types import FleetView
 
 LINES, PAGE_EVERY_S = 100, 0.2
 """Lines on a page, and the time from one page to the next: the most that the leader is asked."""
@@ -35,7 +35,7 @@ class Read(NamedTuple):
     is_end: bool
 
 
-class LogReader:
+class LogReader(Listener):
     """Listens to the fleet too, so it asks when there is news."""
 
     def __init__(self, port: FleetPort):
@@ -58,9 +58,6 @@ class LogReader:
     def hear_view(self, view: FleetView) -> None:
         """Remember where the log was when this gateway first heard a leader."""
         self._first_view = self._first_view or view
-
-    def hear_report(self, report: Report) -> None:
-        """Take in nothing."""
 
     async def leader_view(self) -> FleetView:
         """Return the fleet at a glance, as soon as somebody leads."""
