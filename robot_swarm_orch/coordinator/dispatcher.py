@@ -56,6 +56,8 @@ class Dispatcher:
 
     def due(self, now_s):
         """Return the robots whose command goes out now, ascending, and plan the next time."""
+        if not self._plan or self._plan[0][0] > now_s:
+            return []
         plan, due = self._plan, set()
         while plan and plan[0][0] <= now_s:
             next_s, robot = heappop(plan)

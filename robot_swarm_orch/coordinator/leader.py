@@ -297,7 +297,8 @@ class Leader:
                         *(() if order.is_paused else self._split(order))]
         decided += self.changing.due()
         acks = self.commanding.acks
-        decided += [acks[robot] for robot in sorted(acks)]
+        if acks:
+            decided += [acks[robot] for robot in sorted(acks)]
         decided += self.commanding.due(now_s)
         # What is decided with a blockage does not know of it yet.
         if now_s >= self._traffic_s and not any(

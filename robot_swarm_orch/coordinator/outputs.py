@@ -10,12 +10,14 @@ from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
     Command, DeviceRequest, FleetView, Grant, Lease, OrderStatus)
+from robot_swarm_orch.util.fast_dataclass import quick
 
 STATUSES_AT_ONCE = 50
 """Order statuses that leave in one go: after a burst of orders, leases and grants go between."""
 
 
-@dataclass(frozen=True, slots=True)
+@quick
+@dataclass(frozen=True)
 class Outputs:
     """
     What the shell is to send; `messages` are Raft messages, `lease.heard` holds all robots.
@@ -75,8 +77,8 @@ def gathered(messages: Sequence[object], answers: List[Tuple[object, bool, str]]
     if leader is None:
         return Outputs(tuple(messages), answers=tuple(answers)) if messages or answers else NOTHING
     box = leader.outbox
-    if not (messages or answers or lease or box):
-        return NOTHING
+    if not (answers or box):
+        return Outputs(tuple(messages), lease) if messages or lease else NOTHING
     leader.outbox = Outbox(statuses=box.statuses[STATUSES_AT_ONCE:])
     return Outputs(
         tuple(messages), lease, tuple(box.grants), tuple(box.commands),

@@ -230,12 +230,13 @@ class Requests:
         """Return the events to propose now; they come first in their entry."""
         if self._recoveries:
             self._take_recovery(now_s)
-        else:
+        elif self._unloadings:
             self._take_unloadings()
         self._take_repair()
-        self._take_proposals()
+        if self._proposals:
+            self._take_proposals()
         self._acts += self._group_acts.due()
-        return [event for event, _ in self._acts]
+        return [event for event, _ in self._acts] if self._acts else []
 
     def proposed(self, index: int) -> None:
         """Note the index of the entry with the events that were due."""

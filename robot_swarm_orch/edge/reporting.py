@@ -44,8 +44,7 @@ class ReportClock:
         config, last_s = self._config, self._last_s
         period_s = config.report_waiting_period_s if waits else config.report_period_s
         short_s = _SHORT_LEASE_S
-        asked_s = _asked_s(clock)
-        if asked_s > period_s:
+        if clock.report_period_s > period_s and (asked_s := _asked_s(clock)) > period_s:
             short_s = min(short_s, clock.duration_s - asked_s - _WAY_S)
         is_short = 0.0 < clock.until_s - now_s < short_s
         if is_short:

@@ -12,6 +12,7 @@ faults.
 
 from dataclasses import dataclass, field, replace
 from functools import partial
+from itertools import repeat
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
@@ -145,8 +146,9 @@ class Cluster:
         self.judges = judges(self)
         for index, name in enumerate(self.world.robots):
             self.robots[name] = self._boot(name, index)
-        self._by_slot = [[name for name, robot in self.robots.items()
-                          if robot.index % _SLOTS == slot] for slot in range(_SLOTS)]
+        self._by_slot = [[name for step in range(slot - self.stride, slot)
+                          for name in self.world.robots[(step + 1) % _SLOTS::_SLOTS]]
+                         for slot in range(_SLOTS)]
         for name in options.coordinator.voters:
             self.add_host(name)
             self.start_replica(name)
@@ -237,8 +239,7 @@ class Cluster:
         """Stop a coordinator's program where it is (SIGSTOP), just before it would speak."""
         host = self.hosts[name]
         if name in self.replicas and not host.is_stopped(self.now_s):
-            self._guard(name, lambda: host.unsent.append(
-                self.replicas[name].poll(host.clock.at(self.now_s))))
+            self._guard(host, self.replicas[name], self._poll_only)
         host.frozen_until_s = until_s
 
     def kill_robot(self, name: str) -> None:
@@ -276,10 +277,8 @@ class Cluster:
         self.steps += self.stride
         self.now_s = self.steps * STEP_S
         self._deliver()
-        started = perf_counter()
         for name in list(self.replicas):
             self._tick_replica(name)
-        self.cpu_s['coordinators'] += perf_counter() - started
         if self.steps % _WORLD_STEPS < self.stride:
             self._move_world()
         self._tick_robots(self.due_robots())
@@ -290,10 +289,7 @@ class Cluster:
 
     def due_robots(self) -> list:
         """Return the names of the robots that tick in this step."""
-        if self.stride == 1:
-            return list(self._by_slot[self.steps % _SLOTS])
-        return [name for step in range(self.steps - self.stride, self.steps)
-                for name in self._by_slot[(step + 1) % _SLOTS]]
+        return self._by_slot[self.steps % _SLOTS].copy()
 
     def call(self, number: int, order) -> None:
         """Send a customer's call, an order to hand in or to ask about, to all coordinators."""
@@ -313,11 +309,12 @@ class Cluster:
         """Move the world on and judge what happened."""
         started = perf_counter()
         step_s = self.now_s - self.world.time_s
-        self.world.step(step_s)
-        for state in self.doors.step(self.now_s, step_s, self.world.x, self.world.y):
+        world, doors = self.world, self.doors
+        world.step(step_s)
+        for state in doors.step(self.now_s, step_s, world.bodies.x, world.bodies.y):
             self._send(self.hosts, 'doors', ('hear_device', state))
-        self.world.ride(self.doors.rides)
-        self.world.show_doors(self.doors)
+        world.ride(doors.rides)
+        world.show_doors(doors)
         between = perf_counter()
         self.cpu_s['world'] += between - started
         self.judges.moved(self.world.drain())
@@ -375,12 +372,7 @@ class Cluster:
         if host.is_stopped(self.now_s) or host.unsent:
             host.inbox.append((kind, item))
             return
-        started = perf_counter()
-        self._guard(name, lambda: self._take(host, replica, kind, item))
-        spent_s = perf_counter() - started
-        self.cpu_s['coordinators'] += spent_s
-        if replica.leads:
-            self.cpu_s['leader'] += spent_s
+        self._guard(host, replica, self._take, kind, item)
 
     def _take(self, host, replica, kind, item):
         """Let a coordinator take one word in and do what follows from it."""
@@ -401,13 +393,11 @@ class Cluster:
         replica, host = self.replicas[name], self.hosts[name]
         if host.is_stopped(self.now_s):
             return
-        started = perf_counter()
-        self.stops.tick_coordinator(self.now_s, host.clock.at(self.now_s), name)
-        self._guard(name, lambda: self._go_on(host, replica))
-        if replica.leads:
-            self.cpu_s['leader'] += perf_counter() - started
+        steady_s = host.clock.at(self.now_s)
+        self.stops.tick_coordinator(self.now_s, steady_s, name)
+        self._guard(host, replica, self._go_on, steady_s)
 
-    def _go_on(self, host, replica):
+    def _go_on(self, host, replica, steady_s):
         """Send what is late, take in what waits, then tick."""
         if host.unsent or host.inbox:
             unsent, host.unsent = host.unsent, []
@@ -419,7 +409,6 @@ class Cluster:
                 if host.is_stopped(self.now_s):
                     host.inbox = inbox[number + 1:] + host.inbox
                     return
-        steady_s = host.clock.at(self.now_s)
         replica.tick(steady_s)
         self._poll(host, replica, steady_s)
 
@@ -431,10 +420,15 @@ class Cluster:
         elif outputs is not NOTHING or self.customers is not None or self.overhear is not None:
             self._carry_out(host.name, outputs)
 
-    def _guard(self, name, act):
+    def _poll_only(self, host: CoordinatorHost, replica: Replica) -> None:
+        """Let a coordinator decide, and hold its outputs back."""
+        host.unsent.append(replica.poll(host.clock.at(self.now_s)))
+
+    def _guard(self, host, replica, act, *args):
         """Let a program act; one that fails is dead, and unless its death was planned, judged."""
+        name, started = host.name, perf_counter()
         try:
-            act()
+            act(host, replica, *args)
         except (Crash, PowerLost):
             self.kill_replica(name, power=True)
         except StorageError:
@@ -442,6 +436,10 @@ class Cluster:
         except SwarmError as error:
             self.judges.failed(name, error)
             self.kill_replica(name)
+        spent_s = perf_counter() - started
+        self.cpu_s['coordinators'] += spent_s
+        if replica.leads:
+            self.cpu_s['leader'] += spent_s
 
     def _carry_out(self, name, outputs):
         """Send what a coordinator says."""
@@ -492,16 +490,17 @@ class Cluster:
             names = list(dict.fromkeys([*names, *self._resume_robots()]))
             for robot in self._suspended:
                 robot.missed_tick |= robot.name in names
+        if not names:
+            return
         alive = [robot for robot in map(self.robots.__getitem__, names)
                  if robot.agent is not None and self.now_s >= robot.frozen_until_s]
         if self.seconds:
             alive += [self.seconds[name] for name in names if name in self.seconds]
-        if not alive:
-            return
-        started = perf_counter()
-        scans = (self.world.scans([robot.index for robot in alive]) if self.options.scans
-                 else [None] * len(alive))
-        self.cpu_s['world'] += perf_counter() - started
+        scans = repeat(None)
+        if alive and self.options.scans:
+            started = perf_counter()
+            scans = self.world.scans([robot.index for robot in alive])
+            self.cpu_s['world'] += perf_counter() - started
         for robot, ranges in zip(alive, scans):
             self._tick_robot(robot, ranges)
 
@@ -536,7 +535,7 @@ class Cluster:
         """Run the rest of a tick, up to a point at which the process is delayed."""
         robot.suspended = None
         for point in steps:
-            if robot.delays is not None and (delay_s := robot.delays(point)) > 0.0:
+            if (delay_s := robot.delays(point)) > 0.0:
                 robot.suspended, robot.frozen_until_s = steps, self.now_s + delay_s
                 self._suspended.append(robot)
                 return
@@ -565,14 +564,16 @@ class Cluster:
         if robot.site is not None:
             robot.agent.charts, robot.site = self.atlas.charts_of(robot.site), None
         words, robot.asked, robot.has_told = robot.take(), None, False
-        yield TickPoint.READ
+        if robot.delays is not None:
+            yield TickPoint.READ
         started, decided_s = perf_counter(), self.now_s
         steady_s = robot.clock.at(decided_s)
         body = program.sense(steady_s, decided_s + robot.ros_offset_s, came, words['grants'])
-        inputs = Inputs(
-            now_s=steady_s, control_s=program.control_s, odometry=body, scan=robot.scan,
-            load=robot.hardware.load(), battery=robot.hardware.battery(),
-            is_hushed=program.is_hushed(steady_s), sight=self._sight(robot, body), **words)
+        inputs = Inputs(  # by position, which takes half the time
+            steady_s, program.control_s, body, robot.scan, self._sight(robot, body),
+            robot.hardware.load(), robot.hardware.battery(), words['grants'], words['leases'],
+            words['commands'], words['stops'], words['view'], words['call'],
+            is_hushed=program.is_hushed(steady_s))
         try:
             outputs = robot.agent.tick(inputs)
         except Crash:
@@ -587,7 +588,8 @@ class Cluster:
             return
         robot.has_told = not (program.is_hushed(steady_s) or outputs.by_hand)
         self._judge_tick(robot, inputs, outputs)
-        yield TickPoint.DECIDED
+        if robot.delays is not None:
+            yield TickPoint.DECIDED
         if robot.has_told:
             yield from self._publish_velocity(robot, outputs, decided_s)
         elif outputs.by_hand:
@@ -599,7 +601,8 @@ class Cluster:
         except Crash:
             self.kill_robot(robot.name)
             return
-        yield TickPoint.FINISHED
+        if robot.delays is not None:
+            yield TickPoint.FINISHED
 
     def _judge_tick(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         """Show the checkers what a robot has just decided."""
@@ -619,13 +622,15 @@ class Cluster:
         """Send a robot's velocity to its base."""
         for motion in robot.program.velocities(outputs, lambda: (
                 robot.clock.at(self.now_s), self.now_s + robot.ros_offset_s)):
-            yield TickPoint.CHECKED
+            if robot.delays is not None:
+                yield TickPoint.CHECKED
             if self.options.watchdog_from_stamp and robot.agent.uses_cmd_vel:
                 self.world.command(robot.index, motion, age_s=self.now_s - stamp_s)
             else:
                 robot.hardware.command(motion)
             robot.program.sent(motion)
-            yield TickPoint.PUBLISHED
+            if robot.delays is not None:
+                yield TickPoint.PUBLISHED
 
     def _publish_outputs(self, robot: SimRobot, outputs: Outputs) -> None:
         """Send everything but the velocity."""

@@ -198,8 +198,7 @@ class SimRobot:
         taken = {'grants': tuple(self.grants), 'leases': tuple(self.leases),
                  'commands': tuple(self.commands), 'stops': tuple(self.stops), 'view': self.view,
                  'call': self.call}
-        for inbox in (self.grants, self.leases, self.commands, self.stops):
-            inbox.clear()
+        self.grants, self.leases, self.commands, self.stops = [], [], [], []
         self.view = self.call = None
         return taken
 
@@ -217,7 +216,7 @@ class Wired:
 
     def battery(self) -> float:
         """Return how full the battery is, 0 to 1."""
-        return float(self._world.battery[self._index])
+        return self._world.battery.item(self._index)
 
     def command(self, motion) -> None:
         """Tell the base to move."""

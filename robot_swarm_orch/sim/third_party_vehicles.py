@@ -231,7 +231,7 @@ class MixedCluster(Cluster):
     def _deliver(self) -> None:
         """Hand over what arrives now, from the brokers too."""
         super()._deliver()
-        for to, (name, letter) in self.broker.deliver(self.now_s):
+        for to, (name, letter) in self.broker.deliver(self.now_s) if self.bought else ():
             if to == 'vehicle':
                 self.bought[name].robot.hear(letter.topic, letter.payload)
             elif self.robots[name].agent is not None:
@@ -240,6 +240,9 @@ class MixedCluster(Cluster):
     def _tick_robots(self, names: Iterable[str]) -> None:
         """Tick the vehicles whose turn it is, then the minds, and carry what they say."""
         names = list(names)
+        if not self.bought:
+            super()._tick_robots(names)
+            return
         utc = _START + timedelta(seconds=self.now_s)
         ours = [name for name in names if name in self.bought]
         for name in ours:

@@ -18,7 +18,8 @@ Localisation (`odometry`) has a bounded error with either. What the wheels alone
 
 from dataclasses import dataclass, field, replace
 from heapq import heappop, heappush
-from math import ceil
+from itertools import compress
+from math import ceil, inf
 import random
 from typing import Optional, Sequence, Tuple
 
@@ -139,15 +140,6 @@ def sized(robot: RobotConfig, site, name: str) -> RobotConfig:
 # These work in place, because returning an array from compiled code costs more than they do.
 
 @compiled
-def _watch(target_v, target_w, fresh_until, now_s, was_alive):
-    """Zero the velocities that are too old; return whether a watchdog has changed its state."""
-    alive = fresh_until >= now_s - 1e-9
-    np.positive(np.where(alive, target_v, 0.0), target_v)
-    np.positive(np.where(alive, target_w, 0.0), target_w)
-    return (alive != was_alive).any()
-
-
-@compiled
 def _drain(battery, v, w, at_chargers, capacities, drive_s, charge_s, dt):
     """Use up battery: full use while driving, a fifth at rest; at a charger it fills up."""
     drives = (np.abs(v) > _RESTS) | (np.abs(w) > _RESTS)
@@ -216,12 +208,13 @@ class World:
         self._at_chargers = self._find_at_chargers()
         self._target_v = np.zeros(count)
         self._target_w = np.zeros(count)
-        self._fresh_until = np.zeros(count)
+        self._fresh_until = [0.0] * count
+        self._watch_s = -inf  # no watchdog changes its state until then
         self._coming = []  # heap of (due, count, robot, v, w, age)
         self._count = 0
         self._pose_error = np.zeros((2, count))
         self._moving = np.zeros(count, dtype=bool)
-        self._alive = np.zeros(count, dtype=bool)
+        self._alive = [False] * count
         self._scanner = Scanner(site.racks, self.radii_m, options.beams, options.scan_range_m)
         self.obstacles = tuple(obstacles)
         self._touching = frozenset()
@@ -420,19 +413,31 @@ class World:
         while coming and coming[0][0] <= now:
             due, _, robot, v, w, age_s = heappop(coming)
             self._target_v[robot], self._target_w[robot] = v, w
-            self._fresh_until[robot] = due + self.config.watchdog_s - age_s
+            until_s = self._fresh_until[robot] = due + self.config.watchdog_s - age_s
+            if not (self._alive[robot] and until_s >= self._watch_s):
+                self._watch_s = -inf
         bodies, options = self.bodies, self.options
-        if _watch(self._target_v, self._target_w, self._fresh_until, self.time_s, self._alive):
-            alive = self._fresh_until >= self.time_s - 1e-9
-            for robot in np.flatnonzero(self._alive & ~alive & (np.abs(self.v) > _RESTS)):
-                self.note('watchdog', robot)
-            bodies.silence(~alive)
-            self._alive = alive
+        if self.time_s >= self._watch_s:
+            self._watch()
         ways = bodies.advance(dt, self._target_v, self._target_w)
-        self.truth.driven_m += float(np.add.reduce(ways))
+        self.truth.driven_m += sum(ways.tolist())
         self.battery = self.battery.copy()
         _drain(self.battery, bodies.v, bodies.w, self._at_chargers, self._capacities,
                3600.0 * options.drive_hours, 3600.0 * options.charge_hours, dt)
+
+    def _watch(self) -> None:
+        """Stop the bases whose velocity is too old."""
+        alive = [until_s >= self.time_s - 1e-9 for until_s in self._fresh_until]
+        self._watch_s = min(compress(self._fresh_until, alive), default=inf)
+        if alive == self._alive and all(alive):
+            return
+        silent = np.logical_not(alive)
+        self._target_v[silent] = self._target_w[silent] = 0.0
+        if alive != self._alive:
+            for robot in np.flatnonzero(silent & self._alive & (np.abs(self.v) > _RESTS)):
+                self.note('watchdog', robot)
+            self.bodies.silence(silent)
+            self._alive = alive
 
     def charge(self, robot: int, seconds: float) -> bool:
         """

@@ -47,14 +47,14 @@ class LiveOrders(dict):
 
     def __getitem__(self, order_id):
         """Return an order; KeyError if it is not here."""
-        order = super().__getitem__(order_id)
+        order = dict.__getitem__(self, order_id)
         if self.before is not None:
             self.before(order)
         return order
 
     def get(self, order_id, default=None):
         """Return an order, or the default."""
-        order = super().get(order_id, default)
+        order = dict.get(self, order_id, default)
         if self.before is not None and order is not None:
             self.before(order)
         return order

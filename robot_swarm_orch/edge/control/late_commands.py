@@ -45,6 +45,8 @@ def limit_late(wanted: Motion, room: Optional[StoppingRoom], previous: Motion, l
         return STANDSTILL
     moving = previous if room is None else room.moving
     speed, base_mps = abs(wanted.speed_mps), abs(moving.speed_mps)
+    if late_s == 0.0 and base_mps <= speed:
+        return wanted
     room_m = _needed_m(speed, base_mps, config)
     if room is not None and room.distance_m == room.distance_m:
         room_m = max(room.distance_m, stop_distance_m(speed, config.react_s, config.brake_mps2))

@@ -43,7 +43,8 @@ class FrozenOdometry:
     def check(self, seen: Odometry) -> Odometry:
         """Return odometry as it came, or as it came first if it is no news."""
         last = self._last
-        if last is None or (seen.pose, seen.motion) != (last.pose, last.motion):
+        if last is None or abs(seen.pose.x_m - last.pose.x_m) > 0.0 or (
+                seen.pose, seen.motion) != (last.pose, last.motion):
             self._last, self.frozen, self._pause_s = seen, False, PAUSE_S
             self._told_m = self._told_rad = 0.0
             return seen

@@ -36,6 +36,7 @@ class PoseGate:
         """Know what the robot can do."""
         self.config = config
         self.jump = ''  # what jumped, '' when poses are steady
+        self._usual_m = config.speed_mps * min(2.0 * config.tick_s, _GAP_S)  # never a jump
         self._last = None
         self._doubt_m = 0.0
         self._since_s = 0.0
@@ -63,11 +64,13 @@ class PoseGate:
     def _compare(self, last, seen, passed_s):
         """Note a jump, or that the poses have been steady for long enough."""
         config = self.config
+        way_m = hypot(seen.pose.x_m - last.pose.x_m, seen.pose.y_m - last.pose.y_m)
+        turn = abs(wrap_rad(seen.pose.yaw_rad - last.pose.yaw_rad))
+        if way_m <= self._usual_m and turn <= _TURN_RAD and not self.jump:
+            return
         # A stamp that goes back says that the clock was set, not how long it took.
         time_s = min(max(passed_s, 2.0 * config.tick_s), _GAP_S)
         speed = max(config.speed_mps, abs(seen.motion.speed_mps), abs(last.motion.speed_mps))
-        way_m = hypot(seen.pose.x_m - last.pose.x_m, seen.pose.y_m - last.pose.y_m)
-        turn = abs(wrap_rad(seen.pose.yaw_rad - last.pose.yaw_rad))
         rate = max(config.yaw_rate_radps, abs(seen.motion.yaw_rate_radps),
                    abs(last.motion.yaw_rate_radps))
         if (way_m > 2.0 * config.position_error_m + _FASTER * speed * time_s

@@ -197,21 +197,31 @@ class InsideJudge(Checker):
         if self._zones is not None and self._zones.allows(x, y, held):
             return True
         point, own_m = complex(x, y), self._site.footprint_of(robot)
-        touched = [lock for lock, room_m, start, way in self._segments_near(x, y)
-                   if _off_m(point - start, way) < own_m + room_m]
-        inside = bool(touched) and all(lock & held for lock in touched) and not any(
-            abs(self._points[n] - point) < own_m + self._room_at[n]
-            for n in frozenset().union(*touched) - held if self._site.is_point(n))
+        inside = self._is_inside(point, own_m, held)
         if not inside and robot not in self._reported:  # naming the nodes takes time
             self.report(time_s, f'{robot} at ({x:.2f}, {y:.2f}) is outside its reserved nodes '
                         f'[{node_labels(self._site, sorted(held))}]', once=robot)
         return inside
 
-
-def _off_m(point: complex, way: complex) -> float:
-    """Return how far a point is from the segment between 0 and `way` [m]."""
-    share = (point / way).real
-    return abs(point if share <= 0.0 else point - way if share >= 1.0 else point - share * way)
+    def _is_inside(self, point: complex, own_m: float, held: frozenset) -> bool:
+        """Return whether a body touches a segment, and nothing that others may use."""
+        touches = False
+        for lock, room_m, start, way in self._segments_near(point.real, point.imag):
+            if touches and lock <= held:
+                continue
+            off = point - start
+            share = (off / way).real
+            if share > 0.0:
+                off -= way if share >= 1.0 else share * way
+            if abs(off) < own_m + room_m:
+                touches = True
+                if lock.isdisjoint(held):
+                    return False
+                for node in lock - held:
+                    if self._site.is_point(node) and (
+                            abs(self._points[node] - point) < own_m + self._room_at[node]):
+                        return False
+        return touches
 
 
 class OrderJudge(Checker):

@@ -262,7 +262,7 @@ class OwnerJudge(Checker):
     def expect(self, time_s: float, robot: str, nodes) -> None:
         """Judge the nodes whose heir a robot believes to be."""
         for node in nodes:
-            if node not in self.awaited_by(robot) + self.nodes_of(robot):
+            if node not in self.awaited_by(robot) and node not in self.nodes_of(robot):
                 self.report(time_s, f'{robot} assumes that it is the next holder of node {node}, '
                             'but the log disagrees')
 

@@ -62,15 +62,17 @@ class Judges:
     def moved(self, happenings) -> None:
         """Look at the world, which has just moved."""
         world, doors, now_s = self.cluster.world, self.cluster.doors, self.cluster.now_s
+        x, y = world.bodies.x, world.bodies.y
         if self.polygons is None:
-            self.overlap.feed(now_s, world.x, world.y)
+            self.overlap.feed(now_s, x, y)
         else:
             self.polygons.feed(now_s, world)
-        bodies = world.robots, world.x, world.y
-        self.door.feed(now_s, [(door.name, door.where, door.opened)
-                               for door in doors.doors.values()], *bodies)
-        self.lift.feed(now_s, [(lift.name, lift.stops, lift.at, lift.opened)
-                               for lift in doors.lifts.values()], *bodies)
+        if doors.doors:
+            self.door.feed(now_s, [(door.name, door.where, door.opened)
+                                   for door in doors.doors.values()], world.robots, x, y)
+        if doors.lifts:
+            self.lift.feed(now_s, [(lift.name, lift.stops, lift.at, lift.opened)
+                                   for lift in doors.lifts.values()], world.robots, x, y)
         if world.site.driving:
             self.heading.feed(now_s, world.site, world, happenings)
         for happening in happenings:

@@ -57,6 +57,7 @@ class StrictJudges(Judges):
         self.features = FeatureCounts()
         self.leaders = []     # (term, id) in the order in which they began to lead
         self._leading = {}    # coordinator -> (term, boot) that was judged
+        self._commit = None   # (leader, term, commit index) that was judged last
         self._contact_s = {}  # coordinator -> when it could last exchange words with a majority
         self._links, self._in_contact = None, []  # who can now, and what that follows from
         self._program_s = {}  # robot -> when its program was last dead or frozen
@@ -168,7 +169,10 @@ class StrictJudges(Judges):
             self.leader.feed(raft.term, name)
             self.loss.feed(name, raft.term, self.prefix.log, lambda index: (
                 -1 if index < raft.log.base_index else raft.log.term_at(index)))
-        self.commit.feed(name, raft.term, raft.commit_index, raft.log.term_at(raft.commit_index))
+        commit = name, raft.term, raft.commit_index
+        if commit != self._commit:
+            self._commit = commit
+            self.commit.feed(*commit, raft.log.term_at(raft.commit_index))
 
     # Robots
 
@@ -180,13 +184,12 @@ class StrictJudges(Judges):
                            robot.has_told)
         if self.cluster.seconds.get(name) is robot:
             return  # never let in, so it has nothing that the others judge
-        term = self.lease.term(name)
-        accepted, robot.journal.accepted = robot.journal.accepted, []
-        if self.cluster.customers is not None:
-            for record, _ in accepted:
+        if inputs.commands or robot.journal.accepted:
+            accepted, robot.journal.accepted = robot.journal.accepted, []
+            for record, _ in accepted if self.cluster.customers is not None else ():
                 self.turn.begin(now, name, record.order_id, self.cluster.customers.orders)
-        self.command.feed(now, name, inputs.commands, accepted,
-                          None if outputs is None else outputs.acks, term)
+            self.command.feed(now, name, inputs.commands, accepted,
+                              None if outputs is None else outputs.acks, self.lease.term(name))
         if outputs is None:
             return
         boot = (robot.boots, book.boot_id)
@@ -222,12 +225,13 @@ class StrictJudges(Judges):
             None if seen is None else inputs.control_s - seen.taken_s,
             None if scan is None else inputs.control_s - scan.taken_s)
 
-    def _look_at_beliefs(self, robots):
+    def _look_at_beliefs(self, names):
         """Judge what robots hold, and whether their bodies are inside it."""
         cluster, now = self.cluster, self.cluster.now_s
         bodies = cluster.world.bodies
-        for robot in robots:
-            name, index = robot.name, robot.index
+        for name in names:
+            robot = cluster.robots[name]
+            index = robot.index
             if robot.agent is not None and robot.agent.book.mode != Mode.JOINING:
                 self._sites[name] = robot.agent.site
                 held, heir_of = robot.agent.book.held, robot.agent.book.heir_of
@@ -255,7 +259,7 @@ class StrictJudges(Judges):
 
     def moved(self, happenings):
         """Look at the world, which has just moved."""
-        super().moved([self.transport.feed(happening) for happening in happenings])
+        super().moved(happenings and [self.transport.feed(happening) for happening in happenings])
         for happening in happenings:
             self.turn.feed(happening)
             self._digest.update(repr(happening).encode())
@@ -268,7 +272,7 @@ class StrictJudges(Judges):
             if replica.raft.role is Role.LEADER:
                 self._look_at_leader(name, replica)
         possible = self._look_at_links()
-        self._look_at_beliefs([cluster.robots[name] for name in cluster.due_robots()])
+        self._look_at_beliefs(cluster.due_robots())
         for robot in cluster.robots.values():
             if robot.agent is None or now < robot.frozen_until_s:
                 self._program_s[robot.name] = now
@@ -277,7 +281,8 @@ class StrictJudges(Judges):
         late_s = 0.0
         if moving and any(now - self._program_s.get(name, -1e9) < 5.0 for name in moving):
             late_s = cluster.options.robot.react_s
-        self.rest.feed(now, possible, list(filterfalse(self._finishes_base, moving)), late_s)
+        self.rest.feed(now, possible, moving and list(filterfalse(self._finishes_base, moving)),
+                       late_s)
         if cluster.steps % _COMPARE_EVERY == 0:
             self._compare()
 

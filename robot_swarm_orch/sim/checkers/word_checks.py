@@ -67,16 +67,16 @@ class LeaseJudge(Checker):
 
     def feed(self, time_s: float, robot: str, leases, moves: bool) -> None:
         """Judge a tick: the leases handed over in it, in order, and whether motion came out."""
+        until_s = self._until.get(robot, -inf)
         for lease in leases:
             if lease.term < self._terms.get(robot, 0):
                 continue
             self._terms[robot] = lease.term
             for name, seq in lease.heard:
                 sent_s = self._reports.time_of(robot, seq) if name == robot else None
-                if sent_s is not None:
-                    self._until[robot] = max(self._until.get(robot, -inf),
-                                             sent_s + lease.duration_s * self._stretch)
-        until_s = self._until.get(robot, -inf)
+                if sent_s is not None and (
+                        end_s := sent_s + lease.duration_s * self._stretch) > until_s:
+                    self._until[robot] = until_s = end_s
         if moves and time_s > until_s + _SLACK_S:
             self.report(time_s, f'{robot} is commanded to move, but its lease expired at '
                         f'{until_s:.2f} s')
@@ -201,9 +201,9 @@ class HushJudge(Checker):
 
         grants: what it heard. is_joining: it was not let in. has_told: it spoke to the base.
         """
-        if any(grant.status == GrantStatus.REFUSED and grant.boot_id == boot_id
-               for grant in grants):
-            self._refused_s[boot_id] = time_s
+        for grant in grants:
+            if grant.status == GrantStatus.REFUSED and grant.boot_id == boot_id:
+                self._refused_s[boot_id] = time_s
         since_s = time_s - self._refused_s.get(boot_id, -inf)
         if has_told and is_joining and since_s < self._silent_s:
             self.report(time_s, f'a process of {robot} was rejected {since_s:.2f} s ago, but '
@@ -225,7 +225,7 @@ class LimiterJudge(Checker):
         asked, told: (speed [m/s], yaw rate [rad/s]) from the driver and to the base. Ages by the
         robot's own ROS time [s]; None: there is no such input.
         """
-        for which, want, have in (('speed', asked[0], told[0]), ('yaw rate', asked[1], told[1])):
+        for which, want, have in zip(('speed', 'yaw rate'), asked, told) if told != asked else ():
             if abs(have) > abs(want) + 1e-9 or have * want < 0.0:
                 self.report(time_s, f'{robot} is commanded a {which} of {have:.3f}, but only '
                             f'{want:.3f} was requested')

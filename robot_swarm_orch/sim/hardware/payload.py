@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A simulated payload device: it does whatever it is asked for, one action at a time."""
 
+from functools import lru_cache
 from typing import Optional
 
 from robot_swarm_orch.sim.gazebo.shown import Transfer
@@ -10,6 +11,7 @@ from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadSta
 
 _NOTES = {LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.INSPECT: 'inspect',
           LoadAction.ACT: 'act', LoadAction.REPEATABLE_ACT: 'act'}
+_reading = lru_cache(maxsize=2048)(LoadReading)  # one stays the same for many ticks
 
 
 class PayloadDevice:
@@ -130,5 +132,5 @@ class PayloadDevice:
     def reading(self) -> LoadReading:
         """Return what the device says now."""
         action_id = self._request.action_id if self._request else ''
-        return LoadReading(action_id, self._status, self._carrying, self.mass_kg, self._load_id,
-                           self._reason)
+        return _reading(action_id, self._status, self._carrying, self.mass_kg, self._load_id,
+                        self._reason)

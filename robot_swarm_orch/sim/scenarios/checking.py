@@ -25,6 +25,7 @@ class Checker:
         self._fleet, self._all, self._duration_s = fleet, expectations, duration_s
         self._open = dict(enumerate(expectations))
         self._decided: Dict[int, Check] = {}
+        self._changes: Dict[int, int] = {}  # how much of an order's history each has seen
         self._why_due_s = 0.0
         self._awaits_any = any(map(_is_awaited, expectations))
         self.has_failed = False
@@ -46,6 +47,11 @@ class Checker:
             if now_s < one.from_s or one.condition == Condition.WHY_CONTAINS and not (
                     is_why_due or is_last):
                 continue
+            if one.condition is Condition.STATE:
+                changes = len(self._fleet.history.get(one.subject, ()))
+                if changes == self._changes.get(number) and not is_last:
+                    continue
+                self._changes[number] = changes
             outcome = self._outcome(one, is_last)
             if outcome != UNDECIDED:
                 self.has_failed |= outcome == FAILED

@@ -105,6 +105,12 @@ class ScenarioFleet(MixedCluster):
     def serve_client(self) -> None:
         """Send the leader what it has not received yet."""
         self._confirm_waits()
+        if not (self._unsent or self._commands):
+            for replica in self.replicas.values():
+                if replica.raft.term != self._term:
+                    break
+            else:
+                return
         leader = self.leader()
         if leader is None:
             return
