@@ -55,12 +55,13 @@ class BatteryClock:
         fleet, battery, options = self._fleet, self._fleet.world.battery, self._fleet.options.world
         step_s = fleet.now_s - self._before_s
         rates = (battery - self._before) / step_s
-        charging = {fleet.world.robots[index] for index in np.flatnonzero(rates > 0.0)}
+        charging = {name for name, rate in zip(fleet.world.robots, rates.tolist()) if rate > 0.0}
         is_changing = len(charging) < min(len(away), len(fleet.chargers)) or any(
             fleet.robots[name].report.goal >= 0 for name in away if name not in charging)
         skipped_s = 0.0 if is_changing else min(wanted_s, _SKIP * HOUR_S * min(
             options.drive_hours, options.charge_hours if charging else inf))
-        np.clip(battery + rates * skipped_s, 0.0, 1.0, out=battery)
+        if skipped_s:
+            np.minimum(np.maximum(battery + rates * skipped_s, 0.0), 1.0, out=battery)
         occupied = charging.union(name for name, charger in away.items() if charger)
         self._totals.append(self._totals[-1] + (step_s + skipped_s) * np.array([
             1.0, rates.sum(), -rates[rates < 0.0].sum(), len(battery) - len(charging.union(away)),

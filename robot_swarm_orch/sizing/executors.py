@@ -14,6 +14,7 @@ from typing import Callable, Iterator
 from robot_swarm_orch.sizing.measurement import measure, Measurement, Run
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util import ray_pool
+from robot_swarm_orch.util.fast_start import start_method
 
 Submit = Callable[[Study, Run], 'Future[Measurement]']
 
@@ -35,7 +36,7 @@ def executor(workers: int, ray: str = '') -> Iterator[Submit]:
             cluster.shutdown()
         return
     others = set(multiprocessing.active_children())
-    pool = ProcessPoolExecutor(workers, multiprocessing.get_context('spawn'),
+    pool = ProcessPoolExecutor(workers, multiprocessing.get_context(start_method()),
                                _follow_parent) if workers else ThreadPoolExecutor(1)
     try:
         yield lambda study, run: pool.submit(_measure, study, run)

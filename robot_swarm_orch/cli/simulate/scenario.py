@@ -15,6 +15,7 @@ from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.fast_start import simulator_imports
 from robot_swarm_orch.util.plotting import pyplot
 
 if TYPE_CHECKING:
@@ -55,8 +56,9 @@ def _a_picture(text: str) -> Path:
 
 
 def _simulate(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.sim.scenarios import draw_result, load_scenario
-    from robot_swarm_orch.sim.scenarios.comparison import with_allocator
+    with simulator_imports():
+        from robot_swarm_orch.sim.scenarios import draw_result, load_scenario
+        from robot_swarm_orch.sim.scenarios.comparison import with_allocator
     scenario = load_scenario(options.scenario)
     _check_outputs(options)
     if options.seed is not None:

@@ -17,6 +17,7 @@ from robot_swarm_orch.cli.tables import add_reading, printable
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
+from robot_swarm_orch.util.fast_start import simulator_imports
 from robot_swarm_orch.util.error_messages import explained, file_errors
 from robot_swarm_orch.util.wording import aligned
 
@@ -82,11 +83,12 @@ def _size(options: argparse.Namespace) -> int:
     files = EditorFiles.beside(options.file)
     if options.list:
         return _list(files, options.json)
-    from robot_swarm_orch.sheets.orders import Settings
-    from robot_swarm_orch.site.loading import read_site
-    from robot_swarm_orch.sizing.executors import executor
-    from robot_swarm_orch.sizing.study import make_study
-    from robot_swarm_orch.sizing.sweep import sweep
+    with simulator_imports():
+        from robot_swarm_orch.sheets.orders import Settings
+        from robot_swarm_orch.site.loading import read_site
+        from robot_swarm_orch.sizing.executors import executor
+        from robot_swarm_orch.sizing.study import make_study
+        from robot_swarm_orch.sizing.sweep import sweep
     settings = SizingSettings(**{item.name: getattr(options, item.name)
                                  for item in fields(SizingSettings)})
     study = make_study(read_site(options.file), settings, options.orders, Settings(
