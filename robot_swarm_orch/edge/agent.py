@@ -65,6 +65,7 @@ from robot_swarm_orch.types import (
 _LONG_STANDS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
 # A docking maneuver runs only while nothing else limits the robot.
 _MAY_DOCK = frozenset((Reason.NONE, Reason.PAYLOAD))
+_AT_WORK = (Phase.DOCKING, Phase.WORKING, Phase.SETTLING)
 
 
 class RobotAgent:
@@ -223,7 +224,8 @@ class RobotAgent:
     def _step(self, inputs: Inputs) -> Outputs:
         """Take one control step as the end of the robot sees it that leads."""
         body = self._sense(inputs)
-        if self.charts is not None:
+        charts = self.charts
+        if charts is not None and (charts.coming is not None or charts.now.site is not self.site):
             self._follow_site(inputs.odometry)
         if self._steering.rules is not None:
             self._steering.check_heading(body, self._situation.working or (
@@ -243,7 +245,8 @@ class RobotAgent:
     def _stopping_room(self, body: Optional[Odometry],
                        base: Optional[Base]) -> Optional[StoppingRoom]:
         """Return what limits this tick's motion if it is published late; None at standstill."""
-        if body is None or base is None or self._motion == STANDSTILL:
+        motion = self._motion
+        if body is None or base is None or not (motion.speed_mps or motion.yaw_rate_radps):
             return None
         config, distance_m = self.config, nan
         if base.edges and self.where.zone() is None:
@@ -510,7 +513,7 @@ class RobotAgent:
         s.lease_left_s = self.clock.until_s - inputs.now_s
         s.in_doubt = self.runner.phase == Phase.IN_DOUBT
         s.stays = self._stays and self.runner.goal < 0
-        s.working = self.runner.phase in (Phase.DOCKING, Phase.WORKING, Phase.SETTLING)
+        s.working = self.runner.phase in _AT_WORK
         if self.docking is not None:
             s.working = s.working or self._is_docking()
             s.inside = s.inside and not self.docking.is_outside

@@ -8,6 +8,7 @@ robots of the same process too. They are kept by squares of the floor, so a word
 the same however many robots there are.
 """
 
+from functools import lru_cache
 from itertools import product
 from math import floor, isfinite
 from typing import Dict, Iterable, List, Tuple
@@ -73,9 +74,15 @@ class PeerTable:
         """Return who is in each of the squares that a circle may touch."""
         if not (radius_m <= 2.0 * _SIDE_M and isfinite(x_m + y_m)):
             return self._squares.values()
-        return filter(None, map(self._squares.get, product(
-            range(floor((x_m - radius_m) / _SIDE_M), floor((x_m + radius_m) / _SIDE_M) + 1),
-            range(floor((y_m - radius_m) / _SIDE_M), floor((y_m + radius_m) / _SIDE_M) + 1))))
+        return filter(None, map(self._squares.get, _block(
+            floor((x_m - radius_m) / _SIDE_M), floor((x_m + radius_m) / _SIDE_M),
+            floor((y_m - radius_m) / _SIDE_M), floor((y_m + radius_m) / _SIDE_M))))
+
+
+@lru_cache(maxsize=1024)
+def _block(left: int, right: int, bottom: int, top: int) -> Tuple[Tuple[int, int], ...]:
+    """Return the squares from one column and row to another."""
+    return tuple(product(range(left, right + 1), range(bottom, top + 1)))
 
 
 def _square(peer: Peer) -> Tuple[int, int]:

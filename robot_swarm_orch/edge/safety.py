@@ -442,14 +442,6 @@ class Limiter:
         way = self._way(s)
         c, n = cos(way), sin(way)
         turns = s.base.corner is not None and s.base.turns_soon(pose)
-
-        def meets_m(x, y, gap):
-            """Return how far the robot may go until it would touch a circle there."""
-            if turns:
-                if not s.base.corner.is_near(x + pose.x_m, y + pose.y_m, gap + _BREADTH_M):
-                    return inf
-                return s.base.room_m(pose, np.array([x]), np.array([y]), gap + _BREADTH_M)
-            return _contact_m(x * c + y * n, y * c - x * n, gap)
         for peer in s.peers:
             gap = config.footprint_radius_m + peer.footprint_radius_m
             x, y = peer.pose.x_m - pose.x_m, peer.pose.y_m - pose.y_m
@@ -457,16 +449,23 @@ class Limiter:
             drift = peer.motion.speed_mps * max(0.0, age_s)
             if not isfinite(x + y + gap + age_s + drift + peer.pose.yaw_rad):
                 return 0.0, Reason.PEER, peer.robot, False
-            best_before = best
-            best = min(best, meets_m(x, y, gap))
-            if drift:
-                yaw = peer.pose.yaw_rad
-                best = min(best, meets_m(x + drift * cos(yaw), y + drift * sin(yaw), gap))
-            if best < best_before:
-                who = peer.robot
+            yaw = peer.pose.yaw_rad
+            drifted = ((x + drift * cos(yaw), y + drift * sin(yaw)),) if drift else ()
+            for x, y in ((x, y), *drifted):
+                room = (_contact_round_m(s.base, pose, x, y, gap) if turns
+                        else _contact_m(x * c + y * n, y * c - x * n, gap))
+                if room < best:
+                    best, who = room, peer.robot
         allowed = stoppable_speed_mps(best - config.peer_margin_m, self.react_s,
                                       config.brake_mps2)
         return allowed, Reason.PEER, who, False
+
+
+def _contact_round_m(base, pose, x, y, gap):
+    """Return how far one may go round a corner until it would touch a circle, given from here."""
+    if not base.corner.is_near(x + pose.x_m, y + pose.y_m, gap + _BREADTH_M):
+        return inf
+    return base.room_m(pose, np.array([x]), np.array([y]), gap + _BREADTH_M)
 
 
 def _contact_m(along, left, gap):

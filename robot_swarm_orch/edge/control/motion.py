@@ -73,6 +73,8 @@ def ramp(now: float, target: float, faster: float, slower: float, time_s: float)
 
     `faster` and `slower` are the accelerations away from and towards zero.
     """
+    if now == target and time_s > 0.0:
+        return target * time_s, target
     rate = faster if abs(target) > abs(now) and target * now >= 0.0 else slower
     change = target - now
     ramp_s = abs(change) / rate

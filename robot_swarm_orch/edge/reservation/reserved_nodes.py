@@ -29,6 +29,7 @@ class ReservedNodes:
         self._config, self._book, self._where = config, book, where
         self._following, self._clock, self._guide = following, clock, guide
         self._settled: Optional[tuple] = None  # `_keep` changes nothing while this is the same
+        self._ahead: List[int] = []  # the horizon that it was given
 
     def hold(self, now_s: float, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
              instead: Optional[Sequence[int]]) -> Base:
@@ -44,17 +45,21 @@ class ReservedNodes:
         if where.is_inside:
             needed = (track.needed(x, y, where.committed) if zone is None
                       else where.floor.needed(track, held, (seen.pose, body.pose), speed))
-            is_alone = self._guide is None and not (book.heir_of or book.vows.followed)
-            given = (track, track.nodes, needed, instead)
-            if not is_alone or self._settled != (given, book.held, book.wanted):
-                ahead = (until_return(track.horizon(self._config.horizon), book.held, needed)
-                         if instead is None else list(instead))
-                keeps_all = self._keep(track, seen, speed, held, needed,
-                                       self._following.to_want(track, ahead))
-                self._settled = (given, book.held, book.wanted) if is_alone and keeps_all else None
+            given = (track, track.nodes, needed, instead, book.is_willing, tuple(book.heir_of),
+                     tuple(book.vows.followed))
+            if self._settled != (given, book.held, book.wanted):
+                awaited = len(book.heir_of)
+                self._ahead = self._following.to_want(track, until_return(
+                    track.horizon(self._config.horizon), book.held, needed)
+                    if instead is None else list(instead))
+                keeps_all = self._keep(track, seen, speed, held, needed, self._ahead)
+                self._settled = (given, book.held, book.wanted) if (
+                    keeps_all and self._guide is None and len(book.heir_of) == awaited) else None
+                held = frozenset(book.held)
+            if book.vows.followed:
+                self._following.vow(track, seen, self._ahead)
         else:
             book.want(() if zone is not None else track.missing(book.held, x, y))
-        held = frozenset(book.held)
         if zone is not None:
             return where.floor.base(track, held, seen, bool(book.wanted))
         if track.roadmap.site.devices:
@@ -79,5 +84,4 @@ class ReservedNodes:
             book.drop(stoppable=book.heir_of.keys() - (keep if book.is_willing else needed))
         book.order(in_order)
         book.want(ahead)
-        self._following.vow(track, seen, ahead)
         return not left

@@ -108,9 +108,9 @@ class RoundTrack(Track):
 
     def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
         """Move `nodes[0]` on; past a corner where its curve ends, for who stands in the middle."""
-        found = self._found(x_m, y_m)
+        found = self._corner and self._found(x_m, y_m)
         if found is None:
-            return super().pass_nodes(x_m, y_m, at_rest)
+            return Track.pass_nodes(self, x_m, y_m, at_rest)
         corner, spot = found
         self._stands_s = self._stands_s + self.config.tick_s if at_rest else 0.0
         if self._stands_s < _STANDS_S and spot.way_m < corner.end_m:
@@ -129,9 +129,9 @@ class RoundTrack(Track):
 
     def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
         """Return the index of the first node at which the robot can still stop."""
-        self._speed_mps, found = speed_mps, self._found(x_m, y_m)
+        self._speed_mps, found = speed_mps, self._corner and self._found(x_m, y_m)
         if found is None:
-            return super().committed(x_m, y_m, speed_mps)
+            return Track.committed(self, x_m, y_m, speed_mps)
         corner, spot = found
         room = corner.before.length_m + corner.after.length_m - corner.shorter_m - spot.way_m
         return self._stops_at(2, room + self.slack_m, stop_distance_m(
@@ -139,15 +139,15 @@ class RoundTrack(Track):
 
     def touched(self, x_m: float, y_m: float) -> Nodes:
         """Return the nodes of the edge ahead that the body has not left yet."""
-        found = self._found(x_m, y_m)
-        return super().touched(x_m, y_m) if found is None else found[0].touched
+        found = self._corner and self._found(x_m, y_m)
+        return Track.touched(self, x_m, y_m) if found is None else found[0].touched
 
     def inside(self, held: FrozenSet[int], x_m: float, y_m: float, tolerance_m: float,
                speed_mps: float = inf) -> bool:
         """Return whether a body centred here is inside the nodes held."""
-        found = self._found(x_m, y_m)
+        found = self._corner and self._found(x_m, y_m)
         if found is None:
-            return super().inside(held, x_m, y_m, tolerance_m, speed_mps)
+            return Track.inside(self, held, x_m, y_m, tolerance_m, speed_mps)
         corner, spot = found
         return abs(spot.left_m) <= tolerance_m and corner.needs <= held
 
@@ -170,10 +170,10 @@ class RoundTrack(Track):
 
     def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
         """Return the run under the nodes held, round its first bend if that is a corner."""
-        run = super().base(held, x_m, y_m, leaving)
+        run = Track.base(self, held, x_m, y_m, leaving)
         before, self._corner = self._corner, None
-        number = straight_section(run.edges)[0] - 1
-        if number == len(run.edges) - 1:
+        if run.turn_edge is None or (
+                number := straight_section(run.edges)[0] - 1) == len(run.edges) - 1:
             return run
         edge, after = run.edges[number:number + 2]
         corner = self._corners.at(edge.a, edge.b, after.b)

@@ -204,6 +204,8 @@ class Track:
         A robot that stands may be off its node by the whole error bound, not just the slack. In
         the cabin of a lift it stops whatever comes.
         """
+        if len(self.nodes) == 1:
+            return 0
         reach = stop_distance_m(speed_mps, self.config.react_s, self.config.brake_mps2)
         slack = self.slack_m if reach > _STANDS_M else self.config.position_error_m
         return self._stops_at(0, slack - self.offset_m(x_m, y_m), reach)
@@ -242,7 +244,9 @@ class Track:
         nodes = self.nodes
         if committed == 0:  # and a lift may take it to any level
             guards = self.roadmap.site.guards
-            cabin = guards[nodes[0]].cabin if nodes[0] in guards else ()
+            if nodes[0] not in guards:
+                return [nodes[0]]
+            cabin = guards[nodes[0]].cabin
             return [nodes[0], *(node for node in sorted(cabin) if node != nodes[0])]
         result = list(self.touched(x_m, y_m))
         for index in range(1, committed):

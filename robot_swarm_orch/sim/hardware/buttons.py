@@ -36,6 +36,8 @@ class SimButtons:
 
     def tell(self, now_s: float) -> List[DeviceState]:
         """Return the replies that are due."""
+        if not self._asked:
+            return []
         asked, self._asked = self._asked, {}
         for name, request in asked.items():
             self._queues[name].receive(now_s, request.opening)
