@@ -76,7 +76,7 @@ class ReportBook:
         self.has_stranger = False  # whether somebody drives by a site that is not the fleet's
 
     def _of(self, number):
-        while len(self._heard) < len(self._keeper.names):
+        while len(self._heard) <= number:
             self._heard.append(_Heard(self.since_s))
         return self._heard[number]
 

@@ -569,7 +569,7 @@ class Cluster:
         started, decided_s = perf_counter(), self.now_s
         steady_s = robot.clock.at(decided_s)
         body = program.sense(steady_s, decided_s + robot.ros_offset_s, came, words['grants'])
-        inputs = Inputs(  # by position, which takes half the time
+        inputs = Inputs(  # by position, which is faster
             steady_s, program.control_s, body, robot.scan, self._sight(robot, body),
             robot.hardware.load(), robot.hardware.battery(), words['grants'], words['leases'],
             words['commands'], words['stops'], words['view'], words['call'],

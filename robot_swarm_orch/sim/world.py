@@ -37,7 +37,7 @@ from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
 from robot_swarm_orch.sim.hardware.scanner import Scanner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Scan
-from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
+from robot_swarm_orch.util.compiled import compiled, each, IS_COMPILED
 from robot_swarm_orch.util.proximity import mark_within
 from scipy.spatial import cKDTree
 
@@ -142,10 +142,12 @@ def sized(robot: RobotConfig, site, name: str) -> RobotConfig:
 @compiled
 def _drain(battery, v, w, at_chargers, capacities, drive_s, charge_s, dt):
     """Use up battery: full use while driving, a fifth at rest; at a charger it fills up."""
-    drives = (np.abs(v) > _RESTS) | (np.abs(w) > _RESTS)
-    left = np.where(at_chargers & ~drives, battery + dt / charge_s,
-                    battery - np.where(drives, 1.0, REST_SHARE) * dt / (drive_s * capacities))
-    np.minimum(np.maximum(left, 0.0), 1.0, battery)
+    for i in each(len(battery)):
+        drives = (np.abs(v[i]) > _RESTS) | (np.abs(w[i]) > _RESTS)
+        charges = at_chargers[i] & ~drives
+        used = np.maximum(1.0 * drives, REST_SHARE) * dt / (drive_s * capacities[i])
+        left = battery[i] + charges * (dt / charge_s) - ~charges * used
+        battery[i] = np.minimum(np.maximum(left, 0.0), 1.0)
 
 
 @compiled

@@ -27,6 +27,13 @@ except ImportError:
 IS_COMPILED = numba is not None
 """Whether `compiled` makes machine code in this process."""
 
+each = range if IS_COMPILED else lambda count: (slice(None),)
+"""
+Indices for elementwise work in a `compiled` function: one by one, or without Numba all at once.
+
+Numba compiles a loop in less time than array expressions, and needs no temporary arrays for it.
+"""
+
 
 def compiled(function):
     """Return a function as machine code, or as it is where Numba is missing or turned off."""

@@ -5,7 +5,7 @@
 from math import hypot
 
 import numpy as np
-from robot_swarm_orch.util.compiled import compiled
+from robot_swarm_orch.util.compiled import compiled, each
 
 
 @compiled
@@ -13,7 +13,8 @@ def mark_within(points: np.ndarray, x: np.ndarray, y: np.ndarray, reach_m: np.nd
                 marks: np.ndarray) -> bool:
     """Mark the bodies that have one of some points (k, 2) within their reach; return if any do."""
     for index in range(len(points)):
-        marks |= np.hypot(x - points[index, 0], y - points[index, 1]) < reach_m
+        for i in each(len(x)):
+            marks[i] |= np.hypot(x[i] - points[index, 0], y[i] - points[index, 1]) < reach_m[i]
     return bool(marks.any())
 
 

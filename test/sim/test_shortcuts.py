@@ -38,10 +38,13 @@ def test_a_fleet_does_the_same_without_numba_and_without_shortcuts(monkeypatch):
     fast = trace()
     monkeypatch.setattr(scanner, 'IS_COMPILED', False)
     for module in (world, bodies):
+        monkeypatch.setattr(module, 'each', lambda count: (slice(None),))
         for name, function in list(vars(module).items()):
             if hasattr(function, 'py_func'):
                 monkeypatch.setattr(module, name, function.py_func)
     monkeypatch.setattr(ReservedNodes, '_settled', property(lambda self: None, lambda *_: None),
+                        raising=False)
+    monkeypatch.setattr(world.World, '_watch_s', property(lambda self: 0.0, lambda *_: None),
                         raising=False)
     monkeypatch.setattr(Corner, 'is_near', lambda *_: True)
     assert trace() == fast

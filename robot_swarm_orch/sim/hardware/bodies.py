@@ -40,7 +40,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import gaps_to
-from robot_swarm_orch.util.compiled import compiled
+from robot_swarm_orch.util.compiled import compiled, each
 
 # No robot gets this much nearer to an obstacle in one step of the physics [m].
 _NEAR_M = 0.25
@@ -61,17 +61,18 @@ def wrapped(yaw):
 @compiled
 def _advance(x, y, yaw, v, w, target_v, target_w, acceleration, brake, yaw_acceleration, dt, way):
     """Move poses and speeds on in place, and write the distances driven into `way`."""
-    step = np.where((np.abs(target_v) < np.abs(v)) | (target_v * v < 0.0), brake, acceleration)
-    more_v = np.minimum(np.maximum(target_v - v, -step * dt), step * dt)
-    more_w = np.minimum(np.maximum(target_w - w, -yaw_acceleration * dt), yaw_acceleration * dt)
-    ahead, turn = 0.5 * (v + (v + more_v)) * dt, 0.5 * (w + (w + more_w)) * dt
-    middle = yaw + 0.5 * turn
-    x += ahead * np.cos(middle)
-    y += ahead * np.sin(middle)
-    np.subtract((yaw + turn + pi) % (2.0 * pi), pi, yaw)
-    v += more_v
-    w += more_w
-    np.abs(ahead, way)
+    for i in each(len(x)):
+        brakes = (np.abs(target_v[i]) < np.abs(v[i])) | (target_v[i] * v[i] < 0.0)
+        step_v = (brakes * brake[i] + ~brakes * acceleration[i]) * dt
+        step_w = yaw_acceleration[i] * dt
+        next_v = v[i] + np.minimum(np.maximum(target_v[i] - v[i], -step_v), step_v)
+        next_w = w[i] + np.minimum(np.maximum(target_w[i] - w[i], -step_w), step_w)
+        ahead, turn = 0.5 * (v[i] + next_v) * dt, 0.5 * (w[i] + next_w) * dt
+        middle = yaw[i] + 0.5 * turn
+        x[i] += ahead * np.cos(middle)
+        y[i] += ahead * np.sin(middle)
+        yaw[i] = (yaw[i] + turn + pi) % (2.0 * pi) - pi
+        v[i], w[i], way[i] = next_v, next_w, np.abs(ahead)
 
 
 def clearances(poses: np.ndarray, radii_m: np.ndarray, polygon_of: Callable[[int], Polygon],

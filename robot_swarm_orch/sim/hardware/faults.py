@@ -43,8 +43,9 @@ class DoorDrive:
         return SHUT if self.request is None else self.request.opening
 
     def _move(self, goal: float, step_s: float) -> None:
-        most = step_s / self.opens_s if self.opens_s else 1.0
-        self.opened += max(-most, min(most, goal - self.opened))
+        if goal != self.opened:
+            most = step_s / self.opens_s if self.opens_s else 1.0
+            self.opened += max(-most, min(most, goal - self.opened))
 
     def _report(self, now_s: float, opening: str, is_moving: bool) -> Optional[DeviceState]:
         """Return the state if it is due; opening: what the device is open at once it is open."""
