@@ -17,8 +17,8 @@ from robot_swarm_orch.cli.tables import add_reading, printable
 from robot_swarm_orch.sizing.settings import SizingSettings
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
-from robot_swarm_orch.util.fast_start import simulator_imports
 from robot_swarm_orch.util.error_messages import explained, file_errors
+from robot_swarm_orch.util.fast_start import simulator_imports
 from robot_swarm_orch.util.wording import aligned
 
 _HELP = """\

@@ -108,7 +108,7 @@ class RoundTrack(Track):
 
     def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
         """Move `nodes[0]` on; past a corner where its curve ends, for who stands in the middle."""
-        found = self._corner and self._found(x_m, y_m)
+        found = self._found(x_m, y_m)
         if found is None:
             return Track.pass_nodes(self, x_m, y_m, at_rest)
         corner, spot = found
@@ -129,7 +129,7 @@ class RoundTrack(Track):
 
     def committed(self, x_m: float, y_m: float, speed_mps: float) -> int:
         """Return the index of the first node at which the robot can still stop."""
-        self._speed_mps, found = speed_mps, self._corner and self._found(x_m, y_m)
+        self._speed_mps, found = speed_mps, self._found(x_m, y_m)
         if found is None:
             return Track.committed(self, x_m, y_m, speed_mps)
         corner, spot = found
@@ -139,13 +139,13 @@ class RoundTrack(Track):
 
     def touched(self, x_m: float, y_m: float) -> Nodes:
         """Return the nodes of the edge ahead that the body has not left yet."""
-        found = self._corner and self._found(x_m, y_m)
+        found = self._found(x_m, y_m)
         return Track.touched(self, x_m, y_m) if found is None else found[0].touched
 
     def inside(self, held: FrozenSet[int], x_m: float, y_m: float, tolerance_m: float,
                speed_mps: float = inf) -> bool:
         """Return whether a body centred here is inside the nodes held."""
-        found = self._corner and self._found(x_m, y_m)
+        found = self._found(x_m, y_m)
         if found is None:
             return Track.inside(self, held, x_m, y_m, tolerance_m, speed_mps)
         corner, spot = found
