@@ -20,6 +20,10 @@ from robot_swarm_orch.util.graphs import components
 _RACK_ROUNDING_M = 1e-3
 
 
+class TooClose(SiteError):
+    """Nodes or lanes leave too little room for robots of this size."""
+
+
 def check_apart(names, xy, clearance_m):
     """Raise SiteError naming the nodes at which two robots could not stand at once."""
     close = close_nodes(xy, clearance_m)
@@ -29,8 +33,8 @@ def check_apart(names, xy, clearance_m):
                  'needs its full circle where it may turn)' if rooms.bodies is not None else
                  f'closer than {rooms.nodes[list(close[0])].sum():.3f} m (twice the sum of '
                  'footprint radius and pose error)')
-        raise SiteError(f'nodes {fault}: ' + some(f'{names[a]} and {names[b]}' for a, b in close),
-                        {names[node] for pair in close for node in pair})
+        raise TooClose(f'nodes {fault}: ' + some(f'{names[a]} and {names[b]}' for a, b in close),
+                       {names[node] for pair in close for node in pair})
 
 
 def check_connected(names, arcs, among=None, who='robots'):
@@ -68,7 +72,7 @@ def check_streets(names, xy, segments, clearance_m, racks):
     found = _through_racks(starts, ends, racks, half_m)
     if found:
         hit = [segments[index] for index in found]
-        raise SiteError(
+        raise TooClose(
             f'lanes closer than {half_m[found[0]]:.3f} m (footprint radius plus pose error) to a '
             'rack: '
             + some(f'{names[a]} - {names[b]}' for a, b in hit)

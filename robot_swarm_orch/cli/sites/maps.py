@@ -30,6 +30,7 @@ from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
 from robot_swarm_orch.sheets.places import COLUMNS, read_places, rows_of
 from robot_swarm_orch.sheets.writing import write_table
+from robot_swarm_orch.site.checks import TooClose
 from robot_swarm_orch.site.editing import edited_text
 from robot_swarm_orch.util.text_files import read_text
 
@@ -178,7 +179,7 @@ def _checked(options, found):
     try:
         return checked_site(found.mapping, options.file, picture, found.walls)
     except SiteError as error:
-        if not found.remarks or 'closer than' not in str(error):
+        if not found.remarks or not isinstance(error.__cause__, TooClose):
             raise
         raise SiteError(f'{error}. If the robots are smaller than a radius of '
                         f'{found.mapping["footprint_radius_m"]:g} m, pass --footprint-radius or '
