@@ -8,7 +8,7 @@ from typing import List, Tuple
 
 from robot_swarm_orch.domain.alarm_text import areas_of, NO_ESCAPE_ROUTES
 from robot_swarm_orch.insight.cause_table import Why
-from robot_swarm_orch.insight.causes import cause_of
+from robot_swarm_orch.insight.causes import Cause, cause_of
 from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.stalls import stall_cause, stalls_in
 from robot_swarm_orch.types import Mode, Report
@@ -50,7 +50,7 @@ def _row(picture, robot, stall):
         cause = stall_cause(picture, stall, robot)
     wait = picture.waits.get(robot)
     waited_s = wait.waited_s if wait is not None and cause.kind.startswith('node_') else 0.0
-    says = cause.text + (f' ({waited_s:.0f} s)' if waited_s >= 1.0 else '')
+    says = _says(cause) + (f' ({waited_s:.0f} s)' if waited_s >= 1.0 else '')
     if report is None:
         mode = picture.mode_in_view(robot)
         last = picture.last_place(robot)
@@ -60,6 +60,15 @@ def _row(picture, robot, stall):
     return Row(robot, report.mode.name.lower(), _place(picture, report), report.order_id,
                '-' if isnan(report.battery) else f'{100.0 * report.battery:.0f} %', says,
                cause.kind, waited_s)
+
+
+def _says(cause: Cause) -> str:
+    """Return a cause in few words."""
+    text = cause.text
+    for start in ('is stopped: ', 'is ', 'has been '):
+        if text.startswith(start):
+            return text[len(start):]
+    return text
 
 
 def _place(picture, report: Report) -> str:
@@ -96,8 +105,8 @@ def headline(picture: Picture) -> str:
         parts.append(f'orders: {view.orders_waiting} waiting, {view.orders_open} in progress, '
                      f'{view.orders_done} done')
     if picture.processes:
-        cores = sum(process.cores for process in picture.processes.values())
-        count = len(picture.processes)
+        cores, count = sum(process.cores for process in picture.processes.values()), len(
+            picture.processes)
         parts.append(f'{cores:.2f} cores in {count} process{"es" if count > 1 else ""}')
     return '  |  '.join(parts)
 
