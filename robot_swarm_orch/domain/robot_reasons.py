@@ -89,6 +89,7 @@ class DeviceTrouble(ReasonTable):
     FAULT = Code(ERROR, 'fault: {fault}')
     TIMED_OUT = Code(ERROR, 'timed out getting ready', earlier=['did not get ready'])
     NO_STATUS = Code(ERROR, 'no status received here')
+    KEPT_FOR_ROBOT = Code(ERROR, 'kept where it is for a robot that is offline or in manual mode')
 
 
 class StallCause(ReasonTable):

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the leader asks doors for, and when it takes one for open."""
 
+from pathlib import Path
 from types import SimpleNamespace
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.lifts import level_for_comers
+from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.doorways import Device
 from robot_swarm_orch.types import DeviceState, OPEN, Pose, SHUT
@@ -172,3 +174,17 @@ def test_a_slow_lift_is_not_redirected_on_its_way_to_a_waiting_robot():
     assert level_for_comers(lift, 100.0, 'high', comers) == 'high', 'less than a round trip'
     assert level_for_comers(lift, 300.0, 'high', comers) == 'low'
     assert level_for_comers(lift, 300.0, 'high', comers, is_under_way=True) == 'high'
+
+
+def test_a_new_leader_does_not_release_a_lift_until_its_offline_robot_is_cleared():
+    site = load_site(Path(__file__).parents[2] / 'config' / 'two_floors_site.yaml')
+    devices = Devices(site, 3, RobotConfig(), CoordinatorConfig(), 0.0)
+
+    def asked(now_s, owner):
+        devices.need(now_s, owner, [])
+        return {request.device: request.opening for request in devices.requests(now_s)}
+    for now_s in (0.1, 2.0, 600.0):
+        requests = asked(now_s, {site.node_named('ground_lift_1'): 0})
+        assert 'lift_1' not in requests and requests['lift_2'] == SHUT
+    assert devices.says(600.0)['lift_1'].code is DeviceTrouble.KEPT_FOR_ROBOT
+    assert asked(601.0, {})['lift_1'] == SHUT

@@ -128,6 +128,8 @@ class Devices:
 
     def _in_words(self, now_s: float, name: str) -> str:
         door = self._doors[name]
+        if name in self._unplaced and now_s - self._since_s > self._config.device_silent_s:
+            return DeviceTrouble.KEPT_FOR_ROBOT()
         if door.state is None:
             return DeviceTrouble.NEVER_CONNECTED()
         if not self._is_fresh(now_s, door):
@@ -204,8 +206,7 @@ class Devices:
                 now_s, name, owner, reports, comers.get(name, ()))
                 if self._devices[name].is_lift else OPEN)
         self._unplaced = {name for name in self._unplaced.intersection(self._doors)
-                          if since.get(name) == -inf and not self._doors[name].asked
-                          and now_s - self._since_s < self._config.device_silent_s}
+                          if since.get(name) == -inf and not self._doors[name].asked}
 
     def _is_shut(self, now_s: float, name: str) -> bool:
         door = self._doors[name]
