@@ -8,6 +8,7 @@ import re
 from typing import Callable, Dict, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters
+from robot_swarm_orch.domain.orders import ADDED_FIELDS
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Leg, LoadRequest, Order, OrderKind, OrderState
@@ -146,7 +147,8 @@ class TransportChecker(Checker):
         transport.done, transport.place = transport.done + 1, ''
 
     def _compare(self, happening: Happening, ordered: Parameters) -> None:
-        given = self._parameters.get(happening.robot, ())
+        given = tuple(pair for pair in self._parameters.get(happening.robot, ())
+                      if pair in ordered or pair[0] not in ADDED_FIELDS)
         if given != ordered:
             self._report(happening, f'with the parameters {dict(given)}, not {dict(ordered)}')
 
