@@ -442,22 +442,22 @@ class Site:
         """Return the sorted names of the places of one kind."""
         return tuple(sorted(p.name for p in self.places.values() if p.kind == kind))
 
-    @property
+    @cached_property
     def storage(self) -> Tuple[str, ...]:
         """Return the names of the storage places."""
         return self.names_of(PlaceKind.STORAGE)
 
-    @property
+    @cached_property
     def stations(self) -> Tuple[str, ...]:
         """Return the names of the packing stations."""
         return self.names_of(PlaceKind.STATION)
 
-    @property
+    @cached_property
     def chargers(self) -> Tuple[str, ...]:
         """Return the names of the chargers."""
         return self.names_of(PlaceKind.CHARGER)
 
-    @property
+    @cached_property
     def parking(self) -> Tuple[str, ...]:
         """Return the names of the parking places."""
         return self.names_of(PlaceKind.PARKING)

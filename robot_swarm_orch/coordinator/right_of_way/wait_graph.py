@@ -56,6 +56,8 @@ class WaitGraph:
 
     def stuck(self, robots: Collection[int], is_active: Callable[[int], bool]) -> Set[int]:
         """Return those of some robots that are not active, nor wait in the end for one that is."""
+        if not robots:
+            return set()
         is_active = cache(is_active)
         ahead = cache(lambda robot: [] if is_active(robot) else self.waits_for(robot))
         met = list(breadth_first(robots, ahead))
