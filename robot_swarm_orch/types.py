@@ -256,7 +256,7 @@ class Grant:
     stays: an operator has just enrolled the robot, which stays stopped until it gets a command.
     successions: (node, log entry that named its next holder) for those of `nodes` that have a next
     holder, and for other nodes whose next holder is this robot. queue_moves: the robot should wait
-    instead of taking a detour. advice_route: the nodes to drive along to resolve a deadlock.
+    instead of taking a detour. advice_route: the route from the schedule or the deadlock solver.
     """
 
     robot: str

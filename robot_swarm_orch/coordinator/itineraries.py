@@ -2,13 +2,18 @@
 # SPDX-License-Identifier: Apache-2.0
 """Connects allocation and the traffic schedule: orders give it stops, and it tells their waits."""
 
-from typing import Tuple
+from math import inf
+from typing import Collection, Dict, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.routing.schedule.errands import Stop
+from robot_swarm_orch.routing.schedule.schedule import Delay, Schedule
+
+_FRESH_S = 1.0
+"""An estimate is reused for this long, unless an order begins or ends [s]."""
 
 
 def itinerary_of(view: Availability, number: int) -> Itinerary:
@@ -24,16 +29,41 @@ class ExpectedWaits:
     def __init__(self, view: Availability, scheduling: Scheduling):
         """Answer for one leader on one version of the site."""
         self._view, self._scheduling = view, scheduling
+        self._delays: Dict[Tuple[str, Tuple[Stop, ...]], Delay] = {}
+        self._engaged: Collection[str] = ()
+        self._fresh_until_s = -inf
 
     @property
     def are_known(self) -> bool:
         """Return whether a schedule is in force."""
         return self._scheduling.is_in_force
 
-    def wait_s(self, robot: str, order: OrderRecord) -> float:
-        """Return how long traffic would hold up an idle robot that began an order now."""
-        return self._scheduling.expected_wait_s(self._view.state.keeper.numbers[robot],
-                                                _stops_of(self._view, order))
+    def delay(self, robot: str, order: OrderRecord) -> Delay:
+        """Return how traffic would hold up an idle robot that began an order now."""
+        view, key = self._view, (robot, _stops_of(self._view, order))
+        if view.now_s >= self._fresh_until_s or view.state.engaged != self._engaged:
+            self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
+            self._delays.clear()
+        if key not in self._delays:
+            number, schedule = self._schedule_of(robot)
+            self._delays[key] = schedule.expected_delay(number, key[1]) if schedule else Delay()
+        return self._delays[key]
+
+    def announce(self, robot: str, order: OrderRecord) -> None:
+        """Count on an order that a robot is about to begin."""
+        number, schedule = self._schedule_of(robot)
+        if schedule:
+            schedule.announce(number, _stops_of(self._view, order))
+            self._delays.clear()
+
+    def is_in_the_way(self, robot: str) -> bool:
+        """Return whether a robot without an order has to make way for another."""
+        number, schedule = self._schedule_of(robot)
+        return schedule is not None and schedule.is_in_the_way(number)
+
+    def _schedule_of(self, robot: str) -> Tuple[int, Optional[Schedule]]:
+        number = self._view.state.keeper.numbers[robot]
+        return number, self._scheduling.schedule_of(number)
 
 
 def _stops_of(view: Availability, order: OrderRecord) -> Tuple[Stop, ...]:

@@ -378,7 +378,8 @@ class Leader:
         if self.is_upgraded:
             decided += self.batteries.due(now_s)
         # A new leader would send orders to conveyors that are out of order.
-        if not self.state.alarms.is_site_wide and self.handovers.are_known(now_s):
+        if (not self.state.alarms.is_site_wide and self.handovers.are_known(now_s)
+                and self.tasking.is_due()):
             decided += self.tasking.decide(set(lost))
         return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
 

@@ -185,6 +185,8 @@ class OrderReason(Bar):
     EARLY = Code(INFO, '{robot:s} is early for the appointment, and waits')
     HEAD_ON = Code(INFO, '{robot:s} would meet {other:s} head-on in a single lane; order '
                    '{order:s} goes first')
+    LONG_WAIT = Code(INFO, '{robot:s} would wait long for {other:s} on its route; order '
+                     '{order:s} goes first')
 
     # Why it lost its robot, or is interrupted
     ROBOT_CLEARED = Code(WARNING, '{robot:s} was cleared away')

@@ -10,6 +10,7 @@ from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.edge.routes.advice import Advice
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.verification.generated_trial import run_seed
 
 # A corridor with a bay in its middle, and a station at each end.
 CORRIDOR = {
@@ -144,3 +145,20 @@ def test_of_two_equal_orders_a_robot_first_takes_the_one_without_oncoming_traffi
         {'order_id': 'a_east', 'kind': 'go', 'drop': 'e', 'robot': 'r002', 'at_s': 3},
         {'order_id': 'b_west', 'kind': 'go', 'drop': 'w', 'robot': 'r002', 'at_s': 3}]))
     assert times_s['b_west'] < times_s['a_east']
+
+
+def test_an_order_goes_to_the_nearest_robot_although_its_route_passes_a_station():
+    site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'far': [15, 25]},
+            'edges': [*CORRIDOR['edges'], ['side', 'far']],
+            'places': {'w': ['parking', 'n0'], 'passed': ['station', 'n1'],
+                       'goal': ['station', 'n2'], 'north': ['parking', 'far']}}
+    result = run(site, robots={'r001': {'at': 'north'}, 'r002': {'at': 'w'}},
+                 orders=[{'kind': 'go', 'drop': 'goal'}])
+    assert result.driven_m == pytest.approx(10.0, abs=0.5)
+
+
+@pytest.mark.extended(but='169')
+@pytest.mark.parametrize('seed', [23, 65, 169])
+def test_fleets_on_the_tightest_sites_beat_one_robot(seed):
+    outcome = run_seed(seed)
+    assert outcome.record.is_at_limit and not outcome.record.failure, outcome.explanation

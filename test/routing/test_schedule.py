@@ -98,8 +98,33 @@ def test_a_closure_ends_the_routes_through_it_and_those_that_wait_for_them(corri
 def test_the_expected_wait_is_that_for_oncoming_traffic(corridor):
     moves, at = corridor
     schedule = planned({0: errand(moves, at('n1'), at('n6')), 1: errand(moves, at('bay'))})
-    waits_s = [schedule.expected_wait_s(1, (Stop(at(goal)),)) for goal in ('bay', 'n0', 'n6')]
-    assert 0.0 == waits_s[0] < waits_s[1] < waits_s[2]
+    delays = [schedule.expected_delay(1, (Stop(at(goal)),)) for goal in ('bay', 'n0', 'n6')]
+    assert 0.0 == delays[0].wait_s < delays[1].wait_s < delays[2].wait_s
+    assert [delay.behind for delay in delays] == [(), (0,), (0,)]
+
+
+def test_announced_stops_count_until_the_robot_should_have_set_out(corridor):
+    moves, at = corridor
+    errands = {0: errand(moves, at('n1')), 1: errand(moves, at('bay'))}
+    schedule, east = planned(errands), (Stop(at('n6')),)
+    assert not schedule.expected_delay(1, east).wait_s
+    schedule.announce(0, east)
+    for now_s, behind in ((1.0, (0,)), (3.0, ())):
+        schedule.update({robot: one._replace(ready_s=now_s) for robot, one in errands.items()})
+        assert schedule.expected_delay(1, east).behind == behind
+
+
+def test_the_solver_completes_routes_for_which_a_robot_makes_way_twice(corridor, monkeypatch):
+    moves, at = corridor
+    errands = {0: errand(moves, at('n4'), at('n6'), at('bay'), at('n0'), at('n3')),
+               1: errand(moves, at('n5')), 2: errand(moves, at('n6'))}
+    schedule = planned(errands)
+    assert not schedule.without_route()
+    visited = iter(drive(moves.site, schedule, {robot: one.node for robot, one in errands.items()},
+                         Random(0))[0])
+    assert all(stop.node in visited for stop in errands[0].stops)
+    monkeypatch.setattr('robot_swarm_orch.routing.schedule.schedule.completed', lambda *_: None)
+    assert planned(errands).without_route() == [0]
 
 
 @pytest.mark.parametrize('changes, expected', [

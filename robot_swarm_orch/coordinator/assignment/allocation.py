@@ -27,6 +27,9 @@ from scipy.spatial.distance import cdist
 LANES_AT_ONCE = 1024
 """Lanes that one allocation looks at, those with the most urgent orders; bounds its time."""
 
+_HEADING_S = 2.0
+"""A route cost that is this close to the quickest route differs only by the first turn [s]."""
+
 
 class Candidate(NamedTuple):
     """
@@ -182,12 +185,24 @@ class Problem:
         is_apart = np.isinf(open_s)
         costs_s = np.where(is_apart, costs_s, open_s)
         self.times_s = _own_times(robots, lanes, costs_s)
+        if reach is not None and reach.is_scheduled:
+            self._without_penalties(goals, costs_s, reach)
         if not all(isnan(robot.range_s) for robot in robots):
             costs_s = travel.for_battery(costs_s)
         self.able_s = allowed(robots, lanes, self.times_s, costs_s=costs_s)
         self.able_s[is_apart] = np.inf
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
+
+    def _without_penalties(self, goals, costs_s, reach):
+        """Scale travel times and bids to the quickest routes, which a schedule takes."""
+        to_node_s = np.array([reach.routes(robot.name).from_node(robot.node)
+                              for robot in self.robots])
+        to_nearest = cache(lambda nodes: to_node_s[:, list(nodes)].min(axis=1, initial=np.inf))
+        direct_s = np.column_stack([to_nearest(nodes) for nodes in goals])
+        differs = np.isfinite(costs_s + direct_s) & (costs_s > 0.0)
+        differs[differs] = abs(costs_s[differs] - direct_s[differs]) > _HEADING_S
+        self.times_s[differs] *= direct_s[differs] / costs_s[differs]
 
     def solve(self, strategy, costs_s, has_time=None):
         """Return (row, column, order id) of each pair that a strategy finds for these costs."""

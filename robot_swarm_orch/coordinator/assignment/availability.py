@@ -24,6 +24,7 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.routing.schedule.schedule import Delay
 from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.types import Nodes
 
@@ -76,8 +77,14 @@ class Waits(Protocol):
     def are_known(self) -> bool:
         """Return whether a schedule is in force."""
 
-    def wait_s(self, robot: str, order: OrderRecord) -> float:
-        """Return how long traffic would hold up an idle robot that began an order now."""
+    def delay(self, robot: str, order: OrderRecord) -> Delay:
+        """Return how traffic would hold up an idle robot that began an order now."""
+
+    def announce(self, robot: str, order: OrderRecord) -> None:
+        """Count on an order that a robot is about to begin."""
+
+    def is_in_the_way(self, robot: str) -> bool:
+        """Return whether a robot without an order has to make way for another."""
 
 
 class Availability(RobotFacts):
@@ -108,7 +115,7 @@ class Availability(RobotFacts):
 
     @property
     def is_scheduled(self) -> bool:
-        """Return whether `waits` can be asked, so that no order need be held back for traffic."""
+        """Return whether robots follow a schedule, so that `waits` can be asked."""
         return self.waits is not None and self.waits.are_known
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],

@@ -30,7 +30,7 @@ KEEP_S = 2.0
 """A plan changes only for a gain of more than this, so that small errors do not flip it [s]."""
 
 TOPPING_UP_S = 20.0
-"""Extra cost of taking a robot off a charger while it tops up [s]."""
+"""Extra cost of taking a robot that tops up, or waits for a charger [s]."""
 
 _PATIENCE = 2.0  # horizons after which a planned order is left to the idle robots
 

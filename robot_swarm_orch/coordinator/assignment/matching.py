@@ -3,7 +3,7 @@
 """Matches robots with waiting orders: by a built-in allocator with look-ahead, or a plugin."""
 
 from math import inf
-from typing import Callable, Collection, Dict, Hashable, List, Sequence, Set, Tuple
+from typing import Callable, Collection, Dict, Hashable, List, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import ALLOCATORS
@@ -74,26 +74,41 @@ class Matching:
         """
         Return the best pairs, counting the waits that the schedule expects for idle robots.
 
-        Each wait takes a search, so it is added only once its pair has been chosen.
+        Each wait takes a search, so it is found only once its pair has been chosen.
         """
-        waits, costs_s = self._view.waits, np.array(costs_s)
-        known: Set[Tuple[int, int]] = set()
-        while True:
-            pairs: List[Tuple[int, int, str]] = problem.solve(self._strategy, costs_s, has_time)
-            if waits is None or not waits.are_known:
-                return pairs
-            new = [pair for pair in pairs
-                   if pair[0] < problem.idle_count and pair[:2] not in known]
-            new = new[:_WAITS_MAX - len(known)]
-            if not new or not has_time():
-                return pairs
+        waits = self._view.waits
+        pairs: List[Tuple[int, int, str]] = problem.solve(self._strategy, costs_s, has_time)
+        if waits is None or not waits.are_known:
+            return pairs
+        known_s, left = np.full(costs_s.shape, inf), _WAITS_MAX
+        while left and has_time() and (new := [
+                pair for pair in pairs
+                if pair[0] < problem.idle_count and known_s[pair[:2]] == inf][:left]):
+            left -= len(new)
             for row, column, order_id in new:
-                known.add((row, column))
-                costs_s[row, column] += waits.wait_s(
-                    problem.robots[row].name, self._view.state.live[order_id])
+                known_s[row, column] = waits.delay(problem.robots[row].name,
+                                                   self._view.state.live[order_id]).wait_s
+            pairs = problem.solve(self._strategy, costs_s + _assumed_waits_s(
+                known_s, problem.idle_count, is_final=not left), has_time)
+        return pairs
 
     def why_waits(self, order_id: str) -> str:
         """Return why an order did not get an idle robot that could do it, '' if unknown."""
         return self._ahead.why(order_id) or (
             OrderReason.PLUGIN_DECLINED(plugin=self._view.config.allocator)
             if self._is_by_plugin else '')
+
+
+def _assumed_waits_s(known_s: np.ndarray, idle: int, is_final: bool) -> np.ndarray:
+    """
+    Return the wait of each pair, given some; the others are inf in `known_s`.
+
+    An order is assumed to hold up every idle robot at least as much as the best one so far.
+    Once no search is left, the same goes for a robot's other orders. Otherwise a pair would win
+    just because its wait is unknown.
+    """
+    of_orders_s, of_robots_s = (np.nan_to_num(known_s.min(axis=axis, keepdims=True), posinf=0.0)
+                                for axis in (0, 1))
+    waits_s = np.where(known_s < inf, known_s, np.maximum(of_orders_s, is_final * of_robots_s))
+    waits_s[idle:] = 0.0
+    return waits_s

@@ -25,7 +25,7 @@ _THERE_WHEN_BUSY = 1.0
 
 
 def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load=0.0,
-                   plugins=None, taken=()):
+                   plugins=None, taken=(), should_stay=None):
     """
     Return (robot, name of a free parking place) of robots that have idled for a while.
 
@@ -37,7 +37,8 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
     at once, and not to a charger. taken: places that others get in this decision.
     latest: OrderRecords that ended, the newest last, by which demand is foreseen. chargers: names
     of those at which a robot may park if there is no parking place for it. load: share of the
-    fleet that works. plugins: PluginCalls.
+    fleet that works. plugins: PluginCalls. should_stay(robot, node): whether it had better not
+    drive there now.
     """
     site, records, gone = view.site, view.state.robots, view.state.versions.leaves
     due_ms = view.now_ms - int(view.config.park_after_s * 1000.0)
@@ -66,6 +67,9 @@ def places_to_park(view, idle, leaving=frozenset(), latest=(), chargers=(), load
         ranked = [choice[-1] for choice in sorted(
             (not site.is_assigned(place.name, name), site.is_in_area(place.node), cost, place.name)
             for place, cost in zip(able, costs))]
+        if should_stay and name not in leaving and not gone and should_stay(
+                name, site.places[ranked[0]].node):
+            continue
         best = plugins.choose('parking_chooser', name, ranked) if plugins else ranked[0]
         if not best:
             break

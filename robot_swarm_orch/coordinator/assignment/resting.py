@@ -71,11 +71,9 @@ class Resting:
         robots, leaving = self._to_park(
             [robot for robot in idle if robot.name not in given], places)
         latest = state.ended.newest() if view.config.park_near_demand else ()
-        for name, place in parking.places_to_park(view, robots, leaving, latest, plan.spare, load,
-                                                  self._plugins, places.values()):
-            if name in leaving or state.versions.leaves or not self._schedule.should_stay(
-                    name, view.site.places[place].node):
-                places[name] = place
+        places.update(parking.places_to_park(
+            view, robots, leaving, latest, plan.spare, load, self._plugins, places.values(),
+            self._schedule.should_stay))
         for name in [name for name in leaving if not places.get(name)][:AT_ONCE]:
             places[name] = parking.aside(view, name, places.values(), plan.leaving.get(name, ''))
         return {name: place for name, place in places.items() if place}

@@ -30,6 +30,7 @@ from robot_swarm_orch.coordinator.assignment.held_orders import HeldOrders
 from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
+from robot_swarm_orch.coordinator.assignment.pacing import Pacing
 from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.coordinator.assignment.preemption import takeovers
@@ -93,7 +94,7 @@ class Tasking:
         self._adapt_s, self._due_s, self._rotation = -inf, inf, 0
         self._stations = frozenset(parts.site.stations)
         self._held = HeldOrders(state)
-        self._call = None
+        self._call, self._pacing = None, Pacing()
         for order_id in state.waiting:
             self._put(state.live[order_id])
             parts.show_life()
@@ -101,6 +102,9 @@ class Tasking:
     def applied(self, effects) -> None:
         """Follow what an entry of the log did to orders (records.Effects)."""
         self._loads.applied(effects)
+        if (effects.orders or effects.commands or effects.closed or effects.ways or effects.moves
+                or effects.alarm):
+            self._pacing.wake()
         for order_id in effects.orders:
             self._view.stays.applied(order_id)
             self._drop_places.applied(order_id)
@@ -204,6 +208,22 @@ class Tasking:
             return ''
         return self._dead_ends.why_not(order, self._starts.lane_of(order), self._urgency_s(order))
 
+    def is_due(self) -> bool:
+        """Take in the orders whose time has come; return whether `decide` is worth a call."""
+        self._release_due()
+        if self._outdated or self.resting.early:
+            self._pacing.wake()
+        park_ms = self._view.now_ms - 1000.0 * self._parts.config.park_after_s
+        return self._pacing.is_due(self._view.now_s, (
+            self._backlog.version, self._view.is_scheduled,
+            [self.rules.why_not_idle(name) or self._state.robots[name].idle_ms <= park_ms
+             for name in self._state.keeper.names]))
+
+    def _release_due(self):
+        for order_id in self.later.due():
+            if order_id in self._state.waiting:
+                self._put(self._state.live[order_id])
+
     def decide(self, excluded=()) -> list:
         """Return the events that give robots something to do, by the view as it is now."""
         self._due_s = self._parts.clock() + _DECISION_SHARE * self._parts.config.lease_s
@@ -212,9 +232,7 @@ class Tasking:
         self._schedule.begin()
         self._plugins.begin_round()
         self._busy.count(len(idle))
-        for order_id in self.later.due():
-            if order_id in state.waiting:
-                self._put(state.live[order_id])
+        self._release_due()
         decided = self._drop_places.decide()
         changing = {event.order_id for event in decided}
         decided += [event for event in hand_overs(self._forecast, self.rules)
@@ -298,6 +316,9 @@ class Tasking:
             self._view.now_s, self._free_soon(able), queues.urgent_goals())
         round_, asked = Round(), set(held)
         given, whys = self._offer(free, queues, asked, round_)
+        self._schedule.has_queue = self._dead_ends.is_any_full and any(map(
+            self._why_crowded, self._in_turn(self._backlog.of_highest_priority(
+                _DEMANDING, held.union(order.order_id for order in given.values())))))
         if parts.config.preempt_priority_gap:
             left = [robot.name for robot in able if robot.name not in given]
             decided += self._take_over(given, whys, asked, left, round_)
@@ -330,37 +351,51 @@ class Tasking:
 
         asked: ids of orders that are not offered; those that were are added to it.
         """
-        has_time, given, whys = self._time_box(), {}, {}
-        for _ in range(_OFFERS):
+        has_time, given, whys, plan = self._time_box(), {}, {}, self.charging.plan
+        for offers_left in reversed(range(_OFFERS)):
             robot_of = self._matching.match(robots, queues,
-                                            self.charging.plan.topping_up, has_time)
+                                            plan.topping_up.union(plan.waiting), has_time)
             asked.update(robot_of)
-            is_held_back = False
+            held_back = set()
             for order in self._in_time(self._in_turn(self._matching.planned)):
                 if self._drop_places.why_not(order):  # it waits for a place, not for that robot
                     self._drop_places.begin(order, round_)
                     asked.add(order.order_id)
-            for order in self._cheapest_first(robot_of):
+            orders = self._cheapest_first(robot_of)
+            for index, order in enumerate(orders):
                 if given and self._is_overdue():
                     break
                 name, why = robot_of[order.order_id]
+                if offers_left and (rival := self._held_back_rival(why, held_back, given)):
+                    held_back.add(rival)
+                    asked.difference_update({one.order_id for one in orders[index:]} - {rival})
+                    break
                 wait = self._appointments.wait(name, order)
                 if self._is_unable(name, order, round_):
-                    is_held_back = True
+                    held_back.add(order.order_id)
                 elif wait and not self._drop_places.why_not(order):
                     self.resting.let_wait(name, order.order_id, wait)
-                elif self._why_crowded(order) or self._schedule.holds_back(name, order):
-                    is_held_back = True
+                elif self._why_crowded(order) or (
+                        not self._is_overdue() and self._schedule.holds_back(name, order)):
+                    held_back.add(order.order_id)
                 elif self._drop_places.begin(order, round_):
                     self._dead_ends.add(order, self._urgency_s(order))
                     self._schedule.add(name, order)
                     given[name], whys[order.order_id] = order, why
-            if not is_held_back or given and self._is_overdue():
+            if not held_back or given and self._is_overdue():
                 break
             robots = [robot for robot in robots
                       if robot.name not in given and robot.name not in self.resting.early]
             queues = self._queues(asked)
         return given, whys
+
+    def _held_back_rival(self, why, held_back, given):
+        """Return the order for which a nearer robot was passed over, if that does not begin."""
+        taken = why.part(OrderReason.NEAREST_TAKEN)
+        if taken is None or taken.args['other'] in given:
+            return ''
+        rival = taken.args['order']
+        return rival if rival in held_back or self._why_crowded(self._state.live[rival]) else ''
 
     def _is_unable(self, name, order, round_):
         """Return whether only other robots can use an order's places; then it waits for those."""

@@ -6,8 +6,8 @@ Predicts when robots pass the single lanes, so that an order starts only when it
 A robot that meets another one head-on has to wait on the lanes or back out, and both lose time.
 So its order stays unassigned for as long as such a meeting is predicted, or while a busy robot
 would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
-control handles the meetings that happen all the same. While a traffic schedule is in force, no
-order is held back here: allocation counts the waits that the schedule expects.
+control handles the meetings that happen all the same. While a traffic schedule is in force, a long
+wait that it expects takes the place of a meeting. A robot that has to make way is not held back.
 
 Only orders that still advance hold back others. A meeting counts only with one that is about as
 urgent or more, and there are finitely many of those. Waiting for a busy robot does not depend on
@@ -17,13 +17,14 @@ urgency, since it is not expected to delay the order.
 from math import inf
 from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.availability import Availability, Waits
 from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.routing.schedule.schedule import Delay
 from robot_swarm_orch.types import OrderKind
 
 _Passage = Dict[Tuple[int, int], Tuple[float, float]]
@@ -34,6 +35,12 @@ _STOP_S = 4.0
 
 _MARGIN_S = 4.0
 """Robots that miss each other by less are taken to meet, or to arrive at the same time [s]."""
+
+_WAIT_S, _WAIT_SHARE = 8.0, 0.4
+"""An expected wait is long if it exceeds both this time [s] and this share of the trip."""
+
+_BACKLOG = 2
+"""A backlog is long with more waiting orders than this for each robot."""
 
 _ORDERS_MAX = 32
 """With more orders under way nothing is predicted, which bounds the time of a decision."""
@@ -74,45 +81,73 @@ class TripSchedule:
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
         self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
         self.reasons: Dict[str, str] = {}
+        self.has_queue = False  # whether orders wait for their turn at a dead end
 
     def begin(self) -> None:
         """Begin a decision."""
-        self._known, self._next, self.reasons = None, {}, {}
+        self._known, self._next, self.reasons, self.has_queue = None, {}, {}, False
 
     def holds_back(self, robot: str, order: OrderRecord) -> bool:
         """Return whether an order should wait rather than start now with an idle robot."""
-        own = None if order.only_robot or self._view.is_scheduled else self._trip_for(robot, order)
-        if own is None or not own.has_long_passage:
+        own = None if order.only_robot else self._trip_for(robot, order)
+        waits = self._waits
+        if own is None or (waits.is_in_the_way(robot) if waits else not own.has_long_passage):
             return False
+        delay = waits.delay(robot, order) if waits else Delay()
         floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
-            if self._comes_sooner(name, order, own):
-                self.reasons[order.order_id] = OrderReason.BUSY_IS_SOONER(
-                    robot=name, order=other.order_id)
-            elif self._urgency_s(other) >= floor_s and own.meets(trip):
-                self.reasons[order.order_id] = OrderReason.HEAD_ON(
-                    robot=robot, other=name, order=other.order_id)
+            may_yield = self._urgency_s(other) >= floor_s
+            if self._comes_sooner(name, order, own._replace(
+                    first_s=own.first_s + may_yield * delay.wait_s)):
+                why = OrderReason.BUSY_IS_SOONER(robot=name, order=other.order_id)
+            elif not may_yield:
+                continue
+            elif self._state.keeper.numbers[name] in delay.behind and self._is_long(delay, own):
+                why = OrderReason.LONG_WAIT(robot=robot, other=name, order=other.order_id)
+            elif not waits and own.meets(trip):
+                why = OrderReason.HEAD_ON(robot=robot, other=name, order=other.order_id)
             else:
                 continue
+            self.reasons[order.order_id] = why
             return True
         return False
 
+    def _is_long(self, delay: Delay, trip: _Trip) -> bool:
+        """Return whether a wait is better spent parked; with a long backlog, none is."""
+        return (delay.wait_s > max(_WAIT_S, _WAIT_SHARE * trip.end_s)
+                and len(self._state.waiting) <= _BACKLOG * len(self._state.robots))
+
+    @property
+    def _waits(self) -> Optional[Waits]:
+        return self._view.waits if self._view.is_scheduled else None
+
     def add(self, robot: str, order: OrderRecord) -> None:
         """Note an order that starts in this decision."""
-        trip = self._trip_for(robot, order)
-        if trip is not None and trip.has_long_passage:
+        trip, waits = self._trip_for(robot, order), self._waits
+        if trip is not None and (waits or trip.has_long_passage):
             self._under_way()[robot] = order, trip
+        if waits:
+            waits.announce(robot, order)
 
     def should_stay(self, robot: str, goal: int) -> bool:
-        """Return whether an idle robot is in nobody's way, but would be on its trip to a goal."""
-        node = self._view.node(robot)
+        """
+        Return whether an idle robot that is in nobody's way should not drive to park at a goal.
+
+        It stays if it would be in the way on that trip, or if an order is about to need a robot.
+        """
+        node, site, waits = self._view.node(robot), self._parts.site, self._waits
+        is_needed = (self.has_queue or bool(self.reasons)) and not (
+            site.is_in_area(node) or node in site.escape or self._rules.why_no_order(robot))
+        if is_needed and waits and not waits.is_in_the_way(robot):
+            return True
         if self._lanes.dead_ends.get(node, (-1,))[-1] != node:
             return False
         own = self._trip(robot, node, 0.0, [goal], leaves=False)
-        if own is None or not own.has_long_passage:
+        if own is None or not (is_needed or own.has_long_passage):
             return False
         trips = [trip for _, trip in self._under_way().values()]
-        return all(node not in trip.stops for trip in trips) and any(map(own.meets, trips))
+        return bool(trips) and all(node not in trip.stops for trip in trips) and (
+            is_needed or any(map(own.meets, trips)))
 
     def _under_way(self) -> Dict[str, Tuple[OrderRecord, _Trip]]:
         """Return the order and the trip of each robot that is expected to get on."""
@@ -128,7 +163,8 @@ class TripSchedule:
     def _comes_sooner(self, robot: str, order: OrderRecord, rival: _Trip) -> bool:
         """Return whether a busy robot could start an order no later; if so, leave it to that."""
         (current, trip), view = self._under_way()[robot], self._view
-        if (current.leg + 1 < leg_count(current)
+        if (view.is_scheduled and not view.config.look_ahead_s
+                or current.leg + 1 < leg_count(current)
                 or current.leg_kind not in (OrderKind.MOVE, OrderKind.GO)):
             return False
         last, use = self._next.get(robot, trip), view.consumption(robot)

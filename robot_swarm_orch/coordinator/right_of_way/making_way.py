@@ -71,7 +71,7 @@ class MakingWay:
     def schedule(self, now_s: float, knows_all: bool) -> None:
         """Advance the schedule before a traffic decision, unless the solver is needed."""
         scheduling = self._scheduling
-        if not scheduling.is_possible:
+        if not (scheduling.is_possible and (knows_all or scheduling.is_in_force)):
             return
         if not knows_all or self.resolution.must_go_on or (
                 now_s >= self._due_s and self._watch.stalled(now_s, self._move_s, True)):

@@ -11,8 +11,7 @@ Nothing is replicated: a new leader starts from the robots' bases.
 
 from math import inf
 from random import Random
-from typing import (
-    Callable, Collection, Counter, Dict, Iterator, Mapping, NamedTuple, Optional, Tuple)
+from typing import Callable, Collection, Counter, Dict, Iterator, Mapping, NamedTuple, Optional
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
@@ -20,7 +19,6 @@ from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Base, Itinerary, RobotErrands
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.routing.joint_plan import ROUTE_MOVES
-from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove, TimedMoves
 from robot_swarm_orch.types import Nodes, Reason
@@ -100,7 +98,8 @@ class Scheduling:
     def _is_able(self, now_s: float, robot: int) -> bool:
         """Return whether a robot works or follows routes, or did so a moment ago."""
         request = self._requests[robot]
-        if (request.is_at_work or request.report.safety == Reason.PAYLOAD
+        has_just_joined = robot not in self._able_s and request.report.safety == Reason.LEASE
+        if (has_just_joined or request.is_at_work or request.report.safety == Reason.PAYLOAD
                 or self._situation.can_drive(now_s, robot)):
             self._able_s[robot] = now_s
         return (now_s - self._able_s.get(robot, -inf) < _PATIENCE_S
@@ -179,9 +178,9 @@ class Scheduling:
         """Return whether a robot is granted nodes by the schedule; not one that cannot drive."""
         return self.is_in_force and robot in self._bases
 
-    def expected_wait_s(self, robot: int, stops: Tuple[Stop, ...]) -> float:
-        """Return how long traffic would hold up a robot on some stops; 0 if that is unknown."""
-        return self._schedule.expected_wait_s(robot, stops) if self.leads(robot) else 0.0
+    def schedule_of(self, robot: int) -> Optional[Schedule]:
+        """Return the schedule that leads a robot, for estimates."""
+        return self._schedule if self.leads(robot) else None
 
     def next_stop(self, robot: int, default: int) -> int:
         """Return where a robot's next move ends; `default` if it has none."""

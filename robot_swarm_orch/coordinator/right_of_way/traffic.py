@@ -162,6 +162,8 @@ class Traffic:
         if wish is None:
             wish = self._wishes[number] = ReservationRequest(number)
         wish.hear(now_s, report, priority, awaits_work)
+        if wish.end < 0 and len(report.held) == 1:
+            wish.end, = report.held  # so that the first allocation finds a schedule in force
         self._making_way.observe(now_s, wish)
         if number in self._by_hand.nodes and any(
                 self._survey.is_at(report.pose, node) for node in report.held):
@@ -180,7 +182,8 @@ class Traffic:
         self._forget()
         self.obstructions.update(now_s)
         self._resolution.advance(now_s)
-        self._making_way.schedule(now_s, not self.waits.is_new)
+        self._making_way.schedule(now_s, not self.waits.is_new
+                                  or 0 < len(self._wishes) == sum(self.keeper.enrolled))
         promised = {} if self.scheduling.is_in_force else {
             node: wish.number for wish in self._wishes.values()
             if wish.end >= 0 and self._junction[wish.end] and now_s - wish.heard_s < _PROMISE_S

@@ -9,14 +9,17 @@ are chosen. The earliest step can therefore always be made, however late any rob
 
 Routes improve by large neighborhood search (J. Li et al., "Anytime multi-agent path finding via
 large neighborhood search", IJCAI 2021): a delayed robot and a few in its way are planned again in
-a random order, and the result is kept if their weighted arrival times sum to less.
+a random order, and the result is kept if their weighted arrival times sum to less. A robot that
+gets no route in that way gets one from the deadlock solver (`completion.py`).
 """
 
+from itertools import chain
 from math import inf
 from random import Random
 from statistics import median
-from typing import Callable, Dict, List, Mapping, Optional, Sequence, Set, Tuple
+from typing import Callable, Dict, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.routing.schedule.completion import completed
 from robot_swarm_orch.routing.schedule.errands import Errand, Hold, Step, Stop, Walk
 from robot_swarm_orch.routing.schedule.search import Reservations, Search
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove
@@ -33,13 +36,26 @@ _GROUP_MAX = 5
 _YIELDS = (0.0, 0.0, 0.5, 1.0, 2.0, 4.0)
 """The first robot of a group lets the others get out of its way for so many of its moves."""
 
-_STAYS_S = 25.0
-"""For estimates, a robot keeps the last node of its route for this long [s]."""
+_SOLVER_AFTER = 12
+"""The deadlock solver is tried after so many attempts to find a robot a route."""
+
+_STAYS_S, _IDLE_STAYS_S = 25.0, 8.0
+"""For estimates, a robot keeps the last node of its route for this long; an idle one less [s]."""
 
 _SEARCH_STATES, _GROUP_STATES = 300, 1000
 """An estimate gives up after the first number of states, and `improve` after the second."""
 
+_ANNOUNCED_S = 2.0
+"""Announced stops are forgotten if the robot has not set out after this long [s]."""
+
 Routes = Dict[int, List[Step]]
+
+
+class Delay(NamedTuple):
+    """The time that a robot is expected to lose in traffic, and the robots in its way."""
+
+    wait_s: float = 0.0
+    behind: Tuple[int, ...] = ()
 
 
 class Schedule:
@@ -54,6 +70,7 @@ class Schedule:
         self._alone: Dict[int, Optional[List[Step]]] = {}
         self._holds: Dict[int, List[Hold]] = {}
         self._tried: Dict[int, int] = {}  # robot -> attempts since its goal or group plan
+        self._announced: Dict[int, Tuple[float, List[Hold]]] = {}  # robot -> its start, and holds
         self._work = 0
 
     def queue(self, resource: int) -> Sequence[int]:
@@ -74,6 +91,9 @@ class Schedule:
             if known is None or [stop.node for stop in known.stops][-1:] != [
                     stop.node for stop in errand.stops][-1:]:
                 self._tried[robot] = 0
+                self._announced.pop(robot, None)
+            if errand.ready_s > self._announced.get(robot, (inf,))[0] + _ANNOUNCED_S:
+                del self._announced[robot]
         self._errands, self._alone = errands, {}
         self._adopt(_retimed(errands, self.steps))
 
@@ -103,29 +123,53 @@ class Schedule:
             routes = self._plan(group, self._yield_s(group[0])
                                 if self._tried[robot] and len(group) > 1 else 0.0)
             self._tried[robot] += 1
+            if routes is None and self._tried[robot] % _SOLVER_AFTER == 0:
+                routes = self._solved(robot)
             if routes and self._total_s(routes) < self._total_s(self.steps) - _GAIN_S:
                 has_changed = True
                 self._tried.update(dict.fromkeys(group, int(len(group) == 1)))
                 self._adopt(routes)
         return has_changed
 
-    def expected_wait_s(self, robot: int, stops: Tuple[Stop, ...]) -> float:
-        """Return the time that a robot would lose on new stops if it yielded to all others."""
+    def announce(self, robot: int, stops: Tuple[Stop, ...]) -> None:
+        """Let estimates count on new stops of a robot, until it reports the first as its goal."""
+        errand = self._errands[robot].with_stops(stops)
+        self._announced[robot] = errand.ready_s, list(errand.holds(errand.alone() or ()))
+
+    def is_in_the_way(self, robot: int) -> bool:
+        """Return whether another robot's quickest route needs the node where one is to rest."""
+        errand = self._errands[robot]
+        own = errand.moves.resource[errand.stops[-1].node if errand.stops else errand.node]
+        return any(own in step.move.resources for other in self._errands if other != robot
+                   for step in self._route_alone(other) or ())
+
+    def expected_delay(self, robot: int, stops: Tuple[Stop, ...]) -> Delay:
+        """Return what a robot would lose on new stops if it yielded to all others."""
         errand = self._errands[robot].with_stops(stops)
         alone = errand.alone()
         if not alone:
-            return 0.0
-        least_s, own, holds = errand.cost_s(alone), errand.moves.resource[errand.node], []
-        for other in self._errands.keys() - {robot}:
-            # No robot stays for ever, and none takes this robot's node from under it.
-            holds += [(one, since_s, until_s if until_s < inf
-                       else max(since_s, errand.ready_s) + _STAYS_S)
-                      for one, since_s, until_s in self._holds_of(other)
-                      if one != own or since_s > errand.ready_s + _STAYS_S]
-        search = Search(errand, Reservations(holds), None)
+            return Delay()
+        own = errand.moves.resource[errand.node]
+        # No robot takes this one's node from under it.
+        holds = {other: [hold for hold in self._expected_holds(other)
+                         if hold[0] != own or hold[1] > errand.ready_s + _STAYS_S]
+                 for other in self._errands if other != robot}
+        least_s, wanted = errand.cost_s(alone), Reservations(errand.holds(alone))
+        behind = tuple(other for other, theirs in holds.items() if any(map(wanted.meets, theirs)))
+        if not behind:
+            return Delay()
+        search = Search(errand, Reservations(chain(*holds.values())), None)
         search.run(inf, _SEARCH_STATES)
         self._show_life()
-        return max(0.0, search.least_s - least_s)
+        return Delay(max(0.0, search.least_s - least_s), behind)
+
+    def _expected_holds(self, robot: int) -> List[Hold]:
+        """Return what a robot is expected to reserve; it stays nowhere for ever."""
+        errand, announced = self._errands[robot], self._announced.get(robot)
+        stays_s = _STAYS_S if announced or errand.stops else _IDLE_STAYS_S
+        holds = announced[1] if announced else self._holds_of(robot)
+        return [(one, from_s, to_s if to_s < inf else max(from_s, errand.ready_s) + stays_s)
+                for one, from_s, to_s in holds]
 
     def _most_delayed(self) -> Optional[int]:
         """Return a robot without a route, or else one drawn by delay; None if none is delayed."""
@@ -159,15 +203,12 @@ class Schedule:
     def _in_the_way(self, robot: int) -> Tuple[List[int], List[int]]:
         """Return whom a robot would meet on its quickest route: those who stay, and the others."""
         errand, route = self._errands[robot], self._route_alone(robot) or []
-        wanted: Dict[int, List[Hold]] = {}
-        for hold in errand.holds(route):
-            wanted.setdefault(hold[0], []).append(hold)
+        wanted = Reservations(errand.holds(route))
         staying: List[int] = []
         passing: List[int] = []
         for other in self._errands:
-            ends_s = [until_s for node, since_s, until_s in self._holds_of(other) if node in wanted
-                      and any(until_s == inf or since_s < to_s and from_s < until_s
-                              for _, from_s, to_s in wanted[node])] if other != robot else []
+            ends_s = [until_s for node, since_s, until_s in self._holds_of(other) if other != robot
+                      and wanted.meets((node, since_s if until_s < inf else -inf, until_s))]
             if ends_s:
                 (staying if inf in ends_s else passing).append(other)
         return staying, passing
@@ -213,6 +254,15 @@ class Schedule:
             fixed += errand.holds(steps)
             yield_s = 0.0
         return _retimed(errands, routes)
+
+    def _solved(self, robot: int) -> Optional[Routes]:
+        """Return all routes with the deadlock solver's moves for a robot, if that has no route."""
+        if robot not in self.without_route() or self.is_cut_off(robot):
+            return None
+        routes = completed(self._errands, self.steps, robot)
+        self._work += _GROUP_STATES
+        self._show_life()
+        return routes and _retimed(self._errands, routes)
 
     def _yield_s(self, robot: int) -> float:
         """Draw how long a robot lets others get out of its way, by the length of its moves."""

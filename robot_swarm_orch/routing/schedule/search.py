@@ -33,6 +33,12 @@ class Reservations:
         for resource, since_s, until_s in sorted(holds):
             self._at.setdefault(resource, []).append((since_s + _TOUCH_S, until_s - _TOUCH_S))
 
+    def meets(self, hold: Hold) -> bool:
+        """Return whether a hold overlaps a reservation."""
+        resource, since_s, until_s = hold
+        return resource in self._at and any(
+            since_s < to_s and from_s < until_s for from_s, to_s in self._at[resource])
+
     def next_after(self, resource: int, at_s: float) -> Tuple[float, float]:
         """Return the first reservation that begins after a time; (inf, inf) if there is none."""
         for span in self._at.get(resource, ()):

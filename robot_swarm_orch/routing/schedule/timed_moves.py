@@ -80,9 +80,10 @@ class TimedMoves:
         self.site, self.robot, self._stop_s = site, robot, stop_cost_s(robot)
         self.lead_s = _GRANT_S + robot.react_s + robot.brake_distance_m / robot.speed_mps
         self.resource = _resources_of(site)
-        graph = MoveGraph(site, robot.speed_mps)
+        graph = self.graph = MoveGraph(site, robot.speed_mps)
         self.all = [self._timed(number, move) for number, move in enumerate(
             move for node in site.points for move in graph.moves_from(node))]
+        self.along = {move.path: move for move in self.all}
         self._from: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
         self.into: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
         for move in self.all:
@@ -102,9 +103,7 @@ class TimedMoves:
         """Return the moves that enter no `barred` node, and lock or drive nothing closed."""
         key = barred, closed_nodes, closed_lanes
         if key not in self._views:
-            self._views[key] = OpenMoves(self, [
-                barred.isdisjoint(move.path[1:]) and closed_nodes.isdisjoint(move.locks)
-                and closed_lanes.isdisjoint(zip(move.path, move.path[1:])) for move in self.all])
+            self._views[key] = OpenMoves(self, *key)
         self._views.move_to_end(key)
         return self._views[key]
 
@@ -159,9 +158,14 @@ def _resources_of(site: Site) -> List[int]:
 class OpenMoves:
     """The moves that one robot may make, and what they cost without traffic."""
 
-    def __init__(self, moves: TimedMoves, is_open: List[bool]):
-        """Keep whether each move is open."""
-        self._moves, self.is_open = moves, is_open
+    def __init__(self, moves: TimedMoves, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
+                 closed_lanes: FrozenSet[Lane]):
+        """Find the open moves; see `TimedMoves.open_to`."""
+        self._moves, self.barred = moves, barred
+        self.closed_nodes, self.closed_lanes = closed_nodes, closed_lanes
+        self.is_open = [
+            barred.isdisjoint(move.path[1:]) and closed_nodes.isdisjoint(move.locks)
+            and closed_lanes.isdisjoint(zip(move.path, move.path[1:])) for move in moves.all]
         self._tables: BoundedDict[int, List[float]] = BoundedDict(_TABLES)
 
     def costs_to(self, goal: int) -> List[float]:
