@@ -40,7 +40,7 @@ _WAIT_S, _WAIT_SHARE = 8.0, 0.4
 """An expected wait is long if it exceeds both this time [s] and this share of the trip."""
 
 _BACKLOG = 2
-"""A backlog is long with more waiting orders than this for each robot."""
+"""A backlog is long with more waiting orders than this for each robot without an order."""
 
 _ORDERS_MAX = 32
 """With more orders under way nothing is predicted, which bounds the time of a decision."""
@@ -81,11 +81,13 @@ class TripSchedule:
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
         self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
         self.reasons: Dict[str, str] = {}
+        self._waiting = 0  # orders that have not got a robot in this decision
         self.has_queue = False  # whether orders wait for their turn at a dead end
 
     def begin(self) -> None:
         """Begin a decision."""
         self._known, self._next, self.reasons, self.has_queue = None, {}, {}, False
+        self._waiting = len(self._state.waiting)
 
     def holds_back(self, robot: str, order: OrderRecord) -> bool:
         """Return whether an order should wait rather than start now with an idle robot."""
@@ -114,8 +116,9 @@ class TripSchedule:
 
     def _is_long(self, delay: Delay, trip: _Trip) -> bool:
         """Return whether a wait is better spent parked; with a long backlog, none is."""
+        spare = len(self._state.robots) - len(self._under_way())
         return (delay.wait_s > max(_WAIT_S, _WAIT_SHARE * trip.end_s)
-                and len(self._state.waiting) <= _BACKLOG * len(self._state.robots))
+                and self._waiting <= _BACKLOG * spare)
 
     @property
     def _waits(self) -> Optional[Waits]:
@@ -123,6 +126,7 @@ class TripSchedule:
 
     def add(self, robot: str, order: OrderRecord) -> None:
         """Note an order that starts in this decision."""
+        self._waiting -= 1
         trip, waits = self._trip_for(robot, order), self._waits
         if trip is not None and (waits or trip.has_long_passage):
             self._under_way()[robot] = order, trip
