@@ -20,7 +20,7 @@ def surroundings(now: Mapping[str, str], packages: Path) -> Optional[Dict[str, s
 
     packages: the folder that this package was installed into.
     """
-    prefix = packages.parents[2]
+    prefix = packages.parent.parent.parent
     prefixes = _entries(now, 'AMENT_PREFIX_PATH')
     if not (prefix / 'lib' / f'lib{PACKAGE}__rosidl_generator_c.so').is_file():
         return None  # run from a checkout
