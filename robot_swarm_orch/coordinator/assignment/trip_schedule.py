@@ -7,7 +7,7 @@ A robot that meets another one head-on has to wait on the lanes or back out, and
 So its order stays unassigned for as long as such a meeting is predicted, or while a busy robot
 would get to the first place sooner. Nothing is reserved: each decision predicts anew, and traffic
 control handles the meetings that happen all the same. While a traffic schedule is in force, a long
-wait that it expects takes the place of a meeting. A robot that has to make way is not held back.
+wait that it expects takes the place of a meeting. Only a spare robot is held back then.
 
 Only orders that still advance hold back others. A meeting counts only with one that is about as
 urgent or more, and there are finitely many of those. Waiting for a busy robot does not depend on
@@ -93,9 +93,10 @@ class TripSchedule:
         """Return whether an order should wait rather than start now with an idle robot."""
         own = None if order.only_robot else self._trip_for(robot, order)
         waits = self._waits
-        if own is None or (waits.is_in_the_way(robot) if waits else not own.has_long_passage):
+        if own is None or not (self._is_spare(robot, waits) if waits else own.has_long_passage):
             return False
         delay = waits.delay(robot, order) if waits else Delay()
+        is_long = delay.wait_s > max(_WAIT_S, _WAIT_SHARE * own.end_s)
         floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
             may_yield = self._urgency_s(other) >= floor_s
@@ -104,7 +105,7 @@ class TripSchedule:
                 why = OrderReason.BUSY_IS_SOONER(robot=name, order=other.order_id)
             elif not may_yield:
                 continue
-            elif self._state.keeper.numbers[name] in delay.behind and self._is_long(delay, own):
+            elif is_long and self._state.keeper.numbers[name] in delay.behind:
                 why = OrderReason.LONG_WAIT(robot=robot, other=name, order=other.order_id)
             elif not waits and own.meets(trip):
                 why = OrderReason.HEAD_ON(robot=robot, other=name, order=other.order_id)
@@ -114,11 +115,10 @@ class TripSchedule:
             return True
         return False
 
-    def _is_long(self, delay: Delay, trip: _Trip) -> bool:
-        """Return whether a wait is better spent parked; with a long backlog, none is."""
-        spare = len(self._state.robots) - len(self._under_way())
-        return (delay.wait_s > max(_WAIT_S, _WAIT_SHARE * trip.end_s)
-                and self._waiting <= _BACKLOG * spare)
+    def _is_spare(self, robot: str, waits: Waits) -> bool:
+        """Return whether a robot can stay idle: the backlog is short, and it need not make way."""
+        without_order = len(self._state.robots) - len(self._under_way())
+        return self._waiting <= _BACKLOG * without_order and not waits.is_in_the_way(robot)
 
     @property
     def _waits(self) -> Optional[Waits]:
