@@ -28,7 +28,7 @@ def measure(variables: Dict[str, str], options: DemoCpuOptions) -> float:
     with TemporaryDirectory() as out, subprocess.Popen(
             ['swarm', 'demo', '--no-open', '--faults', 'none', '--duration',
              str(options.duration_s), '--out', out, *shlex.split(options.arguments)],
-            env=variables, stdout=subprocess.PIPE, text=True) as demo:
+            env=variables, cwd=out, stdout=subprocess.PIPE, text=True) as demo:
         samples = [(float(progress[1]), family_cpu_s(demo.pid)) for line in demo.stdout or ()
                    if (progress := re.match(r' *([0-9.]+)/', line))
                    and WARM_UP_S <= float(progress[1]) <= options.duration_s]
