@@ -197,7 +197,7 @@ def stale_odometry_trusted(monkeypatch):
 
 
 def pose_that_jumps_believed(monkeypatch):
-    monkeypatch.setattr(PoseGate, 'check', lambda self, seen: seen)
+    monkeypatch.setattr(PoseGate, 'check', lambda self, seen, rides_m=(): seen)
 
 
 def refused_program_speaks_on(monkeypatch):
@@ -270,7 +270,10 @@ BUGS = {
 IN_RECOVERY = (rescue_without_later_legs, rescue_without_parameters,
                dependency_on_a_rescue_not_indexed, dependent_order_fails_with_a_stranded_one,
                body_of_a_cleared_robot_ignored)
-
+# The other profiles seldom do.
+PROFILE = {vote_not_persisted: 'elections', stale_command_accepted: 'late_words',
+           stale_odometry_trusted: 'robots', pose_that_jumps_believed: 'names',
+           **dict.fromkeys(IN_RECOVERY, 'recovery')}
 
 # What .ci/run tries: bugs that most seeds reveal, in each layer. The seeds bound a miss's time.
 SAMPLE = (lease_kept_without_quorum, ack_before_commit, node_freed_too_early,
@@ -286,10 +289,11 @@ FIRST_SEED = {node_freed_too_early: 3, **dict.fromkeys(IN_RECOVERY, 4)}
     for plant in BUGS], ids=lambda plant: plant.__name__)
 def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
     plant(monkeypatch)
-    faults = FaultOptions(profile='recovery' if plant in IN_RECOVERY else '')
+    faults = FaultOptions(profile=PROFILE.get(plant, ''))
     seeds = SAMPLE_SEEDS if plant in SAMPLE else SEEDS
     for seed in sorted(range(1, seeds + 1), key=lambda seed: seed != FIRST_SEED.get(plant)):
         found = run_trial(Trial(seed, faults=faults)).violations
         if any(BUGS[plant] in text for text in found):
             return
+        assert not any('TypeError' in text for text in found), 'the planted function is outdated'
     pytest.fail(f'{plant.__name__} was not found in {seeds} seeds')
