@@ -9,6 +9,8 @@ than its noise explains, and fine detail in proportion to the coarse. A bare flo
 wall has too little of either, and is recognized by the one long edge between them.
 """
 
+from typing import Callable
+
 import cv2
 import numpy as np
 
@@ -30,17 +32,19 @@ _BAR, _BAR_SHARE = 20, 0.25
 def has_detail(pixels: np.ndarray) -> bool:
     """Return whether an image (rows, columns, channels), about 96 x 128, shows a scene."""
     channels = (1, 0, 2) if pixels.shape[2] >= 3 else (0,)  # green has the least noise
-    green = pixels[..., channels[0]]
-    inner = pixels[_inside_frame(green.max(axis=1)), _inside_frame(green.max(axis=0))]
+    # Most images have no bars, so only their outermost lines are read; bytes are quickest at that.
+    green, (rows, columns) = pixels.tobytes()[channels[0]::pixels.shape[2]], pixels.shape[:2]
+    inner = pixels[_inside_frame(rows, lambda row: green[row * columns:(row + 1) * columns]),
+                   _inside_frame(columns, lambda column: green[column::columns])]
     return any(_has_detail(inner[..., channel].astype(np.float32)) for channel in channels)
 
 
-def _inside_frame(brightest: np.ndarray) -> slice:
+def _inside_frame(size: int, line: Callable[[int], bytes]) -> slice:
     """Return the rows or columns without margins and black bars, whose edges are no scene."""
-    size, lit = len(brightest), np.flatnonzero(brightest > _BAR)
-    bars = (int(lit[0]), size - 1 - int(lit[-1])) if len(lit) else (0, 0)
-    first, last = (max(int(_MARGIN_SHARE * size), bar + 1 if 0 < bar <= _BAR_SHARE * size else 0)
-                   for bar in bars)
+    depths = range(int(_BAR_SHARE * size) + 1)
+    bars = (next((depth for depth in depths if max(line(abs(edge - depth))) > _BAR), 0)
+            for edge in (0, size - 1))
+    first, last = (max(int(_MARGIN_SHARE * size), bar + (bar > 0)) for bar in bars)
     return slice(first, size - last) if size - first - last >= 8 * _BORDER_PX else slice(size)
 
 
@@ -63,7 +67,8 @@ def _peak(one: np.ndarray, other: np.ndarray) -> float:
     """Return the difference of two images that only their strongest pixels exceed."""
     band = cv2.absdiff(one, other)[_BORDER_PX:-_BORDER_PX, _BORDER_PX:-_BORDER_PX].ravel()
     rank = int((1.0 - _PEAK_SHARE) * len(band))
-    return float(np.partition(band, rank)[rank])
+    band.partition(rank)
+    return float(band[rank])
 
 
 def _has_long_edge(rows: np.ndarray) -> bool:
