@@ -159,12 +159,13 @@ def test_more_kinds_of_orders_than_are_looked_at_leave_out_the_least_urgent_ones
     assert pairs['b'] == f'o{LANES_AT_ONCE - 1}'
 
 
-def test_at_most_one_distance_table_is_made_in_one_allocation():
-    site = ring_site()
+@pytest.mark.parametrize('nodes, at_once', [(21, 10), (101, 2), (300, 1)])
+def test_the_smaller_the_site_the_more_distance_tables_one_allocation_makes(nodes, at_once):
+    site = load_site({'nodes': {f'n{i}': [2.0 * i, 0.0] for i in range(nodes)},
+                      'edges': [[f'n{i}', f'n{i + 1}'] for i in range(nodes - 1)]})
     travel = TravelTimes(Planner(site, ROBOT))
-    goals = [site.places[f'shelf_{i}'].node for i in range(4)]
-    assert len(travel.admit(goals)) == 1
-    assert len(travel.admit(goals)) == 2
+    assert len(travel.admit(range(nodes))) == at_once
+    assert len(travel.admit(range(nodes))) == 2 * at_once
 
 
 def test_an_order_to_a_place_nobody_has_learnt_yet_is_given_at_once():

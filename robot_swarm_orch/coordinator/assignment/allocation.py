@@ -13,6 +13,7 @@ made yet they are as the crow flies. Who may do what, and has the battery for it
 
 from collections import Counter
 from functools import cache
+from itertools import islice
 from math import hypot, isnan, nan
 from typing import NamedTuple, Tuple
 
@@ -26,6 +27,9 @@ from scipy.spatial.distance import cdist
 
 LANES_AT_ONCE = 1024
 """Lanes that one allocation looks at, those with the most urgent orders; bounds its time."""
+
+_ARCS_AT_ONCE = 400
+"""A decision makes one new distance table, or on a small site as many as have so many arcs."""
 
 _HEADING_S = 2.0
 """A route cost that is this close to the quickest route differs only by the first turn [s]."""
@@ -80,7 +84,7 @@ class Candidate(NamedTuple):
 
 class TravelTimes:
     """
-    Travel times to places, with at most one new distance table for each call of `admit`.
+    Travel times to places, with few new distance tables for each call of `admit`.
 
     On a large map, or without Numba, a table takes tens of milliseconds, so a burst of orders to
     new places, or a jam of robots on their way to them, must not make them all in one decision:
@@ -92,12 +96,12 @@ class TravelTimes:
         self._planner = planner
         self._x_m, self._y_m = planner.site.xy.T.tolist()
         self.routes = RouteCosts(planner.for_estimates())
+        self._at_once = max(1, _ARCS_AT_ONCE // max(1, planner.graph.count))
 
     def admit(self, goals):
-        """Return the distinct goals whose tables are known, and learn one more."""
+        """Return the distinct goals whose tables are known, and learn some more."""
         has_whole = self._planner.has_whole
-        fresh = next((goal for goal in goals if not has_whole(goal)), None)
-        if fresh is not None:
+        for fresh in islice((goal for goal in goals if not has_whole(goal)), self._at_once):
             self._planner.table(fresh).finish()
         return {goal for goal in goals if has_whole(goal)}
 
