@@ -176,6 +176,22 @@ def test_a_slow_lift_is_not_redirected_on_its_way_to_a_waiting_robot():
     assert level_for_comers(lift, 300.0, 'high', comers, is_under_way=True) == 'high'
 
 
+def test_a_lift_is_called_no_earlier_than_it_needs_to_arrive():
+    site = load_site(Path(__file__).parents[2] / 'config' / 'two_floors_site.yaml')
+    lift, = (device for device in site.devices if device.name == 'lift_1')
+    (here, near), (there, far) = lift.levels
+
+    def asked(node, in_s, owner=()):
+        devices = Devices(site, 3, RobotConfig(), CoordinatorConfig(), 0.0)
+        devices.need(0.0, {}, [])
+        devices.hear(0.1, DeviceState('lift_1', devices.requests(0.0)[0].seq, here))
+        devices.need(1.0, dict(owner), [], {node: 1.0 + in_s})
+        return {request.device: request.opening for request in devices.requests(1.0)}['lift_1']
+    assert [asked(near, lift.opens_s + late_s) for late_s in (0.5, -0.5)] == [SHUT, here]
+    assert [asked(far, lift.slowest_s + late_s) for late_s in (0.5, -0.5)] == [SHUT, there]
+    assert asked(far, 0.0, {near: 0}) == here, 'it stays with the robot that has reserved it'
+
+
 def test_a_new_leader_does_not_release_a_lift_until_its_offline_robot_is_cleared():
     site = load_site(Path(__file__).parents[2] / 'config' / 'two_floors_site.yaml')
     devices = Devices(site, 3, RobotConfig(), CoordinatorConfig(), 0.0)

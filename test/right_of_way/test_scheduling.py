@@ -81,6 +81,36 @@ def test_the_order_with_the_higher_priority_does_not_step_aside(first, second):
     assert times_s[first] < times_s[second] - 5.0
 
 
+def test_a_robot_on_its_way_to_charge_waits_for_an_order_in_a_single_lane():
+    # Letting the order wait would cost it less than the other robot loses.
+    site = {'nodes': {**{f'n{i}': [5 * i, 0] for i in range(7)}, 'w': [0, 3], 'c': [0, -3],
+                      'e': [30, 3], 'p': [30, -3], 'far': [-15, 0]},
+            'edges': [*([f'n{i}', f'n{i + 1}'] for i in range(6)), ['n0', 'w'], ['n0', 'c'],
+                      ['n6', 'e'], ['n6', 'p'], ['n0', 'far']],
+            'places': {'w': ['station', 'w'], 'e': ['station', 'e'], 'c': ['charger', 'c'],
+                       'p': ['parking', 'p'], 'far': ['parking', 'far']}}
+    work = {'orders': [{'order_id': 'o', 'kind': 'move', 'pick': 'w', 'drop': 'e'}],
+            'world': {'pick_s': 5}}
+    alone, together = (ended_s(run(site, robots={'r001': {'at': 'far'}, **others}, **work))['o']
+                       for others in ({}, {'r002': {'at': 'p', 'battery': 0.28}}))
+    assert together < alone + 2.0
+
+
+def test_the_lift_is_called_for_the_robot_that_is_scheduled_next(monkeypatch):
+    site = {'nodes': {'low': [0, 0], 'l0': [3, 0], 'l1': [3, 20], 'p': [-3, 0],
+                      **{f'n{i}': [-4 * i, 20] for i in range(8)}},
+            'edges': [['p', 'low'], ['low', 'l0'], ['l1', 'n0'],
+                      *([f'n{i}', f'n{i + 1}'] for i in range(7))],
+            'places': {'low': ['station', 'low'], 'p': ['parking', 'p'], 'up': ['parking', 'n7']},
+            'devices': {'lift': {'kind': 'lift', 'nodes': {'ground': 'l0', 'upper': 'l1'},
+                                 'rides_s': 10.0}}}
+    work = {'robots': {'r001': {'at': 'up'}, 'r002': {'at': 'p'}},
+            'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'low', 'robot': 'r001'}]}
+    called_s = ended_s(run(site, **work))['o']
+    monkeypatch.setattr(Scheduling, 'lift_calls', lambda self: {})
+    assert called_s < ended_s(run(site, **work))['o'] - 7.0
+
+
 def test_a_schedule_outlasts_message_loss_and_a_new_leader_makes_its_own(solver_plans, in_force):
     run(**SWAP, coordinators=3, step_s=0.01, network={'loss_ratio': 0.3},
         events=[{'at_s': 4, 'for_s': 10, 'kill': 'leader'}])

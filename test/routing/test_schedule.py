@@ -63,6 +63,15 @@ def test_the_robot_with_the_larger_weight_keeps_its_lane(corridor, urgent):
     assert 'bay' in route_of(schedule, moves, 1 - urgent)
 
 
+@pytest.mark.parametrize('seed', range(4))
+def test_robots_of_equal_weight_get_the_same_routes_however_low_it_is(corridor, seed):
+    moves, at = corridor
+    usual, light = (planned({robot: errand(moves, at(start), at(goal), weight=weight)
+                             for robot, (start, goal) in enumerate([('n0', 'n6'), ('n5', 'n0')])},
+                            seed).steps for weight in (1.0, 2.0 ** -6))
+    assert light == usual
+
+
 def test_an_idle_robot_steps_aside_and_returns_to_rest_when_nobody_comes(corridor):
     moves, at = corridor
     schedule = planned({0: errand(moves, at('n0'), at('n6')), 1: errand(moves, at('n3'))})

@@ -24,7 +24,7 @@ from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Sequence,
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.device_polling import DevicePolling, FAULT_COUNTS_S
 from robot_swarm_orch.coordinator.right_of_way.lifts import (
-    entry_of, level_for_comers, level_for_rider, owner_of)
+    entry_of, fetching_s, level_for_comers, level_for_rider, owner_of)
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.domain.robot_reasons import DeviceTrouble
@@ -53,6 +53,7 @@ class _Door:
     opens_s: float                        # what it took to open last, but no less than it should
     state: Optional[DeviceState] = None
     heard_s: float = -inf                 # when the request was sent that it answered last
+    opened: str = SHUT                    # where it was last open
     asked: str = SHUT
     asked_s: float = -inf                 # since when it is asked for that
     awaited_s: float = -inf               # since then it has not been open as asked
@@ -97,7 +98,7 @@ class Devices:
         if sent_s is None:
             return
         was = _opening(door.state)
-        door.state, door.heard_s = state, sent_s
+        door.state, door.heard_s, door.opened = state, sent_s, _opening(state) or door.opened
         if state.fault:
             door.faulty_s = now_s
         if door.asked and _opening(state) == door.asked:
@@ -171,11 +172,12 @@ class Devices:
     # What they are asked for
 
     def need(self, now_s: float, owner: Mapping[int, int],
-             wishes: Iterable[ReservationRequest]) -> None:
+             wishes: Iterable[ReservationRequest], calls: Mapping[int, float] = {}) -> None:
         """
         Work out which devices have to be open.
 
         owner: who owns which node. wishes: what robots want (their reservation requests).
+        calls: when the schedule has a robot set out for each lift [s], by the node of its entry.
         """
         if not self._doors:
             return
@@ -189,6 +191,11 @@ class Devices:
                 if device.is_lift:
                     comers.setdefault(device.name, []).append(
                         (wish.since_s, entry_of(device, self._route(wish.report))))
+        for node, depart_s in calls.items():
+            lift = self._guards[node]
+            if lift.name not in since and depart_s - now_s <= fetching_s(
+                    lift, self._doors[lift.name].opened, node):
+                since[lift.name], comers[lift.name] = now_s, [(now_s, node)]
         for name in since:
             self._doors[name].needed_s = now_s
         for name, door in self._doors.items():

@@ -92,6 +92,14 @@ def level_for_comers(lift: Device, now_s: float, stands_at: str,
     return None if first is None else at[first[1]]
 
 
+def fetching_s(lift: Device, last_level: str, node: int) -> float:
+    """Return how long a lift takes to open at a node; the longest if its last level is unknown."""
+    levels, nodes = zip(*lift.levels)
+    if last_level not in levels:
+        return lift.slowest_s
+    return lift.opens_s + lift.rides_s * abs(levels.index(last_level) - nodes.index(node))
+
+
 def entry_of(lift: Device, wanted: Iterable[int]) -> int:
     """Return the node at which a robot enters a lift, by the nodes that it wants in order."""
     return next(node for node in wanted if node in lift.nodes)

@@ -28,11 +28,11 @@ _UNKNOWN_WAY_M = 20.0
 _AGING_S, _DOUBLING = 300.0, 64.0
 """A weight grows by one after driving to one goal for so long [s], and doubles with priority."""
 
-_WITHOUT_ORDER, _URGENT = 0.5, 8.0
-"""The weights of a robot without an order, and of one that must charge at once."""
+_WITHOUT_ORDER, _URGENT = 0.1, 8.0
+"""The weights of a robot without an order and of one that must charge at once; others have 1."""
 
-_AFTER_ORDER, _FROM_REST, _FROM_CHARGER = 0.2, 2.0, 10.0
-"""What a second of making way costs. After an order, the robot will probably leave anyway."""
+_AFTER_ORDER, _FROM_REST, _FROM_CHARGER = 0.2, 10.0, 50.0
+"""What a second of making way costs, times the weight. After an order a robot leaves anyway."""
 
 
 class Itinerary(NamedTuple):

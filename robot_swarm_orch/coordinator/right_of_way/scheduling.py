@@ -9,6 +9,7 @@ themselves under the other traffic rules, until a complete schedule has been fou
 Nothing is replicated: a new leader starts from the robots' bases.
 """
 
+from itertools import islice
 from math import inf
 from random import Random
 from typing import Callable, Collection, Counter, Dict, Iterator, Mapping, NamedTuple, Optional
@@ -57,6 +58,7 @@ class Scheduling:
                                                 inputs.itinerary)
         self._resource = inputs.moves.resource if inputs else []
         self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
+        self._lifts = [device for device in situation.site.devices if device.is_lift]
         self._bases: Dict[int, Base] = {}
         self._planned_for: object = None
         self._now_s = self._due_s = self._resumes_s = -inf
@@ -181,6 +183,16 @@ class Scheduling:
     def schedule_of(self, robot: int) -> Optional[Schedule]:
         """Return the schedule that leads a robot, for estimates."""
         return self._schedule if self.leads(robot) else None
+
+    def lift_calls(self) -> Dict[int, float]:
+        """Return the node at which each lift is entered next, and when that robot sets out [s]."""
+        calls: Dict[int, float] = {}
+        for lift in self._lifts if self.is_in_force else ():
+            for robot in self._schedule.queue(self._resource[lift.levels[0][1]])[:1]:
+                calls.update(islice((
+                    (node, depart_s) for move, depart_s in self._schedule.steps[robot]
+                    for node in move.path if node in lift.nodes), 1))
+        return calls
 
     def next_stop(self, robot: int, default: int) -> int:
         """Return where a robot's next move ends; `default` if it has none."""

@@ -212,7 +212,8 @@ class Traffic:
                 report, wish.told = wish.report, None
                 keep = tuple(sorted({*report.held, *report.wanted}))
                 rows.append((wish.number, report.seq, keep, grant or ()))
-        self._devices.need(now_s, self.keeper.owner, self._wishes.values())
+        self._devices.need(now_s, self.keeper.owner, self._wishes.values(),
+                           self.scheduling.lift_calls())
         self._making_way.step(now_s, not self.waits.is_new)
         return tuple(rows)
 

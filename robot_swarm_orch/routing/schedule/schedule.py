@@ -125,7 +125,7 @@ class Schedule:
             self._tried[robot] += 1
             if routes is None and self._tried[robot] % _SOLVER_AFTER == 0:
                 routes = self._solved(robot)
-            if routes and self._total_s(routes) < self._total_s(self.steps) - _GAIN_S:
+            if routes and self._total_s(routes) < self._total_s(self.steps) - self._gain_s(group):
                 has_changed = True
                 self._tried.update(dict.fromkeys(group, int(len(group) == 1)))
                 self._adopt(routes)
@@ -142,6 +142,12 @@ class Schedule:
         own = errand.moves.resource[errand.stops[-1].node if errand.stops else errand.node]
         return any(own in step.move.resources for other in self._errands if other != robot
                    for step in self._route_alone(other) or ())
+
+    def arrival_s(self, robot: int, node: int) -> float:
+        """Return when a robot's steps first reach a node; -inf if they do not."""
+        pace = self._errands[robot].pace
+        return next((depart_s + pace * move.drive_s for move, depart_s in self.steps[robot]
+                     if move.end == node), -inf)
 
     def expected_delay(self, robot: int, stops: Tuple[Stop, ...]) -> Delay:
         """Return what a robot would lose on new stops if it yielded to all others."""
@@ -177,8 +183,13 @@ class Schedule:
         if lost:
             return min(lost, key=lambda robot: (self._tried[robot], robot))
         delays_s = {robot: delay_s / (1.0 + self._tried[robot]) for robot in self._errands
-                    if (delay_s := self._delay_s(robot, self.steps[robot])) > _GAIN_S}
+                    if (delay_s := self._delay_s(robot, self.steps[robot]))
+                    > self._gain_s([robot])}
         return self._rng.choices(list(delays_s), list(delays_s.values()))[0] if delays_s else None
+
+    def _gain_s(self, group: Sequence[int]) -> float:
+        """Return the weighted gain for which routes change; low weights do not raise the bar."""
+        return _GAIN_S * min(1.0, max(self._errands[robot].weight for robot in group))
 
     def _route_alone(self, robot: int) -> Optional[List[Step]]:
         if robot not in self._alone:
@@ -236,7 +247,7 @@ class Schedule:
         way. Timing the result anew leaves only as much of that wait as they need.
         """
         errands, routes = self._errands, dict(self.steps)
-        spare_s = sum(self._delay_s(robot, routes[robot]) for robot in group) - _GAIN_S
+        spare_s = sum(self._delay_s(robot, routes[robot]) for robot in group) - self._gain_s(group)
         fixed = [hold for robot in errands if robot not in group for hold in self._holds_of(robot)]
         for index, robot in enumerate(group):
             errand, later = errands[robot], group[index + 1:]
