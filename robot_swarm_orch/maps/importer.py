@@ -33,7 +33,8 @@ _GRIDS, _GRAPHS = (MOVINGAI, NAV2_MAP), (NAV2_ROUTE, LIF, OPEN_RMF, OPENTCS)
 _USED_BY = {'name': (*_GRIDS, *_GRAPHS), 'spacing': _GRIDS, 'transform': (*_GRIDS, *_GRAPHS),
             'kind': (*_GRIDS, *_GRAPHS), 'inside': (NAV2_MAP,), 'scenario': (MOVINGAI,),
             'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': _GRAPHS, 'straight': _GRAPHS,
-            'fleet': _GRAPHS, 'no_repair': _GRAPHS, 'max_speed': (NAV2_ROUTE,)}
+            'fleet': _GRAPHS, 'no_repair': _GRAPHS, 'max_speed': (NAV2_ROUTE,),
+            'lane_length': _GRAPHS}
 
 
 @dataclass(frozen=True)
@@ -56,6 +57,7 @@ class ImportOptions:
     fleet: Tuple[Tuple[str, str], ...] = ()  # (robot type, radius [m] or Open-RMF fleet file)
     no_repair: bool = False  # nodes that are too close stay as they are
     max_speed: float = 0.0  # [m/s] of which Nav2's speed limits are percentages; 0: the default
+    lane_length: float = 0.0  # [m] of the parts into which long lanes are split; 0: they are not
 
     @property
     def chosen_spacing_m(self) -> float:
@@ -136,7 +138,7 @@ def read_any(path, options: ImportOptions) -> Found:
     if kind in _GRAPHS:
         return Found(*site_mapping(with_fleets(drawing, options.fleet), name,
                                    options.footprint_radius, options.pose_error,
-                                   not options.no_repair))
+                                   not options.no_repair, options.lane_length))
     mapping = drawing.mapping(name, options.footprint_radius, options.pose_error)
     return Found(mapping, drawing.remarks, drawing.walls)
 

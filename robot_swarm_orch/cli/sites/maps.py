@@ -156,6 +156,9 @@ def _add_reading(act, is_check=False):
         'its Open-RMF fleet adapter, such as graph_0=0.3; may be repeated')
     add('--no-repair', action='store_true', help='for a graph: reject nodes that are too close '
         'instead of merging or moving them')
+    add('--lane-length', type=a_positive, default=0.0, metavar='METERS',
+        help='for a graph: split long straight lanes into parts of at least this length, so that '
+        'robots can follow each other (default: no split)')
     add('--max-speed', type=a_positive, default=0.0, metavar='MPS',
         help='for a GeoJSON file: the speed that its percentage limits refer to, in m/s (default: '
         'that of a default robot)')

@@ -12,5 +12,6 @@ Turns the route graph of another tool into a valid site; `pipeline.py` has the o
     doors.py         doorway nodes on the lanes that pass doors
     conflicts.py     what is too close for the robots
     spacing.py       the repair of conflicts; relaxation.py moves nodes, walls.py limits that
+    long_lanes.py    further nodes on long lanes, if asked for
     site_keys.py     the rules as keys of a site file
 """

@@ -13,6 +13,7 @@ from robot_swarm_orch.maps.graph.doors import (
     add_drawn_doorways, add_named_doorways, door_remarks)
 from robot_swarm_orch.maps.graph.editor import GraphEditor
 from robot_swarm_orch.maps.graph.levels import side_by_side
+from robot_swarm_orch.maps.graph.long_lanes import split_long_lanes
 from robot_swarm_orch.maps.graph.reachability import drivable, lift_stops
 from robot_swarm_orch.maps.graph.site_keys import site_keys
 from robot_swarm_orch.maps.graph.spacing import repair_spacing
@@ -26,8 +27,12 @@ _NO_TURN_RETRIES = 20
 
 
 def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: float,
-                 repair: bool = True) -> Tuple[Document, List[str]]:
-    """Return the site of a graph and all remarks; radius_m: of robots whose type has no size."""
+                 repair: bool = True, lane_length_m: float = 0.0) -> Tuple[Document, List[str]]:
+    """
+    Return the site of a graph and all remarks.
+
+    radius_m: of robots whose type has no size. lane_length_m: see `long_lanes.py`; 0: no split.
+    """
     drawing = mended(side_by_side(drawing))
     if drawing.levels or any(rules.types for rules in drawing.lane_rules.values()):
         drawing = drivable(drawing)
@@ -38,6 +43,8 @@ def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: flo
     if repair and editor.drawing.streets:
         repair_spacing(editor)
     drawing = editor.drawing
+    if lane_length_m:
+        drawing.remarks.append(split_long_lanes(editor, lane_length_m))
     largest_m = max((one.radius_m or radius_m for one in drawing.robot_types.values()),
                     default=radius_m)
     keys, remarks = site_keys(drawing, radius_m)
