@@ -76,7 +76,7 @@
     snapshot_entries: 20000  # number of Raft log entries between snapshots; 10 to 10000000
     order_memory_s: 2419200.0  # retention time of finished orders for lookup and deduplication by id; counts only time with a leader [s]; 1.0 to 100000000.0
     orders_remembered: 1000000  # maximum number of finished orders retained for lookup and deduplication by id; the newest are kept; 100 to 10000000
-    look_ahead_s: 90.0  # busy robots that will be free within this time compete for waiting orders; 0: only idle robots do [s]; 0.0 to 3600.0
+    look_ahead_s: 90.0  # busy robots that will be free within this time compete for waiting orders; 0: only idle robots do, and no order moves to a nearer robot [s]; 0.0 to 3600.0
     top_up_below: 0.85  # opportunity charging: state of charge below which an idle robot goes to a spare charger while demand is low; 0: never; 0.0 to 1.0
     charger_chooser: ''  # plugin that chooses among the free chargers, as module:name or as the name of an entry point in robot_swarm_orch.charger_chooser; empty: the nearest
     parking_chooser: ''  # plugin that chooses among the free parking places, as module:name or as the name of an entry point in robot_swarm_orch.parking_chooser; empty: see park_near_demand

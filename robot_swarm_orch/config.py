@@ -291,7 +291,7 @@ class CoordinatorConfig:
         'id; the newest are kept', 100, 10_000_000)
     look_ahead_s: float = param(
         90.0, 'busy robots that will be free within this time compete for waiting orders; 0: only '
-        'idle robots do [s]', 0.0, 3600.0)
+        'idle robots do, and no order moves to a nearer robot [s]', 0.0, 3600.0)
     top_up_below: float = param(
         0.85, 'opportunity charging: state of charge below which an idle robot goes to a spare '
         'charger while demand is low; 0: never', 0.0, 1.0)

@@ -40,14 +40,7 @@ class ExpectedWaits:
 
     def delay(self, robot: str, order: OrderRecord) -> Delay:
         """Return how traffic would hold up an idle robot that began an order now."""
-        view, key = self._view, (robot, _stops_of(self._view, order))
-        if view.now_s >= self._fresh_until_s or view.state.engaged != self._engaged:
-            self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
-            self._delays.clear()
-        if key not in self._delays:
-            number, schedule = self._schedule_of(robot)
-            self._delays[key] = schedule.expected_delay(number, key[1]) if schedule else Delay()
-        return self._delays[key]
+        return self._delay(robot, _stops_of(self._view, order))
 
     def announce(self, robot: str, order: OrderRecord) -> None:
         """Count on an order that a robot is about to begin."""
@@ -60,6 +53,25 @@ class ExpectedWaits:
         """Return whether a robot without an order has to make way for another."""
         number, schedule = self._schedule_of(robot)
         return schedule is not None and schedule.is_in_the_way(number)
+
+    def delay_to(self, robot: str, node: int) -> Delay:
+        """Return how traffic would hold up an idle robot that set out for a node now."""
+        return self._delay(robot, (Stop(node),))
+
+    def arrives_in_s(self, robot: str, node: int) -> float:
+        """Return how long a robot is scheduled to take to a node; -inf if it is not."""
+        number, schedule = self._schedule_of(robot)
+        return schedule.arrival_s(number, node) - self._view.now_s if schedule else -inf
+
+    def _delay(self, robot: str, stops: Tuple[Stop, ...]) -> Delay:
+        view, key = self._view, (robot, stops)
+        if view.now_s >= self._fresh_until_s or view.state.engaged != self._engaged:
+            self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
+            self._delays.clear()
+        if key not in self._delays:
+            number, schedule = self._schedule_of(robot)
+            self._delays[key] = schedule.expected_delay(number, stops) if schedule else Delay()
+        return self._delays[key]
 
     def _schedule_of(self, robot: str) -> Tuple[int, Optional[Schedule]]:
         number = self._view.state.keeper.numbers[robot]

@@ -194,6 +194,8 @@ class OrderReason(Bar):
     ROBOT_GONE = Code(WARNING, '{robot:s} is gone')
     PREEMPTED = Code(INFO, '{robot:s} was taken away for the more urgent order {order:s}')
     ROBOT_CUT_OFF = Code(WARNING, '{robot:s} has no open route to {place}')
+    IDLE_IS_SOONER = Code(INFO, '{robot:s} is idle and {away_s:.0f} s away; {other:s} would have '
+                          'needed {other_s:.0f} s')
     IN_ALARM = Code(ERROR, 'there is an alarm')
     MUST_CHARGE = Code(INFO, '{robot:s} has to charge: its battery is at {percent:.0f} %')
     CHARGES_AT = Code(INFO, '{robot:s} charges at {place}: its battery is at {percent:.0f} %')

@@ -2,8 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A leader that works slowly keeps its lead; one that stands still loses it as soon as ever."""
 
+from itertools import count
+from types import SimpleNamespace
+
 from coordinator_rig import Group, move, STEP_S
 import pytest
+from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces
 from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.replica import Lifeline
@@ -141,10 +146,9 @@ def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypa
 
 
 def test_slow_decisions_come_to_each_held_order_in_turn():
-    group = SlowGroup()
-    tasking = group.replicas[group.leader]._leader.tasking
-    tasking._due_s = -1.0
-    assert [list(tasking._in_rotation([1, 2, 3])) for _ in range(4)] == [[1], [2], [3], [1]]
+    time = DecisionTime(SimpleNamespace(clock=count().__next__, config=CoordinatorConfig()))
+    time.begin()
+    assert [list(time.in_rotation([1, 2, 3])) for _ in range(4)] == [[1], [2], [3], [1]]
 
 
 def test_a_new_leader_has_read_the_edges_of_the_site_before(monkeypatch):

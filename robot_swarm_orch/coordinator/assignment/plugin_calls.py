@@ -26,6 +26,10 @@ class PluginCalls:
         if self._host is not None:
             self._host.begin_round()
 
+    def has(self, role: str) -> bool:
+        """Return whether a plugin is configured for a role."""
+        return self._host is not None and self._host.has(role)
+
     def must_wait(self, role: str) -> bool:
         """Return whether a plugin should decide, but has to wait for the next round."""
         return self._host is not None and self._host.has(role) and not self._host.has_time

@@ -23,12 +23,14 @@ from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
 from robot_swarm_orch.coordinator.assignment.dead_ends import DeadEndLimits
+from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
 from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces, Round
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.handing_over import hand_overs
 from robot_swarm_orch.coordinator.assignment.held_orders import HeldOrders
 from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
+from robot_swarm_orch.coordinator.assignment.nearer_robots import NearerRobots
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
 from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
@@ -51,9 +53,6 @@ _OFFERS = 3
 _REGROUPED, _ADAPT_S = 200, 1.0
 # Idle robots top up their batteries while less than this share of the fleet works.
 _LOW_LOAD = 0.4
-# No lease is renewed during a decision. After this share of a lease, further orders are left to
-# the next one: each takes long to check while failed robots cut the site into many regions.
-_DECISION_SHARE = 0.1
 
 
 class Tasking:
@@ -84,6 +83,7 @@ class Tasking:
         self._busy = BusyRobots(self._forecast, self.rules)
         self._schedule = TripSchedule(view, self.rules, self._urgency_s)
         self._reassignment = Reassignment(view, self.rules, self._drop_places)
+        self._nearer = NearerRobots(view, self.rules, self._drop_places)
         self._matching = Matching(view, self._backlog, self._busy, self._plugins)
         self.resting = Resting(view, self.rules, self.charging, self._appointments, self._schedule,
                                self._plugins)
@@ -91,7 +91,7 @@ class Tasking:
                                      self._starts.nodes_of)
         self._targets = {}  # robot -> the charge that it needs for a waiting order
         self._outdated = {}  # ids of waiting orders whose cost is to be estimated anew
-        self._adapt_s, self._due_s, self._rotation = -inf, inf, 0
+        self._adapt_s, self._time = -inf, DecisionTime(parts)
         self._stations = frozenset(parts.site.stations)
         self._held = HeldOrders(state)
         self._call, self._pacing = None, Pacing()
@@ -155,7 +155,7 @@ class Tasking:
             if self._energy.adapt(self._forecast.in_service(), 1.0 / most, view.routes('')):
                 self._outdated.update(dict.fromkeys(self._backlog.order_ids()))
             self._outdated.update(dict.fromkeys(self._starts.unable))
-        for order_id in self._in_time(list(islice(self._outdated, _REGROUPED))):
+        for order_id in self._time.within(list(islice(self._outdated, _REGROUPED))):
             del self._outdated[order_id]
             self._parts.show_life()
             if order_id in self._backlog:
@@ -226,7 +226,7 @@ class Tasking:
 
     def decide(self, excluded=()) -> list:
         """Return the events that give robots something to do, by the view as it is now."""
-        self._due_s = self._parts.clock() + _DECISION_SHARE * self._parts.config.lease_s
+        self._time.begin()
         state, idle = self._state, self.idle(excluded)
         self._forecast.update()
         self._schedule.begin()
@@ -247,6 +247,9 @@ class Tasking:
         if len(self._backlog):
             more, about = self._allocate([robot for robot in idle if robot.name not in given])
             given, decided = given.union(more), decided + about
+        more, about = self._use_spare(
+            [robot for robot in idle if robot.name not in given], decided)
+        given, decided = given.union(more), decided + about
         self._appointments.hurry(self.resting.early, lambda name: self._is_needed(name, decided))
         places = self.resting.places(settled, given, self._busy.load)
         decided += diversions.send(self._view, self._command, places, detained)
@@ -279,14 +282,31 @@ class Tasking:
 
     def _reassign(self, idle):
         """Return (robots that take over an order, the events) where another robot cannot go on."""
-        given, decided = set(), []
         if not self._view.may_interrupt:
-            return given, decided
-        able = [robot.name for robot in idle
+            return set(), []
+        able = self._able(idle)
+        return self._carry_out(self._reassignment.decide(
+            able, lambda robot: self._has_other_work(robot, able)))
+
+    def _use_spare(self, idle, decided):
+        """Return the same for robots that got no order; a plugin's choices are left alone."""
+        if (self._plugins.has('allocator') or not self._parts.config.look_ahead_s
+                or not self._state.engaged or self._time.is_overdue):
+            return set(), []
+        return self._carry_out(self._nearer.decide(
+            [name for name in self._able(idle) if name not in self.resting.early],
+            {getattr(event, 'order_id', '') for event in decided}))
+
+    def _able(self, idle):
+        """Return the names of the idle robots that may get an order."""
+        return [robot.name for robot in idle
                 if robot.name not in self.charging.plan.busy
                 and self.rules.why_no_order(robot.name) is None]
-        for released, order, name in self._reassignment.decide(
-                able, lambda robot: self._has_other_work(robot, able)):
+
+    def _carry_out(self, moves):
+        """Return (robots that take over an order, the events) of some `reassignment.Move`s."""
+        given, decided = set(), []
+        for released, order, name in moves:
             decided.append(released)
             if name:
                 given.add(name)
@@ -308,7 +328,7 @@ class Tasking:
         free = [rules.for_orders(robot) for robot in idle if not rules.why_no_order(robot.name)]
         able = [robot for robot in free if robot.name not in self.charging.plan.busy]
         again, decided = self._drop_places.look_again(self._in_turn(self._held.due()),
-                                                      self._in_rotation)
+                                                      self._time.in_rotation)
         held = self._held.ids.difference(order.order_id for order in again)
         self._dead_ends.count(self._urgency_s)
         queues = self._queues(held)
@@ -323,7 +343,7 @@ class Tasking:
             left = [robot.name for robot in able if robot.name not in given]
             decided += self._take_over(given, whys, asked, left, round_)
         if round_.waiting and not self._view.is_uniform:  # a closure seldom cuts off only one
-            for order in self._in_time(self._in_turn(self._backlog.of_highest_priority(
+            for order in self._time.within(self._in_turn(self._backlog.of_highest_priority(
                     _TAKERS, asked | round_.waiting))):
                 if self._drop_places.why_cut_off(order, '') and self._drop_places.why_not(order):
                     self._drop_places.begin(order, round_)
@@ -351,19 +371,19 @@ class Tasking:
 
         asked: ids of orders that are not offered; those that were are added to it.
         """
-        has_time, given, whys, plan = self._time_box(), {}, {}, self.charging.plan
+        has_time, given, whys, plan = self._time.allocation_box(), {}, {}, self.charging.plan
         for offers_left in reversed(range(_OFFERS)):
             robot_of = self._matching.match(robots, queues,
                                             plan.topping_up.union(plan.waiting), has_time)
             asked.update(robot_of)
             held_back = set()
-            for order in self._in_time(self._in_turn(self._matching.planned)):
+            for order in self._time.within(self._in_turn(self._matching.planned)):
                 if self._drop_places.why_not(order):  # it waits for a place, not for that robot
                     self._drop_places.begin(order, round_)
                     asked.add(order.order_id)
             orders = self._cheapest_first(robot_of)
             for index, order in enumerate(orders):
-                if given and self._is_overdue():
+                if given and self._time.is_overdue:
                     break
                 name, why = robot_of[order.order_id]
                 if offers_left and (rival := self._held_back_rival(why, held_back, given)):
@@ -376,13 +396,13 @@ class Tasking:
                 elif wait and not self._drop_places.why_not(order):
                     self.resting.let_wait(name, order.order_id, wait)
                 elif self._why_crowded(order) or (
-                        not self._is_overdue() and self._schedule.holds_back(name, order)):
+                        not self._time.is_overdue and self._schedule.holds_back(name, order)):
                     held_back.add(order.order_id)
                 elif self._drop_places.begin(order, round_):
                     self._dead_ends.add(order, self._urgency_s(order))
                     self._schedule.add(name, order)
                     given[name], whys[order.order_id] = order, why
-            if not held_back or given and self._is_overdue():
+            if not held_back or given and self._time.is_overdue:
                 break
             robots = [robot for robot in robots
                       if robot.name not in given and robot.name not in self.resting.early]
@@ -483,25 +503,3 @@ class Tasking:
         return sorted({robot.name for robot in idle}.union(
             order.robot for order in map(state.live.get, state.engaged)
             if order.state == saga.State.DROPPING))
-
-    def _is_overdue(self):
-        return self._parts.clock() > self._due_s
-
-    def _in_time(self, orders):
-        """Yield orders until this decision is overdue, but always the first one."""
-        for order in orders:
-            yield order
-            if self._is_overdue():
-                return
-
-    def _in_rotation(self, orders):
-        """Do the same, beginning where the last decision ran out of time."""
-        first, count = self._rotation % max(1, len(orders)), 0
-        for count, order in enumerate(self._in_time(orders[first:] + orders[:first]), 1):
-            yield order
-        self._rotation = first + count if count < len(orders) else 0
-
-    def _time_box(self):
-        """Return what says whether there is time left to improve an allocation that begins now."""
-        clock, end_s = self._parts.clock, self._parts.clock() + self._parts.config.allocation_box_s
-        return lambda: clock() < end_s
