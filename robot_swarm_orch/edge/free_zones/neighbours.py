@@ -120,14 +120,14 @@ class Neighbours:
             ended = () if known is None else (known.boot_id, *known.ended)[:_BOOTS]
             known = self._known[peer.robot] = _Hearing(column, peer.boot_id, peer.heard_s, ended)
         heard_s, seq = peer.heard_s, peer.seq
-        took_s = heard_s - sent_s
-        if (known.count == _ENOUGH_WORDS and took_s < known.least_s - self._delay_s
-                and took_s < known.before_s - self._delay_s):
-            known.count = 0  # no message is that much faster: the sender's clock was set forward
-        if heard_s - known.since_s > _WINDOW_S:
-            known.since_s, known.before_s, known.least_s = heard_s, known.least_s, took_s
-        elif took_s < known.least_s:
+        took_s, least_s = heard_s - sent_s, known.least_s
+        if took_s < least_s:
             known.least_s = took_s
+            if (known.count == _ENOUGH_WORDS and took_s < least_s - self._delay_s
+                    and took_s < known.before_s - self._delay_s):
+                known.count = 0  # no message is so much faster: the sender's clock was set forward
+        if heard_s - known.since_s > _WINDOW_S:
+            known.since_s, known.before_s, known.least_s = heard_s, least_s, took_s
         if seq <= known.seq:
             return False
         known.seq = seq
