@@ -147,4 +147,4 @@ def _traps(count, arcs, locks, starts):
         return (any(q not in lock for lock in entries[p])
                 or any(p not in lock for lock in entries[q]) or starts.issuperset((p, q)))
     return [(p, q) for p in range(count) for q in sorted(closing[p] or ())
-            if p < q < count and p in closing[q] and meet(p, q) and count > 2]
+            if p < q < count and p in (closing[q] or ()) and meet(p, q) and count > 2]

@@ -179,3 +179,10 @@ def test_a_graph_in_millimetres_gets_a_word_about_it(tmp_path):
                     for features in graphs)
     assert not any('millimeters' in text for text in plain)
     assert any('millimeters, pass --transform 0,0,0,0.001' in text for text in large)
+
+
+def test_a_one_way_lane_into_a_dead_end_is_named(tmp_path):
+    path = graph(tmp_path, [point(0, 0, 0), point(1, 5, 0), point(2, 10, 0), line(3, 0, 1),
+                            line(4, 1, 2)])
+    with pytest.raises(SiteError, match='cannot both reach and leave'):
+        load_site(read_any(path, ImportOptions()).mapping)
