@@ -9,6 +9,7 @@ from map_files import graph, line, point
 import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.graph import long_lanes
 from robot_swarm_orch.maps.importer import ImportOptions, read_any
 from robot_swarm_orch.maps.lif_export import lif_document
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
@@ -64,6 +65,22 @@ def test_lifts_doors_and_robot_types_stay_as_they_are(tmp_path):
     assert len(site.node_names) == 12 and len(site.rides) == 2
     assert {site.node_names[node] for node in site.guards} == {'gate', 'l0', 'l1'}
     assert {site.node_names[node] for node in site.barred_to('big1')} == {'e_f', 'f'}
+
+
+def test_lanes_stay_whole_where_robots_must_not_turn(tmp_path):
+    drawn = {'nodes': {'a': [0, 0], 'b': [10, 0], 'c': [20, 0], 'd': [20, 10]},
+             'edges': [['a', 'b'], ['b', 'c'], ['c', 'd']], 'no_turn': [{'nodes': ['b']}]}
+    whole, split = (imported(tmp_path, drawn, length_m).mapping for length_m in (0.0, 5.0))
+    assert set(split['nodes']) - set(whole['nodes']) == {'c_d'}
+    assert split['no_turn'] == whole['no_turn']
+
+
+def test_nothing_is_split_if_the_site_would_be_rejected(tmp_path, monkeypatch):
+    monkeypatch.setattr(long_lanes, '_cuts', lambda *_: [(('a', 'b'), (4.0, 0.0)),
+                                                         (('a', 'b'), (4.5, 0.0))])
+    found = imported(tmp_path, SQUARE, 3.5)
+    assert found.mapping == imported(tmp_path, SQUARE, 0.0).mapping
+    assert 'no lane is split, because with the new nodes the site would be' in found.remarks[-1]
 
 
 @pytest.mark.parametrize('seed', range(10))

@@ -14,6 +14,7 @@ from typing import List, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.drawing import Drawing
 from robot_swarm_orch.maps.graph.conflicts import SLACK_M
 from robot_swarm_orch.maps.graph.editor import GraphEditor
 from robot_swarm_orch.maps.graph.rules import Lane, NodeRules, Point
@@ -26,20 +27,20 @@ _ADDED_MAX = 20_000
 def split_long_lanes(editor: GraphEditor, length_m: float) -> str:
     """Split lanes into equal parts of at least a length, where there is room; return a remark."""
     gap_m, lanes = 2.0 * (editor.margin_m() + SLACK_M), len(editor.drawing.streets)
-    length_m = max(length_m, gap_m)
+    length_m = max(length_m, round(gap_m, 3))
     cuts = _cuts(editor, length_m)
     blocked = _near_other_lanes(editor, cuts, gap_m)
     cuts = [cut for index, cut in enumerate(cuts) if index not in blocked]
     last = {lane: lane[0] for lane, _ in cuts}
     for (a, b), point in cuts:
         one, two = editor.drawing.at(a), editor.drawing.at(b)
-        node = editor.add_node(f'{a}_{b}', point, NodeRules(
-            one.level, groups=one.groups & two.groups, no_turn=one.no_turn | two.no_turn))
+        node = editor.add_node(f'{a}_{b}', point,
+                               NodeRules(one.level, groups=one.groups & two.groups))
         editor.split(last[a, b], b, node)
         last[a, b] = node
     if not cuts:
-        return f'no lane is split: none has room for two parts of {length_m:.3g} m'
-    remark = (f'{len(last)} lanes are split by {len(cuts)} new nodes, at least {length_m:.3g} m '
+        return f'no lane is split: none has room for two parts of {length_m:g} m'
+    remark = (f'{len(last)} lanes are split by {len(cuts)} new nodes, at least {length_m:g} m '
               'apart; robots may wait and turn there')
     if lanes <= LANES_MAX < len(editor.drawing.streets):
         remark += (f'. With more than {LANES_MAX:,} directed lanes, the site gets no traffic '
@@ -47,12 +48,17 @@ def split_long_lanes(editor: GraphEditor, length_m: float) -> str:
     return remark
 
 
+def _may_split(drawing: Drawing, a: str, b: str) -> bool:
+    """Return whether a lane is straight, and a robot could wait and turn on it."""
+    ends = drawing.at(a), drawing.at(b)
+    return not ((a, b) in drawing.curves or (b, a) in drawing.curves
+                or any(end.no_turn for end in ends) or all(end.lift or end.door for end in ends))
+
+
 def _cuts(editor: GraphEditor, length_m: float) -> List[Tuple[Lane, Point]]:
     """Return the points that divide each lane, from its first end to its second."""
-    drawing = editor.drawing
     parts = {(a, b): int(dist(editor.points[a], editor.points[b]) / length_m)
-             for a, b in editor.pairs() if drawing.curves.keys().isdisjoint([(a, b), (b, a)])
-             and not all(drawing.at(end).lift or drawing.at(end).door for end in (a, b))}
+             for a, b in editor.pairs() if _may_split(editor.drawing, a, b)}
     if sum(max(0, count - 1) for count in parts.values()) > _ADDED_MAX:
         raise SiteError(f'--lane-length would add more than {_ADDED_MAX:,} nodes: pass a larger '
                         'length, or scale a map in millimeters with --transform 0,0,0,0.001')

@@ -3,7 +3,7 @@
 """The steps from a graph in the map frame to the mapping of a site file."""
 
 from dataclasses import replace
-from typing import List, Set, Tuple
+from typing import List, NamedTuple, Set, Tuple
 
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.curves import allow_tight_curves
@@ -42,17 +42,44 @@ def site_mapping(drawing: Drawing, name: str, radius_m: float, pose_error_m: flo
     add_drawn_doorways(editor)
     if repair and editor.drawing.streets:
         repair_spacing(editor)
+    whole = _written(editor, name, radius_m, repair)
+    if not lane_length_m:
+        return whole.mapping, whole.remarks + whole.concessions
+    remark = split_long_lanes(editor, lane_length_m)
+    split = _written(editor, name, radius_m, repair)
+    if why := _why_worse(split, whole):
+        split, remark = whole, f'no lane is split, because with the new nodes {why}'
+    return split.mapping, [*split.remarks, *split.concessions, remark]
+
+
+class _Written(NamedTuple):
+    """A site; concessions: remarks on the rules that were given up to make it valid."""
+
+    mapping: Document
+    remarks: List[str]
+    concessions: List[str]
+
+
+def _written(editor: GraphEditor, name: str, radius_m: float, repair: bool) -> _Written:
     drawing = editor.drawing
-    if lane_length_m:
-        drawing.remarks.append(split_long_lanes(editor, lane_length_m))
     largest_m = max((one.radius_m or radius_m for one in drawing.robot_types.values()),
                     default=radius_m)
     keys, remarks = site_keys(drawing, radius_m)
-    mapping = {**drawing.mapping(name, largest_m, pose_error_m), **keys}
+    mapping = {**drawing.mapping(name, largest_m, editor.pose_error_m), **keys}
     remarks = [*drawing.remarks, *door_remarks(editor), *remarks, *allow_tight_curves(mapping)]
-    if repair and drawing.curves:
-        remarks += _straighten_obstructing_curves(mapping)
-    return mapping, remarks + (_allow_needed_turns(mapping) if repair else [])
+    concessions = _straighten_obstructing_curves(mapping) if repair and drawing.curves else []
+    return _Written(mapping, remarks,
+                    concessions + (_allow_needed_turns(mapping) if repair else []))
+
+
+def _why_worse(changed: _Written, before: _Written) -> str:
+    """Return how a change has made a site invalid, or cost it a rule; '' if it has not."""
+    try:
+        load_site(changed.mapping)
+    except SiteError as error:
+        return f'the site would be rejected: {error}'
+    is_same = set(changed.concessions).issubset(before.concessions)
+    return '' if is_same else 'a curve or a ban on turning would be lost'
 
 
 def _straighten_obstructing_curves(mapping: Document) -> List[str]:
