@@ -59,7 +59,8 @@ def plan_check(root: Path, arguments: Sequence[str]) -> Plan:
     parser.add_argument('--since', metavar='COMMIT', default='HEAD',
                         help='also check what was committed after this commit or branch')
     parser.add_argument('--all', action='store_true',
-                        help='run every affected test, however long that takes')
+                        help='run every affected test, not only the closest ones that fit into '
+                        'about two minutes')
     parser.add_argument('--list', action='store_true', help='only print the test files')
     options = parser.parse_args(arguments)
     changes = find_changes(root, options.since, options.paths)

@@ -474,8 +474,8 @@ class DemoCpuOptions:
     rounds: Count = option('--rounds', 3, 'number of demos for each median')
     duration_s: Seconds = option('--duration', 40.0, 'duration of a demo')
     against: Sequence[str] = _against('demos')
-    arguments: str = option('--with', '', 'options of the demo, as in --with="--robots 60"',
-                            'OPTIONS')
+    arguments: str = option('--with', '', 'options of the demo, as in --with="--robots 60"; give '
+                            'files by their absolute paths', 'OPTIONS')
 
 
 @benchmark('monitoring', 'fleet.observability', 'swarm-bench-monitoring')
