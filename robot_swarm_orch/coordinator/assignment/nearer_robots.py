@@ -5,6 +5,7 @@ Moves an order that has not reached its first place to a spare robot that gets t
 
 An assignment is the best one only at its time: the robot may be held up in traffic, and another
 may become free next to the place. An order moves at most once in this way, so it cannot starve.
+A rescue stays, or the robot that has just failed would take its load back once it is switched on.
 """
 
 from math import inf
@@ -71,7 +72,7 @@ class NearerRobots:
                     and order.state in (State.TO_PICK, State.GOING)
                     and order.leg_kind in (OrderKind.MOVE, OrderKind.GO)
                     and not (order.leg or order.only_robot or order.appointment_s or order.held_ms
-                             or order.place_groups)
+                             or order.place_groups or order.is_rescue)
                     and places_left(order) and self._view.gets_on(order.robot)):
                 most -= 1
                 yield order
