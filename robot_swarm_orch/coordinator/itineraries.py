@@ -6,6 +6,7 @@ from math import inf
 from typing import Collection, Dict, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -16,11 +17,12 @@ _FRESH_S = 1.0
 """An estimate is reused for this long, unless an order begins or ends [s]."""
 
 
-def itinerary_of(view: Availability, number: int) -> Itinerary:
-    """Return the stops that a robot's order has left, and the robot's pace."""
+def itinerary_of(view: Availability, plan: ChargingPlan, number: int) -> Itinerary:
+    """Return what the schedule needs to know of a robot."""
     state, name = view.state, view.state.keeper.names[number]
     order = state.live.get(state.robots[name].order_id)
-    return Itinerary(() if order is None else _stops_of(view, order), view.consumption(name).pace)
+    return Itinerary(() if order is None else _stops_of(view, order), view.consumption(name).pace,
+                     plan.is_urgent or view.is_crowded and bool(view.site.chargers))
 
 
 class ExpectedWaits:

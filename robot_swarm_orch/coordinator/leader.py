@@ -115,7 +115,8 @@ class Leader:
     def _new_traffic(self):
         parts = self._parts
         schedule = parts.timed_moves and ScheduleInputs(
-            parts.timed_moves, lambda number: itinerary_of(self.availability, number),
+            parts.timed_moves,
+            lambda number: itinerary_of(self.availability, self.tasking.charging.plan, number),
             parts.config.schedule_robots_max, parts.show_life)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,

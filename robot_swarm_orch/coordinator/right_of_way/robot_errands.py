@@ -28,18 +28,26 @@ _UNKNOWN_WAY_M = 20.0
 _AGING_S, _DOUBLING = 300.0, 64.0
 """A weight grows by one after driving to one goal for so long [s], and doubles with priority."""
 
-_WITHOUT_ORDER, _URGENT = 0.1, 8.0
-"""The weights of a robot without an order and of one that must charge at once; others have 1."""
+_WITHOUT_ORDER, _SHORT_OF_CHARGE, _URGENT = 0.1, 0.5, 8.0
+"""Weights beside an order's 1: without one, the same while charge is short, and nearly empty."""
 
-_AFTER_ORDER, _FROM_REST, _FROM_CHARGER = 0.2, 10.0, 50.0
-"""What a second of making way costs, times the weight. After an order a robot leaves anyway."""
+_AFTER_ORDER = 0.2
+"""What a second of making way costs, times the weight, if the robot will probably leave anyway."""
+
+_FROM_REST, _FROM_CHARGER = 1.0, 5.0
+"""What it costs otherwise, in seconds of an order."""
 
 
 class Itinerary(NamedTuple):
-    """What allocation knows of a robot: the stops that its order has left, and its pace."""
+    """
+    What allocation knows of a robot: the stops that its order has left, and its pace.
+
+    is_charge_short: whether a battery of the fleet could run empty if charging is put off.
+    """
 
     stops: Tuple[Stop, ...] = ()
     pace: float = 1.0
+    is_charge_short: bool = False
 
 
 class Base:
@@ -94,7 +102,8 @@ class RobotErrands:
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
                 people: Mapping[int, float], open_moves: OpenMoves) -> Errand:
-        order_stops, pace = self._itinerary(request.number)
+        order_stops, pace, is_charge_short = self._itinerary(request.number)
+        idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
         arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
         stay_s, stops = self._stops(now_s, request, base, order_stops)
         is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
@@ -103,9 +112,9 @@ class RobotErrands:
             self._moves, open_moves, base.node, ready_s=arrives_s + stay_s,
             turns=self._moves.turns(base.node, yaw_rad, not (is_there or is_detained)),
             leaving=self._leaving(now_s, request.number, base.node, arrives_s, pace), pace=pace,
-            weight=self._weight(now_s, request, has_order), penalties_s=people,
+            weight=self._weight(now_s, request, has_order, idle), penalties_s=people,
             aside=_AFTER_ORDER if leaves_anyway else self._aside(
-                stops[-1].node if stops else base.node)).with_stops(stops)
+                stops[-1].node if stops else base.node) / idle).with_stops(stops)
 
     def _arrival(self, now_s: float, request: ReservationRequest, base: Base,
                  pace: float) -> Tuple[float, float, bool]:
@@ -172,11 +181,11 @@ class RobotErrands:
             0.0, hypot(self._xy[node][0] - x_m, self._xy[node][1] - y_m) - site.clearance_m))
             for node in self._situation.keeper.owned[robot] if node != end}
 
-    def _weight(self, now_s: float, request: ReservationRequest, has_order: bool) -> float:
+    def _weight(self, now_s: float, request: ReservationRequest, has_order: bool,
+                idle: float) -> float:
         if self._situation.is_urgent(request.number):
             return _URGENT
-        weight = (2.0 ** ((request.priority - NORMAL_PRIORITY) / _DOUBLING) if has_order
-                  else _WITHOUT_ORDER)
+        weight = 2.0 ** ((request.priority - NORMAL_PRIORITY) / _DOUBLING) if has_order else idle
         return float(weight + (request.goal >= 0) * (now_s - request.goal_s) / _AGING_S)
 
     def _aside(self, node: int) -> float:
