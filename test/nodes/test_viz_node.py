@@ -142,8 +142,8 @@ def test_it_draws_for_whoever_looks_and_rests_when_they_left(stand):
     stand.until(three_robots, 'three robots were drawn')
     drawing, lifetime_s = heard[-1]
     bodies = [shape for shape in drawing.shapes if shape.namespace == 'robot']
-    assert [shape.at[:2] for shape in bodies] == [
-        tuple(stand.site.xy[number].tolist()) for number in range(3)]
+    assert {shape.at[:2] for shape in bodies} == {  # drawn in the order of their first reports
+        tuple(stand.site.xy[number].tolist()) for number in range(3)}
     assert 1.0 < lifetime_s < 5.0, 'a frozen picture must not look alive'
     assert stand.listeners() == 1
     stand.endpoints.drop(markers_in)
