@@ -137,6 +137,13 @@ def stop_cost_s(robot: RobotConfig) -> float:
     return ramps_s + build_up_time_s(robot)
 
 
+def turn_cost_s(angle_rad: float, robot: RobotConfig) -> float:
+    """Return the time lost at one turn on the way: by stopping, or by driving round."""
+    turn_s = turn_time_s(angle_rad, robot)
+    return turn_s and min(turn_s + stop_cost_s(robot),
+                          round_time_s(abs((angle_rad + pi) % (2.0 * pi) - pi), robot))
+
+
 def turn_costs_s(angles: np.ndarray, robot: RobotConfig) -> np.ndarray:
     """Return the time lost at each of many turns on the way: by stopping, or by driving round."""
     turns_s = turn_times_s(angles, robot)

@@ -136,6 +136,50 @@ def test_the_solver_completes_routes_for_which_a_robot_makes_way_twice(corridor,
     assert planned(errands).without_route() == [0]
 
 
+def hall(robots_max):
+    """Return the moves of a ring with parking places, which leads through a hall with bays."""
+    ring = [(0, 0), (4, 0), (8, 0), (12, 0), (12, 8), (8, 8), (4, 8), (0, 8)]
+    site = load_site({
+        'nodes': {**{f'n{i}': list(xy) for i, xy in enumerate(ring)},
+                  **{f'bay{i}': [x, y + (3 if y else -3)] for i, (x, y) in enumerate(ring)}},
+        'edges': [*([f'n{i}', f'n{(i + 1) % 8}'] for i in range(8)),
+                  *([f'n{i}', f'bay{i}'] for i in range(8))],
+        'areas': {'hall': {'robots_max': robots_max,
+                           'nodes': [f'{kind}{i}' for kind in ('n', 'bay') for i in (1, 2, 3)]}}})
+    return TimedMoves(site, RobotConfig()), site.node_names.index
+
+
+@pytest.mark.parametrize('robots_max, leaving', [(2, 1), (3, 0)])
+def test_an_idle_robot_leaves_an_area_only_if_another_needs_its_room(robots_max, leaving):
+    moves, at = hall(robots_max)
+    errands = {0: errand(moves, at('bay7'), at('bay2')), 1: errand(moves, at('bay1')),
+               2: errand(moves, at('bay3'))}
+    schedule = planned(errands)
+    assert not schedule.without_route()
+    visited = drive(moves.site, schedule, {robot: one.node for robot, one in errands.items()},
+                    Random(0))
+    assert sum(bool(visited[robot]) for robot in (1, 2)) == leaving
+
+
+@pytest.mark.parametrize('robots_max', [1, 2, 3])
+def test_an_area_is_never_overfull_in_the_plan_nor_in_any_order_of_arrivals(robots_max):
+    moves, at = hall(robots_max)
+    inside = moves.site.areas[0].nodes
+    for seed in range(8):
+        rng = Random(seed)
+        errands = {robot: errand(moves, at(f'bay{robot}'), at(f'bay{rng.randint(1, 3)}'),
+                                 at(f'bay{robot}'), pace=rng.choice((1.0, 2.0)))
+                   for robot in (0, 4, 5, 6, 7)}
+        schedule = planned(errands, seed, rounds=30)
+        assert not schedule.without_route(), seed
+        holds = [(robot, since_s, until_s) for robot, one in errands.items()
+                 for node, since_s, until_s in one.holds(schedule.steps[robot]) if node in inside]
+        assert max(len({robot for robot, since_s, until_s in holds
+                        if since_s <= at_s + 1e-6 < until_s})
+                   for _, at_s, _ in holds) <= robots_max, seed
+        drive(moves.site, schedule, {robot: one.node for robot, one in errands.items()}, rng)
+
+
 @pytest.mark.parametrize('changes, expected', [
     ({}, True),
     ({'edges': [[f'n{i}', f'n{(i + 1) % 4}', 'oneway'] for i in range(4)],
@@ -162,8 +206,8 @@ def drive(site, schedule, at, rng):
             locked = {node for lane in pairwise(path) for node in site.lock_set(*lane)}
             assert path[0] == at[robot]
             if others.isdisjoint(locked) and all(
-                    area.nodes.isdisjoint(locked) or area.nodes.isdisjoint(others)
-                    for area in site.areas if area.robots_max == 1):
+                    area.nodes.isdisjoint(locked) or len(area.nodes & others) < area.robots_max
+                    for area in site.areas if area.robots_max):
                 able.append(robot)
         assert able, f'deadlock at {at}'
         robot = rng.choice(able)
@@ -178,8 +222,9 @@ def random_fleet(seed):
     site = load_site(scenario['site'])
     moves = TimedMoves(site, RobotConfig())
     nodes = [node for node in site.points if node not in site.guards]
-    starts = rng.sample(sorted({moves.resource[node]: node for node in nodes}.values()),
-                        min(len(scenario['robots']), 6))
+    crowded = {node for area in site.areas if area.robots_max
+               for node in sorted(area.nodes)[area.robots_max:]}
+    starts = rng.sample(sorted(set(nodes) - crowded), min(len(scenario['robots']), 6))
     return moves, {robot: errand(moves, node, *rng.sample(nodes, rng.randint(0, 2)),
                                  pace=rng.choice((1.0, 1.0, 3.0)))
                    for robot, node in enumerate(starts)}

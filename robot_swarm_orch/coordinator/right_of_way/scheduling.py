@@ -56,7 +56,6 @@ class Scheduling:
         self._inputs, self._requests, self._situation = inputs, requests, situation
         self._errands = inputs and RobotErrands(inputs.moves, requests, situation, restrictions,
                                                 inputs.itinerary)
-        self._resource = inputs.moves.resource if inputs else []
         self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
         self._lifts = [device for device in situation.site.devices if device.is_lift]
         self._bases: Dict[int, Base] = {}
@@ -163,7 +162,7 @@ class Scheduling:
         if base.is_detained(self._now_s, request):
             return
         passed = {*base.behind, base.node}
-        owned = {self._resource[node] for node in self._situation.keeper.owned[robot]}
+        owned = self._situation.keeper.owned[robot]
         locked: Counter[int] = Counter()
         for move, _ in self._schedule.steps.get(robot, ())[:ROUTE_MOVES]:
             if not passed.isdisjoint(move.path[1:]) or any(
@@ -188,7 +187,7 @@ class Scheduling:
         """Return the node at which each lift is entered next, and when that robot sets out [s]."""
         calls: Dict[int, float] = {}
         for lift in self._lifts if self.is_in_force else ():
-            for robot in self._schedule.queue(self._resource[lift.levels[0][1]])[:1]:
+            for robot in self._schedule.queue(lift.levels[0][1])[:1]:
                 calls.update(islice((
                     (node, depart_s) for move, depart_s in self._schedule.steps[robot]
                     for node in move.path if node in lift.nodes), 1))

@@ -5,6 +5,7 @@
 from math import inf
 from typing import Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
+from robot_swarm_orch.routing.schedule.area_limits import Hold
 from robot_swarm_orch.routing.schedule.timed_moves import OpenMoves, TimedMove, TimedMoves, Turns
 
 
@@ -20,10 +21,6 @@ class Step(NamedTuple):
 
     move: TimedMove
     depart_s: float
-
-
-Hold = Tuple[int, float, float]
-"""A resource, and from when until when a robot has it reserved [s]."""
 
 
 class Errand(NamedTuple):
@@ -63,13 +60,12 @@ class Errand(NamedTuple):
 
     def holds(self, steps: Sequence[Step], until_s: float = inf) -> Iterator[Hold]:
         """Yield what a route reserves; it keeps its last node until `until_s`."""
-        resource = self.moves.resource
         for node, left_s in self.leaving.items():
-            yield resource[node], -inf, left_s
-        node, since_s = resource[self.node], -inf
+            yield node, -inf, left_s
+        node, since_s = self.node, -inf
         for move, depart_s in steps:
             yield node, since_s, depart_s + self.pace * move.clear_s
-            node, since_s = resource[move.end], depart_s - self.moves.lead_s
+            node, since_s = move.end, depart_s - self.moves.lead_s
             for other, held_s in move.holds:
                 if other != node:
                     yield other, since_s, depart_s + self.pace * held_s

@@ -19,8 +19,9 @@ from random import Random
 from statistics import median
 from typing import Callable, Dict, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.routing.schedule.area_limits import AreaLimit, Hold
 from robot_swarm_orch.routing.schedule.completion import completed
-from robot_swarm_orch.routing.schedule.errands import Errand, Hold, Step, Stop, Walk
+from robot_swarm_orch.routing.schedule.errands import Errand, Step, Stop, Walk
 from robot_swarm_orch.routing.schedule.search import Reservations, Search
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove
 
@@ -139,9 +140,9 @@ class Schedule:
     def is_in_the_way(self, robot: int) -> bool:
         """Return whether another robot's quickest route needs the node where one is to rest."""
         errand = self._errands[robot]
-        own = errand.moves.resource[errand.stops[-1].node if errand.stops else errand.node]
-        return any(own in step.move.resources for other in self._errands if other != robot
-                   for step in self._route_alone(other) or ())
+        own = errand.stops[-1].node if errand.stops else errand.node
+        return any(hold[0] == own and hold[1] > -inf for other in self._errands if other != robot
+                   for hold in self._wanted(other, self._route_alone(other) or ()))
 
     def arrival_s(self, robot: int, node: int) -> float:
         """Return when a robot's steps first reach a node; -inf if they do not."""
@@ -155,16 +156,15 @@ class Schedule:
         alone = errand.alone()
         if not alone:
             return Delay()
-        own = errand.moves.resource[errand.node]
         # No robot takes this one's node from under it.
         holds = {other: [hold for hold in self._expected_holds(other)
-                         if hold[0] != own or hold[1] > errand.ready_s + _STAYS_S]
+                         if hold[0] != errand.node or hold[1] > errand.ready_s + _STAYS_S]
                  for other in self._errands if other != robot}
-        least_s, wanted = errand.cost_s(alone), Reservations(errand.holds(alone))
+        least_s, wanted = errand.cost_s(alone), Reservations(self._wanted(robot, alone))
         behind = tuple(other for other, theirs in holds.items() if any(map(wanted.meets, theirs)))
         if not behind:
             return Delay()
-        search = Search(errand, Reservations(chain(*holds.values())), None)
+        search = Search(errand, _reservations(errand, list(holds.values())), None)
         search.run(inf, _SEARCH_STATES)
         self._show_life()
         return Delay(max(0.0, search.least_s - least_s), behind)
@@ -211,10 +211,19 @@ class Schedule:
             self._holds[robot] = list(self._errands[robot].holds(self.steps[robot]))
         return self._holds[robot]
 
+    def _wanted(self, robot: int, route: Sequence[Step]) -> List[Hold]:
+        """Return what a route reserves, and all of each area that the others may fill."""
+        holds = list(self._errands[robot].holds(route))
+        for area in self._errands[robot].moves.areas:
+            if (stays := area.stays(holds)) and area.robots_max <= sum(
+                    bool(area.stays(self._holds_of(other)))
+                    for other in self._errands if other != robot):
+                holds += area.whole(stays)
+        return holds
+
     def _in_the_way(self, robot: int) -> Tuple[List[int], List[int]]:
         """Return whom a robot would meet on its quickest route: those who stay, and the others."""
-        errand, route = self._errands[robot], self._route_alone(robot) or []
-        wanted = Reservations(errand.holds(route))
+        wanted = Reservations(self._wanted(robot, self._route_alone(robot) or ()))
         staying: List[int] = []
         passing: List[int] = []
         for other in self._errands:
@@ -248,12 +257,12 @@ class Schedule:
         """
         errands, routes = self._errands, dict(self.steps)
         spare_s = sum(self._delay_s(robot, routes[robot]) for robot in group) - self._gain_s(group)
-        fixed = [hold for robot in errands if robot not in group for hold in self._holds_of(robot)]
+        fixed = [self._holds_of(robot) for robot in errands if robot not in group]
         for index, robot in enumerate(group):
             errand, later = errands[robot], group[index + 1:]
-            search = Search(errand._replace(ready_s=errand.ready_s + yield_s), Reservations([
-                *fixed, *(hold for other in later for hold in errands[other].holds(
-                    (), errands[other].gone_s()))]), self._keep_clear(robot, later))
+            leaving = [list(errands[other].holds((), errands[other].gone_s())) for other in later]
+            search = Search(errand._replace(ready_s=errand.ready_s + yield_s),
+                            _reservations(errand, fixed + leaving), self._keep_clear(robot, later))
             steps = search.run(self._least_s(robot) + yield_s + spare_s / errand.weight,
                                _GROUP_STATES - self._work)
             self._work += search.expanded
@@ -262,7 +271,7 @@ class Schedule:
                 return None
             routes[robot] = steps
             spare_s -= max(0.0, self._delay_s(robot, steps) - errand.weight * yield_s)
-            fixed += errand.holds(steps)
+            fixed.append(list(errand.holds(steps)))
             yield_s = 0.0
         return _retimed(errands, routes)
 
@@ -287,11 +296,16 @@ class Schedule:
     def _keep_clear(self, robot: int, others: Sequence[int]) -> Set[int]:
         """Return where a robot must not stay: on the quickest routes of others, unless passed."""
         errand = self._errands[robot]
-        last = errand.moves.resource[errand.stops[-1].node] if self._route_alone(robot) else -1
+        last = errand.stops[-1].node if self._route_alone(robot) else -1
         arrives_s = self._least_s(robot)
         return {resource for other in others if (route := self._route_alone(other))
-                for resource, _, until_s in self._errands[other].holds(route)
+                for resource, _, until_s in self._wanted(other, route)
                 if resource != last or until_s > arrives_s}
+
+
+def _reservations(errand: Errand, others: Sequence[Sequence[Hold]]) -> Reservations:
+    """Return when the holds of other robots keep a robot out of each node."""
+    return Reservations(chain(*others, *(area.while_full(others) for area in errand.moves.areas)))
 
 
 def _in_turn(routes: Routes) -> List[Tuple[float, int, TimedMove]]:
@@ -306,6 +320,12 @@ def _retimed(errands: Mapping[int, Errand], routes: Routes) -> Routes:
     free = {resource: (until_s, robot) for until_s, resource, robot in sorted(
         (until_s, resource, robot) for robot, errand in errands.items()
         for resource, _, until_s in errand.holds(()))}
+    # area -> when each robot that has entered so far will have left
+    left_s: Dict[AreaLimit, Dict[int, float]] = {}
+    for robot, errand in errands.items():
+        for area in errand.moves.areas:
+            left_s.setdefault(area, {}).update(
+                (robot, until_s) for _, until_s in area.stays(errand.holds(())))
     walks = {robot: Walk(errand) for robot, errand in errands.items()}
     timed: Routes = {robot: [] for robot in errands}
     for _, robot, move in _in_turn(routes):
@@ -314,13 +334,18 @@ def _retimed(errands: Mapping[int, Errand], routes: Routes) -> Routes:
         errand, walk = errands[robot], walks[robot]
         free_s = max((free[one][0] for one in move.resources
                       if one in free and free[one][1] != robot), default=-inf)
+        for area, _ in move.areas:
+            if area.gate in move.resources:
+                free_s = max(free_s, area.has_room_s(robot, left_s[area]))
         if (free_s == inf or move.number not in walk.turns
                 or not errand.open_moves.is_open[move.number]):
             del walks[robot]
             continue
         timed[robot].append(step := walk.take(move, free_s + errand.moves.lead_s))
-        resource, pace = errand.moves.resource, errand.pace
-        free[resource[move.start]] = step.depart_s + pace * move.clear_s, robot
+        pace = errand.pace
+        free[move.start] = step.depart_s + pace * move.clear_s, robot
         free.update((one, (step.depart_s + pace * held_s, robot)) for one, held_s in move.holds)
-        free[resource[move.end]] = inf, robot
+        free[move.end] = inf, robot
+        for area, held_s in move.areas:
+            left_s[area][robot] = step.depart_s + pace * held_s
     return timed

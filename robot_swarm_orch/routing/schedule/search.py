@@ -12,7 +12,8 @@ from heapq import heappop, heappush
 from math import inf
 from typing import Any, Container, Dict, Iterable, List, Optional, Sequence, Set, Tuple
 
-from robot_swarm_orch.routing.schedule.errands import Errand, Hold, Step
+from robot_swarm_orch.routing.schedule.area_limits import Hold
+from robot_swarm_orch.routing.schedule.errands import Errand, Step
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove
 
 _TOUCH_S = 1e-3
@@ -75,7 +76,7 @@ class Search:
 
     def __init__(self, errand: Errand, reserved: Reservations,
                  keep_clear: Optional[Container[int]]):
-        """Prepare a route that ends on no resource of `keep_clear`; if None, at the last stop."""
+        """Prepare a route that ends on no node of `keep_clear`; if None, at the last stop."""
         self._errand, self._reserved, self._keep_clear = errand, reserved, keep_clear
         self._tables = [errand.open_moves.costs_to(stop.node) for stop in errand.stops]
         self._beyond_s = _beyond_s(errand, self._tables)
@@ -87,7 +88,7 @@ class Search:
     def run(self, cost_max_s: float, states_max: int) -> Optional[List[Step]]:
         """Return the route; None if there is none within the cost and the number of states."""
         errand, heap, done = self._errand, self._heap, self._done
-        until_s = self._reserved.next_after(errand.moves.resource[errand.node], -inf)[0]
+        until_s = self._reserved.next_after(errand.node, -inf)[0]
         heap.append((errand.ready_s, 0, 0, -1, until_s, -inf, errand.ready_s, 0.0, False, None))
         while heap and self.expanded < states_max:
             state = heappop(heap)
@@ -101,10 +102,8 @@ class Search:
         return None
 
     def _may_stay(self, number: int, until_s: float) -> bool:
-        moves = self._errand.moves
-        node = self._errand.node if number < 0 else moves.all[number].end
-        return self._keep_clear is None or (
-            until_s == inf and moves.resource[node] not in self._keep_clear)
+        node = self._errand.node if number < 0 else self._errand.moves.all[number].end
+        return self._keep_clear is None or until_s == inf and node not in self._keep_clear
 
     def _expand(self, state: _State, cost_max_s: float) -> None:
         """Queue the states one move later: for each move, one for each gap at its end."""
@@ -127,7 +126,7 @@ class Search:
                 elif (bound_s := depart_s + spent_s + pace * self._tables[stage][number]
                       + self._beyond_s[stage]) >= cost_max_s:
                     break
-                until_s, free_s = reserved.next_after(moves.resource[move.end], depart_s)
+                until_s, free_s = reserved.next_after(move.end, depart_s)
                 if (stage + stops, number, until_s) not in self._done:
                     self._pushed += 1  # of equal costs, the newest is the deepest
                     heappush(self._heap, (

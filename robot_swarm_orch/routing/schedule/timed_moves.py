@@ -7,9 +7,9 @@ from math import atan2, inf
 from typing import Dict, FrozenSet, List, NamedTuple, Tuple
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
-from robot_swarm_orch.routing.planning import round_time_s, stop_cost_s, turn_time_s
+from robot_swarm_orch.routing.planning import stop_cost_s, turn_cost_s, turn_time_s
+from robot_swarm_orch.routing.schedule.area_limits import AreaLimit, limits_of
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes
 from robot_swarm_orch.util.bounded_dict import BoundedDict
@@ -40,10 +40,11 @@ class TimedMove(NamedTuple):
     """
     A move at cruising speed; times count from its departure [s].
 
-    locks: the nodes that it reserves, without `start`, and resources: those of these nodes.
-    passes_s: when it reaches each node of `path` after the first. holds: when each resource is
-    released; for that of `end`, not before it is reached. clear_s: when `start` is released.
-    penalty_s: its cost beyond its time, unless `end` is a stop.
+    locks: the nodes that it reserves, without `start`. resources: these, and the gates of the
+    areas that it enters. passes_s: when it reaches each node of `path` after the first. holds:
+    when each resource is released; `end` not before it is reached. clear_s: when `start` is
+    released. penalty_s: its cost beyond its time, unless `end` is a stop. areas: those that it
+    touches, and when it has left each; inf if it ends there.
     """
 
     number: int
@@ -59,6 +60,7 @@ class TimedMove(NamedTuple):
     penalty_s: float
     first_yaw_rad: float
     last_yaw_rad: float
+    areas: Tuple[Tuple[AreaLimit, float], ...]
 
 
 Turns = Dict[int, float]
@@ -69,8 +71,6 @@ class TimedMoves:
     """
     All moves of a site.
 
-    resource: for each node, what one robot at a time may have. That is the node itself, but one
-    node stands for all of an area with `robots_max: 1`.
     rolling, after_stop: for each move, the Turns into the next one without and with a stop.
     lead_s: a robot needs its nodes this long before it departs, or it has to brake.
     """
@@ -79,7 +79,7 @@ class TimedMoves:
         """Time the moves for the robot that the coordinators know."""
         self.site, self.robot, self._stop_s = site, robot, stop_cost_s(robot)
         self.lead_s = _GRANT_S + robot.react_s + robot.brake_distance_m / robot.speed_mps
-        self.resource = _resources_of(site)
+        self.areas = limits_of(site)
         graph = self.graph = MoveGraph(site, robot.speed_mps)
         self.all = [self._timed(number, move) for number, move in enumerate(
             move for node in site.points for move in graph.moves_from(node))]
@@ -108,11 +108,8 @@ class TimedMoves:
         return self._views[key]
 
     def _turn_s(self, angle_rad: float, is_rolling: bool) -> float:
-        turn_s = turn_time_s(angle_rad, self.robot)
-        if not is_rolling:
-            return turn_s + self._stop_s
-        return turn_s and min(turn_s + self._stop_s,
-                              round_time_s(abs(wrap_rad(angle_rad)), self.robot))
+        return (turn_cost_s(angle_rad, self.robot) if is_rolling
+                else turn_time_s(angle_rad, self.robot) + self._stop_s)
 
     def _timed(self, number: int, move: Move) -> TimedMove:
         site, at_s, is_rolling = self.site, 0.0, True
@@ -139,20 +136,14 @@ class TimedMoves:
         released_s[move.end] = at_s
         penalty_s = _DRIVING_SHARE * at_s + (
             site.pass_cost_s.item(move.end) if site.place_at(move.end) else 0.0)
-        holds = dict(sorted((self.resource[node], released_s.get(node, at_s))
-                            for node in move.locks))  # of each resource, the latest
+        held_s = {node: released_s.get(node, at_s) for node in sorted({move.start, *move.locks})}
+        areas = tuple((area, inf if move.end in inside else max(map(held_s.__getitem__, inside)))
+                      for area in self.areas if (inside := area.nodes.intersection(held_s)))
+        holds = {**{node: held_s[node] for node in sorted(move.locks)},
+                 **{area.gate: 0.0 for area, _ in areas if move.start not in area.nodes}}
         return TimedMove(number, move.start, move.end, move.path, move.locks, frozenset(holds),
-                         at_s, tuple(passes_s), tuple(holds.items()),
-                         released_s.get(move.start, at_s), penalty_s, yaws[0], yaws[-1])
-
-
-def _resources_of(site: Site) -> List[int]:
-    resource = list(range(site.node_count))
-    for area in site.areas:
-        if area.robots_max == 1:
-            merged = {resource[node] for node in area.nodes}
-            resource = [min(merged) if one in merged else one for one in resource]
-    return resource
+                         at_s, tuple(passes_s), tuple(holds.items()), held_s[move.start],
+                         penalty_s, yaws[0], yaws[-1], areas)
 
 
 class OpenMoves:
