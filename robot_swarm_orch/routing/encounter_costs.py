@@ -22,7 +22,7 @@ _ALONE_S, _CROWDED_S = 1.2, 30.0
 """What an edge against its street costs, since somebody may yet come: on an empty site, and more
 on one with a robot for each node [s]."""
 
-_AHEAD_S, _CROSSING_S = 0.5, 5.0
+_AHEAD_S, _CROSSING_S = 0.5, 3.0
 """What an edge costs if it is full, and if another one to its end is [s]."""
 
 

@@ -25,17 +25,20 @@ from robot_swarm_orch.types import Nodes, Ways
 
 WINDOW_S = 16.0
 
-_HEAD_ON_S, _HEAD_ON_WITHIN_S = 14.0, 12.0
+_HEAD_ON_S, _HEAD_ON_WITHIN_S = 6.0, 7.0
 """What a node costs that another robot passes the other way at the same time; and how long before
 or after that it costs nothing any more [s]."""
 
-_NODE_MAX_S = 2.0 * _HEAD_ON_S
+_HEAD_ON_LANES = 4.0
+"""On long lanes both are this many times the lane's time, since making way takes longer."""
+
+_NODE_MAX_S = 28.0
 """What others make one node cost at most: no crowd is worse than a way that is blocked [s]."""
 
 _OPPOSITE = -0.9
 """Directions whose cosine is below this are opposite."""
 
-_CROSSING_SHARE = 0.7
+_CROSSING_SHARE = 0.55
 """Of a wait at a crossing this share counts: the forecast may be wrong."""
 
 _CHANGE_S = 0.3
@@ -179,7 +182,9 @@ class LookAhead:
                 continue
             apart_s = at_s - leaves_s if at_s > leaves_s else max(0.0, comes_s - at_s)
             if ux * step.ux + uy * step.uy < _OPPOSITE:
-                cost_s += _HEAD_ON_S * max(0.0, 1.0 - apart_s / _HEAD_ON_WITHIN_S)
+                lanes_s = _HEAD_ON_LANES * step.drive_s
+                cost_s += max(_HEAD_ON_S, lanes_s) * max(
+                    0.0, 1.0 - apart_s / max(_HEAD_ON_WITHIN_S, lanes_s))
             elif before != step.start:
                 cost_s += _CROSSING_SHARE * max(0.0, self._across_s - apart_s)
             elif at_s > comes_s:

@@ -137,6 +137,19 @@ def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch
     assert (fleet.world.y[0] > 1.0) == thinks_again
 
 
+def test_a_robot_avoids_one_that_it_would_meet_in_the_middle_of_a_long_lane():
+    """They would pass each end of the lane 12 s apart."""
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [18, 0], 'c': [21, 0], 'd': [21, 3], 'e': [0, 3]},
+        'edges': [list(pair) for pair in ('ab', 'bc', 'ae', 'ed', 'dc')], 'against_cost_s': 0.01})
+    planner = Planner(site, RobotConfig())
+    guide, body = Navigator('r0', planner), Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0)
+    guide.hear(0.0, FleetView(1, 'c1', 1, site.hash, (), ('r0', 'r1'), (), (), 0, 0, 0,
+                              ways=Ways((1, 0), bytes((0, 2)), (0.0, 0.0))))
+    track = Track(roadmap_of(site), planner.robot, (0,))
+    assert guide.route(0.0, body, track, 0, 0.0, 2, {}, ()) == (0, 4, 3, 2)
+
+
 def test_a_better_way_adds_no_doorway():
     site = load_site({
         'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0], 'd': [3, 3], 'e': [0, 3], 'f': [6, 3]},
@@ -144,8 +157,8 @@ def test_a_better_way_adds_no_doorway():
         'devices': {'gate': {'nodes': ['d']}}, 'against_cost_s': 0.01})
     planner = Planner(site, RobotConfig())
     guide, body = Navigator('r0', planner), Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0)
-    guide.hear(0.0, FleetView(1, 'c1', 1, site.hash, (), ('r0', 'r1'), (), (), 0, 0, 0,
-                              ways=Ways((2, 1, 0), bytes((0, 3)), (0.0, 0.0))))
+    guide.hear(0.0, FleetView(1, 'c1', 1, site.hash, (), ('r0', 'r1', 'r2'), (), (), 0, 0, 0,
+                              ways=Ways((2, 1, 0) * 2, bytes((0, 3, 3)), (0.0, 0.0, 3.0))))
     track = Track(roadmap_of(site), planner.robot, (0,))
     track.nodes = guide.route(0.0, body, track, 0, 0.0, 2, {}, ())
     assert track.nodes == guide.revised_at_rest(0.0, body, track) == (0, 1, 2)
