@@ -51,6 +51,11 @@ def test_it_stays_where_the_user_has_said_so(more):
     assert robots_of({'near': 6}, **more) == ['far']
 
 
+def test_it_stays_if_its_place_was_chosen_from_a_group_for_its_robot():
+    site = {**SITE, 'place_groups': {'sources': ['pick']}}
+    assert robots_of({'near': 6}, {**MOVE, 'pick': 'sources'}, site=site) == ['far']
+
+
 def test_it_moves_only_once(monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.coordinator.assignment.nearer_robots._SHARE', 1.0)
     assert robots_of({'middle': 4, 'near': 8}) == ['far', 'middle']
