@@ -56,6 +56,8 @@ from robot_swarm_orch.types import (
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
 _ZONES_PERIOD_S, _ZONES_AGAIN_S = 0.2, 2.0
+# A second copy of a grant waits this long, so that one burst of losses does not take both [s].
+_REPEAT_S = 0.03
 
 
 class Leader:
@@ -95,6 +97,7 @@ class Leader:
         self._in_flight = 0
         self._stranding = 0  # the entry that last proposed to strand a load
         self._regrant = {}
+        self._repeats = {}  # robot -> when its last grant is sent again
         self._digest_due = 0
         self._memory = IdRetention(parts.config, state)
         self._mileage = Mileage(state.time_ms)
@@ -455,9 +458,8 @@ class Leader:
         outbox.answers += self.requests.answers
         self.requests.answers.clear()
         outbox.call = self.tasking.take_call()
-        if self._regrant:
-            outbox.grants += [self._grant(number) for number in self._regrant]
-            self._regrant.clear()
+        if self._regrant or self._repeats:
+            outbox.grants += map(self._grant, self._grants_due(now_s))
         for number, node in self.traffic.advise():
             outbox.grants.append(self._grant(number, node))
         for number in self.traffic.queues.to_tell(now_s):
@@ -478,6 +480,17 @@ class Leader:
         if now_s >= self._view_s:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
             outbox.view = replace(self.view(), street_loads=self.traffic.loads.word(now_s))
+
+    def _grants_due(self, now_s):
+        """Return the robots that are sent their authority now; on a lossy link, twice in a row."""
+        due = [number for number, at_s in self._repeats.items() if at_s <= now_s]
+        for number in due:
+            del self._repeats[number]
+        if not self.back_pressure.report_period_s:  # else robots leave reports out on purpose
+            self._repeats.update((number, now_s + _REPEAT_S) for number in self._regrant
+                                 if self.reports.has_losses(now_s, number))
+        due, self._regrant = {**self._regrant, **dict.fromkeys(due)}, {}
+        return due
 
     def _grant(self, number, advice=-1):
         keeper, pauses = self.keeper, self.state.pauses

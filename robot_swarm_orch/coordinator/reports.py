@@ -22,6 +22,7 @@ from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Rea
 _ANSWER_PERIOD_S = 0.5
 _STRANGERS = 1000
 _FIT_WITHIN_S = 1.0
+_LOSSY_S = 3.0
 _SPEED_MAX_MPS = 5.0  # the most that a robot can be configured to
 _TWO_ALIVE = ('is running, so two robots or processes have this name: rename or stop one of '
               'them')
@@ -34,7 +35,7 @@ class _Heard:
     """What was heard of one robot; times are -inf-like `since_s` until it speaks."""
 
     __slots__ = ('incarnation', 'report', 'seq', 'heard_s', 'any_s', 'joining', 'joining_s',
-                 'refused_s', 'double_s', 'pair', 'any_report')
+                 'refused_s', 'double_s', 'pair', 'any_report', 'lost_s')
 
     def __init__(self, since_s):
         self.incarnation = -1
@@ -47,6 +48,7 @@ class _Heard:
         self.joining_s = since_s
         self.refused_s = -inf  # when another boot was refused because of this one
         self.double_s = -inf   # when this boot spoke after that other one
+        self.lost_s = -inf     # when a gap in its sequence numbers was last seen
 
 
 class ReportBook:
@@ -125,6 +127,8 @@ class ReportBook:
             heard.refused_s = -inf  # the boot that had to wait may be this one
         if report.seq <= heard.seq:
             return None
+        if 0 < heard.seq < report.seq - 1:
+            heard.lost_s = now_s
         heard.report, heard.seq, heard.heard_s = report, report.seq, now_s
         if self._top_mps < abs(report.speed_mps) <= _SPEED_MAX_MPS:  # it brakes for longer
             self.quiet_s += (abs(report.speed_mps) - self._top_mps) / self._brake_mps2
@@ -201,6 +205,10 @@ class ReportBook:
         heard = self._of(number)
         return (heard.report is not None and now_s - heard.heard_s <= within_s
                 and heard.incarnation == self._keeper.incarnations[number])
+
+    def has_losses(self, now_s, number):
+        """Return whether a report of the robot went missing in the last seconds."""
+        return now_s - self._of(number).lost_s < _LOSSY_S
 
     def lacks_a_node(self, number):
         """Return whether the robot's newest report shows that it does not know all it owns."""

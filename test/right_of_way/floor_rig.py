@@ -33,7 +33,8 @@ class Floor:
     def id(self, name):
         return self.site.node_names.index(name) if isinstance(name, str) else name
 
-    def want(self, number, names, held=None, goal=-1, at=None, safety=Reason.NONE, speed_mps=0.0):
+    def want(self, number, names, held=None, goal=-1, at=None, safety=Reason.NONE, speed_mps=0.0,
+             follows=False):
         """Let a robot report; it stands at the first node it holds unless `at` says else."""
         if held is not None:
             self.held[number] = tuple(self.id(name) for name in held)
@@ -42,7 +43,7 @@ class Floor:
         self.traffic.hear(self.now_s, number, Report(
             f'r{number}', 1, self.seqs[number], Mode.AUTOMATIC, self.site.hash,
             self.held[number], tuple(self.id(name) for name in names), Pose(x, y, 0.0),
-            speed_mps, goal=self.id(goal), safety=safety))
+            speed_mps, goal=self.id(goal), safety=safety, follows=follows))
 
     def decide(self):
         """Decide, apply, and return {robot: names granted in its row}."""

@@ -49,6 +49,23 @@ def test_a_robot_is_given_as_far_ahead_as_cruising_needs_and_no_further():
     assert lookahead_for(ROBOT, CONFIG) <= reach_m < lookahead_for(ROBOT, CONFIG) + 2.0
 
 
+@pytest.mark.parametrize('speed_mps, count', [(0.0, 2), (1.5, 3)])
+def test_a_robot_that_follows_closely_is_given_more_the_faster_it_drives(speed_mps, count):
+    floor = Floor(lane(), 'n0')
+    floor.want(0, [f'n{i}' for i in range(1, 9)], speed_mps=speed_mps, follows=True)
+    assert len(floor.decide()[0]) == count
+
+
+def test_it_is_given_one_lane_beyond_a_turn_and_more_when_it_gets_there():
+    floor = Floor(lane(), 'n10')
+    floor.want(0, ['n11', 'b0', 'b1', 'b2'], speed_mps=1.5, follows=True)
+    assert floor.decide() == {0: ('n11', 'b0')}
+    floor.want(0, ['b1', 'b2'], held=['n10', 'n11', 'b0'], speed_mps=1.5, follows=True)
+    assert floor.decide() == {}
+    floor.want(0, ['b1', 'b2'], at='n11', speed_mps=0.5, follows=True)
+    assert floor.decide() == {0: ('b1',)}
+
+
 def test_a_robot_that_has_enough_ahead_gets_no_row():
     floor = Floor(lane(), 'n0')
     floor.want(0, ['n1', 'n2', 'n3', 'n4'])

@@ -14,7 +14,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     But nobody follows onto a node for which another has waited longer, or a convoy would keep it.
 2.  *Look-ahead.* A robot gets units until the way ahead of it suffices for cruising speed: the
     braking distance, plus what it covers while reports, commits and grants travel. No more, so
-    that the space between robots stays everybody's.
+    that the space between robots stays everybody's; a turn on the way counts (`grant_timing.py`).
 3.  *Who first.* Whoever is in an escape route; then who has wanted its next node for longest; then
     the order's priority; then the lower number. Who has waited long lends its turn to those ahead
     of it (`queues.py`). An escape route is crossed in one go.
@@ -59,6 +59,7 @@ from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
+from robot_swarm_orch.coordinator.right_of_way.grant_timing import GrantTiming, lookahead_for
 from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
@@ -76,13 +77,7 @@ from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
-from robot_swarm_orch.types import incarnation_of, Reason
-
-_QUEUE_S = 0.1
-"""Allowance for queues between two processes on a busy machine [s]."""
-
-_FOLLOWING_S = 0.5
-"""Who follows looks so much further ahead: owner and heir have to hear of each other [s]."""
+from robot_swarm_orch.types import incarnation_of
 
 _PROMISE_S = 1.0
 """A robot that was not heard for this long has no node promised to it [s]."""
@@ -109,8 +104,8 @@ class Traffic:
         cost_s, admit = ((self._distance_m, None) if travel is None
                          else (travel.least_s, travel.admit))
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
-        self._following_m = _FOLLOWING_S * robot.speed_mps
         self._units = units or Units(site)
+        self._is_short = GrantTiming(site, robot, self._units, self.lookahead_m).is_short
         self._survey = NextUnits(site, keeper, self._units)
         self._areas = Areas(site, keeper.owner)
         self._by_hand = ManualMode(site)
@@ -240,22 +235,6 @@ class Traffic:
 
     # Granting
 
-    def _is_short(self, wish):
-        """Return whether a robot wants more than it has, and will soon need it."""
-        report = wish.report
-        return wish.count < len(report.wanted) and (
-            wish.ahead_m < self.lookahead_m + report.follows * self._following_m
-            or report.safety == Reason.AUTHORITY and self._rests_short_of_its_base(wish))
-
-    def _rests_short_of_its_base(self, wish):
-        """
-        Return whether a robot waits for authority although its base seems to go on.
-
-        Then the last node that it holds is only locked beside a lane, and is not on its route.
-        """
-        return (not wish.count and wish.moved_s < wish.heard_s
-                and self._site.guards.keys().isdisjoint(wish.report.held))
-
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""
         return self._is_short(wish) or (
@@ -351,10 +330,3 @@ class Traffic:
         """Return for how long a robot has wanted its next node [s]; 0 when it wants none."""
         wish = self._wishes.get(number)
         return now_s - wish.since_s if wish is not None and wish.front >= 0 else 0.0
-
-
-def lookahead_for(robot, coordinator):
-    """Return how far ahead a robot needs authority so as not to brake at cruising speed [m]."""
-    round_trip_s = 3.0 * robot.tick_s + coordinator.traffic_period_s + _QUEUE_S
-    return (robot.brake_distance_m + robot.speed_mps * (robot.react_s + round_trip_s)
-            + robot.arrive_m)
