@@ -21,7 +21,7 @@ from robot_swarm_orch.types import FleetView, Nodes, Odometry, Ways
 
 InTheWay = Tuple[Mapping[int, float], Collection[Tuple[int, int]]]
 
-_NEARER_S = 0.5
+_NEARER_S = 2.0
 """A robot looks ahead again when the rest of its way has become shorter by so much [s]."""
 
 _WAYS_LAST_S = 4.0
