@@ -10,7 +10,7 @@ a turn on the way counts like the distance that the robot would cruise in the sa
 
 from itertools import pairwise
 from math import atan2, dist
-from typing import Dict, List, Optional, Tuple
+from typing import Container, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.next_units import AT_NODE_M
@@ -38,13 +38,19 @@ def lookahead_for(robot: RobotConfig, coordinator: CoordinatorConfig) -> float:
 
 
 class GrantTiming:
-    """Judges the requests of the robots on one site."""
+    """
+    Judges the requests of the robots on one site.
+
+    awaited: the robots for which others have waited long. They ask as if they had no turn ahead,
+    since only a request passes a lent precedence on (`queues.py`).
+    """
 
     def __init__(self, site: Site, robot: RobotConfig, units: Units, lookahead_m: float):
         """lookahead_m: how much authority a cruising robot needs."""
         self._site, self._robot, self._units = site, robot, units
         self._lookahead_m = lookahead_m
         self._xy: List[List[float]] = site.xy.tolist()
+        self.awaited: Container[int] = ()
         self._turns_m: Dict[Tuple[int, int, int], float] = {}
 
     def is_short(self, request: ReservationRequest) -> bool:
@@ -55,7 +61,7 @@ class GrantTiming:
         missing_m = self._lookahead_m - request.ahead_m
         if report.follows:  # then the edge node drives, so the time of a turn is known
             missing_m += _FOLLOWING_S * abs(report.speed_mps)
-            if missing_m > 0.0:
+            if missing_m > 0.0 and request.number not in self.awaited:
                 missing_m -= self._turns_ahead_m(request)
         return missing_m > 0.0 or (
             report.safety == Reason.AUTHORITY and self._rests_short_of_its_base(request))

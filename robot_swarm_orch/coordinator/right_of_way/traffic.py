@@ -105,7 +105,7 @@ class Traffic:
                          else (travel.least_s, travel.admit))
         self.lookahead_m = lookahead_m or lookahead_for(robot, coordinator)
         self._units = units or Units(site)
-        self._is_short = GrantTiming(site, robot, self._units, self.lookahead_m).is_short
+        self._timing = GrantTiming(site, robot, self._units, self.lookahead_m)
         self._survey = NextUnits(site, keeper, self._units)
         self._areas = Areas(site, keeper.owner)
         self._by_hand = ManualMode(site)
@@ -192,6 +192,7 @@ class Traffic:
         self._areas.count(promised)
         self._hindrances.open_doors = self._devices.open_nodes(now_s)
         lent_s = self.queues.lent_s(now_s, self.keeper.owner)  # `_look` forgets the obstacles
+        self._timing.awaited = lent_s
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
         needy = [wish for wish in pending
@@ -237,14 +238,14 @@ class Traffic:
 
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""
-        return self._is_short(wish) or (
+        return self._timing.is_short(wish) or (
             wish.told is None and not self.keeper.owned[wish.number].isdisjoint(
                 wish.report.wanted))
 
     def _grant_for(self, wish):
         """Return the prefix of the wanted nodes to give now; None if there is nothing to say."""
         wanted, before = wish.report.wanted, wish.count
-        while self._is_short(wish):
+        while self._timing.is_short(wish):
             wish.obstacle = self._hindrances.why_not(wish)
             if wish.obstacle is None:
                 if self.heirs.awaited(wish):
