@@ -66,6 +66,15 @@ def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
     assert result.passed, result.summary()
 
 
+def test_a_lift_rides_although_the_lane_out_of_it_locks_a_station_beside_it():
+    scenario = generate(679).scenario
+    site = load_scenario(scenario).site
+    cabin, landing, station = map(site.node_named, ('f0xm1y0', 'f0x0y0', 'beside'))
+    assert station in site.lock_set(cabin, landing)
+    result = Run(load_scenario(scenario), checkers=generated_trial.LivenessCheckers).finish()
+    assert result.passed, result.summary()
+
+
 @pytest.mark.extended
 def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
     """The leader is made to grant a locked node as if it were a step of the route."""

@@ -44,8 +44,9 @@ def level_for_rider(site: Site, lift: Device, report: Report) -> str:
     if abs(report.speed_mps) >= STILL_MPS:
         return at[here]
     # The first node outside, in driving order, is the way out; before the robot was all in, that
-    # is where it came from.
-    outside = next((node for node in (*report.held, *report.wanted) if node not in at), -1)
+    # is where it came from. Nodes that are only locked beside these lanes say nothing.
+    landings = {other for node in at for other in _lanes_at(site).get(node, ())}
+    outside = next((node for node in (*report.held, *report.wanted) if node in landings), -1)
     return next((level for level, node in lift.levels
                  if node in report.held and site.is_edge(node, outside)), at[here])
 
