@@ -73,3 +73,33 @@ def test_with_processes(command, key, tmp_path):
         capture_output=True, text=True, timeout=600)
     assert done.stdout, done.stderr
     assert key in json.loads(done.stdout)
+
+
+# Its new publishers use the topic of a subscriber that stops nothing, such as a recorder.
+_LOSING_STOPS = """
+import sys
+from robot_swarm_orch.benchmarks.fleet import emergency_stop as bench
+from robot_swarm_orch.cli import main
+
+class Panel(bench.StopPanel):
+    def __init__(self, rig):
+        super().__init__(rig)
+        self._topic = '/recorder'
+        self._node.create_subscription(bench.EmergencyStop, self._topic, id, 10)
+
+bench.StopPanel, bench._LOST_S = Panel, 0.2
+sys.exit(main(sys.argv[1:]))
+"""
+
+
+@pytest.mark.dds
+@pytest.mark.real_time
+def test_a_lost_stop_misses_the_limit(tmp_path):
+    pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+    done = subprocess.run(
+        [sys.executable, '-c', _LOSING_STOPS, *'bench stop --robots 2 --trials 1 --busy 0'.split(),
+         '--json', '--out', str(tmp_path), '--domain', str(free_domain())],
+        capture_output=True, text=True, timeout=600)
+    assert done.returncode == 1 and done.stdout, done.stderr
+    assert json.loads(done.stdout)['broken'] == [
+        'lost stops, with coordinators: 1, limit 0', 'lost stops, without: 1, limit 0']

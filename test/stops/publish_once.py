@@ -3,13 +3,15 @@
 """
 Publish one stop as `ros2 topic pub --once` does, with ROS's default QoS, and print when [ns].
 
-It waits for the first subscription, publishes, and exits 0.1 s later.
+It waits for the first subscription, publishes, and exits once that is acknowledged. On a busy
+machine the subscriber may need longer to discover it than the 0.1 s for which `--once` stays.
 """
 
 import sys
 import time
 
 import rclpy
+from rclpy.duration import Duration
 from robot_swarm_orch.msg import EmergencyStop
 
 if __name__ == '__main__':
@@ -20,7 +22,7 @@ if __name__ == '__main__':
         time.sleep(0.001)
     matched, sent_ns = publisher.get_subscription_count(), time.time_ns()
     publisher.publish(EmergencyStop(active=True))
-    time.sleep(0.1)
+    assert publisher.wait_for_all_acked(Duration(seconds=30))
     print(sent_ns, matched)
     node.destroy_node()
     rclpy.shutdown()

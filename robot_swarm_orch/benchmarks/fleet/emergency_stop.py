@@ -7,6 +7,9 @@ Each trial starts a publisher that acts as `ros2 topic pub --once`. The time run
 to the last robot's first stop state, which follows its zero speed. Trials run with three
 coordinators and then without any, beside busy loops. Last, a robot that was off starts during a
 stop.
+
+DDS discovery is not symmetric: on a busy machine such a publisher may have found a robot, and left
+before any robot has found it. That stop is counted as lost, which misses the limit.
 """
 
 from contextlib import ExitStack
@@ -18,7 +21,7 @@ from pathlib import Path
 from statistics import median
 import sys
 import time
-from typing import Callable, Dict
+from typing import Callable, Dict, Optional
 
 from robot_swarm_orch.benchmarks.catalog import StopOptions
 from robot_swarm_orch.benchmarks.figures import above
@@ -35,6 +38,7 @@ from robot_swarm_orch.util.documents import Document
 LIMIT_S = 0.5
 SITE = {'name': 'trial', 'warehouse': {'columns': 12, 'blocks': 2, 'block_cells': 8}}
 _PATIENCE_S = 30.0
+_LOST_S = 5.0
 
 
 def publish_once(pipe: Connection, topic: str) -> None:
@@ -56,26 +60,33 @@ class StopPanel(FleetClient):
         super().__init__(rig)
         self._topic = f'/fleet/{rig.site.name}/emergency_stop'
         self._states = StopStates(self._node, self._endpoints, self._wire)
-        self._releases = self._node.create_publisher(EmergencyStop, self._topic, 10)
+        self._publisher = self._node.create_publisher(EmergencyStop, self._topic, 10)
 
     def until(self, holds: Callable[[], object], failure: str) -> None:
         """Receive until something holds; raises BenchFailed."""
         self.rig.until(holds, failure, _PATIENCE_S, lambda: self.poll(0.02))
 
-    def stop(self, robots: int) -> float:
-        """Send one stop; return the time until so many robots have stopped [s]."""
+    def stop_once(self) -> Optional[float]:
+        """Return the time in which a new publisher stops all robots [s]; None if it stops none."""
         first_ns: Dict[str, int] = {}
 
         def all_stopped() -> bool:
             for state in self._states.receive():
                 for robot in state.holders if state.stops and not state.is_coordinator else ():
                     first_ns.setdefault(robot, state.sent_ns)
-            return len(first_ns) >= robots
+            return len(first_ns) >= len(self.watch.robots)
         self._states.receive()
         with Child('publisher', publish_once, self._topic) as publisher:
             sent_ns = publisher.receive()
-            self.until(all_stopped, 'not all robots stopped')
-        return 1e-9 * (max(first_ns.values()) - sent_ns)
+            lost_s = time.monotonic() + _LOST_S
+            self.until(lambda: all_stopped() or not first_ns and time.monotonic() > lost_s,
+                       'a stop reached some robots, but not all')
+        return 1e-9 * (max(first_ns.values()) - sent_ns) if first_ns else None
+
+    def stop(self, robot: str) -> None:
+        """Stop the fleet from this panel, which has no history, and wait for a robot's report."""
+        self._publisher.publish(EmergencyStop(source='panel', active=True))
+        self.until(lambda: self.watch.reports[robot].emergency_stop, f'{robot} did not stop')
 
     def release(self) -> None:
         """Release all robots, and wait until nobody publishes a stop state any more."""
@@ -85,7 +96,7 @@ class StopPanel(FleetClient):
             received_s.extend(time.monotonic() for _ in self._states.receive())
             return time.monotonic() > received_s[-1] + 1.5 * PERIOD_S and not any(
                 report.emergency_stop for report in self.watch.reports.values())
-        self._releases.publish(EmergencyStop(
+        self._publisher.publish(EmergencyStop(
             site_id=self.rig.site.name, source='panel', active=False, seq=time.time_ns() // 1000))
         self.until(is_quiet, 'not all robots were released')
 
@@ -93,11 +104,15 @@ class StopPanel(FleetClient):
         """Stop and release the fleet several times."""
         times_s = []
         for _ in range(trials):
-            times_s.append(self.stop(len(self.watch.robots)))
-            tell(f'all robots stopped after {duration(times_s[-1])}')
+            if (time_s := self.stop_once()) is None:
+                tell('the stop was lost: no robot received it before its publisher exited')
+            else:
+                times_s.append(time_s)
+                tell(f'all robots stopped after {duration(time_s)}')
             self.release()
         return {'trials': trials, 'in_time': sum(one <= LIMIT_S for one in times_s),
-                'median_s': median(times_s), 'worst_s': max(times_s)}
+                'lost': trials - len(times_s), 'median_s': median(times_s) if times_s else None,
+                'worst_s': max(times_s, default=None)}
 
 
 def build_report(options: StopOptions, folder: Path) -> Document:
@@ -116,10 +131,11 @@ def build_report(options: StopOptions, folder: Path) -> Document:
         rig.kill(*(name for name in rig.names if name.startswith('coordinator')))
         report['without'] = panel.series(options.trials)
         rig.kill(edges[-1].name)
-        panel.stop(options.robots - 1)
+        panel.stop(rig.plan.robots[0])
         late = rig.plan.robots[-1]
         rig.start(edges[-1].name)
         panel.until(lambda: panel.watch.reports[late].emergency_stop,
                     'a robot that started during a stop was not stopped')
-    return {**report, 'broken': [line for name, one in report.items() for line in above(
-        f'the slowest stop, {name}', one['worst_s'], LIMIT_S, ' s')]}
+    return {**report, 'broken': [line for name, one in report.items() for line in (
+        above(f'lost stops, {name}', one['lost'])
+        + above(f'the slowest stop, {name}', one['worst_s'] or 0.0, LIMIT_S, ' s'))]}
