@@ -23,6 +23,7 @@ from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
+from robot_swarm_orch.coordinator.grant_sending import GrantSending
 from robot_swarm_orch.coordinator.intake import (
     of_its_kind, place_groups_of, refusal, visits_group, why_another, why_none, why_not_after,
     why_refused)
@@ -56,8 +57,6 @@ from robot_swarm_orch.types import (
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
 _ZONES_PERIOD_S, _ZONES_AGAIN_S = 0.2, 2.0
-# A second copy of a grant waits this long, so that one burst of losses does not take both [s].
-_REPEAT_S = 0.03
 
 
 class Leader:
@@ -96,8 +95,7 @@ class Leader:
         self._orders_proposed = {}
         self._in_flight = 0
         self._stranding = 0  # the entry that last proposed to strand a load
-        self._regrant = {}
-        self._repeats = {}  # robot -> when its last grant is sent again
+        self._grants = GrantSending(self._is_lossy)
         self._digest_due = 0
         self._memory = IdRetention(parts.config, state)
         self._mileage = Mileage(state.time_ms)
@@ -185,7 +183,7 @@ class Leader:
             self.traffic.hear_by_hand(number, report)
         if self.reports.is_uninformed(number) or (
                 report.mode == Mode.MANUAL) != (report.robot in self.state.pauses.manual):
-            self._regrant[number] = None
+            self._grants.add(number)
 
     def _awaits_work(self, now_s, order, held):
         """Return whether a robot that holds some nodes is where its order has work for it soon."""
@@ -424,12 +422,12 @@ class Leader:
         self.tasking.applied(effects)
         for number in effects.granted:
             if self.reports.is_uninformed(number):
-                self._regrant[number] = None
+                self._grants.add(number)
         for name in effects.freed:
-            self._regrant[self.keeper.numbers[name]] = None
+            self._grants.add(self.keeper.numbers[name])
         for name in effects.booted:
             self.reports.registered(now_s, name)
-            self._regrant[self.keeper.numbers[name]] = None
+            self._grants.add(self.keeper.numbers[name])
         self.commanding.applied(now_s, effects)
         for order_id in dict.fromkeys(effects.orders):
             order = state.order(order_id)
@@ -458,8 +456,7 @@ class Leader:
         outbox.answers += self.requests.answers
         self.requests.answers.clear()
         outbox.call = self.tasking.take_call()
-        if self._regrant or self._repeats:
-            outbox.grants += map(self._grant, self._grants_due(now_s))
+        outbox.grants += map(self._grant, self._grants.take_due(now_s))
         for number, node in self.traffic.advise():
             outbox.grants.append(self._grant(number, node))
         for number in self.traffic.queues.to_tell(now_s):
@@ -481,16 +478,9 @@ class Leader:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
             outbox.view = replace(self.view(), street_loads=self.traffic.loads.word(now_s))
 
-    def _grants_due(self, now_s):
-        """Return the robots that are sent their authority now; on a lossy link, twice in a row."""
-        due = [number for number, at_s in self._repeats.items() if at_s <= now_s]
-        for number in due:
-            del self._repeats[number]
-        if not self.back_pressure.report_period_s:  # else robots leave reports out on purpose
-            self._repeats.update((number, now_s + _REPEAT_S) for number in self._regrant
-                                 if self.reports.has_losses(now_s, number))
-        due, self._regrant = {**self._regrant, **dict.fromkeys(due)}, {}
-        return due
+    def _is_lossy(self, now_s, number):
+        """Return whether a robot's reports get lost; under back pressure it omits some itself."""
+        return not self.back_pressure.report_period_s and self.reports.has_losses(now_s, number)
 
     def _grant(self, number, advice=-1):
         keeper, pauses = self.keeper, self.state.pauses

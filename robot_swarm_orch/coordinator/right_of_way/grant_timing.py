@@ -5,12 +5,13 @@ Says when a robot is due for its next nodes.
 
 A grant that comes late makes the robot brake. One that comes early costs little as long as all
 robots ask equally long before they arrive, because the first to ask is then the first to pass. So
-a turn on the way counts like the distance that the robot would cruise in the same time.
+a turn on the way counts like the distance that the robot would cruise in 1.5 times its time.
 """
 
+from functools import lru_cache
 from itertools import pairwise
 from math import atan2, dist
-from typing import Container, Dict, List, Optional, Tuple
+from typing import Container, List, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.next_units import AT_NODE_M
@@ -18,7 +19,7 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import Reserv
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.routing.planning import turn_cost_s
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Reason
+from robot_swarm_orch.types import Nodes, Reason
 
 _QUEUE_S = 0.1
 """Allowance for queues between two processes on a busy machine [s]."""
@@ -28,6 +29,8 @@ _FOLLOWING_S = 1.2
 
 _TURN_WEIGHT = 1.5
 """A second of turning counts so many of cruising, since the robot also passes its nodes slowly."""
+
+_BASES_KEPT = 8192
 
 
 def lookahead_for(robot: RobotConfig, coordinator: CoordinatorConfig) -> float:
@@ -41,7 +44,7 @@ class GrantTiming:
     """
     Judges the requests of the robots on one site.
 
-    awaited: the robots for which others have waited long. They ask as if they had no turn ahead,
+    hurried: the robots for which others have waited long. They ask as if they had no turn ahead,
     since only a request passes a lent precedence on (`queues.py`).
     """
 
@@ -50,8 +53,8 @@ class GrantTiming:
         self._site, self._robot, self._units = site, robot, units
         self._lookahead_m = lookahead_m
         self._xy: List[List[float]] = site.xy.tolist()
-        self.awaited: Container[int] = ()
-        self._turns_m: Dict[Tuple[int, int, int], float] = {}
+        self.hurried: Container[int] = ()
+        self._turns_on = lru_cache(_BASES_KEPT)(self._find_turns)
 
     def is_short(self, request: ReservationRequest) -> bool:
         """Return whether a robot wants more than it has, and will soon need it."""
@@ -61,7 +64,7 @@ class GrantTiming:
         missing_m = self._lookahead_m - request.ahead_m
         if report.follows:  # then the edge node drives, so the time of a turn is known
             missing_m += _FOLLOWING_S * abs(report.speed_mps)
-            if missing_m > 0.0 and request.number not in self.awaited:
+            if missing_m > 0.0 and request.number not in self.hurried:
                 missing_m -= self._turns_ahead_m(request)
         return missing_m > 0.0 or (
             report.safety == Reason.AUTHORITY and self._rests_short_of_its_base(request))
@@ -69,22 +72,24 @@ class GrantTiming:
     def _turns_ahead_m(self, request: ReservationRequest) -> float:
         """Return how far a robot could cruise in the time that the turns of its base take."""
         report, xy = request.report, self._xy
-        nodes = report.held + report.wanted[:request.count]
-        if len(nodes) < 3:
+        turns = self._turns_on(report.held + report.wanted[:request.count])
+        if not turns:
             return 0.0
         here, end = (report.pose.x_m, report.pose.y_m), xy[request.end]
-        lanes = self._units.edges_of(nodes[0], nodes, 1, len(nodes))
         return _TURN_WEIGHT * sum(
-            turn_m for (a, b), (_, c) in pairwise(lanes) if (turn_m := self._turn_m(a, b, c))
-            and dist(here, xy[b]) > AT_NODE_M and dist(here, end) > dist(xy[b], end))
+            turn_m for node, turn_m in turns
+            if dist(here, xy[node]) > AT_NODE_M and dist(here, end) > dist(xy[node], end))
+
+    def _find_turns(self, base: Nodes) -> List[Tuple[int, float]]:
+        """Return the nodes at which a base turns, each with the distance lost there [m]."""
+        lanes = self._units.edges_of(base[0], base, 1, len(base)) if base else []
+        return [(b, turn_m) for (a, b), (_, c) in pairwise(lanes)
+                if (turn_m := self._turn_m(a, b, c))]
 
     def _turn_m(self, a: int, b: int, c: int) -> float:
-        turn_m: Optional[float] = self._turns_m.get((a, b, c))
-        if turn_m is None:
-            (a_x, a_y), (b_x, b_y), (c_x, c_y) = self._xy[a], self._xy[b], self._xy[c]
-            turn_m = self._turns_m[a, b, c] = self._robot.speed_mps * turn_cost_s(
-                atan2(c_y - b_y, c_x - b_x) - atan2(b_y - a_y, b_x - a_x), self._robot)
-        return turn_m
+        (a_x, a_y), (b_x, b_y), (c_x, c_y) = self._xy[a], self._xy[b], self._xy[c]
+        return self._robot.speed_mps * turn_cost_s(
+            atan2(c_y - b_y, c_x - b_x) - atan2(b_y - a_y, b_x - a_x), self._robot)
 
     def _rests_short_of_its_base(self, request: ReservationRequest) -> bool:
         """

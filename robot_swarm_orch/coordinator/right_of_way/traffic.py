@@ -192,7 +192,7 @@ class Traffic:
         self._areas.count(promised)
         self._hindrances.open_doors = self._devices.open_nodes(now_s)
         lent_s = self.queues.lent_s(now_s, self.keeper.owner)  # `_look` forgets the obstacles
-        self._timing.awaited = lent_s
+        self._timing.hurried = lent_s
         pending = [wish for wish in self._wishes.values() if self._is_news(wish)]
         freeing = {wish.number for wish in pending if self._look(wish)}
         needy = [wish for wish in pending
