@@ -8,11 +8,14 @@ due, and shows everything to the judges (`checkers/panel.py`). One seed replays 
 may be killed, frozen, or wait for a slow disk, and their clocks may drift; who does that to them,
 and when, is no concern of this file (`verification/injector.py`). `throughput.py` runs it without
 faults.
+
+The coarsest step is a lockstep: all robots tick together, and the coordinator halfway between. So
+a robot has its answer by its next tick, as with the fine step on a fast network.
 """
 
 from dataclasses import dataclass, field, replace
 from functools import partial
-from itertools import repeat
+from itertools import repeat, zip_longest
 from math import cos, sin
 import random
 from time import perf_counter, thread_time
@@ -128,6 +131,7 @@ class Cluster:
         self.customers = None  # takes answers to calls, if there is somebody who calls
         self.now_s = 0.0
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S
+        self._is_lockstep = options.step_s == COARSEST_STEP_S
         self.joysticks = {}  # robot -> the Motion that a person gives it in manual mode
         self.cpu_s = {'agents': 0.0, 'coordinators': 0.0, 'world': 0.0, 'judges': 0.0,
                       'leader': 0.0}
@@ -275,10 +279,13 @@ class Cluster:
     def step(self) -> None:
         """Let `step_s` pass."""
         self.steps += self.stride
-        self.now_s = self.steps * STEP_S
+        self.now_s = (self.steps - self._is_lockstep * _SLOTS // 2) * STEP_S
         self._deliver()
         for name in list(self.replicas):
             self._tick_replica(name)
+        if self._is_lockstep:
+            self.now_s = self.steps * STEP_S
+            self._deliver()
         if self.steps % _WORLD_STEPS < self.stride:
             self._move_world()
         self._tick_robots(self.due_robots())
@@ -385,7 +392,7 @@ class Cluster:
                 replica.operate(steady_s, act, ('customer', number))
         elif kind not in ('hear_report', 'hear_bid') or replica.leads:
             getattr(replica, kind)(steady_s, item)
-        if kind != 'hear_report':  # these are read many at once, before a tick
+        if kind != 'hear_report' and not self._is_lockstep:  # else read in a batch, before a tick
             self._poll(host, replica, steady_s)
 
     def _tick_replica(self, name):
@@ -501,8 +508,13 @@ class Cluster:
             started = perf_counter()
             scans = self.world.scans([robot.index for robot in alive])
             self.cpu_s['world'] += perf_counter() - started
-        for robot, ranges in zip(alive, scans):
-            self._tick_robot(robot, ranges)
+        ticks = list(map(self._tick_steps, alive, scans))
+        if len(ticks) == 1 or self.seconds or any(robot.delays is not None for robot in alive):
+            for robot, steps in zip(alive, ticks):
+                self._continue_tick(robot, steps)
+        else:
+            for _ in zip_longest(*ticks):  # phase by phase, which keeps the CPU's caches warm
+                pass
 
     def _sense(self, robot, ranges):
         """Refresh what a robot's laser says, if it works; return new odometry, None without."""
@@ -527,15 +539,11 @@ class Cluster:
         """Return what a robot's camera says; there are cameras only in scenarios."""
         return None
 
-    def _tick_robot(self, robot, ranges):
-        """Tick one robot, as far as its process gets before it is suspended."""
-        self._continue_tick(robot, self._tick_steps(robot, ranges))
-
-    def _continue_tick(self, robot: SimRobot, steps: Iterator[TickPoint]) -> None:
+    def _continue_tick(self, robot: SimRobot, steps: Iterator[Optional[TickPoint]]) -> None:
         """Run the rest of a tick, up to a point at which the process is delayed."""
         robot.suspended = None
         for point in steps:
-            if (delay_s := robot.delays(point)) > 0.0:
+            if point is not None and (delay_s := robot.delays(point)) > 0.0:
                 robot.suspended, robot.frozen_until_s = steps, self.now_s + delay_s
                 self._suspended.append(robot)
                 return
@@ -556,8 +564,12 @@ class Cluster:
                 overdue.append(robot.name)
         return overdue
 
-    def _tick_steps(self, robot: SimRobot, ranges) -> Iterator[TickPoint]:
-        """Read, decide and publish as an edge node does; yield wherever it could be suspended."""
+    def _tick_steps(self, robot: SimRobot, ranges) -> Iterator[Optional[TickPoint]]:
+        """
+        Read, decide and publish as an edge node does.
+
+        Yields each point at which a delayed process could be suspended, and None between phases.
+        """
         program, came = robot.program, self._sense(robot, ranges)
         for word in robot.hear():
             robot.agent.company.hear(changed(word, heard_s=robot.clock.at(self.now_s)))
@@ -574,6 +586,9 @@ class Cluster:
             robot.hardware.load(), robot.hardware.battery(), words['grants'], words['leases'],
             words['commands'], words['stops'], words['view'], words['call'],
             is_hushed=program.is_hushed(steady_s))
+        self.cpu_s['agents'] += perf_counter() - started
+        yield None
+        started = perf_counter()
         try:
             outputs = robot.agent.tick(inputs)
         except Crash:
@@ -583,13 +598,13 @@ class Cluster:
         self.cpu_s['agents'] += perf_counter() - started
         self.agent_ticks += 1
         robot.outputs = outputs
+        yield None
         if self.seconds.get(robot.name) is robot and robot.agent.book.mode != Mode.JOINING:
             del self.seconds[robot.name]  # it was let in: a person ends one of the two
             return
         robot.has_told = not (program.is_hushed(steady_s) or outputs.by_hand)
         self._judge_tick(robot, inputs, outputs)
-        if robot.delays is not None:
-            yield TickPoint.DECIDED
+        yield None if robot.delays is None else TickPoint.DECIDED
         if robot.has_told:
             yield from self._publish_velocity(robot, outputs, decided_s)
         elif outputs.by_hand:

@@ -162,7 +162,7 @@ class SimRobot:
         self.still_since_s = 0.0
         self.frozen_until_s = -inf
         self.delays: Optional[Delays] = None  # None: the process is never late within a tick
-        self.suspended: Optional[Iterator[TickPoint]] = None  # the rest of an interrupted tick
+        self.suspended: Optional[Iterator[Optional[TickPoint]]] = None  # the rest of a tick
         self.missed_tick = False     # its timer fired while it was suspended
         self.ros_offset_s = 0.0      # the machine's ROS time less true time ...
         self.stamp_offset_s = 0.0    # ... as the stamps of the sensors have it

@@ -10,7 +10,7 @@ import numpy as np
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.sim.checkers.panel import Judges
-from robot_swarm_orch.sim.cluster import ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.cluster import ClusterOptions, COARSE_STEP_S, COARSEST_STEP_S
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site, Site
@@ -112,7 +112,8 @@ def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
                                     allocation_period_s=_ALLOCATION_PERIOD_S)
     return ClusterOptions(
         robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False, scans=False,
-        step_s=COARSE_STEP_S, coordinator=replace(coordinator, robot_silent_s=(
+        step_s=COARSE_STEP_S if vehicles else COARSEST_STEP_S,
+        coordinator=replace(coordinator, robot_silent_s=(
             coordinator.robot_silent_s + robot.speed_mps / vehicle.brake_mps2)),
         world=WorldOptions(pick_s=settings.pick_s, drop_s=settings.drop_s,
                            drive_hours=settings.battery_h, charge_hours=settings.charge_h))

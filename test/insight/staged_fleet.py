@@ -46,8 +46,8 @@ class Staged(Cluster):
         self.statuses.update({status.order_id: status for status in outputs.statuses})
         super()._carry_out(name, outputs)
 
-    def _tick_robot(self, robot, ranges):
-        super()._tick_robot(robot, ranges)
+    def _publish_outputs(self, robot, outputs):
+        super()._publish_outputs(robot, outputs)
         if robot.outputs.report is not None:
             self.heard_s[robot.name] = self.now_s
         if robot.outputs.safety is not None:

@@ -14,6 +14,7 @@ from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.insight.why import explain
@@ -180,12 +181,11 @@ class ScenarioFleet(MixedCluster):
     def _sight(self, robot: SimRobot, body: Optional[Odometry]) -> Optional[Sight]:
         return None if self.cameras is None else self.cameras.look(robot.name, body, self.now_s)
 
-    def _tick_robot(self, robot: SimRobot, ranges: Optional[np.ndarray]) -> None:
-        super()._tick_robot(robot, ranges)
-        outputs = robot.outputs
-        if outputs is not None and outputs.report is not None:
+    def _publish_outputs(self, robot: SimRobot, outputs: RobotOutputs) -> None:
+        super()._publish_outputs(robot, outputs)
+        if outputs.report is not None:
             self._report_s[robot.name] = self.now_s
-        if outputs is not None and outputs.safety is not None:
+        if outputs.safety is not None:
             self._safeties[robot.name] = outputs.safety, self.now_s
 
     def nearest_place(self, robot: str) -> str:

@@ -8,7 +8,7 @@ from math import pi
 from typing import Collection, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
-from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.cluster import ClusterOptions, COARSEST_STEP_S
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
 from robot_swarm_orch.sim.world import sized, WorldOptions
@@ -42,7 +42,17 @@ def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSe
     options = _options(top, site)
     robots = _robots(top, site, options)
     own = {robot.name: robot.config for robot in robots if robot.config != options.robot}
-    return replace(options, own=own), robots
+    is_lockstep = ('step_s' not in top and len(options.coordinator.voters) == 1
+                   and not _depends_on_timing(top, robots))
+    return replace(options, own=own,
+                   step_s=COARSEST_STEP_S if is_lockstep else options.step_s), robots
+
+
+def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
+    """Return whether what happens within one control period may matter to a scenario."""
+    return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator')))
+            or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)
+            or any(robot.is_vda5050 or robot.config.camera for robot in robots))
 
 
 def place_or_node(section: Section, key: str, site: Site) -> int:

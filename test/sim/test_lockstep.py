@@ -1,0 +1,44 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The lockstep of a simulated fleet gives the results of the fine step, and is used if it does."""
+
+import pytest
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
+
+SHUTTLE = {
+    'site': {'nodes': {'a': [0, 0], 'b': [2, 0]}, 'edges': [['a', 'b']],
+             'places': {'west': ['station', 'a'], 'east': ['station', 'b']}},
+    'robots': {'r1': {'at': 'west'}}, 'world': {'pick_s': 0.5, 'drop_s': 0.5},
+    'orders': [{'kind': 'move', 'pick': 'west', 'drop': 'east'}] * 3}
+
+
+def test_lockstep_adds_no_tick_to_a_round_trip():
+    """These orders take over 20 round trips, so that would cost over 2 s."""
+    fine, lockstep = (run_scenario(load_scenario({**SHUTTLE, 'step_s': step_s}))
+                      for step_s in (0.01, 0.1))
+    assert fine.passed and lockstep.passed
+    assert lockstep.time_s < fine.time_s + 0.5
+
+
+@pytest.mark.parametrize('keys, step_s', [
+    ({}, 0.1), ({'events': [], 'coordinators': 1, 'lidar': True}, 0.1),
+    ({'step_s': 0.01}, 0.01), ({'step_s': 0.05}, 0.05), ({'coordinators': 3}, 0.01),
+    ({'events': [{'at_s': 1, 'kill': 'r1'}]}, 0.01), ({'network': {'loss_ratio': 0.1}}, 0.01),
+    ({'people': [{'at': [1, 3]}]}, 0.01), ({'coordinator': {'traffic_period_s': 0.05}}, 0.01),
+    ({'robot': {'actuation_delay_s': 0.02}}, 0.01), ({'robot': {'camera': True}}, 0.01),
+    ({'robots': {'r1': {'at': 'west', 'vda5050': True}}}, 0.01)])
+def test_the_default_step_is_fine_where_timing_matters(keys, step_s):
+    assert load_scenario({**SHUTTLE, **keys}).script.options.step_s == step_s
+
+
+def test_robots_do_the_same_phase_by_phase_as_one_after_another():
+    scenario = load_scenario({
+        'site': {'warehouse': {'columns': 6, 'blocks': 1}}, 'robots': 3, 'duration_s': 15,
+        'step_s': 0.1, 'network': {'loss_ratio': 0.2},
+        'orders': [{'kind': 'go', 'drop': f'station_0{number}'} for number in (1, 2, 3)]})
+    together, in_turn = Run(scenario), Run(scenario)
+    for robot in in_turn.fleet.robots.values():
+        robot.delays = lambda point: 0.0
+    assert together.finish().driven_m == in_turn.finish().driven_m > 5.0
+    assert together.fleet.judges.digest == in_turn.fleet.judges.digest
