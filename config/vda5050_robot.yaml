@@ -153,3 +153,4 @@
     finish_base: false  # when the lease expires, drive to the last reserved node instead of braking immediately
     backwards_mps: 0.0  # speed for reversing out of dead ends instead of turning around; 0: never reverse [m/s]; 0.0 to 5.0
     follow_closely: true  # moving block: a robot may advance while the robot ahead is still leaving a node; false: enter a node only when it is completely free
+    forecast_horizon: 18  # horizon length while the robot plans around the routes of others, which see its own route this far; it has no effect below `horizon`; 1 to 18

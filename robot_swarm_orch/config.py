@@ -169,6 +169,9 @@ class RobotConfig:
     follow_closely: bool = param(
         True, 'moving block: a robot may advance while the robot ahead is still leaving a node; '
         'false: enter a node only when it is completely free')
+    forecast_horizon: int = param(
+        18, 'horizon length while the robot plans around the routes of others, which see its own '
+        'route this far; it has no effect below `horizon`', 1, 18)
 
     def __post_init__(self):
         """Check ranges and relations."""

@@ -492,7 +492,7 @@ class RobotAgent:
                                                   or self._is_docking())
         return self._holding.hold(
             inputs.now_s, where.track, seen, body, abs(self._motion.speed_mps),
-            () if stands_long else self.way.obstacles.behind or None)
+            () if stands_long else self.way.obstacles.behind or None, self.way.looks_ahead)
 
     def _cross(self, inputs, body, base) -> Motion:
         """Return the motion in a free zone; the limiter's word comes first, avoidance last."""

@@ -3,12 +3,13 @@
 """
 Route costs for expected encounters with other robots: head-on, crossing or following.
 
-Without news of the others each edge against its street costs `against_cost_s`, so that robots keep
-to derived directions (`site/streets.py`). A robot that looks ahead (`look_ahead.py`) will see in
-time whether somebody comes, so it pays only for the chance of that, which grows with the fleet.
+Without news of the others, a lane against its derived direction (`site/streets.py`) costs
+`against_cost_s`. A robot that looks ahead (`look_ahead.py`) will see in time whether another one
+comes, so it pays only for the chance of that. This makes a guidance graph that follows the demand:
+the derived direction is a weak preference, and the measured net flow strengthens or reverses it.
 
-By the loads of streets an edge costs a little for those who drive on it, too, and much for those
-who cross or join at its end: robots that follow each other hardly slow each other down.
+A lane also costs a little for the robots on it, and much for those that cross or merge at its end,
+since robots that follow each other hardly slow each other down.
 """
 
 from typing import Tuple
@@ -18,9 +19,11 @@ from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.two_way_areas import against_outside_rooms
 from robot_swarm_orch.types import FULL_STREET
 
-_ALONE_S, _CROWDED_S = 1.2, 30.0
-"""What an edge against its street costs, since somebody may yet come: on an empty site, and more
-on one with a robot for each node [s]."""
+_DERIVED_S = 1.2
+"""What an empty lane costs against its derived direction [s]."""
+
+_ONCOMING_S = 30.0
+"""What a lane costs for each robot by which oncoming traffic exceeds its own on average [s]."""
 
 _AHEAD_S, _CROSSING_S = 0.5, 3.0
 """What an edge costs if it is full, and if another one to its end is [s]."""
@@ -31,27 +34,37 @@ class EncounterCosts:
 
     def __init__(self, site: Site, starts: np.ndarray, ends: np.ndarray, told: np.ndarray):
         """Know the arcs by their two ends; told: the place of each in the loads of streets."""
-        against = against_outside_rooms(site)
         self._site, self._ends, self._told = site, ends, told
-        self.is_against = np.array([pair in against
-                                    for pair in zip(starts.tolist(), ends.tolist())])
-        """Whether an arc leads against a street on which robots may do so if nobody comes."""
+        arcs = {lane: arc for arc, lane in enumerate(zip(starts.tolist(), ends.tolist()))}
+        # The arcs against a direction that may yield, and their opposites. A site that is being
+        # changed may lack the opposite; the arc then stands in for it, so there is no net flow.
+        self._against, self._along = np.array(
+            [(arcs[a, b], arcs.get((b, a), arcs[a, b])) for a, b in against_outside_rooms(site)],
+            dtype=int).reshape(-1, 2).T
         self._known: Tuple[object, np.ndarray] = (None, np.zeros(len(ends)))
 
     def cost_s(self, looks_ahead: bool, loads: bytes = b'') -> np.ndarray:
         """Return what is added to each arc's cost [s], less than 0 where the way may be free."""
         if (looks_ahead, loads) != self._known[0]:
-            load = (np.frombuffer(loads, np.uint8)[self._told] / FULL_STREET if loads
-                    else np.zeros(len(self._told)))
+            load = self._by_arc(loads)
             others = np.bincount(self._ends, load)[self._ends] - load
             cost_s = _AHEAD_S * load + _CROSSING_S * others
             if looks_ahead:
-                cost_s -= (self._site.against_cost_s - self.against_s(loads)) * self.is_against
+                cost_s += self.against_s(loads)
+                cost_s[self._against] -= self._site.against_cost_s
             self._known = (looks_ahead, loads), cost_s
         return self._known[1]
 
-    def against_s(self, loads: bytes) -> float:
-        """Return what an arc against its street costs a robot that looks ahead, from afar [s]."""
-        robots = int(np.frombuffer(loads, np.uint8).sum()) / FULL_STREET
-        return min(self._site.against_cost_s,
-                   _ALONE_S + _CROWDED_S * robots / self._site.real_count)
+    def against_s(self, loads: bytes) -> np.ndarray:
+        """Return what the direction of each arc costs a robot that looks ahead, from afar [s]."""
+        load, costs_s = self._by_arc(loads), np.zeros(len(self._ends))
+        preference_s = _DERIVED_S + _ONCOMING_S * (load[self._along] - load[self._against])
+        costs_s[self._along] = -preference_s
+        costs_s[self._against] = preference_s
+        return costs_s.clip(0.0, self._site.against_cost_s)
+
+    def _by_arc(self, loads: bytes) -> np.ndarray:
+        """Return the mean number of robots on each arc."""
+        if not loads:
+            return np.zeros(len(self._told))
+        return np.frombuffer(loads, np.uint8)[self._told] / FULL_STREET

@@ -66,13 +66,13 @@ class Table(NamedTuple):
     """
     What ways to a goal cost a robot that looks ahead [s].
 
-    cost_s: each arc; against_s of that is for one against its street. to_go_s: from its end on.
+    cost_s: each arc; against_s of that is for its direction. to_go_s: from its end on.
     """
 
     goal: int
     cost_s: np.ndarray
     to_go_s: np.ndarray
-    against_s: float
+    against_s: np.ndarray
 
 
 class _Arc(NamedTuple):
@@ -85,7 +85,6 @@ class _Arc(NamedTuple):
     uy: float
     x_m: float
     y_m: float
-    is_against: bool
     onward: Tuple[Tuple[int, float], ...]
 
 
@@ -100,8 +99,7 @@ class _Arcs(Dict[int, _Arc]):
         heading = graph.heading.item(arc)
         found = self[arc] = _Arc(
             graph.start.item(arc), graph.end.item(arc), graph.plain_s.item(arc), cos(heading),
-            sin(heading), graph.x_m.item(arc), graph.y_m.item(arc),
-            graph.meetings.is_against.item(arc), graph.steps_from(arc))
+            sin(heading), graph.x_m.item(arc), graph.y_m.item(arc), graph.steps_from(arc))
         return found
 
 
@@ -146,7 +144,7 @@ class LookAhead:
             for number, turn_s in first if arc < 0 else arcs[arc].onward:
                 step = arcs[number]
                 then_s, total_s = at_s + turn_s + step.drive_s, (
-                    so_far_s + turn_s + cost_s.item(number) - step.is_against * against_s
+                    so_far_s + turn_s + cost_s.item(number) - against_s.item(number)
                     + _CHANGE_S * (is_kept and kept.get(step.start) != step.end))
                 visits = forecast.visits(step.end)
                 if visits:

@@ -578,6 +578,7 @@ parameters:
     robot.finish_base: bool, default False, read-only
     robot.follow_closely: bool, default True, read-only
     robot.footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    robot.forecast_horizon: integer, default 18, 1 to 18, read-only
     robot.horizon: integer, default 8, 1 to 64, read-only
     robot.jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
     robot.odometry_stale_s: double, default 0.35, 0.02 to 5.0, read-only
@@ -685,6 +686,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    forecast_horizon: integer, default 18, 1 to 18, read-only
     frame_groups: string_array, default [''], read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, (given by the test), read-only
@@ -951,6 +953,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    forecast_horizon: integer, default 18, 1 to 18, read-only
     frame_groups: string_array, default [''], read-only
     horizon: integer, default 8, 1 to 64, read-only
     in_batches: bool, default False, read-only
@@ -1186,6 +1189,7 @@ parameters:
     fleet_keys: string, default '', read-only
     follow_closely: bool, default True, read-only
     footprint_radius_m: double, default 0.75, 0.05 to 5.0, read-only
+    forecast_horizon: integer, default 18, 1 to 18, read-only
     frame_groups: string_array, default [''], read-only
     gazebo_model: string, default '', read-only
     gazebo_world: string, default '', read-only

@@ -54,6 +54,14 @@ def test_the_leader_tells_where_each_robot_goes_next_and_who_stays():
     assert nodes[counts[0]:] == (node(fleet, 5, 3),) * 2
 
 
+@pytest.mark.parametrize('against_cost_s, horizon', [(0.1, 18), (0, 8)])
+def test_the_horizon_is_long_only_where_robots_plan_around_each_other(against_cost_s, horizon):
+    fleet = Fleet(HALL, [((0, 0), (LONG - 1, 0))], against_cost_s=against_cost_s)
+    fleet.until(lambda: fleet.world.x[0] > 5.0)
+    agent = fleet.robots['r0'].agent
+    assert agent.track.nodes.index(agent.book.wanted[-1]) == horizon
+
+
 def test_no_ways_are_told_where_streets_have_no_derived_directions():
     fleet = Fleet(street(5), [((0, 0), (4, 0))])
     views = views_of(fleet)

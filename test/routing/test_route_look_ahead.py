@@ -71,6 +71,36 @@ def test_a_robot_drives_against_a_street_unless_somebody_comes():
     assert way(DIRECTED, start, goal, towards, age_s=30.0) == AGAINST, 'that one has long gone'
 
 
+def loads_of(site, route, load):
+    lanes = set(zip(route, route[1:]))
+    return bytes(load * ((a, b) in lanes) for a, ends in enumerate(site.successors) for b in ends)
+
+
+def direction_costs_s(loads):
+    """Return what the direction of a lane costs against its derived one, and along it."""
+    costs_s, (a, b) = DIRECTED.table_ahead(0, {}, (), loads).against_s, AGAINST[:2]
+    return costs_s[DIRECTED.graph.arc(a, b)], costs_s[DIRECTED.graph.arc(b, a)]
+
+
+def test_traffic_strengthens_or_reverses_the_preferred_direction_of_its_own_lanes():
+    site, (empty_s, along_s) = DIRECTED.site, direction_costs_s(b'')
+    assert empty_s > along_s == 0.0
+    assert direction_costs_s(loads_of(site, row(6, *range(SIDE)), 40)) == (empty_s, 0.0)
+    against_s, along_s = direction_costs_s(loads_of(site, AGAINST[::-1], 40))
+    assert against_s > 3.0 * empty_s and along_s == 0.0
+    against_s, along_s = direction_costs_s(loads_of(site, AGAINST, 40))
+    assert against_s == 0.0 and along_s > empty_s
+
+
+@given(st.binary(min_size=DIRECTED.graph.count, max_size=DIRECTED.graph.count))
+@settings(max_examples=30, deadline=None)
+def test_no_traffic_makes_a_lane_cheaper_than_its_time_or_exceeds_the_sites_limit(loads):
+    for planner in (DIRECTED, OPEN):
+        table = planner.table_ahead(0, {}, (), loads)
+        assert 0.0 == table.against_s.min() <= table.against_s.max() <= planner.site.against_cost_s
+        assert (table.cost_s - table.against_s >= planner.graph.plain_s - 1e-9).all()
+
+
 @pytest.mark.parametrize('crossed, by', [((3, 1), (1, 3)), ((1, 3), (3, 1))])
 def test_of_two_equal_ways_a_robot_takes_the_one_that_nobody_crosses_just_then(crossed, by):
     (x, y), (start, goal) = crossed, at((1, 1), (4, 4))

@@ -32,12 +32,12 @@ class ReservedNodes:
         self._ahead: List[int] = []  # the horizon that it was given
 
     def hold(self, now_s: float, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
-             instead: Optional[Sequence[int]]) -> Base:
+             instead: Optional[Sequence[int]], looks_ahead: bool = False) -> Base:
         """
         Give back what is not needed, ask for what comes next; return where the robot may go.
 
         seen, body, asked_mps: as in `RoadmapPosition.sense`. instead: the nodes to ask for, None
-        for those that come next on the track.
+        for those that come next on the track. looks_ahead: whether others plan by these nodes.
         """
         book, where, x, y = self._book, self._where, seen.pose.x_m, seen.pose.y_m
         zone, held = where.zone(), frozenset(book.held)
@@ -46,11 +46,12 @@ class ReservedNodes:
             needed = (track.needed(x, y, where.committed) if zone is None
                       else where.floor.needed(track, held, (seen.pose, body.pose), speed))
             given = (track, track.nodes, needed, instead, book.is_willing, tuple(book.heir_of),
-                     tuple(book.vows.followed))
+                     tuple(book.vows.followed), looks_ahead)
             if self._settled != (given, book.held, book.wanted):
-                awaited = len(book.heir_of)
+                awaited, config = len(book.heir_of), self._config
+                count = max(config.horizon, looks_ahead * config.forecast_horizon)
                 self._ahead = self._following.to_want(track, until_return(
-                    track.horizon(self._config.horizon), book.held, needed)
+                    track.horizon(count), book.held, needed)
                     if instead is None else list(instead))
                 keeps_all = self._keep(track, seen, speed, held, needed, self._ahead)
                 self._settled = (given, book.held, book.wanted) if (

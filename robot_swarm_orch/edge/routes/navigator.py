@@ -50,6 +50,11 @@ class Navigator:
             self._ways, self._told_s = view.ways, now_s
             self._own = bisect_left(view.robots, self._robot)
 
+    @property
+    def looks_ahead(self) -> bool:
+        """Return whether the last route was planned around the routes of others."""
+        return self._table is not None
+
     def _outlook(self, now_s: float) -> Optional[Outlook]:
         age_s = now_s - self._told_s
         return Outlook(self._ways, self._own, age_s) if age_s <= _WAYS_LAST_S else None

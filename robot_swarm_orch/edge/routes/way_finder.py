@@ -47,6 +47,7 @@ class WayFinder:
         self.obstacles = Obstacles(robot, config, peers, notes
                                    or OwnObstacles(robot, ObstacleBoard()))
         self.no_way = False
+        self.looks_ahead = False   # whether it drives its own route around those of others
         self.closed = frozenset()  # lanes that it cannot drive as it is loaded
         self.is_back = False       # whether its back leads
         self._robot, self._config = robot, config
@@ -103,7 +104,9 @@ class WayFinder:
         if self._is_closing and self._is_blocked(track.nodes[committed:]):
             self.advice.forget()  # or it would keep the closed nodes that it can still give back
         self._is_closing = False
-        if self.advice.lead(now_s, track, committed, standing_at, held):
+        is_advised = self.advice.lead(now_s, track, committed, standing_at, held)
+        self.looks_ahead = self._navigator.looks_ahead and not is_advised
+        if is_advised:
             self.no_way = self.no_way and track.nodes[-1] != goal
             return
         if self.obstacles.turn_back(now_s, body, track, committed, held):
