@@ -78,7 +78,7 @@ class Devices:
 
     def change_site(self, site: Site, units: Optional[Units] = None) -> None:
         """Go by another version of the site."""
-        self._units = (units or Units(site)) if site.rides else None
+        self._units = (units or Units(site)) if site.devices else None
         self._site, self._guards = site, site.guards
         self._devices = {device.name: device for device in site.devices}
         self._doors = {device.name: self._doors.get(device.name) or _Door(device.opens_s)
@@ -262,12 +262,21 @@ class Devices:
             device = self._guards.get(node)
             if device is None or any(one.name in self._against[device.name] for one in result):
                 continue  # of an airlock it needs the first door first
-            x_m, y_m = self._site.xy[node]  # as the crow flies: no way is shorter
-            time_s = hypot(x_m - report.pose.x_m, y_m - report.pose.y_m) / self._speed_mps
+            time_s = self._least_way_m(report, node) / self._speed_mps
             early_s = self._doors[device.name].opens_s + _EARLY_S
             if time_s <= early_s or obstacle is not None and obstacle.node == node:
                 result.append(device)
         return result
+
+    def _least_way_m(self, report: Report, node: int) -> float:
+        """Return how far a robot has to drive at least before it needs a node that it wants."""
+        units, wanted, (x_m, y_m) = self._units, report.wanted, self._site.xy[node]
+        along_m = 0.0
+        if units is not None and report.held:
+            along_m = sum(units.edges[lane][0] for lane in units.edges_of(
+                units.start(report), wanted, 0, wanted.index(node))
+                if lane not in self._site.rides)
+        return max(along_m, hypot(x_m - report.pose.x_m, y_m - report.pose.y_m))
 
     def requests(self, now_s: float) -> Tuple[DeviceRequest, ...]:
         """Return what to say to the devices now."""
