@@ -141,7 +141,7 @@ class Section:
         value = self.values.get(key)
         return Section({} if value is None else value, self._inside(key), keys)
 
-    def items(self, key: str, keys: Collection[str]) -> List['Section']:
+    def items(self, key: str, keys: Optional[Collection[str]]) -> List['Section']:
         """Return a list of mappings, empty if it is not given."""
         value = [] if self.values.get(key) is None else self.values[key]
         if not isinstance(value, list):

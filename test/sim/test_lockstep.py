@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The lockstep of a simulated fleet gives the results of the fine step, and is used if it does."""
+"""Lockstep is as quick as the fine step in virtual time, and the default of plain scenarios."""
 
 import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
@@ -27,6 +27,7 @@ def test_lockstep_adds_no_tick_to_a_round_trip():
     ({'events': [{'at_s': 1, 'kill': 'r1'}]}, 0.01), ({'network': {'loss_ratio': 0.1}}, 0.01),
     ({'people': [{'at': [1, 3]}]}, 0.01), ({'coordinator': {'traffic_period_s': 0.05}}, 0.01),
     ({'robot': {'actuation_delay_s': 0.02}}, 0.01), ({'robot': {'camera': True}}, 0.01),
+    ({'expect': [{'state': 'done'}]}, 0.1), ({'expect': [{'state': 'done', 'by_s': 90}]}, 0.01),
     ({'robots': {'r1': {'at': 'west', 'vda5050': True}}}, 0.01)])
 def test_the_default_step_is_fine_where_timing_matters(keys, step_s):
     assert load_scenario({**SHUTTLE, **keys}).script.options.step_s == step_s

@@ -51,6 +51,7 @@ def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSe
 def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
     """Return whether what happens within one control period may matter to a scenario."""
     return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator')))
+            or any('by_s' in expected for expected in top.items('expect', None))
             or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)
             or any(robot.is_vda5050 or robot.config.camera for robot in robots))
 
