@@ -95,7 +95,7 @@
       tick_s: 0.1  # control loop period of the robot [s]; 0.005 to 0.5
       report_period_s: 0.2  # interval of robot reports while nothing changes; changes are reported immediately [s]; 0.02 to 2.0
       report_waiting_period_s: 0.1  # interval of robot reports while the robot is waiting for a node [s]; 0.02 to 1.0
-      horizon: 8  # horizon length: number of nodes that the robot requests beyond those it has reserved; 1 to 64
+      horizon: 8  # horizon length: number of nodes that the robot requests beyond those it has reserved; see also forecast_horizon; 1 to 64
       arrive_m: 0.04  # goal tolerance: distance at which a node counts as reached [m]; 0.001 to 0.5
       odometry_stale_s: 0.35  # odometry timeout: the robot stops if its odometry is older than this [s]; 0.02 to 5.0
       scan_stale_s: 0.5  # lidar timeout: the robot stops if its last laser scan is older than this [s]; 0.02 to 5.0
@@ -123,4 +123,4 @@
       finish_base: false  # when the lease expires, drive to the last reserved node instead of braking immediately
       backwards_mps: 0.0  # speed for reversing out of dead ends instead of turning around; 0: never reverse [m/s]; 0.0 to 5.0
       follow_closely: true  # moving block: a robot may advance while the robot ahead is still leaving a node; false: enter a node only when it is completely free
-      forecast_horizon: 18  # horizon length while the robot plans around the routes of others, which see its own route this far; it has no effect below `horizon`; 1 to 18
+      forecast_horizon: 18  # minimum horizon length on two-way sites without a traffic schedule, where robots plan around each other's routes; 1: always use horizon; 1 to 18

@@ -101,8 +101,8 @@ class RobotConfig:
     report_waiting_period_s: float = param(
         0.1, 'interval of robot reports while the robot is waiting for a node [s]', 0.02, 1.0)
     horizon: int = param(
-        8, 'horizon length: number of nodes that the robot requests beyond those it has reserved',
-        1, 64)
+        8, 'horizon length: number of nodes that the robot requests beyond those it has reserved; '
+        'see also forecast_horizon', 1, 64)
     arrive_m: float = param(
         0.04, 'goal tolerance: distance at which a node counts as reached [m]', 0.001, 0.5)
     odometry_stale_s: float = param(
@@ -170,8 +170,8 @@ class RobotConfig:
         True, 'moving block: a robot may advance while the robot ahead is still leaving a node; '
         'false: enter a node only when it is completely free')
     forecast_horizon: int = param(
-        18, 'horizon length while the robot plans around the routes of others, which see its own '
-        'route this far; it has no effect below `horizon`', 1, 18)
+        18, 'minimum horizon length on two-way sites without a traffic schedule, where robots '
+        "plan around each other's routes; 1: always use horizon", 1, 18)
 
     def __post_init__(self):
         """Check ranges and relations."""

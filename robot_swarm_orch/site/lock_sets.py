@@ -35,8 +35,8 @@ from scipy.spatial import cKDTree
 
 # Lengths below this are rounding, not geometry [m].
 ROUNDING_M = 1e-6
-# As many nodes and crossings may a segment lock beside its ends: with the few edges that a robot
-# asks for (config.RobotConfig.horizon) a report stays short, and one robot closes no whole aisle.
+# As many nodes and crossings may a segment lock beside its ends: so a report stays short for each
+# edge of its horizon, and one robot closes no whole aisle.
 BESIDE_MAX = 6
 # So many pairs of segment and locked node are worked on at once: some 100 MB.
 _AT_ONCE = 200_000
