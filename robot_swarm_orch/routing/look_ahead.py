@@ -30,7 +30,7 @@ _HEAD_ON_S, _HEAD_ON_WITHIN_S = 6.0, 7.0
 or after that it costs nothing any more [s]."""
 
 _HEAD_ON_LANES = 4.0
-"""On long lanes both are this many times the lane's time, since making way takes longer."""
+"""Both are at least this many times the lane's time, and the time through its whole aisle."""
 
 _NODE_MAX_S = 28.0
 """What others make one node cost at most: no crowd is worse than a way that is blocked [s]."""
@@ -76,7 +76,11 @@ class Table(NamedTuple):
 
 
 class _Arc(NamedTuple):
-    """An arc, with what a search needs of it; onward: (arc, what the turn into it costs [s])."""
+    """
+    An arc, with what a search needs of it.
+
+    backing_s: how long it takes to make way there. onward: (arc, what the turn into it costs [s]).
+    """
 
     start: int
     end: int
@@ -85,6 +89,7 @@ class _Arc(NamedTuple):
     uy: float
     x_m: float
     y_m: float
+    backing_s: float
     onward: Tuple[Tuple[int, float], ...]
 
 
@@ -99,7 +104,9 @@ class _Arcs(Dict[int, _Arc]):
         heading = graph.heading.item(arc)
         found = self[arc] = _Arc(
             graph.start.item(arc), graph.end.item(arc), graph.plain_s.item(arc), cos(heading),
-            sin(heading), graph.x_m.item(arc), graph.y_m.item(arc), graph.steps_from(arc))
+            sin(heading), graph.x_m.item(arc), graph.y_m.item(arc),
+            max(_HEAD_ON_LANES * graph.plain_s.item(arc), graph.meetings.aisle_s.item(arc)),
+            graph.steps_from(arc))
         return found
 
 
@@ -180,9 +187,8 @@ class LookAhead:
                 continue
             apart_s = at_s - leaves_s if at_s > leaves_s else max(0.0, comes_s - at_s)
             if ux * step.ux + uy * step.uy < _OPPOSITE:
-                lanes_s = _HEAD_ON_LANES * step.drive_s
-                cost_s += max(_HEAD_ON_S, lanes_s) * max(
-                    0.0, 1.0 - apart_s / max(_HEAD_ON_WITHIN_S, lanes_s))
+                cost_s += max(_HEAD_ON_S, step.backing_s) * max(
+                    0.0, 1.0 - apart_s / max(_HEAD_ON_WITHIN_S, step.backing_s))
             elif before != step.start:
                 cost_s += _CROSSING_SHARE * max(0.0, self._across_s - apart_s)
             elif at_s > comes_s:

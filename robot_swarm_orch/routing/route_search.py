@@ -86,7 +86,7 @@ class ArcGraph:
         self.drive_s[self._rides] = list(site.rides.values())
         self.plain_s = self.drive_s - site.against_cost_s * against  # the time that it takes
         self.cost_s = self.drive_s + site.pass_cost_s[self.end]
-        self.meetings = EncounterCosts(site, self.start, self.end, order)
+        self.meetings = EncounterCosts(site, self.start, self.end, order, self.plain_s)
         self.width_s = float(self.drive_s.min())
         # Where all edges are parallel to an axis, no way is shorter than along both.
         self.is_square = bool((np.abs(way).sum(axis=1) <= length * (1.0 + 0.1 * _SLACK)).all())

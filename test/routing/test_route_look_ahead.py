@@ -92,6 +92,20 @@ def test_traffic_strengthens_or_reverses_the_preferred_direction_of_its_own_lane
     assert against_s == 0.0 and along_s > empty_s
 
 
+def test_an_aisle_reaches_from_junction_to_junction_and_has_the_stronger_preference():
+    rungs = (0, 1, 7, 8)
+    site = load_site({
+        'nodes': {f'{side}{x}': [3 * x, y] for side, y in (('a', 0), ('b', 3)) for x in range(9)},
+        'edges': [*([f'{side}{x}', f'{side}{x + 1}'] for side in 'ab' for x in range(8)),
+                  *([f'a{x}', f'b{x}'] for x in rungs)]})
+    graph = Planner(site, RobotConfig()).graph
+    middle, mouth, rung = ([graph.arc(*map(site.node_named, ends[::way])) for way in (1, -1)]
+                           for ends in (('a3', 'a4'), ('a1', 'a2'), ('a1', 'b1')))
+    assert graph.meetings.aisle_s[middle + mouth + rung] == pytest.approx([12] * 4 + [2] * 2)
+    against_s = graph.meetings.against_s(b'')
+    assert against_s[middle].max() > against_s[rung].max() > 0.0
+
+
 @given(st.binary(min_size=DIRECTED.graph.count, max_size=DIRECTED.graph.count))
 @settings(max_examples=30, deadline=None)
 def test_no_traffic_makes_a_lane_cheaper_than_its_time_or_exceeds_the_sites_limit(loads):
