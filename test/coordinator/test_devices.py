@@ -29,7 +29,8 @@ class Hall:
     def want(self, node, x_m, since_s=0.0, obstacle=None):
         self.wishes.append(SimpleNamespace(
             heard_s=1e9, since_s=since_s, obstacle=obstacle, report=SimpleNamespace(
-                wanted=(self.site.node_named(node),), pose=Pose(x_m, 0.0, 0.0))))
+                held=(self.site.node_named('a'),), wanted=(self.site.node_named(node),),
+                pose=Pose(x_m, 0.0, 0.0))))
 
     def ask(self, later_s=0.3):
         """Let time pass; return what each door is asked for, and keep the requests' number."""
