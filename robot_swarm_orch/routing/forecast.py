@@ -3,7 +3,7 @@
 """Predicts when other robots pass each node, from the routes that the leader publishes."""
 
 from bisect import bisect_left, bisect_right
-from typing import Dict, List
+from typing import Dict, List, Set
 
 import numpy as np
 from robot_swarm_orch.types import Ways
@@ -40,7 +40,15 @@ class Forecast:
         self._nodes = nodes[order].tolist()
         self._rows = np.column_stack((robots, comes_s, comes_s + stays_s, before, outwards.real,
                                       outwards.imag))[order]
+        self._ways = ways
         self._visits: Dict[int, List[List[float]]] = {}
+
+    def followers(self, robot: int) -> Set[float]:
+        """Return the robots that have yet to pass the node that one has passed last."""
+        nodes, counts, _ = self._ways
+        if not (0 <= robot < len(counts) and counts[robot]):
+            return set()
+        return {visit[0] for visit in self.visits(nodes[sum(counts[:robot])])} - {robot}
 
     def visits(self, node: int) -> List[List[float]]:
         """

@@ -14,7 +14,7 @@ to a forecast, and nodes are given by the keeper alone.
 from collections import deque
 from heapq import heappop, heappush
 from math import cos, hypot, inf, sin
-from typing import Callable, Deque, Dict, List, NamedTuple, Sequence, Tuple
+from typing import Callable, Deque, Dict, List, NamedTuple, Sequence, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -134,6 +134,7 @@ class LookAhead:
         goal, cost_s, to_go_s, against_s = table
         forecast, arcs = self._forecast(outlook.ways), self._arcs
         left_s, kept = self._bound(goal), dict(zip(known, known[1:]))
+        followers = forecast.followers(outlook.own)
         # arc -> (cost so far, when its end is reached, the arc before)
         reached = {-1: (0.0, outlook.age_s + after_s, -1)}
         heap, done, best = [(0.0, -1)], set(), (inf, -1)
@@ -155,7 +156,7 @@ class LookAhead:
                     + _CHANGE_S * (is_kept and kept.get(step.start) != step.end))
                 visits = forecast.visits(step.end)
                 if visits:
-                    meeting_s, wait_s = self._meet(visits, outlook.own, step, then_s)
+                    meeting_s, wait_s = self._meet(visits, outlook.own, followers, step, then_s)
                     then_s, total_s = then_s + wait_s, total_s + wait_s + meeting_s
                 if number not in done and total_s < reached.get(number, (inf,))[0]:
                     reached[number] = (total_s, then_s, arc)
@@ -178,7 +179,7 @@ class LookAhead:
             return lambda arc: slowness * (abs(arc.x_m - x_m) + abs(arc.y_m - y_m))
         return lambda arc: slowness * hypot(arc.x_m - x_m, arc.y_m - y_m)
 
-    def _meet(self, visits: List[List[float]], own: int, step: _Arc,
+    def _meet(self, visits: List[List[float]], own: int, followers: Set[float], step: _Arc,
               at_s: float) -> Tuple[float, float]:
         """Return what others cost who visit an arc's end, and how long to wait behind one [s]."""
         cost_s = wait_s = 0.0
@@ -191,7 +192,7 @@ class LookAhead:
                     0.0, 1.0 - apart_s / max(_HEAD_ON_WITHIN_S, step.backing_s))
             elif before != step.start:
                 cost_s += _CROSSING_SHARE * max(0.0, self._across_s - apart_s)
-            elif at_s > comes_s:
+            elif at_s > comes_s and robot not in followers:  # they cannot overtake
                 wait_s = max(wait_s, self._behind_s - apart_s)
         return min(cost_s, _NODE_MAX_S), wait_s
 

@@ -57,6 +57,13 @@ def test_a_forecast_drives_each_way_with_its_corners_and_stays_at_its_end():
     assert forecast.visits(48) == []
 
 
+def test_followers_have_yet_to_pass_where_a_robot_is():
+    forecast = Forecast(told(row(0, 0, 1, 2, 3), (), row(0, 2, 3, 4), row(0, 3, 4)),
+                        OPEN.site.xy, 1.5, 1.25)
+    assert [forecast.followers(robot) for robot in (2, 3)] == [{0}, {0, 2}]
+    assert not any(map(forecast.followers, (-1, 0, 1, 4)))
+
+
 AGAINST = next(row(y, *range(1, 6)) for y in (2, 3) if row(y, 1, 2) in DIRECTED.site.against)
 
 
