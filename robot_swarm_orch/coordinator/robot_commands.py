@@ -166,12 +166,15 @@ class RobotCommands:
                 yield command
 
     def _copy(self, now_s: float, robot: str) -> Optional[Command]:
-        """Return a copy of a robot's open command, None while the robot would find it stale."""
+        """Return a copy of a robot's open command; None while that would be stale or needless."""
         keeper, reports = self._state.keeper, self._reports
         number, command = keeper.numbers[robot], self._state.robots[robot].open
         if command is None or not reports.is_heard(now_s, number, self._config.command_ttl_s):
             return None
-        if (command.kind in _HANDOVERS and reports.report_of(number).command_seq < command.seq
+        report = reports.report_of(number)
+        if report.command_seq == command.seq and report.goal >= 0:
+            return None  # it is still driving there, so no result can have been lost
+        if (command.kind in _HANDOVERS and report.command_seq < command.seq
                 and self._handovers.waits_for(now_s, command.place)):
             return None  # the robot has not begun, and the device there is not ready any more
         order = self._state.live.get(command.order_id)
