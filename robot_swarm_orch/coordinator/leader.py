@@ -177,23 +177,13 @@ class Leader:
             order = self.state.live.get(record.order_id)
             self.traffic.hear(now_s, number, report, 0 if order is None else order.priority,
                               order is not None and report.goal < 0
-                              and self._awaits_work(now_s, order, report.held))
+                              and self.commanding.awaits_work(now_s, order, report.held))
             self.commanding.hear_report(now_s, report)
         elif report.mode == Mode.MANUAL:
             self.traffic.hear_by_hand(number, report)
         if self.reports.is_uninformed(number) or (
                 report.mode == Mode.MANUAL) != (report.robot in self.state.pauses.manual):
             self._grants.add(number)
-
-    def _awaits_work(self, now_s, order, held):
-        """Return whether a robot that holds some nodes is where its order has work for it soon."""
-        if order.wait_ms:
-            return True
-        if order.state not in saga.STEPS or order.state == saga.State.GOING or order.held_ms:
-            return False
-        place = self._site.places.get(order.place(saga.STEPS[order.state][1]))
-        return (place is not None and place.node in held
-                and place.name not in self.handovers.out_of_order(now_s))
 
     def hear_ack(self, now_s, ack):
         """Take in a robot's answer to a command (types.Ack)."""

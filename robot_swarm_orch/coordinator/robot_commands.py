@@ -19,10 +19,11 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.domain.reasons import Code
-from robot_swarm_orch.types import Ack, Command, CommandKind, Outcome, Report
+from robot_swarm_orch.types import Ack, Command, CommandKind, Nodes, Outcome, Report
 from robot_swarm_orch.util.breaker import Breaker
 
 _HANDOVERS = (CommandKind.PICK, CommandKind.DROP)
+_WORK = (*_HANDOVERS, *saga.WORK.values(), CommandKind.REPEATABLE_ACT)
 # Steps after a pick that fail so often in a row are not tried for a while, so many pauses at most.
 _FAILURES, _LONGEST = 3, 20
 
@@ -72,6 +73,23 @@ class RobotCommands:
         if ack.outcome == Outcome.ACCEPTED:
             self._dispatcher.accepted(now_s, ack.robot, ack.seq)
         return False
+
+    def awaits_work(self, now_s: float, order: OrderRecord, held: Nodes) -> bool:
+        """
+        Return whether a robot that holds some nodes is where its order has work for it soon.
+
+        The command for that work may be under way already, while the robot still reports none.
+        """
+        if order.wait_ms:
+            return True
+        if order.state == saga.State.GOING or order.held_ms:
+            return False
+        command = self._state.robots[order.robot].open
+        place = self._parts.site.places.get(
+            order.place(saga.STEPS[saga.State(order.state)][1]) if order.state in saga.STEPS
+            else command.place if command is not None and command.kind in _WORK else '')
+        return (place is not None and place.node in held
+                and place.name not in self._handovers.out_of_order(now_s))
 
     # Deciding
 

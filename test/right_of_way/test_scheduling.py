@@ -149,6 +149,21 @@ def test_a_charging_robot_is_not_moved_to_make_a_passing_bay_of_its_charger():
     assert result.driven_m == pytest.approx(66.0, abs=1.0)
 
 
+@pytest.mark.parametrize('step_s', [0.01, 0.05, 0.1])
+def test_the_schedule_keeps_the_drop_while_the_pick_command_is_under_way(step_s, monkeypatch):
+    """Otherwise the robot counts as idle for a moment, and others are sent into its way."""
+    detained, advance = [], Scheduling.advance
+
+    def noted(self, now_s):
+        advance(self, now_s)
+        if self.leads(0) and self._requests[0].goal < 0 and self._bases[0].node == 0:
+            detained.append(self._bases[0].is_detained(now_s, self._requests[0]))
+    monkeypatch.setattr(Scheduling, 'advance', noted)
+    run(robots={'r001': {'at': 'n1'}, 'r002': {'at': 'side'}}, step_s=step_s,
+        orders=[{'kind': 'move', 'pick': 'w', 'drop': 'e'}])
+    assert detained and all(detained)
+
+
 def test_swarm_why_names_the_robot_that_is_scheduled_first():
     run(robots={'r001': {'at': 'side'}, 'r002': {'at': 'e'}}, orders=SWAP['orders'], expect=[
         {'robot': 'r001', 'by_s': 12,
