@@ -5,8 +5,9 @@ Who goes to which charger, and who leaves one.
 
 A charger is a parking place at which a robot charges, so the fleet state keeps it for one robot.
 Robots that need charge are served in the order in which they would run empty. A robot that has
-enough leaves for any of them, and for an order to charge. One that has not leaves only if a
-waiting robot would otherwise run empty and has clearly less, so that they take turns.
+enough leaves for any of them that has no free charger nearby, and for an order to charge. One that
+has not leaves only if a waiting robot would otherwise run empty and has clearly less, so that they
+take turns.
 
 Opportunity charging: while demand is low, idle robots top up at the chargers that nobody needs.
 They stay available for orders. The emptiest goes first and robots take turns, so that the whole
@@ -18,6 +19,7 @@ from functools import cached_property
 from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.coordinator.assignment.availability import SWAP_S
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.plugin_calls import PluginCalls
 from robot_swarm_orch.types import OrderKind
@@ -142,7 +144,7 @@ class _Round:
             if (len(self._plan.to_charge) + len(self._plan.leaving) >= AT_ONCE
                     or len(self._plan.waiting) >= _CONSIDERED):
                 self._plan.waiting.append(name)
-            elif self._send(name, self._free):
+            elif not self._gains_by_swap(name) and self._send(name, self._free):
                 continue
             elif self._make_room(name, queue):
                 self._plan.waiting.append(name)
@@ -251,6 +253,21 @@ class _Round:
             self._plan.to_charge[robot] = charger
         self._plan.busy.add(robot)
         return True
+
+    def _gains_by_swap(self, robot: str) -> bool:
+        """Return whether a charger that its robot can leave is much nearer than any free one."""
+        forecast, view = self._forecast, self._view
+        if not self._free or forecast.health.failed or forecast.health.is_failing(robot) or (
+                self._plugins is not None and self._plugins.has('charger_chooser')):
+            return False
+        near = forecast.best(robot, self._clearing) or forecast.best(robot, [
+            charger for charger, holder in self._holders.items()
+            if holder != robot and holder not in self._plan.busy])
+        free = near and forecast.best(robot, self._free)
+        if not free or forecast.best(robot, (near, free)) != near:
+            return False
+        ways_s = view.routes(robot).from_node(view.node(robot))
+        return bool(ways_s[forecast.node_at[free]] > ways_s[forecast.node_at[near]] + SWAP_S)
 
     def _make_room(self, robot: str, queue: _Queue) -> bool:
         """Have a charger vacated for a robot; return whether one is being vacated for it."""
