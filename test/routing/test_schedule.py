@@ -3,7 +3,7 @@
 """The schedule without robots: its routes never conflict, and run in any order of arrivals."""
 
 from itertools import combinations, pairwise
-from math import inf
+from math import cos, inf, sin, tau
 from random import Random
 
 import pytest
@@ -188,6 +188,15 @@ def test_an_area_is_never_overfull_in_the_plan_nor_in_any_order_of_arrivals(robo
       'edges': [[f'n{i}', f'n{i + 1}'] for i in range(LANES_MAX // 2 + 1)]}, False)])
 def test_only_small_sites_with_two_way_lanes_get_a_schedule(changes, expected):
     assert suits(load_site({**CORRIDOR, **changes})) == expected
+
+
+@pytest.mark.parametrize('count, expected', [(6, True), (20, True), (21, False)])
+def test_a_one_way_loop_with_dead_ends_gets_a_schedule_only_if_it_is_short(count, expected):
+    nodes = {f'{name}{i}': [radius * cos(tau * i / count), radius * sin(tau * i / count)]
+             for name, radius in (('n', 20), ('end', 25)) for i in range(count)}
+    edges = [edge for i in range(count)
+             for edge in ([f'n{i}', f'n{(i + 1) % count}', 'oneway'], [f'n{i}', f'end{i}'])]
+    assert suits(load_site({**CORRIDOR, 'nodes': nodes, 'edges': edges})) == expected
 
 
 def drive(site, schedule, at, rng):
