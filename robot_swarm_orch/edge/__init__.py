@@ -3,7 +3,7 @@
 """
 What runs on the robot, without ROS: routes, movement authority, motion, safety, tasks.
 
-Read `agent.py` first: `RobotAgent.tick` is the whole flow, top to bottom. Then, in its order:
+Read `agent.py` first: `RobotAgent.phases` is the whole flow, top to bottom. Then, in its order:
 `stop_latch.py` (the emergency stop), `reservation/lease.py` (whose words count, and until when),
 `reservation/authority.py` (which nodes the robot holds) with `track/track_geometry.py` (what its
 body touches, how far it may drive) over `track/roadmap.py`, `task_runner.py` with `journal.py`

@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-One robot's mind: `RobotAgent.tick` is the whole flow, from what it senses to what it tells.
+One robot's mind: `RobotAgent.phases` is the whole flow, from what it senses to what it tells.
 
 sense -> hear -> work -> route -> authority -> motion -> safety -> tell
 
@@ -13,7 +13,7 @@ stands, and brakes inside what it already holds.
 from dataclasses import replace
 from math import hypot, nan
 from random import Random
-from typing import Optional, Tuple
+from typing import Iterable, Iterator, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS, why_too_large
 from robot_swarm_orch.domain.kinematics import stop_distance_m
@@ -177,12 +177,46 @@ class RobotAgent:
 
     def tick(self, inputs: Inputs) -> Outputs:
         """Take one control step: called every `tick_s` with all that is new."""
+        *_, outputs = self.phases(inputs)
+        return outputs
+
+    def phases(self, inputs: Inputs) -> Iterator[Optional[Outputs]]:
+        """
+        Take the same step; yield None between its parts, and at last the outputs.
+
+        A simulator lets all its robots do one part before the next, which keeps CPU caches warm.
+        """
         if self._docks_on is not self.site:
             self._follow_docks()
-        docking = self.docking
-        if docking is None:
-            return self._drive(inputs)
-        outputs = self._drive(docking.see(inputs, self.book.mode))
+        docking, gear = self.docking, self._steering.gear
+        if docking is not None:
+            inputs = docking.see(inputs, self.book.mode)
+        if self._polygons is not None and inputs.odometry is not None:
+            self._true_yaw_rad = inputs.odometry.pose.yaw_rad
+        if gear is not None:  # from here on, all is as the leading end of the robot sees it
+            inputs = gear.see(inputs)
+        body = self._sense(inputs)
+        self._check_site(inputs, body)
+        yield None
+        acks = self._hear(inputs) + self._work(inputs)
+        self._find_way(inputs, body)
+        yield None
+        base = self._hold(inputs, body)
+        if self.guide is not None:
+            self._inform_driver(inputs.now_s, base)
+        yield None
+        self._motion = self._move(inputs, body, base)
+        if self._polygons is not None:
+            self._motion = self._polygons.limit_turn(self._motion)
+        self.reckoner.sent(inputs.control_s, self._motion)
+        yield None
+        outputs = self._tell(inputs, body, acks, self._stopping_room(body, base))
+        if gear is not None:
+            outputs = gear.say(outputs)
+        yield outputs if docking is None else self._dock(docking, inputs, outputs)
+
+    def _dock(self, docking: DockingSupervisor, inputs: Inputs, outputs: Outputs) -> Outputs:
+        """Go on with docking or undocking, and add that to the outputs."""
         may_move = (self.safety.reason in _MAY_DOCK and inputs.now_s < self.clock.until_s
                     and self.where.standing_at not in self.book.vows.bound
                     and not inputs.is_hushed)
@@ -213,34 +247,14 @@ class RobotAgent:
         docking = self.docking
         return docking is not None and docking.is_engaged and (docking.is_busy or self._leaves())
 
-    def _drive(self, inputs: Inputs) -> Outputs:
-        """Take one control step, with whichever end of the robot leads."""
-        if self._polygons is not None and inputs.odometry is not None:
-            self._true_yaw_rad = inputs.odometry.pose.yaw_rad
-        if self._steering.gear is None:
-            return self._step(inputs)
-        return self.gear.say(self._step(self.gear.see(inputs)))
-
-    def _step(self, inputs: Inputs) -> Outputs:
-        """Take one control step as the end of the robot sees it that leads."""
-        body = self._sense(inputs)
+    def _check_site(self, inputs: Inputs, body: Optional[Odometry]) -> None:
+        """Follow a change of the site, and check the heading against its rules."""
         charts = self.charts
         if charts is not None and (charts.coming is not None or charts.now.site is not self.site):
             self._follow_site(inputs.odometry)
         if self._steering.rules is not None:
             self._steering.check_heading(body, self._situation.working or (
                 self.docking is not None and self.docking.is_engaged))
-        acks = self._hear(inputs)
-        acks += self._work(inputs)
-        self._find_way(inputs, body)
-        base = self._hold(inputs, body)
-        if self.guide is not None:
-            self._inform_driver(inputs.now_s, base)
-        self._motion = self._move(inputs, body, base)
-        if self._polygons is not None:
-            self._motion = self._polygons.limit_turn(self._motion)
-        self.reckoner.sent(inputs.control_s, self._motion)
-        return self._tell(inputs, body, acks, self._stopping_room(body, base))
 
     def _stopping_room(self, body: Optional[Odometry],
                        base: Optional[Base]) -> Optional[StoppingRoom]:
@@ -620,6 +634,15 @@ class RobotAgent:
         if not is_load_known and self._steering.empty_only:
             errors += (LOAD_UNKNOWN,)
         return errors if self.docking is None else errors + self.docking.errors()
+
+
+_OWN_TICK = RobotAgent.tick
+
+
+def phases_of(agent: RobotAgent, inputs: Inputs) -> Iterable[Optional[Outputs]]:
+    """Return the parts of an agent's tick; a single one, if somebody has overridden `tick`."""
+    is_own = getattr(agent.tick, '__func__', None) is _OWN_TICK
+    return agent.phases(inputs) if is_own else (agent.tick(inputs),)
 
 
 def _is_empty(inputs):

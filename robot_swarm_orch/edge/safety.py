@@ -5,7 +5,7 @@ The last filter before the base: it only slows down.
 
 Rules, the most restrictive wins:
 
--   *Stand* (`_STAND_RULES`, first match names the reason): emergency stop, inactive node, somebody
+-   *Stand* (`_why_stand`, first match names the reason): emergency stop, inactive node, somebody
     else who drives this base, no fresh odometry, joining, fenced, pose outside the held nodes or
     no number, lease run out, load in doubt, enrolled and without an order so far, payload device
     at work, no base, no fresh scan, and with a required camera no fresh and usable image.
@@ -100,23 +100,40 @@ class Situation:
         self.wanted: Motion = STANDSTILL
 
 
-_STAND_RULES = (
-    (Reason.EMERGENCY, lambda s, c: bool(s.emergency)),
-    (Reason.INACTIVE, lambda s, c: not s.active or s.mode == Mode.MANUAL),
-    (Reason.RIVAL, lambda s, c: bool(s.rival)),
-    (Reason.STALE_ODOM, lambda s, c: s.body is None or not is_fresh(s.odometry_age_s,
-                                                                    c.odometry_stale_s)),
-    (Reason.POSE, lambda s, c: not _is_somewhere(s.body)),
-    (Reason.FENCED, lambda s, c: s.fenced),
-    (Reason.POSE, lambda s, c: s.mode == Mode.LOST or not s.inside),
-    (Reason.JOINING, lambda s, c: s.mode != Mode.AUTOMATIC),
-    (Reason.LEASE, lambda s, c: not s.lease_left_s > 0.0 and not c.finish_base),
-    (Reason.IN_DOUBT, lambda s, c: s.in_doubt),
-    (Reason.FIRST_ORDER, lambda s, c: s.stays),
-    (Reason.PAYLOAD, lambda s, c: s.working),
-    (Reason.AUTHORITY, lambda s, c: s.base is None),
-    (Reason.STALE_SCAN, lambda s, c: _scan_is_stale(s, c)),
-)
+def _why_stand(s: Situation, config: RobotConfig) -> Optional[Reason]:
+    """Return the first reason for which the robot may neither drive nor turn."""
+    is_automatic = s.mode == Mode.AUTOMATIC
+    if s.emergency:
+        return Reason.EMERGENCY
+    if not s.active or not is_automatic and s.mode == Mode.MANUAL:
+        return Reason.INACTIVE
+    if s.rival:
+        return Reason.RIVAL
+    if s.body is None or not is_fresh(s.odometry_age_s, config.odometry_stale_s):
+        return Reason.STALE_ODOM
+    if not _is_somewhere(s.body):
+        return Reason.POSE
+    if s.fenced:
+        return Reason.FENCED
+    if not s.inside:
+        return Reason.POSE
+    if not is_automatic:
+        return Reason.POSE if s.mode == Mode.LOST else Reason.JOINING
+    if not s.lease_left_s > 0.0 and not config.finish_base:
+        return Reason.LEASE
+    if s.in_doubt:
+        return Reason.IN_DOUBT
+    if s.stays:
+        return Reason.FIRST_ORDER
+    if s.working:
+        return Reason.PAYLOAD
+    if s.base is None:
+        return Reason.AUTHORITY
+    if _scan_is_stale(s, config):
+        return Reason.STALE_SCAN
+    if config.camera_required and camera_fault(s.sight, s.control_s, config):
+        return Reason.STALE_CAMERA
+    return None
 
 
 def _is_somewhere(body):
@@ -192,14 +209,10 @@ class Limiter:
         # Who reacts to scans and neighbours is alive: there is no watchdog to wait for.
         self.react_s = config.tick_s + config.actuation_delay_s
         self._rays = (None, None, None)
-        self._stand_rules = _STAND_RULES
         self._rules = (self._scan, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
             self._rules += (self._camera, self._depth, self._blind_camera)
-        if config.camera_required:
-            self._stand_rules += ((Reason.STALE_CAMERA,
-                                   lambda s, c: camera_fault(s.sight, s.control_s, c)),)
 
     def limit(self, situation: Situation) -> Safety:
         """
@@ -207,10 +220,10 @@ class Limiter:
 
         To stop at a bend or at the goal is driving as wanted: it is not named as a reason.
         """
-        for reason, holds in self._stand_rules:
-            if holds(situation, self.config):
-                return Safety(0.0, reason, True, situation.emergency
-                              if reason == Reason.EMERGENCY else '')
+        reason = _why_stand(situation, self.config)
+        if reason is not None:
+            return Safety(0.0, reason, True, situation.emergency
+                          if reason == Reason.EMERGENCY else '')
         limit, reason, detail = self._authority(situation), Reason.AUTHORITY, ''
         if situation.wanted.speed_mps != 0.0 or situation.wanted.yaw_rate_radps != 0.0:
             for rule in self._rules:

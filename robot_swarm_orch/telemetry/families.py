@@ -216,7 +216,8 @@ FAMILIES: Tuple[Family, ...] = (
            {'sim_stalled_s': ()}),
     Family('simulation_decision_cpu_seconds', HISTOGRAM,
            "CPU time of a robot's control steps (`decision`) and route planning (`route`), in "
-           'fleets on simulation time.', 'robots',
+           'fleets on simulation time. A preempted control step can read about 1 ms too high.',
+           'robots',
            {'decision_cpu_s': ('decision',), 'route_cpu_s': ('route',)}, ('kind',), TICKS_S),
     Family('simulation_real_time_factor_ratio', GAUGE,
            'Recent real-time factor (simulated seconds per real second) on simulation time; 0 '

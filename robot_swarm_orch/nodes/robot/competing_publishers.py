@@ -24,10 +24,10 @@ from robot_swarm_orch.nodes.topics import CMD_VEL, ODOM, Topic
 PERIOD_S = 0.5
 """How often the graph is asked; only who is found twice in a row is no passer-by [s]."""
 
-QUESTIONS_PER_S = 20.0
+QUESTIONS_PER_S = 6.0
 """
 Of all robots in a process. ROS goes through every endpoint of the fleet for an answer, which takes
-0.1 ms among fifty robots: in a simulation each is asked about less often, and not all at once.
+0.3 ms among 100 robots: in a simulation each is asked about less often, and not all at once.
 """
 
 GONE_S = 25.0

@@ -4,14 +4,14 @@
 
 from contextlib import suppress
 from dataclasses import replace
-from time import perf_counter, thread_time
+from time import perf_counter
 from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, List, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.domain.sensor_views import LaserState
-from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
+from robot_swarm_orch.edge.agent import Inputs, Outputs, phases_of, RobotAgent
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.waiting import NodeWait
 from robot_swarm_orch.nodes import topics
@@ -118,7 +118,7 @@ class FleetRobot:
             pass
 
     def phases(self, shared: Shared) -> Iterator[None]:
-        """Run one control period; pause when the robot has heard, and when it has decided."""
+        """Run one control period; pause between the parts of reading, deciding and sending."""
         if self.halted:
             self.stand()
             for stop in self._stops(shared):  # whoever starts this robot again must know of it
@@ -126,18 +126,17 @@ class FleetRobot:
             self._keep(self._times()[0])
             return
         try:
-            cpu_time = float if self.decision_cpu is None else thread_time
-            began, cpu_began = perf_counter(), cpu_time()
-            self.inputs = self._inputs(shared)
-            hearing_s, cpu_s = perf_counter() - began, cpu_time() - cpu_began
-            yield
-            began, cpu_began = perf_counter(), cpu_time()
-            outputs = self.agent.tick(self.inputs)
-            self._decision.observe(hearing_s + perf_counter() - began)
+            spent_s, cpu_s, began = 0.0, 0.0, perf_counter()
+            for outputs in self._decide(shared):
+                took_s = perf_counter() - began
+                spent_s, cpu_s = spent_s + took_s, cpu_s + shared.cpu.of(took_s)
+                yield
+                began = perf_counter()
+                if outputs is not None:
+                    self._tell(outputs)
+            self._decision.observe(spent_s)
             if self.decision_cpu is not None:
-                self.decision_cpu.observe(cpu_s + cpu_time() - cpu_began)
-            yield
-            self._tell(outputs)
+                self.decision_cpu.observe(cpu_s)
         except Exception as error:
             self.halt(error)
             raise
@@ -155,8 +154,8 @@ class FleetRobot:
         self._safety_out.send(write_safety(Safety(0.0, Reason.INACTIVE, True, self.halted),
                                            self.robot, self._header))
 
-    def _inputs(self, shared: Shared) -> Inputs:
-        """Return what the agent shall know: the newest sensor values, and the words heard."""
+    def _decide(self, shared: Shared) -> Iterator[Optional[Outputs]]:
+        """Read sensors and messages, and tick the agent; yields as `RobotAgent.phases` does."""
         wire = self._wire
         came = self._hear_base()
         grants = self._words(self._grants_in.all_raw(), self._read_grant, 'MovementAuthority')
@@ -164,11 +163,12 @@ class FleetRobot:
         body = program.sense(now_s, self._stamp_ns * 1e-9, came, grants)
         if body is not None:
             self.place = (body.pose.x_m, body.pose.y_m)
+        yield None
         senses = self._senses(body, now_s)
         commands = self._words(self._commands_in.all(), wire.read_command, 'TaskCommand')
         for command in commands:
             self._trail.command(command)
-        return Inputs(
+        self.inputs = Inputs(
             now_s=now_s, control_s=program.control_s, odometry=body,
             grants=grants,
             leases=shared.leases.get(self.robot, ()),
@@ -176,6 +176,8 @@ class FleetRobot:
             stops=self._stops(shared),
             view=shared.view, call=shared.call, active=shared.active,
             is_hushed=program.is_hushed(now_s), **senses)
+        yield None
+        yield from phases_of(self.agent, self.inputs)
 
     def _read_grant(self, data: bytes) -> Grant:
         """Return the movement authority in a serialized message."""
@@ -279,10 +281,10 @@ class FleetRobot:
 def tick_together(robots: Iterable[FleetRobot], shared: Shared,
                   failed: Callable[[FleetRobot, Exception], None]) -> None:
     """
-    Run one control period of some robots: all hear, then all decide, then all tell.
+    Run one control period of some robots: all do one phase before any does the next.
 
-    A core does the same thing ten times in a row much sooner than three things in turns. `failed`
-    hears of each robot whose tick raises; the others go on.
+    A core does the same thing ten times in a row much sooner than several things in turns.
+    `failed` hears of each robot whose tick raises; the others go on.
     """
     under_way = {robot: robot.phases(shared) for robot in robots}
     while under_way:

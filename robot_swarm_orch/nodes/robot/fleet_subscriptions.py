@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Subscriptions to fleet-wide topics, shared by all robots of a process."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Dict, Iterable, Mapping, Optional, Tuple
 
 from rclpy.node import Node
@@ -18,6 +18,7 @@ from robot_swarm_orch.nodes.robot.stop_link import StopLink
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.types import EmergencyStop, FleetView, Lease
+from robot_swarm_orch.util.cpu_bound import CpuBound
 
 
 @dataclass(slots=True)
@@ -29,6 +30,7 @@ class Shared:
     stops: Tuple[EmergencyStop, ...]
     view: Optional[FleetView]
     call: Optional[CallForBids] = None
+    cpu: CpuBound = field(default_factory=CpuBound, compare=False)  # times the robots' ticks
 
 
 class FleetSubscriptions:
