@@ -10,7 +10,9 @@ and when, is no concern of this file (`verification/injector.py`). `throughput.p
 faults.
 
 The coarsest step is a lockstep: all robots tick together, and the coordinator halfway between. So
-a robot has its answer by its next tick, as with the fine step on a fast network.
+a robot has its answer by its next tick, as with the fine step on a fast network. Unless messages
+get lost, a robot at rest then leaves out every other tick (`steady_ticks.py`), as does a
+coordinator that has received nothing.
 """
 
 from dataclasses import dataclass, field, replace
@@ -25,7 +27,7 @@ from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, Robot
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
+from robot_swarm_orch.edge.agent import Inputs, Outputs, phases_of, RobotAgent
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.peers import PeerTable
@@ -93,6 +95,9 @@ class ClusterOptions:
 class Cluster:
     """A fleet, its coordinators, its world, its customers and its judges."""
 
+    decision_clock: Callable[[], float] = thread_time
+    """Times the work of coordinators. A fleet that needs no such times uses a cheaper clock."""
+
     def __init__(self, site: Site, robots: int, seed: int,
                  options: ClusterOptions = ClusterOptions(), planner: Optional[Planner] = None,
                  judges=Judges, leader=Leader, placement=(), observe=None):
@@ -132,6 +137,7 @@ class Cluster:
         self.now_s = 0.0
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S
         self._is_lockstep = options.step_s == COARSEST_STEP_S
+        self._skips_ticks = self._is_lockstep and not options.network.loss_ratio
         self.joysticks = {}  # robot -> the Motion that a person gives it in manual mode
         self.cpu_s = {'agents': 0.0, 'coordinators': 0.0, 'world': 0.0, 'judges': 0.0,
                       'leader': 0.0}
@@ -220,7 +226,7 @@ class Cluster:
             random.Random(f'{self.seed} {name} {self.steps}'), planner=self.planner,
             placement=self.placement, witness=lambda entry: witness(name, entry),
             ros_time=lambda: self.now_s + host.ros_offset_s,
-            observe=self._observe, perf=thread_time,
+            observe=self._observe, perf=self.decision_clock,
             leader=self._leader_of_replica, group_id=_GROUP_ID, plugins=self.plugins,
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
@@ -376,6 +382,7 @@ class Cluster:
         if replica is None:
             return
         host = self.hosts[name]
+        host.has_news = True
         if host.is_stopped(self.now_s) or host.unsent:
             host.inbox.append((kind, item))
             return
@@ -402,7 +409,8 @@ class Cluster:
             return
         steady_s = host.clock.at(self.now_s)
         self.stops.tick_coordinator(self.now_s, steady_s, name)
-        self._guard(host, replica, self._go_on, steady_s)
+        if not (self._skips_ticks and replica.leads and host.skips_tick(replica.raft.last_index)):
+            self._guard(host, replica, self._go_on, steady_s)
 
     def _go_on(self, host, replica, steady_s):
         """Send what is late, take in what waits, then tick."""
@@ -500,7 +508,8 @@ class Cluster:
         if not names:
             return
         alive = [robot for robot in map(self.robots.__getitem__, names)
-                 if robot.agent is not None and self.now_s >= robot.frozen_until_s]
+                 if robot.agent is not None and self.now_s >= robot.frozen_until_s
+                 and not robot.skips_tick()]
         if self.seconds:
             alive += [self.seconds[name] for name in names if name in self.seconds]
         scans = repeat(None)
@@ -590,15 +599,18 @@ class Cluster:
         yield None
         started = perf_counter()
         try:
-            outputs = robot.agent.tick(inputs)
+            for outputs in phases_of(robot.agent, inputs):
+                self.cpu_s['agents'] += perf_counter() - started
+                yield None
+                started = perf_counter()
         except Crash:
             self.kill_robot(robot.name)
             self.judges.ticked(robot, inputs, None)
             return
-        self.cpu_s['agents'] += perf_counter() - started
         self.agent_ticks += 1
         robot.outputs = outputs
-        yield None
+        if self._skips_ticks:
+            robot.note_steady(inputs, outputs)
         if self.seconds.get(robot.name) is robot and robot.agent.book.mode != Mode.JOINING:
             del self.seconds[robot.name]  # it was let in: a person ends one of the two
             return

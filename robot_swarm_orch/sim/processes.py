@@ -11,11 +11,13 @@ from math import copysign, inf
 from typing import Iterator, Optional
 
 from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
+from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
+from robot_swarm_orch.sim.steady_ticks import is_steady
 from robot_swarm_orch.types import Motion, STANDSTILL
 
 
@@ -106,6 +108,8 @@ class CoordinatorHost:
         self.joins = False        # the program starts as one that waits to be added
         self.ros_offset_s = 0.0   # the machine's ROS time less true time
         self.store = None
+        self.has_news = True      # whether a message has arrived since its last tick
+        self._last_index = 0      # of its log, before that tick
 
     def open_store(self):
         """Return the store for a program that starts; StorageError if the disk refuses."""
@@ -122,6 +126,12 @@ class CoordinatorHost:
     def is_stopped(self, now_s: float) -> bool:
         """Return whether the program can do nothing now."""
         return now_s < self.frozen_until_s or now_s < self.busy_until_s
+
+    def skips_tick(self, last_index: int) -> bool:
+        """Return whether nothing has arrived or been logged since a tick; never twice in a row."""
+        skips = not self.has_news and last_index == self._last_index
+        self.has_news, self._last_index = skips, last_index
+        return skips
 
     def wait_for_disk(self, now_s: float) -> bool:
         """Return whether what the program just did on its disk takes time, and let it wait."""
@@ -171,6 +181,7 @@ class SimRobot:
         self.refuses_until_s = -inf  # until then most of its odometry makes no sense
         self.other_base_m = 0.0      # so far ahead another base speaks on its odometry; 0: none
         self.scan = None
+        self._steady_with = None     # its load reading, if its last tick was steady
         self.has_told = False        # whether the base was told anything in the last tick
 
     def arrive(self, kind: str, item) -> None:
@@ -179,6 +190,16 @@ class SimRobot:
             setattr(self, kind, item)
         else:
             getattr(self, kind).append(item)
+
+    def note_steady(self, inputs: Inputs, outputs: Outputs) -> None:
+        """Note whether the next tick would only repeat this one (`steady_ticks.py`)."""
+        self._steady_with = inputs.load if is_steady(self.agent, inputs, outputs) else None
+
+    def skips_tick(self) -> bool:
+        """Return whether the last tick was steady and nothing is new; never twice in a row."""
+        load, self._steady_with = self._steady_with, None
+        return (load is not None and load == self.hardware.load()
+                and not (self.grants or self.commands or self.stops or self.call or self.site))
 
     def note_free_zone(self, motion: Motion) -> None:
         """In a free zone no driver asks: avoidance may use any speed that the limiter allows."""

@@ -11,6 +11,7 @@ import signal
 import threading
 from typing import Callable, Iterator
 
+from robot_swarm_orch.coordinator.assignment.strategies import warm_up
 from robot_swarm_orch.sizing.measurement import measure, Measurement, Run
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util import ray_pool
@@ -36,7 +37,10 @@ def executor(workers: int, ray: str = '') -> Iterator[Submit]:
             cluster.shutdown()
         return
     others = set(multiprocessing.active_children())
-    pool = ProcessPoolExecutor(workers, multiprocessing.get_context(start_method()),
+    method = start_method()
+    if method == 'fork':
+        warm_up()  # Numba starts once, not in each worker
+    pool = ProcessPoolExecutor(workers, multiprocessing.get_context(method),
                                _follow_parent) if workers else ThreadPoolExecutor(1)
     try:
         yield lambda study, run: pool.submit(_measure, study, run)

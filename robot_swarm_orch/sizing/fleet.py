@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 from math import ceil, inf
+from time import perf_counter
 from typing import Any, Dict, List, Optional
 
 import numpy as np
@@ -54,6 +55,8 @@ class _NoChecks(Judges):
 
 class SizedFleet(MixedCluster):
     """A fleet without orders; `chargers` are the nodes of those that it may use."""
+
+    decision_clock = perf_counter
 
     def __init__(self, study: Study, robots: int, adds_chargers: bool = True):
         """Place the robots; adds_chargers: turn parking places into the chargers that it lacks."""

@@ -36,7 +36,7 @@ ERROR_GOAL = 0.02
 """A fine run ends when the relative standard error of its throughput is below this."""
 
 _SAMPLE_S = 0.5
-_IDLE_S = 10.0  # a fleet that has been idle and at rest for this long skips to the next order
+_IDLE_S, _RESTS_S = 10.0, 2.0  # a fleet that is idle and at rest so long skips to the next order
 _STALL_S = 900.0  # without a completed order, at the default speed
 _OVERDUE = 3.0  # mean cycles after which a robot's unfinished order counts against it
 _PER_ORDER = 0.04  # batteries run so fast that an order takes this much of one
@@ -173,7 +173,7 @@ class _Observer:
         self._speed = 1.0  # of the batteries in a capacity run
         self._samples = 0
         self._blocked: Dict[int, float] = defaultdict(float)
-        self._done, self._progress_s, self._active_s = 0, 0.0, 0.0
+        self._done, self._progress_s, self._active_s, self._moved_s = 0, 0.0, 0.0, 0.0
 
     def measure(self) -> Measurement:
         cluster, settings = self._cluster, self._settings
@@ -208,9 +208,13 @@ class _Observer:
         cluster, customer, now_s = self._cluster, self._customer, self._cluster.now_s
         is_idle = len(customer.done_s) == len(customer.released_s) or (
             len(away) == self._run.robots)
-        if not is_idle or (np.maximum(abs(cluster.world.v), abs(cluster.world.w)) > MOVING).any():
+        if not is_idle:
             self._active_s = now_s
-        rests = now_s - self._active_s > _IDLE_S
+        if (np.maximum(abs(cluster.world.v), abs(cluster.world.w)) > MOVING).any():
+            self._moved_s = now_s
+        has_goal = any(one.report and one.report.goal >= 0 for one in cluster.robots.values())
+        rests = now_s - self._active_s > _IDLE_S and now_s - self._moved_s > (
+            _IDLE_S if has_goal else _RESTS_S)
         if self._run.kind != PACED:
             self._batteries.advance(away, inf if rests else (self._speed - 1.0) * _SAMPLE_S)
             return

@@ -21,6 +21,15 @@ def test_lockstep_adds_no_tick_to_a_round_trip():
     assert lockstep.time_s < fine.time_s + 0.5
 
 
+def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order():
+    scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
+    sparing, full = Run(scenario), Run(scenario)
+    full.fleet._skips_ticks = False
+    assert sparing.finish().time_s == pytest.approx(full.finish().time_s, abs=0.11)
+    assert sparing.fleet.robots['r1'].reports >= full.fleet.robots['r1'].reports - 1
+    assert sparing.fleet.agent_ticks < 0.8 * full.fleet.agent_ticks
+
+
 @pytest.mark.parametrize('keys, step_s', [
     ({}, 0.1), ({'events': [], 'coordinators': 1, 'lidar': True}, 0.1),
     ({'step_s': 0.01}, 0.01), ({'step_s': 0.05}, 0.05), ({'coordinators': 3}, 0.01),

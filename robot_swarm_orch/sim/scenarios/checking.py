@@ -42,13 +42,13 @@ class Checker:
         is_why_due = now_s >= self._why_due_s
         if is_why_due:
             self._why_due_s += _WHY_PERIOD_S
+        state, why, history = Condition.STATE, Condition.WHY_CONTAINS, self._fleet.history
         for number, one in list(self._open.items()):
             is_last = now_s >= (self._duration_s if one.by_s is None else one.by_s)
-            if now_s < one.from_s or one.condition == Condition.WHY_CONTAINS and not (
-                    is_why_due or is_last):
+            if now_s < one.from_s or one.condition is why and not (is_why_due or is_last):
                 continue
-            if one.condition is Condition.STATE:
-                changes = len(self._fleet.history.get(one.subject, ()))
+            if one.condition is state:
+                changes = len(history.get(one.subject, ()))
                 if changes == self._changes.get(number) and not is_last:
                     continue
                 self._changes[number] = changes

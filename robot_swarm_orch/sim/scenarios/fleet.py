@@ -5,6 +5,7 @@
 from collections import deque
 from dataclasses import replace
 from math import inf
+from time import perf_counter
 from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
@@ -46,6 +47,8 @@ class ScenarioFleet(MixedCluster):
     `history` has the (time, state, robot) of each change of each submitted order. That of a
     stranded order goes on with its rescue.
     """
+
+    decision_clock: Callable[[], float] = perf_counter
 
     def __init__(self, scenario: Scenario, seed: int, checkers: Checkers):
         """Place the robots; nothing has happened yet."""

@@ -4,7 +4,7 @@
 
 from dataclasses import dataclass
 import gc
-from time import process_time
+from time import process_time, thread_time
 from typing import List, NamedTuple, Optional, Tuple, Type
 
 from robot_swarm_orch.sim.checkers.liveness_checks import (
@@ -57,6 +57,7 @@ class LivenessCheckers(ScenarioCheckers):
         calm_s = max([event.until_s or event.at_s for event in script.events]
                      + [order.at_s for order in script.orders], default=0.0)
         self.liveness = LivenessChecker(list(speeds_mps), limits, calm_s)
+        fleet.decision_clock = thread_time
         self.leader_step_s = self._decided_s = 0.0
 
     def stepped(self) -> None:
