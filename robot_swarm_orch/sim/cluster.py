@@ -138,6 +138,7 @@ class Cluster:
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S
         self._is_lockstep = options.step_s == COARSEST_STEP_S
         self._skips_ticks = self._is_lockstep and not options.network.loss_ratio
+        self._last_lease: Optional[Lease] = None
         self.joysticks = {}  # robot -> the Motion that a person gives it in manual mode
         self.cpu_s = {'agents': 0.0, 'coordinators': 0.0, 'world': 0.0, 'judges': 0.0,
                       'leader': 0.0}
@@ -463,12 +464,8 @@ class Cluster:
         for message in outputs.messages:
             self.coordinator_network.send(now, name, message.to, message, True)
         if outputs.lease is not None:
-            lease = self.stops.restrict(name, outputs.lease, self.hosts[name].clock.at(now))
-            for robot, heard_seq in lease.heard:
-                send(now, name, robot, ('leases', Lease(
-                    lease.term, lease.leader_id, lease.seq, lease.duration_s,
-                    ((robot, heard_seq),), lease.report_period_s,
-                    open_nodes=lease.open_nodes)))
+            self._send_lease(name, self.stops.restrict(name, outputs.lease,
+                                                       self.hosts[name].clock.at(now)))
         for grant in outputs.grants:
             send(now, name, grant.robot, ('grants', grant))
         for command in outputs.commands:
@@ -496,6 +493,17 @@ class Cluster:
             self._send(self.robots, name, ('site', outputs.site))
         if self.overhear is not None:
             self.overhear(name, outputs)
+
+    def _send_lease(self, name: str, lease: Lease) -> None:
+        """Send each robot its part; where ticks are left out, so is a part that renews nothing."""
+        last, self._last_lease = self._last_lease, lease
+        known = frozenset(last.heard) if self._skips_ticks and last is not None and (
+            last.term, last.open_nodes) == (lease.term, lease.open_nodes) else ()
+        for pair in lease.heard:
+            if pair not in known:
+                self.network.send(self.now_s, name, pair[0], ('leases', Lease(
+                    lease.term, lease.leader_id, lease.seq, lease.duration_s, (pair,),
+                    lease.report_period_s, open_nodes=lease.open_nodes)))
 
     # Robots
 
@@ -595,18 +603,19 @@ class Cluster:
             robot.hardware.load(), robot.hardware.battery(), words['grants'], words['leases'],
             words['commands'], words['stops'], words['view'], words['call'],
             is_hushed=program.is_hushed(steady_s))
-        self.cpu_s['agents'] += perf_counter() - started
+        spent_s = perf_counter() - started
         yield None
         started = perf_counter()
         try:
             for outputs in phases_of(robot.agent, inputs):
-                self.cpu_s['agents'] += perf_counter() - started
+                spent_s += perf_counter() - started
                 yield None
                 started = perf_counter()
         except Crash:
             self.kill_robot(robot.name)
             self.judges.ticked(robot, inputs, None)
             return
+        self.cpu_s['agents'] += spent_s
         self.agent_ticks += 1
         robot.outputs = outputs
         if self._skips_ticks:
@@ -621,6 +630,7 @@ class Cluster:
             yield from self._publish_velocity(robot, outputs, decided_s)
         elif outputs.by_hand:
             robot.hardware.command(self.joysticks.get(robot.name, STANDSTILL))
+        yield None
         self._publish_outputs(robot, outputs)
         self.stops.tick_robot(self.now_s, robot.name, robot.agent.latch)
         try:
