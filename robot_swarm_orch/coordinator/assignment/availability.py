@@ -24,9 +24,12 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.routing.schedule.schedule import Delay
 from robot_swarm_orch.site.escape_routes import alarm_nodes
+from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Nodes
+from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 SWAP_S = 15.0
 """Time that a change of robots at a place takes, besides their trips."""
@@ -115,6 +118,7 @@ class Availability(RobotFacts):
         self._sighted: Lanes = frozenset()         # where robots have seen obstacles
         self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
         self._lanes: Dict[Tuple[Optional[str], bool, bool, bool, bool], TypeLanes] = {}
+        self._unpaused: BoundedDict[object, OpenLanes] = BoundedDict(16)
         self._reasons: Dict[Tuple[TypeLanes, int, str], str] = {}
         self._rests: Dict[Region, FrozenSet[int]] = {}
         self._regions: Optional[List[List[str]]] = None
@@ -185,6 +189,18 @@ class Availability(RobotFacts):
                                         closed)
             self._lanes[key] = TypeLanes(planner, reach, parts.travel.routes)
         return self._lanes[key]
+
+    def is_behind_pause(self, robot: str, goal: int) -> bool:
+        """Return whether an area is paused, and a robot has no route to a node that avoids it."""
+        areas = frozenset(self.state.pauses.areas)
+        if not areas:
+            return False
+        lanes = self.lanes(robot)
+        if (lanes, areas) not in self._unpaused:
+            parts = filter(None, (part_named(area, self.site) for area in areas))
+            self._unpaused[lanes, areas] = self.parts.reach.without(
+                frozenset().union(*(part.nodes for part in parts)), lanes.reach.closed_ways)
+        return not self._unpaused[lanes, areas].leads(self.node(robot), goal)
 
     def routes(self, robot: str) -> RouteCosts:
         """Return the route costs that hold for a robot now."""

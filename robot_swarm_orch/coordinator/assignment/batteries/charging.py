@@ -257,8 +257,9 @@ class _Round:
     def _gains_by_swap(self, robot: str) -> bool:
         """Return whether a charger that its robot can leave is much nearer than any free one."""
         forecast, view = self._forecast, self._view
-        if not self._free or forecast.health.failed or forecast.health.is_failing(robot) or (
-                self._plugins is not None and self._plugins.has('charger_chooser')):
+        if (not self._free or forecast.health.failed or forecast.health.is_failing(robot)
+                or self._state.pauses.areas  # which may lie on the route of either robot
+                or self._plugins is not None and self._plugins.has('charger_chooser')):
             return False
         near = forecast.best(robot, self._clearing) or forecast.best(robot, [
             charger for charger, holder in self._holders.items()

@@ -125,20 +125,21 @@ class Forecast:
         """
         Return the chargers that a robot can reach and should use.
 
-        It avoids those that are assigned to others, and above all those with no way back, as long
-        as its battery allows that.
+        It avoids those that are assigned to others, those behind a paused area, and above all
+        those with no way back, as long as its battery allows that.
         """
         view = self.view
-        if view.is_uniform and not self._site.assigned:
+        if view.is_uniform and not (self._site.assigned or self._state.pauses.areas):
             return self.chargers
         if robot not in self._chargers_of:
             targets, rests = view.lanes(robot).reach.targets(view.node(robot)), view.rests(robot)
             reachable = [name for name, node in self.node_at.items() if targets[node]]
             safe = [name for name in reachable if self.node_at[name] in rests]
-            own = [name for name in safe if self._site.may_rest_at(name, robot)]
+            clear = [name for name in safe if not view.is_behind_pause(robot, self.node_at[name])]
+            own = [name for name in clear if self._site.may_rest_at(name, robot)]
             self._chargers_of[robot] = next((
-                some for some in (own, safe) if some == reachable or self._lasts(robot, some)),
-                reachable)
+                some for some in (own, clear, safe)
+                if some == reachable or self._lasts(robot, some)), reachable)
         return self._chargers_of[robot]
 
     def _lasts(self, robot: str, chargers: Sequence[str]) -> bool:
@@ -155,7 +156,8 @@ class Forecast:
             return (self._state.robots[robot].parking == charger
                     and charger not in self.health.failed
                     and view.lanes(robot).reach.leads(view.node(robot), node)
-                    and (node in view.rests(robot) or not self._lasts(robot, chargers)))
+                    and (node in view.rests(robot) and not view.is_behind_pause(robot, node)
+                         or not self._lasts(robot, chargers)))
         return not view.finds_no_route(robot, node) and (
             charger in self.health.usable(chargers, robot)
             or self.health.is_due(view.now_s, charger) and not self.health.is_failing(robot))
