@@ -68,7 +68,8 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     only = [(a, b) for a, b in site.bridges if a not in site.stubs and b not in site.stubs]
     if only:
         one, two = (site.node_names[node] for node in only[0])
-        found.append(f'{len(only)} edges are the only connection between two parts of the map '
+        edges = '1 edge is' if len(only) == 1 else f'{len(only)} edges are'
+        found.append(f'{edges} the only connection between two parts of the map '
                      f'(such as {one} - {two}): robots take turns there, so a second lane or '
                      'passing bays raise the throughput')
     for kind, why in ((PlaceKind.STORAGE, 'loads can only move between stations' if site.stations

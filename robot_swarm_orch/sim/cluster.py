@@ -137,7 +137,6 @@ class Cluster:
         self.now_s = 0.0
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S
         self._is_lockstep = options.step_s == COARSEST_STEP_S
-        self._skips_ticks = self._is_lockstep and not options.network.loss_ratio
         self._last_lease: Optional[Lease] = None
         self.joysticks = {}  # robot -> the Motion that a person gives it in manual mode
         self.cpu_s = {'agents': 0.0, 'coordinators': 0.0, 'world': 0.0, 'judges': 0.0,
@@ -300,6 +299,10 @@ class Cluster:
             for order in self.client.submissions(self.now_s):
                 self._send(self.hosts, 'client', ('submit', order), True)
         self.judges.stepped()
+
+    @property
+    def _skips_ticks(self) -> bool:
+        return self._is_lockstep and not self.network.options.loss_ratio
 
     def due_robots(self) -> list:
         """Return the names of the robots that tick in this step."""

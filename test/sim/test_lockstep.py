@@ -21,11 +21,12 @@ def test_lockstep_adds_no_tick_to_a_round_trip():
     assert lockstep.time_s < fine.time_s + 0.5
 
 
-def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order():
+def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order(monkeypatch):
     scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
     sparing, full = Run(scenario), Run(scenario)
-    full.fleet._skips_ticks = False
-    assert sparing.finish().time_s == pytest.approx(full.finish().time_s, abs=0.11)
+    time_s = sparing.finish().time_s
+    monkeypatch.setattr(type(full.fleet), '_skips_ticks', False)
+    assert time_s == pytest.approx(full.finish().time_s, abs=0.11)
     assert sparing.fleet.robots['r1'].reports >= full.fleet.robots['r1'].reports - 1
     assert sparing.fleet.agent_ticks < 0.8 * full.fleet.agent_ticks
 
