@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A low robot takes the charger that it can use soonest, also if another has to make room."""
+"""Which charger a low robot takes, and who makes room or waits for it."""
 
 import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario
@@ -30,3 +30,18 @@ def test_a_charged_robot_makes_room_if_that_saves_a_long_trip(far_m, battery, ch
 @pytest.mark.parametrize('other_at, at_s', [('near', 0), ('bay', 0), ('bay', 2)])
 def test_a_robot_does_not_wait_for_a_charger_behind_a_paused_area(other_at, at_s):
     assert charger_taken(60, {'at': other_at}, [{'at_s': at_s, 'pause': 'aisle'}]) == 'far'
+
+
+@pytest.mark.parametrize('battery, is_held', [(0.12, True), (0.25, False)])
+def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(battery, is_held):
+    run = Run(load_scenario({
+        'site': {'nodes': {f'n{x}{y}': [3 * x, 3 * y] for x in range(3) for y in range(2)},
+                 'edges': [*([f'n{x}0', f'n{x}1'] for x in range(3)),
+                           *([f'n{x}{y}', f'n{x + 1}{y}'] for x in range(2) for y in range(2))],
+                 'places': {'dock': ['charger', 'n20'], 'desk': ['station', 'n01']}},
+        'robots': {'low': {'at': 'n00', 'battery': battery},
+                   **{node: {'at': node} for node in ('n01', 'n11', 'n10')}},
+        'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'desk', 'at_s': 1}]}))
+    result = run.finish()
+    assert result.passed, result.summary()
+    assert (run.fleet.site.places['dock'].node in run.fleet.robots['low'].report.held) == is_held

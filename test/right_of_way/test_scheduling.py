@@ -164,6 +164,13 @@ def test_the_schedule_keeps_the_drop_while_the_pick_command_is_under_way(step_s,
     assert detained and all(detained)
 
 
+def test_the_parts_of_a_split_inspection_are_allocated_under_a_schedule():
+    result = run(robots={'r001': {'at': 'n1'}, 'r002': {'at': 'n5'}},
+                 coordinator={'inspect_places_max': 1},
+                 orders=[{'kind': 'inspect', 'places': ['w', 'e'], 'at_s': 2}])
+    assert result.driven_m == pytest.approx(10.0, abs=0.5)
+
+
 def test_swarm_why_names_the_robot_that_is_scheduled_first():
     run(robots={'r001': {'at': 'side'}, 'r002': {'at': 'e'}}, orders=SWAP['orders'], expect=[
         {'robot': 'r001', 'by_s': 12,

@@ -7,10 +7,11 @@ A dead end serves one robot at a time. By Little's law it is fully used when the
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
-end, since each trip needs all its free nodes.
+end, since each trip needs all its free nodes. No order begins there while a nearly empty robot
+has to reach a charger: the order would delay it, and drain it by making way.
 
-An order waits only for orders that are about as urgent or more, and that still advance. There are
-finitely many of those, so none waits for ever.
+Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
+There are finitely many of those, so none waits for ever.
 """
 
 from collections import defaultdict
@@ -30,6 +31,9 @@ _CHANGE_LANES = 8.0
 
 _WHOLE_SITE: Nodes = ()
 
+_RESERVES = 1.5
+"""A robot is nearly empty below this multiple of `battery_reserve`."""
+
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
@@ -40,6 +44,7 @@ def is_advancing(view: Availability, order: OrderRecord) -> bool:
     if view.is_crowded:
         longest_ms *= len(view.state.robots)
     return (view.now_ms - order.changed_ms < _STUCK_TRIPS * longest_ms
+            and bool(order.robot)  # one that was split has none
             and not order.held_ms and order.robot not in view.out_of_service)
 
 
@@ -53,8 +58,10 @@ class DeadEndLimits:
         self._at = {name: dead_ends[place.node] for name, place in site.places.items()
                     if place.node in dead_ends}
         self._has_loads = not self._at.keys().isdisjoint((*site.storage, *site.stations))
+        self._chargers = {site.places[name].node for name in site.chargers}
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
+        self._emptiest = ''  # the robot for whose battery a crowded site holds back all orders
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
@@ -71,6 +78,21 @@ class DeadEndLimits:
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
+        self._emptiest = self._nearly_empty() if self._view.is_crowded else ''
+        if self._emptiest:
+            self._floors_s[_WHOLE_SITE] = inf
+
+    def _nearly_empty(self) -> str:
+        """Return the robot that needs a charger most urgently, while charging gets on; or ''."""
+        view, config, records = self._view, self._view.config, self._view.state.robots
+        robots = list(filter(view.is_working, records))
+        if view.batteries.chargers.failed or not any(
+                records[name].parking in view.site.chargers
+                and view.battery(name) < config.charge_enough for name in robots):
+            return ''
+        return min((name for name in robots if view.node(name) not in self._chargers
+                    and view.battery(name) < _RESERVES * config.battery_reserve),
+                   key=view.battery, default='')
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""
@@ -97,6 +119,9 @@ class DeadEndLimits:
             dead_end = self._at.get(name)
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
                 return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
+        if self._emptiest:
+            return OrderReason.MUST_CHARGE(robot=self._emptiest,
+                                           percent=100 * self._view.battery(self._emptiest))
         if urgency_s <= self._floors_s.get(_WHOLE_SITE, -inf):
             return OrderReason.SITE_CROWDED(order=self._under_way[_WHOLE_SITE][0][1])
         return ''

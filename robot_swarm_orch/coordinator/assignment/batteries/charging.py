@@ -381,9 +381,11 @@ class _CrowdedRound(_Round):
             holder = self._holders.get(charger, '')
             if holder not in self._plan.busy or holder in driving:
                 return [charger]
-            if forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT:
-                break
-            if queue.is_endangered(robot) and (
-                    battery(holder) >= battery(robot) + queue.lead(robot)):
+            may_take = queue.is_endangered(robot) and (
+                battery(holder) >= battery(robot) + queue.lead(robot))
+            is_cheap = forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT
+            if may_take and (not is_cheap or battery(robot) < self._config.battery_reserve):
                 return [charger]
+            if is_cheap:
+                break
         return []
