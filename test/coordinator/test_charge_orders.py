@@ -17,7 +17,8 @@ SLOTS = {'shelf_0': 'storage', 'shelf_2': 'storage', 'shelf_3': 'charger'}
 
 def ready(more, robots=2, **batteries):
     """Return a group whose robots have joined, with these charges, 0 to 1."""
-    group = Group(site=ring_site(more=more.items()), robots=robots)
+    # The chargers lie on the ring, and the rig's robots follow no scheduled route off them.
+    group = Group(site=ring_site(more=more.items()), robots=robots, schedule_robots_max=0)
     for name, charge in batteries.items():
         group.robots[name].battery = charge
     group.run(until=lambda: all(robot.book.mode == Mode.AUTOMATIC

@@ -61,7 +61,8 @@ def test_an_order_that_ended_long_ago_is_told_whole(group, monkeypatch):
 
 def test_orders_are_listed_live_and_ended_page_by_page(group):
     for number in range(3):
-        group.submit(Order(f'go{number}', 't', OrderKind.GO, '', f'shelf_{number}'))
+        group.submit(Order(f'go{number}', 't', OrderKind.GO, '', f'shelf_{number}',
+                           robot=f'r{number % 2}'))
     group.done('go0', 'go1', 'go2')
     for robot in group.robots.values():
         robot.silent = True

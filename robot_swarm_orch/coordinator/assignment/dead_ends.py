@@ -83,15 +83,15 @@ class DeadEndLimits:
             self._floors_s[_WHOLE_SITE] = inf
 
     def _nearly_empty(self) -> str:
-        """Return the robot that needs a charger most urgently, while charging gets on; or ''."""
-        view, config, records = self._view, self._view.config, self._view.state.robots
-        robots = list(filter(view.is_working, records))
-        if view.batteries.chargers.failed or not any(
-                records[name].parking in view.site.chargers
-                and view.battery(name) < config.charge_enough for name in robots):
+        """Return the robot that needs a charger most urgently and can get to one, or ''."""
+        view = self._view
+        if view.batteries.chargers.failed or view.state.pauses.areas:
             return ''
-        return min((name for name in robots if view.node(name) not in self._chargers
-                    and view.battery(name) < _RESERVES * config.battery_reserve),
+        return min((name for name in filter(view.is_working, view.state.robots)
+                    if 0.0 < view.battery(name) < _RESERVES * view.config.battery_reserve
+                    and view.node(name) not in self._chargers
+                    and name not in view.state.pauses.newcomers
+                    and any(view.has_route(name, charger) for charger in view.site.chargers)),
                    key=view.battery, default='')
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:

@@ -381,11 +381,12 @@ class _CrowdedRound(_Round):
             holder = self._holders.get(charger, '')
             if holder not in self._plan.busy or holder in driving:
                 return [charger]
-            may_take = queue.is_endangered(robot) and (
-                battery(holder) >= battery(robot) + queue.lead(robot))
-            is_cheap = forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT
-            if may_take and (not is_cheap or battery(robot) < self._config.battery_reserve):
-                return [charger]
-            if is_cheap:
+            is_on_reserve = battery(robot) < self._config.battery_reserve
+            if is_on_reserve and battery(holder) >= self._config.charge_below:
+                return [charger]  # the holder goes on charging until this robot gets there
+            if forecast.turn_s(holder) * self._view.consumption(robot).rest < _CHEAP_WAIT:
                 break
+            if queue.is_endangered(robot) and (
+                    battery(holder) >= battery(robot) + queue.lead(robot)):
+                return [charger]
         return []
