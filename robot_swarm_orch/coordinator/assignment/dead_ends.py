@@ -32,7 +32,7 @@ _CHANGE_LANES = 8.0
 _WHOLE_SITE: Nodes = ()
 
 _RESERVES = 1.5
-"""A robot is nearly empty below this multiple of `battery_reserve`."""
+"""Nearly empty is below this multiple of `battery_reserve`, if it then goes to charge."""
 
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
@@ -87,8 +87,9 @@ class DeadEndLimits:
         view = self._view
         if view.batteries.chargers.failed or view.state.pauses.areas:
             return ''
+        below = min(_RESERVES * view.config.battery_reserve, view.config.charge_below)
         return min((name for name in filter(view.is_working, view.state.robots)
-                    if 0.0 < view.battery(name) < _RESERVES * view.config.battery_reserve
+                    if 0.0 < view.battery(name) < below
                     and view.node(name) not in self._chargers
                     and name not in view.state.pauses.newcomers
                     and any(view.has_route(name, charger) for charger in view.site.chargers)),
