@@ -5,8 +5,8 @@ When an open command goes out: at once after commit, then again until the robot 
 
 Repeats back off exponentially with full jitter (M. Brooker, "Exponential backoff and jitter", AWS
 Architecture Blog, 2015), so that a hundred robots that come back at once are not all spoken to at
-once. A robot that has accepted its command is only reminded, in case its last word got lost. The
-robot starts a command once, however often it comes.
+once. A robot that has accepted its command is only reminded, in case its last word got lost; not
+while it reports driving (`robot_commands.py`). It starts a command once, however often it comes.
 """
 
 from dataclasses import dataclass

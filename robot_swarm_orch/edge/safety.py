@@ -102,10 +102,9 @@ class Situation:
 
 def _why_stand(s: Situation, config: RobotConfig) -> Optional[Reason]:
     """Return the first reason for which the robot may neither drive nor turn."""
-    is_automatic = s.mode == Mode.AUTOMATIC
     if s.emergency:
         return Reason.EMERGENCY
-    if not s.active or not is_automatic and s.mode == Mode.MANUAL:
+    if not s.active or s.mode == Mode.MANUAL:
         return Reason.INACTIVE
     if s.rival:
         return Reason.RIVAL
@@ -117,7 +116,7 @@ def _why_stand(s: Situation, config: RobotConfig) -> Optional[Reason]:
         return Reason.FENCED
     if not s.inside:
         return Reason.POSE
-    if not is_automatic:
+    if s.mode != Mode.AUTOMATIC:
         return Reason.POSE if s.mode == Mode.LOST else Reason.JOINING
     if not s.lease_left_s > 0.0 and not config.finish_base:
         return Reason.LEASE

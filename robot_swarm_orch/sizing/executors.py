@@ -37,10 +37,9 @@ def executor(workers: int, ray: str = '') -> Iterator[Submit]:
             cluster.shutdown()
         return
     others = set(multiprocessing.active_children())
-    method = start_method()
-    if method == 'fork':
+    if start_method() == 'fork':
         warm_up()  # Numba starts once, not in each worker
-    pool = ProcessPoolExecutor(workers, multiprocessing.get_context(method),
+    pool = ProcessPoolExecutor(workers, multiprocessing.get_context(start_method()),
                                _follow_parent) if workers else ThreadPoolExecutor(1)
     try:
         yield lambda study, run: pool.submit(_measure, study, run)

@@ -3,8 +3,8 @@
 """
 Bounds the CPU time of many short pieces of work from above, with few system calls.
 
-Reading the thread's CPU clock around each piece costs about a tenth of a control tick. Wall time
-is cheap to read, and is too high only where the thread was preempted.
+Reading the thread's CPU clock around each piece takes two system calls. Wall time is cheap to
+read, and is too high only where the thread was preempted.
 """
 
 from time import thread_time

@@ -23,7 +23,7 @@ _DRIVING_SHARE = 0.15
 LANES_MAX = 1000
 """Sites with more directed lanes get no schedule, which bounds the time of a decision."""
 
-_SHORT_LANES = 20
+_TINY_SITE_LANES = 20
 """With no more through lanes than this, robots meet mostly at dead ends, whose lanes count too."""
 
 _TABLES, _VIEWS = 256, 16
@@ -36,7 +36,7 @@ def suits(site: Site) -> bool:
         return False
     stubs = frozenset(site.stubs)
     through = [(a, b) for a, b in lanes if a not in stubs and b not in stubs]
-    counted = through if len(through) > _SHORT_LANES else lanes
+    counted = through if len(through) > _TINY_SITE_LANES else lanes
     return 2 * sum(site.is_edge(b, a) for a, b in counted) >= len(counted)
 
 
