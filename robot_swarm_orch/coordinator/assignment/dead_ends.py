@@ -7,8 +7,8 @@ A dead end serves one robot at a time. By Little's law it is fully used when the
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
-end, since each trip needs all its free nodes. No order begins there while a nearly empty robot
-has to reach a charger: the order would delay it, and drain it by making way.
+end, since each trip needs all its free nodes. No order begins there while a low robot has to reach
+a charger: the order would delay it, and drain all that queue behind it by making way.
 
 Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
 There are finitely many of those, so none waits for ever.
@@ -30,9 +30,6 @@ _CHANGE_LANES = 8.0
 """Time in which one robot clears the mouth of a dead end and the next one enters, in lanes."""
 
 _WHOLE_SITE: Nodes = ()
-
-_RESERVES = 1.5
-"""Nearly empty is below this multiple of `battery_reserve`, if it then goes to charge."""
 
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
@@ -78,18 +75,17 @@ class DeadEndLimits:
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest = self._nearly_empty() if self._view.is_crowded else ''
+        self._emptiest = self._lowest() if self._view.is_crowded else ''
         if self._emptiest:
             self._floors_s[_WHOLE_SITE] = inf
 
-    def _nearly_empty(self) -> str:
+    def _lowest(self) -> str:
         """Return the robot that needs a charger most urgently and can get to one, or ''."""
         view = self._view
         if view.batteries.chargers.failed or view.state.pauses.areas:
             return ''
-        below = min(_RESERVES * view.config.battery_reserve, view.config.charge_below)
         return min((name for name in filter(view.is_working, view.state.robots)
-                    if 0.0 < view.battery(name) < below
+                    if 0.0 < view.battery(name) < view.config.charge_below
                     and view.node(name) not in self._chargers
                     and name not in view.state.pauses.newcomers
                     and any(view.has_route(name, charger) for charger in view.site.chargers)),
