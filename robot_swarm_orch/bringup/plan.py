@@ -318,10 +318,13 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
     on_pose = bool(plan.sim_parameters.get('wheel_odometry'))
     if len(robots) == 1:
         plan = replace(plan, frames=False)
-    return _process(plan, 'edge', {'in_batches': len(robots) > BATCH_ROBOTS, **own}, {
+    in_batches = len(robots) > BATCH_ROBOTS
+    # Simulation time waits for everybody. A process with many robots needs its full share of a
+    # core even while a coordinator starts, and there are too few of them to starve one.
+    nice = 0 if plan.simulation_time or in_batches else EDGE_NICE
+    return _process(plan, 'edge', {'in_batches': in_batches, **own}, {
         'robots': list(robots), 'pose_source': 'pose' if on_pose else 'odom',
-        'odom_is_map_pose': not on_pose, 'tick_phase': (number - 1) / of,
-        'nice': 0 if plan.simulation_time else EDGE_NICE},  # simulation time waits for everybody
+        'odom_is_map_pose': not on_pose, 'tick_phase': (number - 1) / of, 'nice': nice},
         name='edge' if of == 1 else f'edge_{number}')
 
 

@@ -42,7 +42,6 @@ def after_client_imports() -> None:
 def simulator_imports() -> Iterator[None]:
     """Wrap the imports of a `swarm` command that runs a fleet in virtual time."""
     if _program == 'swarm':
-        os.environ.setdefault('OPENBLAS_NUM_THREADS', '1')  # more would only spin
         _shorten_imports()
     yield
     if _program == 'swarm':
@@ -60,3 +59,4 @@ def start_method() -> str:
 
 def _shorten_imports() -> None:
     gc.set_threshold(200_000)  # imports leave no garbage to collect
+    os.environ.setdefault('OPENBLAS_NUM_THREADS', '1')  # more would only spin

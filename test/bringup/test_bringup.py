@@ -59,6 +59,14 @@ def test_only_processes_that_simulate_many_robots_work_in_batches(robots, per_pr
     assert [one.name for one in processes(plan) if one.parameters.get('in_batches')] == batched
 
 
+@pytest.mark.parametrize('per_process, nice', [(50, 0), (1, 5)])
+def test_in_real_time_only_small_edge_processes_get_a_low_priority(per_process, nice):
+    plan = simulated_fleet(default_site_file(), 100, data_dir='/data', simulation_time=False,
+                           robots_per_process=per_process)
+    assert {one.parameters['nice'] for one in processes(plan)
+            if one.executable == 'edge_node'} == {nice}
+
+
 def test_whether_a_simulation_works_in_batches_is_left_to_whoever_says_so():
     plan = simulated_fleet(default_site_file(), 20, data_dir='/data',
                            sim_parameters={'in_batches': False})
