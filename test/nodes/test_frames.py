@@ -214,6 +214,20 @@ def test_more_than_a_datagram_is_split_and_arrives_whole(processes):
     assert inbox.all_raw() == sent and 2 < edge.traffic.sent < 10
 
 
+def test_ros_reads_a_frame_as_it_was_written(processes):
+    (edge, wire), (reader, _) = processes.add(), processes.add(())
+    outlet = edge.outlet(processes.node, topics.ROBOT_REPORT)
+    reader.inbox(processes.node, topics.ROBOT_REPORT)
+    frames = reader.inbox(processes.node, topics.FRAME, stream='robot_report')
+    edge.frames.flush()
+    sent = [wire.report_to_send(report_of(robot, 1)) for robot in ('r001', 'a_longer_name')]
+    for data in sent:
+        outlet.send(data)
+    edge.frames.flush()
+    assert frames.all() == [Frame(topics=[outlet.name] * 2, sizes=list(map(len, sent)),
+                                  data=b''.join(sent))]
+
+
 def test_a_frame_whose_sizes_do_not_fit_is_rejected_whole(processes):
     _, _, edge, inbox, wire = odometry_line(processes)
     processes.add(())[0].outlet(processes.node, topics.FRAME, stream='sensors/r001').send(

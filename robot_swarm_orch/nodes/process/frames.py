@@ -13,11 +13,11 @@ that does not read frames. Its messages then go on the plain topic, for everybod
 takes one path, so none arrives twice.
 """
 
-from array import array
 from collections import deque
 from contextlib import suppress
 from itertools import accumulate
 from math import inf
+import struct
 import time
 from typing import Any, Callable, Deque, Dict, Iterable, List, Mapping, Optional
 
@@ -26,6 +26,8 @@ from rclpy.serialization import serialize_message
 from robot_swarm_orch.msg import Frame
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
+from robot_swarm_orch.nodes.messages.packed import cdr
+from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -96,7 +98,7 @@ class Frames:
     def receive(self) -> None:
         """Hand the messages of all new frames to their subscriptions."""
         for receiver in self._receivers.values():
-            for frame in receiver.inbox.all():
+            for frame in receiver.inbox.all_raw():
                 self._wire.hear(receiver.unpack, frame)
 
     def discard(self) -> None:
@@ -121,12 +123,13 @@ class _Sender:
     def __init__(self, outlet: Outlet):
         self.outlets: List[FramedOutlet] = []
         self._outlet = outlet
-        self._topics: List[str] = []
+        self._topics: List[bytes] = []
         self._messages: List[bytes] = []
         self._size = 0
 
-    def add(self, topic: str, data: bytes) -> None:
-        size = len(data) + len(topic) + 12
+    def add(self, topic: bytes, data: bytes) -> None:
+        """Add a message; topic: its name, serialized and padded."""
+        size = len(data) + len(topic) + cdr.LENGTH.size
         if self._size + size > FRAME_BYTES:
             self.flush()
         self._size += size
@@ -135,9 +138,10 @@ class _Sender:
 
     def flush(self) -> None:
         if self._messages:
-            self._outlet.send(Frame(topics=self._topics,
-                                    sizes=array('I', map(len, self._messages)),
-                                    data=array('B', b''.join(self._messages))))
+            count, sizes = len(self._messages), list(map(len, self._messages))
+            self._outlet.send(b''.join((  # the fields of `Frame`, each after its length
+                cdr.PLAIN, cdr.LENGTH.pack(count), *self._topics,
+                struct.pack(f'<{count + 2}I', count, *sizes, sum(sizes)), *self._messages)))
             self._topics, self._messages, self._size = [], [], 0
 
     def choose_paths(self) -> None:
@@ -153,8 +157,10 @@ class _Receiver:
         self.inbox = inbox
         self.queues: Dict[str, Callable[[bytes], None]] = {}
 
-    def unpack(self, frame: Frame) -> None:
-        data, names, sizes = frame.data.tobytes(), frame.topics, frame.sizes
+    def unpack(self, serialized: bytes) -> None:
+        # `fields_of` would take the signature of the last message for that of the frame.
+        frame = sensor_fields(serialized, Frame)
+        data, names, sizes = bytes(frame.data), frame.topics, frame.sizes
         if len(names) != len(sizes) or sum(sizes) != len(data):
             refuse(frame, 'sizes', f'{len(sizes)} sizes totaling {sum(sizes)} bytes do not match '
                    f'{len(names)} topics and {len(data)} bytes of data')
@@ -168,12 +174,13 @@ class _Receiver:
 class FramedOutlet:
     """A publisher whose messages go into frames while all of its subscribers read those."""
 
-    __slots__ = ('uses_frames', 'name', '_plain', '_sender', '_sign')
+    __slots__ = ('uses_frames', 'name', '_plain', '_sender', '_sign', '_topic')
 
     def __init__(self, plain: Outlet, sender: _Sender, sign: Optional[Callable[[bytes], bytes]]):
         """Wrap a publisher; `sign` adds the signature that it would add."""
         self.uses_frames, self.name = False, plain.name
         self._plain, self._sender, self._sign = plain, sender, sign
+        self._topic = cdr.padded(cdr.strings(plain.name), cdr.LENGTH.size, cdr.HEADER_AT)
         sender.outlets.append(self)
 
     def send(self, msg: Any) -> None:
@@ -182,7 +189,7 @@ class FramedOutlet:
             self._plain.send(msg)
             return
         data = msg if type(msg) is bytes else serialize_message(msg)
-        self._sender.add(self.name, data if self._sign is None else self._sign(data))
+        self._sender.add(self._topic, data if self._sign is None else self._sign(data))
 
     @property
     def listeners(self) -> int:

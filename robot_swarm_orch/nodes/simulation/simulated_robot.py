@@ -3,13 +3,14 @@
 """The topics of one simulated robot: its base, laser, battery and payload device."""
 
 from dataclasses import replace
+from math import nan
 from typing import Any, Callable, Optional
 
 from geometry_msgs.msg import Twist, TwistStamped
 import numpy as np
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
+from robot_swarm_orch.nodes.messages.packed.codec import packer, sensor_fields
 from robot_swarm_orch.nodes.messages.robot_wire import (
     OdometryWriter, read_load_request, read_motion, ScanWriter, write_load_reading, write_pose)
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -52,7 +53,6 @@ class SimulatedRobot:
         self._odometry = OdometryWriter(header(frame), base)
         self._scan: Optional[ScanWriter] = None
         self._scan_header = header(base)
-        self._battery = BatteryState(header=header(base), present=True, voltage=float('nan'))
         self._header = header(base)
         self._load: Optional[LoadReading] = None
 
@@ -115,8 +115,8 @@ class SimulatedRobot:
 
     def tell_slowly(self, world: World) -> None:
         """Publish what changes slowly: battery, and the load state again for who needs it."""
-        self._battery.percentage = float(world.battery[self.index])
-        self._battery_out.send(self._battery)
+        self._battery_out.send(packer(BatteryState)(
+            self._header, voltage=nan, percentage=world.battery.item(self.index), present=True))
         reading = world.load(self.index)
         # Its edge node has the latched state, and watches for silence only during an action.
         if reading.status == LoadStatus.RUNNING or self._load_out.listeners > _EDGE_SUBSCRIPTIONS:
