@@ -6,7 +6,6 @@ import os
 from pathlib import Path
 import re
 from typing import Optional
-from unittest.mock import patch
 from urllib.parse import unquote
 from xml.etree.ElementTree import Element, ParseError, TreeBuilder
 from xml.parsers import expat
@@ -89,6 +88,8 @@ def _expanded(path: Path) -> str:
             raise ConfigError(f'the package {name} was not found: source the workspace that has '
                               'it')
         return str(folder)
+
+    from unittest.mock import patch  # loads asyncio, which slows the start of every node
 
     # xacro has no option for this, and by itself finds only installed packages.
     with patch.object(xacro.substitution_args, '_eval_find', find):

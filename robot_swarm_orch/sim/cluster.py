@@ -80,6 +80,7 @@ class ClusterOptions:
     start_plugin: Callable[[str], Runner] = PluginProcess
     watchdog_from_stamp: bool = False  # bases time out by a command's stamp, not by its arrival
     signed: bool = False      # message authentication (`signed_network.py`)
+    rest_skips: int = 1       # ticks in a row that lockstep leaves out; more thin out reports
 
     def __post_init__(self):
         """Check relations."""
@@ -622,7 +623,7 @@ class Cluster:
         self.agent_ticks += 1
         robot.outputs = outputs
         if self._skips_ticks:
-            robot.note_steady(inputs, outputs)
+            robot.note_steady(inputs, outputs, self.options.rest_skips)
         if self.seconds.get(robot.name) is robot and robot.agent.book.mode != Mode.JOINING:
             del self.seconds[robot.name]  # it was let in: a person ends one of the two
             return

@@ -182,6 +182,7 @@ class SimRobot:
         self.other_base_m = 0.0      # so far ahead another base speaks on its odometry; 0: none
         self.scan = None
         self._steady_with = None     # its load reading, if its last tick was steady
+        self._skips_left = 0
         self.has_told = False        # whether the base was told anything in the last tick
 
     def arrive(self, kind: str, item) -> None:
@@ -191,14 +192,16 @@ class SimRobot:
         else:
             getattr(self, kind).append(item)
 
-    def note_steady(self, inputs: Inputs, outputs: Outputs) -> None:
-        """Note whether the next tick would only repeat this one (`steady_ticks.py`)."""
+    def note_steady(self, inputs: Inputs, outputs: Outputs, skips: int) -> None:
+        """Allow so many skipped ticks if they would only repeat this one (`steady_ticks.py`)."""
         self._steady_with = inputs.load if is_steady(self.agent, inputs, outputs) else None
+        self._skips_left = skips
 
     def skips_tick(self) -> bool:
-        """Return whether the last tick was steady and nothing is new; never twice in a row."""
-        load, self._steady_with = self._steady_with, None
-        return (load is not None and load == self.hardware.load()
+        """Return whether one more tick may be left out, since nothing is new."""
+        self._skips_left -= 1
+        return (self._skips_left >= 0 and self._steady_with is not None
+                and self._steady_with == self.hardware.load()
                 and not (self.grants or self.commands or self.stops or self.call or self.site))
 
     def note_free_zone(self, motion: Motion) -> None:

@@ -39,6 +39,7 @@ def executor(workers: int, ray: str = '') -> Iterator[Submit]:
     others = set(multiprocessing.active_children())
     if start_method() == 'fork':
         warm_up()  # Numba starts once, not in each worker
+        gc.freeze()  # and workers never search its objects
     pool = ProcessPoolExecutor(workers, multiprocessing.get_context(start_method()),
                                _follow_parent) if workers else ThreadPoolExecutor(1)
     try:

@@ -23,6 +23,7 @@ CHARGER_UTILIZATION = 0.75
 
 _ALLOCATION_PERIOD_S = 2.0
 _AFTER_CHANGE_S = 0.25  # until robots have reported what became of their commands
+_REST_SKIPS = 4  # a resting robot still reports twice in a lease
 
 
 class _SparingLeader(Leader):
@@ -115,7 +116,7 @@ def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
                                     allocation_period_s=_ALLOCATION_PERIOD_S)
     return ClusterOptions(
         robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False, scans=False,
-        step_s=COARSE_STEP_S if vehicles else COARSEST_STEP_S,
+        step_s=COARSE_STEP_S if vehicles else COARSEST_STEP_S, rest_skips=_REST_SKIPS,
         coordinator=replace(coordinator, robot_silent_s=(
             coordinator.robot_silent_s + robot.speed_mps / vehicle.brake_mps2)),
         world=WorldOptions(pick_s=settings.pick_s, drop_s=settings.drop_s,

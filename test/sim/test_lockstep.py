@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Lockstep is as quick as the fine step in virtual time, and the default of plain scenarios."""
 
+from dataclasses import replace
+
 import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -29,6 +31,15 @@ def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order(monkeyp
     assert time_s == pytest.approx(full.finish().time_s, abs=0.11)
     assert sparing.fleet.robots['r1'].reports >= full.fleet.robots['r1'].reports - 1
     assert sparing.fleet.agent_ticks < 0.8 * full.fleet.agent_ticks
+
+
+def test_longer_rests_delay_no_order_either():
+    scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
+    longer, usual = Run(scenario), Run(scenario)
+    longer.fleet.options = replace(longer.fleet.options, rest_skips=4)
+    result = longer.finish()
+    assert result.passed and result.time_s == pytest.approx(usual.finish().time_s, abs=0.11)
+    assert longer.fleet.agent_ticks < 0.9 * usual.fleet.agent_ticks
 
 
 @pytest.mark.parametrize('keys, step_s', [
