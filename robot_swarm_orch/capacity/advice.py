@@ -8,6 +8,8 @@ import numpy as np
 from robot_swarm_orch.capacity.bound import Capacity
 from robot_swarm_orch.capacity.demand import demands_of, TypeDemand
 from robot_swarm_orch.capacity.resources import Array, LANE, STATION, STORAGE, Timing
+from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.routing.schedule.timed_moves import why_unsuited
 from robot_swarm_orch.site import Site
 
 _SATURATED = 0.95
@@ -65,6 +67,14 @@ def _changes(capacity: Capacity, worst: int, alike: List[int],
     if len(sharing) > 1:
         yield f'a second {kind} that takes half of its orders', {
             worst: 0.5 * resources[worst].busy_s}
+
+
+def schedule_line(site: Site) -> str:
+    """Return for people whether the leader plans the routes on a site."""
+    if why_not := why_unsuited(site):
+        return f'traffic schedule: none, because {why_not}; robots plan their own routes'
+    return (f'traffic schedule: for 2 to {CoordinatorConfig.schedule_robots_max} robots '
+            '(schedule_robots_max)')
 
 
 def capacity_lines(site: Site) -> List[str]:

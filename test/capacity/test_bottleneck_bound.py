@@ -181,7 +181,13 @@ def test_map_check_names_the_bottleneck_and_the_best_change(tmp_path, capsys):
     assert main(['map', 'check', str(tmp_path / 'site.yaml')]) == 0
     assert ('bottleneck: the lift lift_0\n  no fleet exceeds 109 orders per hour from storage to '
             'stations, at 1.5 m/s and 5 s per pick or drop\n  best change: a second lift, for up '
-            'to 218 (+100 %)\n') in capsys.readouterr().out
+            'to 218 (+100 %)\ntraffic schedule: none, because most') in capsys.readouterr().out
+
+
+def test_map_check_says_for_which_fleets_a_site_gets_a_schedule(tmp_path, capsys):
+    (tmp_path / 'site.yaml').write_text('nodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n')
+    assert main(['map', 'check', str(tmp_path / 'site.yaml')]) == 0
+    assert 'traffic schedule: for 2 to 20 robots' in capsys.readouterr().out
 
 
 def test_where_no_change_helps_the_reason_is_named():

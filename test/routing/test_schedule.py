@@ -11,7 +11,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.schedule.errands import Errand, Stop, Walk
 from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.search import Reservations, Search
-from robot_swarm_orch.routing.schedule.timed_moves import LANES_MAX, suits, TimedMoves
+from robot_swarm_orch.routing.schedule.timed_moves import LANES_MAX, suits, TimedMoves, why_unsuited
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
 
@@ -180,14 +180,17 @@ def test_an_area_is_never_overfull_in_the_plan_nor_in_any_order_of_arrivals(robo
         drive(moves.site, schedule, {robot: one.node for robot, one in errands.items()}, rng)
 
 
-@pytest.mark.parametrize('changes, expected', [
-    ({}, True),
+@pytest.mark.parametrize('changes, why_not', [
+    ({}, ''),
     ({'edges': [[f'n{i}', f'n{(i + 1) % 4}', 'oneway'] for i in range(4)],
-      'nodes': {'n0': [0, 0], 'n1': [5, 0], 'n2': [5, 5], 'n3': [0, 5]}}, False),
+      'nodes': {'n0': [0, 0], 'n1': [5, 0], 'n2': [5, 5], 'n3': [0, 5]}},
+     'most lanes are one-way'),
     ({'nodes': {f'n{i}': [3 * i, 0] for i in range(LANES_MAX // 2 + 2)},
-      'edges': [[f'n{i}', f'n{i + 1}'] for i in range(LANES_MAX // 2 + 1)]}, False)])
-def test_only_small_sites_with_two_way_lanes_get_a_schedule(changes, expected):
-    assert suits(load_site({**CORRIDOR, **changes})) == expected
+      'edges': [[f'n{i}', f'n{i + 1}'] for i in range(LANES_MAX // 2 + 1)]},
+     'the site has 1,002 directed lanes, more than 1,000')])
+def test_only_small_sites_with_two_way_lanes_get_a_schedule(changes, why_not):
+    site = load_site({**CORRIDOR, **changes})
+    assert (suits(site), why_unsuited(site)) == (not why_not, why_not)
 
 
 @pytest.mark.parametrize('count, expected', [(6, True), (20, True), (21, False)])

@@ -30,14 +30,22 @@ _TABLES, _VIEWS = 256, 16
 
 
 def suits(site: Site) -> bool:
-    """Return whether a site has a third of two-way lanes, and no rules that schedules lack."""
+    """Return whether a site gets a schedule."""
+    return not why_unsuited(site)
+
+
+def why_unsuited(site: Site) -> str:
+    """Return why a site gets no schedule, or '' if it gets one."""
     lanes = [(a, b) for a, following in enumerate(site.successors) for b in following]
-    if len(lanes) > LANES_MAX or site.free_zones or site.escape:
-        return False
+    if len(lanes) > LANES_MAX:
+        return f'the site has {len(lanes):,} directed lanes, more than {LANES_MAX:,}'
+    if site.free_zones or site.escape:
+        return f'the site has {"free zones" if site.free_zones else "escape routes"}'
     stubs = frozenset(site.stubs)
     through = [(a, b) for a, b in lanes if a not in stubs and b not in stubs]
     counted = through if len(through) > _TINY_SITE_LANES else lanes
-    return 2 * sum(site.is_edge(b, a) for a, b in counted) >= len(counted)
+    two_way = sum(site.is_edge(b, a) for a, b in counted)
+    return '' if 2 * two_way >= len(counted) else 'most lanes are one-way'
 
 
 class TimedMove(NamedTuple):
