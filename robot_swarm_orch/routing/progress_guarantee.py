@@ -28,6 +28,7 @@ from robot_swarm_orch.util.graphs import adjacency, bridges
 from robot_swarm_orch.util.wording import counted
 
 _ADVICE_MAX = 5
+_NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 
 _CROWDED = 2 / 3
 """With robots on more than this share of the nodes, each trip to a charger moves most of them."""
@@ -55,6 +56,12 @@ class _SingleLane(NamedTuple):
 
     nodes: Nodes
     needs: int
+
+
+def is_crowded(site: Site, robots: int) -> bool:
+    """Return whether so few nodes are free that one trip needs them all to pass the others."""
+    return (len(site.points) - robots <= min(_NODES_TO_PASS, robots // 2)
+            and robots > len(site.parking) + len(site.chargers))
 
 
 def check_progress(site: Site, robots: int) -> Verdict:
@@ -86,9 +93,9 @@ def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     lanes = _single_lanes(site, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots
     if lanes is not None and free >= lanes[0].needs:
-        is_crowded = bool(site.chargers) and robots > _CROWDED * len(nodes)
+        is_full = bool(site.chargers) and robots > _CROWDED * len(nodes)
         return Verdict(True, f'{free} nodes stay free, and robots need at most {lanes[0].needs} '
-                             'to pass each other' + _CROWDED_WARNING * is_crowded)
+                             'to pass each other' + _CROWDED_WARNING * is_full)
     sidings = find_sidings(site, nodes, moves, robots)
     if len(sidings) > robots:
         return Verdict(True, 'there is a siding off the lanes for every robot, and a spare one')
@@ -158,8 +165,11 @@ def _too_narrow(site: Site, lanes: List[_SingleLane], nodes: int, robots: int,
               for lane, bay in bays[:_ADVICE_MAX]]
     reason = ('the site is one lane on which robots cannot pass each other' if needs == nodes else
               f'robots need {needs} free nodes to pass each other, but {robots} robots leave '
-              f'{max(0, nodes - robots)}')
+              f'{nodes - robots}')
     fewer = [f'use at most {counted(max(1, nodes - needs), "robot")}']
+    if robots > nodes:
+        return Verdict(False, f'they do not fit on the {nodes} nodes where robots can stand',
+                       _alternatives(more, fewer))
     return Verdict(False, reason, _alternatives(advice, more, fewer),
                    tuple(names[bay] for _, bay in bays))
 

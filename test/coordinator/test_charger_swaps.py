@@ -32,8 +32,10 @@ def test_a_robot_does_not_wait_for_a_charger_behind_a_paused_area(other_at, at_s
     assert charger_taken(60, {'at': other_at}, [{'at_s': at_s, 'pause': 'aisle'}]) == 'far'
 
 
-@pytest.mark.parametrize('battery, is_held', [(0.12, True), (0.25, False)])
-def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(battery, is_held):
+@pytest.mark.parametrize('battery, drive_h, is_held', [
+    (0.12, 8, True), (0.25, 8, False), (0.25, 0.1, True)])
+def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(
+        battery, drive_h, is_held):
     run = Run(load_scenario({
         'site': {'nodes': {f'n{x}{y}': [3 * x, 3 * y] for x in range(3) for y in range(2)},
                  'edges': [*([f'n{x}0', f'n{x}1'] for x in range(3)),
@@ -41,6 +43,7 @@ def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(ba
                  'places': {'dock': ['charger', 'n20'], 'desk': ['station', 'n01']}},
         'robots': {'low': {'at': 'n00', 'battery': battery},
                    **{node: {'at': node} for node in ('n01', 'n11', 'n10')}},
+        'robot': {'battery_drive_h': drive_h},
         'orders': [{'order_id': 'o', 'kind': 'go', 'drop': 'desk', 'at_s': 1}]}))
     result = run.finish()
     assert result.passed, result.summary()

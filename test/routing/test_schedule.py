@@ -11,7 +11,8 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.schedule.errands import Errand, Stop, Walk
 from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.search import Reservations, Search
-from robot_swarm_orch.routing.schedule.timed_moves import LANES_MAX, suits, TimedMoves, why_unsuited
+from robot_swarm_orch.routing.schedule.timed_moves import (
+    LANES_MAX, suits, TimedMoves, why_unsuited)
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
 

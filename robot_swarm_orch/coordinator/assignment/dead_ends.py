@@ -7,8 +7,8 @@ A dead end serves one robot at a time. By Little's law it is fully used when the
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
-end, since each trip needs all its free nodes. No order begins there while a low robot has to reach
-a charger: the order would delay it, and drain all that queue behind it by making way.
+end, since each trip needs all its free nodes. No order begins there while a robot that has to
+reach a charger lacks the charge to make way for it first.
 
 Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
 There are finitely many of those, so none waits for ever.
@@ -31,16 +31,22 @@ _CHANGE_LANES = 8.0
 
 _WHOLE_SITE: Nodes = ()
 
+_RESERVES = 1.5
+"""A robot on a crowded site should reach a charger with this multiple of `battery_reserve`."""
+
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
 
+def _longest_trip_s(view: Availability) -> float:
+    """Return how long a trip can take; on a crowded site, every robot may have to move for it."""
+    longest_s: float = view.parts.travel.routes.longest_s
+    return longest_s * len(view.state.robots) if view.is_crowded else longest_s
+
+
 def is_advancing(view: Availability, order: OrderRecord) -> bool:
     """Return whether an order has taken a step recently enough to hold back others."""
-    longest_ms = 1e3 * view.parts.travel.routes.longest_s
-    if view.is_crowded:
-        longest_ms *= len(view.state.robots)
-    return (view.now_ms - order.changed_ms < _STUCK_TRIPS * longest_ms
+    return (view.now_ms - order.changed_ms < _STUCK_TRIPS * 1e3 * _longest_trip_s(view)
             and bool(order.robot)  # one that was split has none
             and not order.held_ms and order.robot not in view.out_of_service)
 
@@ -85,11 +91,17 @@ class DeadEndLimits:
         if view.batteries.chargers.failed or view.state.pauses.areas:
             return ''
         return min((name for name in filter(view.is_working, view.state.robots)
-                    if 0.0 < view.battery(name) < view.config.charge_below
+                    if 0.0 < view.battery(name) < self._needed(name)
                     and view.node(name) not in self._chargers
                     and name not in view.state.pauses.newcomers
                     and any(view.has_route(name, charger) for charger in view.site.chargers)),
                    key=view.battery, default='')
+
+    def _needed(self, robot: str) -> float:
+        """Return the charge that lasts a robot for one order's trip, and its own to a charger."""
+        view = self._view
+        trips = 2.0 * _longest_trip_s(view) * view.consumption(robot).drive
+        return min(view.config.charge_below, _RESERVES * view.config.battery_reserve + trips)
 
     def add(self, order: OrderRecord, urgency_s: float) -> None:
         """Count an order that gets a robot."""
@@ -117,8 +129,8 @@ class DeadEndLimits:
             if dead_end in lane.dead_ends and urgency_s <= self._floors_s.get(dead_end, -inf):
                 return OrderReason.DEAD_END_BUSY(place=name, order=self._under_way[dead_end][0][1])
         if self._emptiest:
-            return OrderReason.MUST_CHARGE(robot=self._emptiest,
-                                           percent=100 * self._view.battery(self._emptiest))
+            return OrderReason.CHARGING_FIRST(robot=self._emptiest,
+                                              percent=100 * self._view.battery(self._emptiest))
         if urgency_s <= self._floors_s.get(_WHOLE_SITE, -inf):
             return OrderReason.SITE_CROWDED(order=self._under_way[_WHOLE_SITE][0][1])
         return ''

@@ -12,13 +12,13 @@ from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Code
+from robot_swarm_orch.routing.progress_guarantee import is_crowded
 from robot_swarm_orch.types import Report
 
 OUT_OF_SERVICE_S = 30.0
 """A robot that takes no commands and stays at one node for this long is an obstacle."""
 
 _RESUMING_S = 4.0
-_NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 
 
 def _known_failures(state: FleetState) -> Set[str]:
@@ -80,10 +80,8 @@ class RobotFacts:
 
     @property
     def is_crowded(self) -> bool:
-        """Return whether so few nodes are free that one trip needs them all to pass the others."""
-        site, robots = self.site, sum(self.state.keeper.enrolled)
-        return (len(site.points) - robots <= min(_NODES_TO_PASS, robots // 2)
-                and robots > len(site.parking) + len(site.chargers))
+        """Return whether the site is crowded with the enrolled robots."""
+        return is_crowded(self.site, sum(self.state.keeper.enrolled))
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from a new command for work, charging or parking."""
