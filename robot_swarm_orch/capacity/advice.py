@@ -9,6 +9,7 @@ from robot_swarm_orch.capacity.bound import Capacity
 from robot_swarm_orch.capacity.demand import demands_of, TypeDemand
 from robot_swarm_orch.capacity.resources import Array, LANE, STATION, STORAGE, Timing
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.routing.progress_guarantee import is_crowded
 from robot_swarm_orch.routing.schedule.timed_moves import why_unsuited
 from robot_swarm_orch.site import Site
 
@@ -21,6 +22,7 @@ class Bottleneck(NamedTuple):
     What limits a site to `per_hour`.
 
     change: what would gain most, '' if nothing does. rival: something else that is as busy.
+    lane: the single lane that allows only `lane_per_hour` unless robots form convoys, or ''.
     """
 
     name: str
@@ -28,6 +30,8 @@ class Bottleneck(NamedTuple):
     change: str
     changed_per_hour: float
     rival: str
+    lane: str = ''
+    lane_per_hour: float = 0.0
 
 
 def find_bottleneck(site: Site, demands: Sequence[TypeDemand],
@@ -47,6 +51,12 @@ def find_bottleneck(site: Site, demands: Sequence[TypeDemand],
         per_hour = capacity.bound(busy_s).per_hour
         if per_hour > _SAME * best.changed_per_hour:
             best = best._replace(change=change, changed_per_hour=per_hour)
+    if lanes := {index: one.singly_s for index, one in enumerate(resources)
+                 if one.singly_s is not None}:
+        singly = capacity.bound(lanes)
+        if _SAME * singly.per_hour < bound.per_hour:
+            return best._replace(lane=resources[max(lanes, key=singly.prices.item)].name,
+                                 lane_per_hour=singly.per_hour)
     return best
 
 
@@ -69,12 +79,17 @@ def _changes(capacity: Capacity, worst: int, alike: List[int],
             worst: 0.5 * resources[worst].busy_s}
 
 
-def schedule_line(site: Site) -> str:
-    """Return for people whether the leader plans the routes on a site."""
-    if why_not := why_unsuited(site):
-        return f'traffic schedule: none, because {why_not}; robots plan their own routes'
-    return (f'traffic schedule: for 2 to {CoordinatorConfig.schedule_robots_max} robots '
-            '(schedule_robots_max)')
+def traffic_lines(site: Site, robots: int = 0) -> List[str]:
+    """Return for people how traffic is controlled on a site; 0 robots: for any fleet."""
+    most = CoordinatorConfig.schedule_robots_max
+    why_not = why_unsuited(site) or (
+        f'{robots} robots exceed the default schedule_robots_max of {most}' * (robots > most))
+    lines = [f'traffic schedule: none, because {why_not}; robots plan their own routes' if why_not
+             else f'traffic schedule: for 2 to {most} robots, the leader plans all routes']
+    if robots < len(site.points) and is_crowded(site, robots):
+        lines.append(f'crowded: with {robots} robots, orders run one at a time; fewer robots are '
+                     'faster')
+    return lines
 
 
 def capacity_lines(site: Site) -> List[str]:
@@ -86,10 +101,13 @@ def capacity_lines(site: Site) -> List[str]:
     orders = ' or '.join(sorted({'between stations' if one.picks == one.drops
                                  else 'from storage to stations' for one in demands}))
     gain = found.changed_per_hour / found.per_hour - 1.0
+    lane = [f'small fleets are limited sooner by {found.lane}',
+            f'  one robot at a time, it allows {found.lane_per_hour:,.0f} orders per hour: for '
+            'more, add a second lane first'] if found.lane else []
     return [f'bottleneck: {found.name}',
             f'  no fleet exceeds {found.per_hour:,.0f} orders per hour {orders}, at '
             f'{timing.robot.speed_mps:g} m/s and {timing.pick_s:g} s per pick or drop',
             f'  best change: {found.change}, for up to {found.changed_per_hour:,.0f} '
             f'(+{100.0 * gain:.0f} %)' if found.change
             else '  no single change gains more than 2 %'
-            + f', because {found.rival} is as busy' * bool(found.rival)]
+            + f', because {found.rival} is as busy' * bool(found.rival), *lane]

@@ -15,7 +15,7 @@ Every time here is one that no robot can beat, so that the capacity is a true up
 from collections import defaultdict
 from dataclasses import dataclass
 from math import pi
-from typing import Any, Dict, Iterator, List, Mapping, NamedTuple, Sequence, Tuple
+from typing import Any, Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.capacity.demand import TypeDemand
@@ -45,13 +45,14 @@ class Resource(NamedTuple):
     Something that serves one robot, or one direction, at a time.
 
     busy_s: for how long one order of each type occupies it. changes: `busy_s` after each change
-    that could be made to it, the cheapest first.
+    that could be made to it, the cheapest first. singly_s: of a single lane, without convoys.
     """
 
     kind: str
     name: str
     busy_s: Array
     changes: Mapping[str, Array] = {}
+    singly_s: Optional[Array] = None
 
 
 class Roadmap:
@@ -142,9 +143,10 @@ class Roadmap:
         door = next((f' through the {guards[node].kind} {guards[node].name}' for node in path
                      if node in guards and not guards[node].is_lift), '')
         bay = {BAY: convoy_s(self.drive_s(path, False, 0.5))} if self._fits_bay(path) else {}
+        crossing_s = self.drive_s(path, False)
         return Resource(LANE, f'the single lane from {names[path[0]]} to {names[path[-1]]}{door}',
-                        convoy_s(self.drive_s(path, False)),
-                        {**bay, BYPASS: trips * self.headway_s})
+                        convoy_s(crossing_s), {**bay, BYPASS: trips * self.headway_s},
+                        2.0 * trips * crossing_s)
 
     def _length_m(self, path: Sequence[int]) -> float:
         return sum(map(self.site.edge_length_m, path, path[1:]))

@@ -184,10 +184,24 @@ def test_map_check_names_the_bottleneck_and_the_best_change(tmp_path, capsys):
             'to 218 (+100 %)\ntraffic schedule: none, because most') in capsys.readouterr().out
 
 
-def test_map_check_says_for_which_fleets_a_site_gets_a_schedule(tmp_path, capsys):
-    (tmp_path / 'site.yaml').write_text('nodes: {a: [0, 0], b: [3, 0]}\nedges: [[a, b]]\n')
-    assert main(['map', 'check', str(tmp_path / 'site.yaml')]) == 0
-    assert 'traffic schedule: for 2 to 20 robots' in capsys.readouterr().out
+@pytest.mark.parametrize('robots, said, unsaid', [
+    (4, 'traffic schedule: for 2 to 20 robots', 'crowded'),
+    (4, 'limited sooner by the single lane from a_0 to b_0\n  one robot at a time, it allows 88 ',
+     'crowded'),  # there and back, with half a body: 41 s
+    (7, 'crowded: with 7 robots, orders run one at a time', 'do not fit'),
+    (25, 'none, because 25 robots exceed', 'for 2 to 20'),
+    (25, 'they do not fit on the 10 nodes', 'add a passing bay')])
+def test_map_check_tells_what_a_fleet_meets_on_a_corridor(tmp_path, capsys, robots, said, unsaid):
+    site = {'nodes': {}, 'edges': [['a_0', 'b_0']], 'places': {}}
+    for end, sign, kind in (('a', -1, 'storage'), ('b', 1, 'station')):
+        for number, (x, y) in enumerate([(15, 0), (18, 3), (22, 3), (22, -3), (18, -3)]):
+            site['nodes'][f'{end}_{number}'] = [sign * x, y]
+            site['edges'].append([f'{end}_{number}', f'{end}_{(number + 1) % 5}'])
+        site['places'][kind] = [kind, f'{end}_2']
+    (tmp_path / 'site.yaml').write_text(yaml.safe_dump(site))
+    main(['map', 'check', str(tmp_path / 'site.yaml'), '--robots', str(robots)])
+    out = capsys.readouterr().out
+    assert said in out and unsaid not in out
 
 
 def test_where_no_change_helps_the_reason_is_named():

@@ -175,6 +175,10 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
     report['orders_per_hour'][name] = rows
     report['sites'] += [f'{name}:', *capacity_lines(subject.site),
                         f'longest waits with {robots} robots: {runs[0]["waits_at"] or "none"}']
+    orders = round(rate * len(options.seeds) * (options.duration_s - options.settle_s) / 3600.0)
+    if 0 < orders * LOSS_MAX_PERCENT <= 100.0:
+        report['sites'].append(f'too few orders to compare fleets: each of the {orders} changes '
+                               f'the rate by {100.0 / orders:.0f} %; raise --duration')
     _add_limits(report, name, list(rows.values()))
 
 

@@ -190,7 +190,7 @@ def _checked(options, found):
 
 
 def _check(options) -> int:
-    from robot_swarm_orch.capacity.advice import capacity_lines, schedule_line  # loads SciPy
+    from robot_swarm_orch.capacity.advice import capacity_lines, traffic_lines  # loads SciPy
     robots, options.robots = options.robots, options.robots if options.scenario else 0
     found = _found(options)
     try:
@@ -198,7 +198,7 @@ def _check(options) -> int:
     except SiteError as error:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
-    print('\n'.join((*report.facts(site), *capacity_lines(site), schedule_line(site))))
+    print('\n'.join((*report.facts(site), *capacity_lines(site), *traffic_lines(site, robots))))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {text}')
     progress = report.progress(site, robots) if robots else None
