@@ -81,11 +81,11 @@ class DeadEndLimits:
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest = self._lowest() if self._view.is_crowded else ''
+        self._emptiest = self._nearly_empty() if self._view.is_crowded else ''
         if self._emptiest:
             self._floors_s[_WHOLE_SITE] = inf
 
-    def _lowest(self) -> str:
+    def _nearly_empty(self) -> str:
         """Return the robot that needs a charger most urgently and can get to one, or ''."""
         view = self._view
         if view.batteries.chargers.failed or view.state.pauses.areas:

@@ -41,7 +41,7 @@ class Eligibility:
         """Return a robot that has reported, as the allocator sees it."""
         forecast, report = self._forecast, self._view.report(name)
         assert report is not None
-        node, now_s = report.held[-1], self._view.now_s
+        node, now_s = self._view.node(name), self._view.now_s
         return Candidate(
             name, node, report.pose.yaw_rad, self._no_device_until_s.get(name, -inf) <= now_s,
             *self._limits(name), forecast.range_s(name, report.battery),

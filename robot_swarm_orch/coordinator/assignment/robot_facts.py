@@ -112,15 +112,21 @@ class RobotFacts:
         return nan if report is None else report.battery
 
     def node(self, robot: str) -> int:
-        """Return the last node that a robot has reserved; -1 if unknown."""
+        """
+        Return the last node that a robot has reserved and can stand at; -1 if unknown.
+
+        A robot that holds only part of its next lane has a conflict node after that one.
+        """
         report = self.report(robot)
-        return report.held[-1] if report is not None and report.held else -1
+        if report is None or not report.held:
+            return -1
+        return next(filter(self.site.is_point, reversed(report.held)), report.held[-1])
 
     def to_node_s(self, robot: str) -> float:
         """Return the route cost from a robot to that node."""
         report = self.report(robot)
         assert report is not None
-        way_m = dist((report.pose.x_m, report.pose.y_m), self.site.xy[report.held[-1]])
+        way_m = dist((report.pose.x_m, report.pose.y_m), self.site.xy[self.node(robot)])
         return min(way_m, self._lane_m) / self.parts.robot.speed_mps
 
     def finds_no_route(self, robot: str, goal: int) -> bool:
