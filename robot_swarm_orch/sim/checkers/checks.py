@@ -28,7 +28,7 @@ to be imported from here.
 """
 
 from collections import deque
-from itertools import compress
+from functools import cache
 
 import numpy as np
 
@@ -40,7 +40,6 @@ from robot_swarm_orch.sim.checkers.sequence_checks import SequenceChecker
 from robot_swarm_orch.sim.checkers.word_checks import (
     CommandJudge, HushJudge, LeaseJudge, LimiterJudge, MandateJudge, RestJudge, SentReports)
 from robot_swarm_orch.sim.checkers.zone_checks import ZoneRule
-from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.site.node_names import node_labels
 from robot_swarm_orch.util.compiled import IS_COMPILED
 from robot_swarm_orch.util.proximity import any_overlap
@@ -161,9 +160,8 @@ class InsideJudge(Checker):
         self._segments = [(frozenset(site.lock_set(a, b)), site.room_m(a, b), points[a],
                            points[b] - points[a]) for a, b in arcs]
         self._room_at = [site.room_m(node) for node in range(site.real_count)]
-        self._starts = site.xy[[a for a, _ in arcs]]
-        self._ends = site.xy[[b for _, b in arcs]]
-        self._middles = cKDTree((self._starts + self._ends) / 2.0)
+        self._footprint_of = cache(site.footprint_of)
+        self._middles = cKDTree(site.xy[np.array(arcs, dtype=int).reshape(-1, 2)].mean(axis=1))
         self._longest_m = max((abs(way) for *_, way in self._segments), default=0.0)
         self._near = {}
         self._others = {id(site): self}
@@ -182,11 +180,12 @@ class InsideJudge(Checker):
         cell = (int(x // self._cell), int(y // self._cell))
         found = self._near.get(cell)
         if found is None:
-            middle = (np.asarray(cell) + 0.5) * self._cell
+            middle = complex(cell[0] + 0.5, cell[1] + 0.5) * self._cell
             reach = self._reach + 0.75 * self._cell
-            some = self._middles.query_ball_point(middle, reach + self._longest_m / 2.0)
-            away = point_segment_m(middle, self._starts[some], self._ends[some])
-            found = self._near[cell] = [self._segments[i] for i in compress(some, away < reach)]
+            some = self._middles.query_ball_point((middle.real, middle.imag),
+                                                  reach + self._longest_m / 2.0)
+            found = self._near[cell] = [one for one in map(self._segments.__getitem__, some)
+                                        if _distance_m(middle, *one[2:]) < reach]
         return found
 
     def feed(self, time_s: float, robot: str, x: float, y: float, held) -> bool:
@@ -196,7 +195,7 @@ class InsideJudge(Checker):
         held = frozenset(held)
         if self._zones is not None and self._zones.allows(x, y, held):
             return True
-        point, own_m = complex(x, y), self._site.footprint_of(robot)
+        point, own_m = complex(x, y), self._footprint_of(robot)
         inside = self._is_inside(point, own_m, held)
         if not inside and robot not in self._reported:  # naming the nodes takes time
             self.report(time_s, f'{robot} at ({x:.2f}, {y:.2f}) is outside its reserved nodes '
@@ -209,11 +208,7 @@ class InsideJudge(Checker):
         for lock, room_m, start, way in self._segments_near(point.real, point.imag):
             if touches and lock <= held:
                 continue
-            off = point - start
-            share = (off / way).real
-            if share > 0.0:
-                off -= way if share >= 1.0 else share * way
-            if abs(off) < own_m + room_m:
+            if _distance_m(point, start, way) < own_m + room_m:
                 touches = True
                 if lock.isdisjoint(held):
                     return False
@@ -222,6 +217,13 @@ class InsideJudge(Checker):
                             abs(self._points[node] - point) < own_m + self._room_at[node]):
                         return False
         return touches
+
+
+def _distance_m(point: complex, start: complex, way: complex) -> float:
+    """Return how far a point is from the segment from `start` to `start + way`."""
+    off = point - start
+    share = (off / way).real
+    return abs(off if share <= 0.0 else off - way if share >= 1.0 else off - share * way)
 
 
 class OrderJudge(Checker):

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Decides the expectations of a scenario while it runs."""
 
-from math import dist
+from math import dist, inf
 from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
@@ -25,8 +25,10 @@ class Checker:
         self._fleet, self._all, self._duration_s = fleet, expectations, duration_s
         self._open = dict(enumerate(expectations))
         self._decided: Dict[int, Check] = {}
-        self._changes: Dict[int, int] = {}  # how much of an order's history each has seen
-        self._why_due_s = 0.0
+        self._polled = [number for number, one in self._open.items()
+                        if one.condition != Condition.STATE]
+        self._seen_changes = 0
+        self._why_due_s = self._states_due_s = 0.0
         self._awaits_any = any(map(_is_awaited, expectations))
         self.has_failed = False
 
@@ -42,20 +44,28 @@ class Checker:
         is_why_due = now_s >= self._why_due_s
         if is_why_due:
             self._why_due_s += _WHY_PERIOD_S
-        state, why, history = Condition.STATE, Condition.WHY_CONTAINS, self._fleet.history
-        for number, one in list(self._open.items()):
-            is_last = now_s >= (self._duration_s if one.by_s is None else one.by_s)
-            if now_s < one.from_s or one.condition is why and not (is_why_due or is_last):
+        for number in self._due(now_s):
+            one = self._open[number]
+            is_last = now_s >= self._end_s(one)
+            if now_s < one.from_s or one.condition == Condition.WHY_CONTAINS and not (
+                    is_why_due or is_last):
                 continue
-            if one.condition is state:
-                changes = len(history.get(one.subject, ()))
-                if changes == self._changes.get(number) and not is_last:
-                    continue
-                self._changes[number] = changes
             outcome = self._outcome(one, is_last)
             if outcome != UNDECIDED:
                 self.has_failed |= outcome == FAILED
                 self._decided[number] = self._check(self._open.pop(number), outcome)
+
+    def _due(self, now_s: float) -> List[int]:
+        """Return what to check; order states only after a change, or at the ends of a period."""
+        if now_s < self._states_due_s and self._seen_changes == self._fleet.order_changes:
+            return [number for number in self._polled if number in self._open]
+        self._seen_changes = self._fleet.order_changes
+        self._states_due_s = min((one.from_s if now_s < one.from_s else self._end_s(one)
+                                  for one in self._open.values()), default=inf)
+        return list(self._open)
+
+    def _end_s(self, one: Expectation) -> float:
+        return self._duration_s if one.by_s is None else one.by_s
 
     def checks(self) -> Tuple[Check, ...]:
         """Return the outcomes at the end of the run."""

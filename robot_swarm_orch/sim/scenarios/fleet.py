@@ -45,7 +45,7 @@ class ScenarioFleet(MixedCluster):
 
     The client reaches the leader without loss, and repeats to each new leader what is unanswered.
     `history` has the (time, state, robot) of each change of each submitted order. That of a
-    stranded order goes on with its rescue.
+    stranded order goes on with its rescue. `order_changes` counts the entries of all orders.
     """
 
     decision_clock: Callable[[], float] = perf_counter
@@ -66,6 +66,7 @@ class ScenarioFleet(MixedCluster):
             self.cameras = cameras.Cameras(self.world, seeing, self.script.camera_model, seed)
         self.statuses: Dict[str, OrderStatus] = {}
         self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
+        self.order_changes = 0
         self._open: Dict[str, Order] = {}
         self._rescues: Dict[str, str] = {}  # submitted order -> its latest rescue
         self._unsent: Deque[Order] = deque()
@@ -178,6 +179,7 @@ class ScenarioFleet(MixedCluster):
             self._record(name)
         elif [one[1:] for one in self.history[name][-1:]] != [(status.state, status.robot)]:
             self.history[name].append((self.now_s, status.state, status.robot))
+            self.order_changes += 1
             if status.state in FINAL_STATES:
                 del self._open[name]
 
