@@ -27,7 +27,7 @@ def waits(leader, now_s):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):
             continue
-        at = report.held[-1] if report.held else -1
+        at = leader.availability.node(name)
         if report.carrying and leader.state.is_idle(name):
             rows.append((name, at, 'load', stranded_at(leader.state, name), 0.0))
         order = leader.state.live.get(leader.state.robots[name].order_id)

@@ -5,6 +5,7 @@
 from dataclasses import replace
 
 from robot_swarm_orch.coordinator.assignment.parking import aside
+from robot_swarm_orch.coordinator.words import waits
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
@@ -18,8 +19,10 @@ def test_a_robot_that_holds_a_crossing_is_still_at_its_node(monkeypatch):
     site, leader = run.fleet.site, run.fleet.replicas['c1']._leader
     view, start = leader.availability, site.node_named('a')
     crossing, = range(site.real_count, site.node_count)
-    report, refuge = replace(view.report('r1'), held=(start, crossing)), aside(view, 'r1')
-    monkeypatch.setattr(view, 'report', lambda robot: report)
+    refuge = aside(view, 'r1')
+    report = replace(view.report('r1'), held=(start, crossing), carrying=True)
+    monkeypatch.setattr(leader.reports, 'report_of', lambda number: report)
+    assert waits(leader, view.now_s) == [('r1', start, 'load', '', 0.0)]
     assert aside(view, 'r1') == refuge
     assert view.node('r1') == leader.tasking.rules.candidate('r1').node == start
     assert view.to_node_s('r1') < 0.1
