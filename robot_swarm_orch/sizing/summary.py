@@ -24,14 +24,16 @@ def rows_of(done: Sequence[Measurement]) -> List[Document]:
     Return what is known of each fleet size.
 
     per_hour: with charging. peak_per_hour: while no robot charges. The times are None for a fleet
-    that was not run at the target rate.
+    that was not run at the target rate. The size below the smallest such run shows why fewer
+    robots are not enough.
     """
     if not done:
         return []
     curve = CapacityCurve(done)
     paced = {one.run.robots: one for one in done if one.run.kind == PACED}
+    too_few = {min(paced, default=1) - 1} - {0}
     rows = []
-    for fleet in sorted({one.run.robots for one in curve.points} | paced.keys()):
+    for fleet in sorted({one.run.robots for one in curve.points} | paced.keys() | too_few):
         run, is_measured = paced.get(fleet), fleet <= curve.largest
         rows.append({
             'robots': fleet, 'chargers': curve.chargers(fleet),

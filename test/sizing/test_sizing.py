@@ -66,6 +66,12 @@ def test_a_short_wait_and_a_slow_charger_each_take_more_robots():
     assert 'The site has 0 chargers: add 24.' in slow['notes']
 
 
+def test_a_quick_sweep_shows_why_one_robot_less_is_not_enough():
+    result = sized(rate=700.0, wait_s=1e4, quick=True)[-1]
+    per_hour = {row['robots']: row['per_hour'] for row in result['rows']}
+    assert per_hour[result['robots'] - 1] < 700 <= per_hour[result['robots']]
+
+
 def test_an_uncertain_result_says_so():
     assert 'standard error' not in str(sized(rate=700.0, quick=True)[-1]['notes'])
     assert 'standard error of 7 %: run it again without the quick option' in str(
