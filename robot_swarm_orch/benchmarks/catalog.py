@@ -435,7 +435,7 @@ class StopOptions:
     robots: Count = option('--robots', 20, 'number of robots', choices=range(2, 41), metavar='N')
     trials: Count = option('--trials', 20, 'number of stops with and without coordinators, each')
     busy: Whole = option('--busy', 2, 'number of busy loops that run alongside')
-    nice: Whole = option('--nice', 0, 'niceness of edge nodes; a real-time simulation uses 5')
+    nice: Whole = option('--nice', 0, 'niceness of edge nodes')
 
 
 @benchmark('gateway-stop', 'fleet.stop_under_load', 'swarm-bench-gateway-stop')

@@ -8,6 +8,7 @@ from typing import List, NamedTuple, Tuple
 from robot_swarm_orch.maps import vehicle_report
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.util.wording import counted
 
 
 class Progress(NamedTuple):
@@ -38,14 +39,15 @@ def facts(site: Site) -> List[str]:
     x0, y0, x1, y1 = site.bounds
     lanes_at = Counter(node for pair in _pairs(site) for node in pair)
     kinds = ', '.join(f'{len(site.names_of(kind))} {kind.name.lower()}' for kind in PlaceKind)
+    junctions = sum(count > 2 for count in lanes_at.values())
     return [
         f'{site.name}: {x1 - x0:.0f} x {y1 - y0:.0f} m, {site.real_count} nodes, {one_way} '
         f'one-way and {two_way} two-way lanes',
         f'places: {kinds}',
-        f'{site.node_count - site.real_count} conflict nodes where lanes come closer than '
-        f'{site.clearance_m:.2f} m, {site.zone_count} zones, '
-        f'{sum(count > 2 for count in lanes_at.values())} junctions, {len(site.stubs)} dead '
-        'ends', *vehicle_report.facts(site), *_curves(site)]
+        f'{counted(site.node_count - site.real_count, "conflict node")} where lanes come closer '
+        f'than {site.clearance_m:.2f} m, {counted(site.zone_count, "zone")}, '
+        f'{counted(junctions, "junction")}, {counted(len(site.stubs), "dead end")}',
+        *vehicle_report.facts(site), *_curves(site)]
 
 
 def _curves(site: Site) -> List[str]:

@@ -105,7 +105,7 @@ def test_one_robot_is_near_the_congestion_free_bound_and_its_time_is_told_apart(
                  '--settle', '0', '--plot', '', '--json']) == 0
     report = json.loads(capsys.readouterr().out)
     row, percent = report['orders_per_hour']['site']['1'], report['percent_of_time']['site']['1']
-    assert 0.7 <= row['share'] <= 1.0 and row['congestion_free'] < row['bottleneck']
+    assert 0.7 <= row['share_of_bound'] <= 1.0 and row['congestion_free'] < row['bottleneck']
     assert sum(percent.values()) == pytest.approx(100, abs=0.5)
     assert min(percent[name] for name in ('loaded', 'empty', 'working', 'door_or_lift')) > 10
     assert percent['idle'] + percent['traffic'] + percent['making_way'] < 5

@@ -32,6 +32,7 @@ from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import explained, file_errors
 from robot_swarm_orch.util.plotting import pyplot
+from robot_swarm_orch.util.wording import counted
 
 LOSS_MAX_PERCENT, SHARE_GOAL = 5.0, 0.9
 _SIZES = (1, 2, 3, 4, 6, 8, 12)
@@ -133,7 +134,8 @@ def _run_all(subjects: Sequence[_Subject], options: ThroughputOptions) -> Dict[_
         one.drawing, list(one.groups(robots, seed).values()), seed, options.settle_s,
         options.duration_s) for one in subjects for robots in one.sizes for seed in options.seeds
         for checkout in dict.fromkeys((options.against, ''))}
-    tell(f'{len(jobs)} runs of {options.duration_s:g} simulated seconds, {options.jobs} at a time')
+    tell(f'{counted(len(jobs), "run")} of {options.duration_s:g} simulated seconds, '
+         f'{options.jobs} at a time')
     pool, results = ThreadPoolExecutor(options.jobs), {}
     try:
         runs = {pool.submit(in_checkout, run.checkout, measure, *job): run
@@ -162,7 +164,8 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
         lower = min(bounds.values())
         baseline = {'baseline': fmean(run['per_hour'] for run in old)} if options.against else {}
         rows[str(robots)] = {
-            'fleet': rate, **baseline, **bounds, 'share': rate / lower if lower else None,
+            'measured': rate, **baseline, **bounds,
+            'share_of_bound': rate / lower if lower else None,
             'longest_order_s': max(run['longest_order_s'] for run in runs)}
         report['percent_of_time'].setdefault(name, {})[str(robots)] = {
             activity: round(100.0 * fmean(run['shares'][index] for run in runs), 1)
@@ -184,14 +187,14 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
 
 def _add_limits(report: Document, name: str, rows: Sequence[Document]) -> None:
     """Judge what more robots cost, and the largest fleet."""
-    rates, largest = [row['fleet'] for row in rows], rows[-1]
+    rates, largest = [row['measured'] for row in rows], rows[-1]
     loss = max(100.0 * (1.0 - rate / best) if best else 0.0
                for rate, best in zip(rates, accumulate(rates, max)))
     limits = report['limits'][name] = {
         'loss_by_more_robots_percent': loss, 'limit': LOSS_MAX_PERCENT,
-        'share_of_lower_bound': largest['share'], 'goal': SHARE_GOAL}
+        'share_of_bound': largest['share_of_bound'], 'goal': SHARE_GOAL}
     report['broken'] += above(f'{name}: loss by more robots', loss, LOSS_MAX_PERCENT, ' %')
     if largest.get('baseline'):
-        gain = limits['gain_percent'] = 100.0 * (largest['fleet'] / largest['baseline'] - 1.0)
+        gain = limits['gain_percent'] = 100.0 * (rates[-1] / largest['baseline'] - 1.0)
         report['broken'] += above(f'{name}: loss against the baseline', -gain, LOSS_MAX_PERCENT,
                                   ' %')

@@ -8,7 +8,7 @@ import numpy as np
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.plotting import pyplot
 
-_CURVES = {'fleet': ('fleet', 'o-', '#1d66a8'), 'baseline': ('baseline', 's-', '#8a8a8a'),
+_CURVES = {'measured': ('measured', 'o-', '#1d66a8'), 'baseline': ('baseline', 's-', '#8a8a8a'),
            'congestion_free': ('congestion-free bound', '.--', '#16704a'),
            'bottleneck': ('bottleneck bound', '.:', '#b3261e')}
 _ACTIVITIES = {'loaded': ('driving loaded', '#1d66a8'), 'empty': ('driving empty', '#8fbbe0'),
@@ -36,7 +36,7 @@ def _draw_rates(axes: Any, name: str, rows: Document) -> None:
     series = {key: [row[key] for row in rows.values()]
               for key in _CURVES if key in rows[str(sizes[0])]}
     # A bottleneck far above the other curves would flatten them.
-    top = max(1.0, *series['fleet'], *series['congestion_free'])
+    top = max(1.0, *series['measured'], *series['congestion_free'])
     if min(series['bottleneck']) < 2.0 * top:
         top = max(top, min(2.0 * top, max(series['bottleneck'])))
     for key, values in series.items():
