@@ -95,8 +95,8 @@ def hints(site: Site, remedy: str = '') -> List[str]:
                      'in it and count toward its limit')
     bare = [site.node_names[node] for node in site.stubs if site.place_at(node) is None]
     if bare:
-        found.append(f'{len(bare)} dead ends without a place (such as {bare[0]}): a robot that '
-                     'enters one must turn back')
+        found.append(f'{counted(len(bare), "dead end")} without a place (such as {bare[0]}): '
+                     'fine for a passing bay; otherwise add the missing place or lane')
     return found
 
 

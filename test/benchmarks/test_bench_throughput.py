@@ -53,6 +53,7 @@ def test_more_robots_and_this_version_are_judged_by_their_limits(monkeypatch, ca
         'tutorial_site: loss against the baseline: 25 %, limit 5 %']
     assert '[6/6]' in printed.err and Path('throughput.png').read_bytes().startswith(b'\x89PNG')
     assert 'too few orders' not in printed.out
+    assert '3 robots cannot saturate the bottleneck' in printed.out
     main(['bench', 'throughput', TUTORIAL, '--duration', '200', '--json'])
     assert 'too few orders to compare fleets: each of the 3 changes' in capsys.readouterr().out
 

@@ -177,7 +177,12 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
                                          ' s'))]
     report['orders_per_hour'][name] = rows
     report['sites'] += [f'{name}:', *capacity_lines(subject.site),
-                        f'longest waits with {robots} robots: {runs[0]["waits_at"] or "none"}']
+                        f'longest waits with {counted(robots, "robot")}: '
+                        f'{runs[0]["waits_at"] or "none"}']
+    if bounds['congestion_free'] < bounds['bottleneck']:
+        report['sites'].append(
+            f'{counted(robots, "robot")} cannot saturate the bottleneck, so changing it may gain '
+            'little: begin where the waits are longest')
     orders = round(rate * len(options.seeds) * (options.duration_s - options.settle_s) / 3600.0)
     if 0 < orders * LOSS_MAX_PERCENT <= 100.0:
         report['sites'].append(f'too few orders to compare fleets: each of the {orders} changes '
