@@ -11,7 +11,7 @@ from robot_swarm_orch.sizing.measurement import Measurement, PACED, SCARCE
 from robot_swarm_orch.sizing.search import best_fleet, recommended
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.util.documents import Document
-from robot_swarm_orch.util.wording import counted
+from robot_swarm_orch.util.wording import counted, joined
 
 _CONGESTED = 0.05  # share of the robots' time from which waiting for each other matters
 _TIGHT = 0.9  # utilization above which a fleet has hardly any reserve
@@ -72,7 +72,7 @@ def summary(study: Study, done: Sequence[Measurement]) -> Document:
         'notes': [*_notes(study, curve, fleet if found else 0, scarce), *_congestion(run),
                   *(f'With {one.run.robots} robots the fleet came to a standstill.'
                     for one in done if one.is_stalled and one.run.kind != SCARCE),
-                  *study.demand.notes],
+                  *_interpolation(curve, rows), *study.demand.notes],
         'bottleneck': bottleneck if run.bottleneck_node else None, 'rows': rows}
 
 
@@ -135,6 +135,14 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int, scarce: Optional[floa
         notes.append(f'Add {counted(lacking, "parking place")}, so that idle robots block no '
                      'lane.')
     return notes
+
+
+def _interpolation(curve: CapacityCurve, rows: Sequence[Document]) -> List[str]:
+    sizes = [one.run.robots for one in curve.points]
+    if all(row['robots'] in sizes or row['per_hour'] is None for row in rows):
+        return []
+    measured = joined([*map(str, sizes[:-1]), counted(sizes[-1], 'robot')], len(sizes))
+    return [f'Throughput was measured with {measured}, and is interpolated for the other sizes.']
 
 
 def _congestion(run: Measurement) -> List[str]:

@@ -237,6 +237,7 @@ def test_a_cancelled_order_need_not_be_done_and_a_rejected_command_is_reported()
     ({'state': ['failed', 'cancelled']}, 'go is FAILED or CANCELLED, but it is DONE'),
     ({'robot': 'r1', 'at': 'p1', 'from_s': 1.5, 'by_s': 1.6}, 'r1 is at p1 from 1.5 s by 1.6 s'),
     ({'battery_never_below': 0.96}, 'is never below 96 %, but it has 95.0 %'),
+    ({'battery_never_below': 0.95}, 'is never below 95 %, but it has just under 95.0 %'),
     ({'battery_above': 0.96, 'by_s': 0.5}, 'is above 96 % by 0.5 s, but it has 95.0 %'),
     ({'robot': 'r1', 'why_contains': 'fire', 'by_s': 1}, 'but it says: r1 is driving to bench')])
 def test_an_unmet_expectation_ends_the_run_and_says_what_was_found(expectation, line):

@@ -70,6 +70,7 @@ def test_a_quick_sweep_shows_why_one_robot_less_is_not_enough():
     result = sized(rate=700.0, wait_s=1e4, quick=True)[-1]
     per_hour = {row['robots']: row['per_hour'] for row in result['rows']}
     assert per_hour[result['robots'] - 1] < 700 <= per_hour[result['robots']]
+    assert result['notes'][-1].startswith('Throughput was measured with 3, 6, ')
 
 
 def test_an_uncertain_result_says_so():

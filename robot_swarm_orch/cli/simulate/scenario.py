@@ -45,7 +45,8 @@ def add_simulate(verbs: Subcommands) -> None:
     add('--allocator', action='append', default=[], metavar='NAME',
         help='use hungarian, auction, greedy or a plugin such as module:function (default: the '
         "file's); given several times, compare them in a table")
-    add('--full', action='store_true', help='run until duration_s, even if the verdict is known')
+    add('--full', action='store_true',
+        help='run until duration_s, and check batteries and invariants for that long')
     add_json(command)
 
 

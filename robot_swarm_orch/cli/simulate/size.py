@@ -23,9 +23,10 @@ from robot_swarm_orch.util.wording import aligned
 
 _HELP = """\
 Find the smallest fleet that sustains a target rate with an acceptable waiting
-time. Each size is simulated in virtual time with the real robot and
-coordinator code: with a backlog for its throughput, and at the target rate for
-its waiting time. Exit status 1 means that no fleet reaches the target.
+time. Fleets are simulated in virtual time with the real robot and coordinator
+code: with a backlog for the throughput, which is interpolated between sizes,
+and at the target rate for the waiting time. Exit status 1 means that no fleet
+reaches the target.
 
 With --rate alone, orders go from every storage place to every station and
 arrive at random. With --orders alone, the busiest hour of the file is replayed

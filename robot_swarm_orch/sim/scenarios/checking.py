@@ -13,6 +13,7 @@ from robot_swarm_orch.sim.scenarios.result import Check, FAILED, MET, UNDECIDED
 from robot_swarm_orch.types import OrderState
 
 _ROUNDING_S = 1e-6
+_ROUNDING = 1e-12  # of a charge
 _WHY_PERIOD_S = 1.0
 
 
@@ -125,7 +126,9 @@ class Checker:
             return f'it is near {self._fleet.nearest_place(one.subject)}'
         if one.condition == Condition.WHY_CONTAINS:
             return f'it says: {self._fleet.why(one.subject)}'
-        return f'it has {100.0 * self._battery(one):.1f} %'
+        percent = f'{100.0 * self._battery(one):.1f}'
+        is_close = self._battery(one) < one.level <= float(percent) / 100.0 + _ROUNDING
+        return f'it has {"just under " * is_close}{percent} %'
 
 
 def _is_awaited(one: Expectation) -> bool:
