@@ -134,13 +134,13 @@ class RobotProgram:
         fastest_mps = max(abs(wanted.speed_mps), abs(previous.speed_mps),
                           abs(wanted.yaw_rate_radps) * config.footprint_radius_m)
         sent, sent_late_s = None, 0.0
-        while sent != STANDSTILL:
+        while sent is None or sent != STANDSTILL:
             now_s, ros_s = clocks()
             late_s = max(now_s - self._sensed_s, ros_s - self._ros_s)
             if sent is not None and fastest_mps * (late_s - sent_late_s) <= PUBLISH_TOLERANCE_M:
                 return
             motion = limit_late(wanted, outputs.room, previous, late_s, config)
-            if motion == sent:
+            if sent is not None and motion == sent:
                 return
             if sent is None:
                 self._withheld = self._withheld + 1 if late_s >= config.tick_s else 0

@@ -263,3 +263,7 @@ class Queues:
         in_order = sorted(zip((-self.bonus_s[start:end]).tolist(),
                               [self._ids[row] for row in rows]))
         return [order_id for _, order_id in in_order[:count]]
+
+
+NO_QUEUES = Backlog(None).look(0, 0.0)
+"""Stands in for the queues in a round in which no robot could take an order."""

@@ -25,9 +25,13 @@ class BidBook:
         self._seq, self._due_s = 0, -inf
         self._bids = {}  # robot -> (when heard [s], Bid)
 
+    def is_due(self, now_s: float) -> bool:
+        """Return whether it is time for the next call."""
+        return bool(self._period_s) and now_s >= self._due_s
+
     def call(self, now_s, robots, goals):
         """Return the CallForBids to send now, None if it is too early or there is none to ask."""
-        if not self._period_s or not robots or not goals or now_s < self._due_s:
+        if not (self.is_due(now_s) and robots and goals):
             return None
         self._due_s = now_s + self._period_s
         self._seq += 1

@@ -15,7 +15,7 @@ from math import inf
 
 from robot_swarm_orch.coordinator.assignment import diversions
 from robot_swarm_orch.coordinator.assignment.appointments import Appointments
-from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s
+from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s, NO_QUEUES
 from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
 from robot_swarm_orch.coordinator.assignment.batteries.energy import Energy
 from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
@@ -331,9 +331,10 @@ class Tasking:
                                                       self._time.in_rotation)
         held = self._held.ids.difference(order.order_id for order in again)
         self._dead_ends.count(self._urgency_s)
-        queues = self._queues(held)
-        self._call = self._call or self.bids.call(
-            self._view.now_s, self._free_soon(able), queues.urgent_goals())
+        asks = self._free_soon(able) if self.bids.is_due(self._view.now_s) else ()
+        queues = self._queues(held) if idle or asks else NO_QUEUES  # a busy fleet needs none
+        if asks and not self._call:
+            self._call = self.bids.call(self._view.now_s, asks, queues.urgent_goals())
         round_, asked = Round(), set(held)
         given, whys = self._offer(free, queues, asked, round_)
         self._schedule.has_queue = self._dead_ends.is_any_full and any(map(

@@ -146,8 +146,9 @@ class Reckoner:
         acts_s, planned = self._decided
         if not again:
             self._sent.pop()
-        self._is_withheld = motion == STANDSTILL != wanted
-        if motion != wanted:  # by shares, because `planned` is as the leading end sees it
+        is_limited = motion is not wanted and motion != wanted
+        self._is_withheld = is_limited and motion == STANDSTILL
+        if is_limited:  # by shares, because `planned` is as the leading end sees it
             planned = Motion(
                 planned.speed_mps * (motion.speed_mps and motion.speed_mps / wanted.speed_mps),
                 motion.yaw_rate_radps if planned.yaw_rate_radps else 0.0)

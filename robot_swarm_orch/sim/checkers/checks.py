@@ -159,7 +159,7 @@ class InsideJudge(Checker):
         self._points = points = [complex(x, y) for x, y in site.xy.tolist()]
         self._segments = [(frozenset(site.lock_set(a, b)), site.room_m(a, b), points[a],
                            points[b] - points[a]) for a, b in arcs]
-        self._room_at = [site.room_m(node) for node in range(site.real_count)]
+        self._room_at = {node: site.room_m(node) for node in site.points}
         self._footprint_of = cache(site.footprint_of)
         self._middles = cKDTree(site.xy[np.array(arcs, dtype=int).reshape(-1, 2)].mean(axis=1))
         self._longest_m = max((abs(way) for *_, way in self._segments), default=0.0)
@@ -213,7 +213,7 @@ class InsideJudge(Checker):
                 if lock.isdisjoint(held):
                     return False
                 for node in lock - held:
-                    if self._site.is_point(node) and (
+                    if node in self._room_at and (
                             abs(self._points[node] - point) < own_m + self._room_at[node]):
                         return False
         return touches

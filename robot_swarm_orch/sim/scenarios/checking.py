@@ -27,9 +27,11 @@ class Checker:
         self._open = dict(enumerate(expectations))
         self._decided: Dict[int, Check] = {}
         self._polled = [number for number, one in self._open.items()
-                        if one.condition != Condition.STATE]
+                        if one.condition not in (Condition.STATE, Condition.BATTERY_NEVER_BELOW)]
+        self._least_charge = max((one.level for one in expectations
+                                  if one.condition == Condition.BATTERY_NEVER_BELOW), default=0.0)
         self._seen_changes = 0
-        self._why_due_s = self._states_due_s = 0.0
+        self._why_due_s = self._all_due_s = 0.0
         self._awaits_any = any(map(_is_awaited, expectations))
         self.has_failed = False
 
@@ -57,12 +59,13 @@ class Checker:
                 self._decided[number] = self._check(self._open.pop(number), outcome)
 
     def _due(self, now_s: float) -> List[int]:
-        """Return what to check; order states only after a change, or at the ends of a period."""
-        if now_s < self._states_due_s and self._seen_changes == self._fleet.order_changes:
+        """Return what to check: all after an order changed, a low charge, `from_s` or `by_s`."""
+        if (now_s < self._all_due_s and self._seen_changes == self._fleet.order_changes
+                and min(self._fleet.world.battery.tolist(), default=1.0) >= self._least_charge):
             return [number for number in self._polled if number in self._open]
         self._seen_changes = self._fleet.order_changes
-        self._states_due_s = min((one.from_s if now_s < one.from_s else self._end_s(one)
-                                  for one in self._open.values()), default=inf)
+        self._all_due_s = min((one.from_s if now_s < one.from_s else self._end_s(one)
+                               for one in self._open.values()), default=inf)
         return list(self._open)
 
     def _end_s(self, one: Expectation) -> float:
