@@ -11,9 +11,21 @@ const brokerUrl = process.argv[2];
 const vehicles = new Map();
 const FATAL = { errorType: 'driveFault', errorLevel: 'FATAL', errorReferences: [] };
 
+// The library throws on a message that arrives while it stops. A real vehicle would miss it.
+class Controller extends AgvController {
+  subscribe(topic, handler) {
+    return super.subscribe(topic, (...message) => this.isOff || handler(...message));
+  }
+
+  stop() {
+    this.isOff = true;
+    return super.stop();
+  }
+}
+
 const commands = {
   async start(serial, options) {
-    const controller = new AgvController(
+    const controller = new Controller(
       { manufacturer: 'RobotCompany', serialNumber: serial },
       { interfaceName: 'uagv', transport: { brokerUrl }, vdaVersion: '2.0.0' },
       { agvAdapterType: VirtualAgvAdapter, publishVisualizationInterval: 200 },
