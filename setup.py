@@ -25,7 +25,7 @@ def shared_files(folder, pattern):
 
 setup(
     name=NAME,
-    version='0.2.0',  # as in package.xml; catkin_prepare_release writes both
+    version='0.3.0',  # as in package.xml; catkin_prepare_release writes both
     packages=find_packages(str(ROOT), include=[NAME, f'{NAME}.*']),
     package_data={NAME: ['py.typed', 'models/*', 'desk/*.*', 'desk/*/*',
                          'description/*.urdf']},

@@ -21,6 +21,9 @@ _PACKAGES = {
     'demo': 'evaluation.demo',
     'doors': 'devices',
     'edge.sight': 'perception.onboard',
+    'evaluation.bench': 'benchmarks',
+    'evaluation.bench.driving': 'benchmarks.driving',
+    'evaluation.bench.services': 'benchmarks.services',
     'gateway.door': 'gateway.middleware',
     'nodes.doors': 'devices',
     'nodes.trials': 'evaluation.trials',
@@ -32,6 +35,12 @@ _FLEET_BENCHMARKS = (
     'consensus_bench=consensus gateway_bench=gateway gateway_kill_bench=gateway_kill '
     'gateway_moving_bench=gateway_moving gateway_rig=rig overload_bench=overload '
     'perception_bench=perception shard_bench=shards swarm_group')
+_LATER_FLEET_BENCHMARKS = (
+    f'{_FLEET_BENCHMARKS} bridge_bench=bridge offload_bench=offload offload_rig '
+    'vda5050_bench=vda5050')
+_DRIVING_BENCHMARKS = (
+    'allocation avoidance contacts free_zone ledger pibt_run route rvo_scene site_change '
+    'tracks traffic traffic_peers traffic_plots traffic_report traffic_run')
 # (old package, new package): the modules that moved, as `name` or `old_name=new_name`.
 _MODULES = {
     ('', 'bringup'): 'shards supervisor tether',
@@ -47,9 +56,7 @@ _MODULES = {
         'metrics plotting spelling text_files values=fast_dataclass workshop=background_jobs '
         'yaml_files',
     ('bench', 'benchmarks'): 'figures group=subjects slowed text',
-    ('bench', 'benchmarks.driving'):
-        'allocation avoidance contacts free_zone ledger pibt_run route rvo_scene site_change '
-        'tracks traffic traffic_peers traffic_plots traffic_report traffic_run',
+    ('bench', 'benchmarks.driving'): _DRIVING_BENCHMARKS,
     ('bench', 'benchmarks.services'):
         'audience bridge brokers consensus desk=web_ui etcd gateway gateway_kill gateway_moving '
         'letterbox=webhook_receivers listeners orders_memory overload recorded_fleet '
@@ -61,6 +68,7 @@ _MODULES = {
     ('cli', 'cli.simulate'):
         'bench bench_driving=bench bench_services=bench demo gazebo verify',
     ('cli', 'cli.sites'): 'map_editor maps site',
+    ('cli.simulate', 'cli.simulate'): 'bench_driving=bench bench_services=bench',
     ('client', 'client'):
         'at_once=bulk_commands reign=current_leader repeating=retries rows=order_sequences '
         'words=bulk_summaries',
@@ -69,7 +77,7 @@ _MODULES = {
         'group_acts=order_group_commands panels=fire_panels parts=context',
     ('coordinator', 'coordinator.assignment'):
         'allocation backlog bid_book drop_places handing_over least_cost market parking '
-        'preemption strategies tasking',
+        'place_groups preemption strategies tasking',
     ('coordinator', 'coordinator.assignment.batteries'): 'charging energy',
     ('coordinator', 'coordinator.event_log'):
         'chronicle chronicle_file chronicle_writer notes replay wording',
@@ -82,12 +90,14 @@ _MODULES = {
         'order_acts order_book pauses records saga saga_diagram slots',
     ('coordinator.assignment', 'coordinator.assignment'): 'later=scheduled_orders',
     ('coordinator.assignment', 'coordinator.assignment.batteries'): 'charging energy',
+    ('coordinator.assignment.batteries', 'coordinator.assignment.batteries'): 'top_up=charging',
     ('coordinator.event_log', 'coordinator.event_log'):
         'hour_fold=hourly_aggregation hours=report_store named_orders=order_search',
     ('coordinator.right_of_way', 'coordinator.right_of_way'):
         'by_hand=manual_mode heirs=next_holders hindrances=grant_rule limits=restrictions '
-        'rings=wait_graph street_loads=congestion survey=next_units '
-        'untangling=deadlock_resolution ways=planned_routes wish=reservation_request',
+        'deadlock_prevention=wait_graph rings=wait_graph street_loads=congestion '
+        'survey=next_units untangling=deadlock_resolution ways=planned_routes '
+        'wish=reservation_request',
     ('coordinator.right_of_way', 'routing'): 'reach=reachability',
     ('coordinator.state', 'coordinator.state'):
         'ended=ended_orders memory=id_retention robot_acts=robot_events ties=order_dependencies '
@@ -120,7 +130,13 @@ _MODULES = {
         'crop detector effort=cpu_budget frames=frozen_images ground=ground_projection '
         'heads=output_decoding labels ladder=model_fallback lane_guard letterbox offload_rules '
         'options second_look=offload_client successor=model_swap',
-    ('evaluation.trials', 'benchmarks.fleet'): 'gateway_rig=rig offload_rig',
+    ('evaluation.bench', 'benchmarks'): 'figures slowed subjects text',
+    ('evaluation.bench.driving', 'benchmarks.driving'): _DRIVING_BENCHMARKS,
+    ('evaluation.bench.services', 'benchmarks.services'):
+        'audience authentication bridge brokers consensus etcd gateway gateway_kill '
+        'gateway_moving listeners orders_memory overload recorded_fleet report_storage '
+        'snapshot_pause vda5050 web_ui webhook_receivers',
+    ('evaluation.trials', 'benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
     ('gateway', 'client'): 'desk port',
     ('gateway', 'gateway'):
         'drawing_board=editor_server film=frame_producer floor=site_map hand_in=order_submission '
@@ -138,7 +154,9 @@ _MODULES = {
     ('gateway.webhooks', 'gateway.webhooks'):
         'couriers=delivery letters=event_messages place_file=position_file reporter=telemetry '
         'sender=http_client',
-    ('insight', 'insight'): 'advice=remedies own_causes=robot_causes way_causes=route_causes',
+    ('insight', 'insight'):
+        'advice=remedies charging_causes=causes confirmation_causes=causes '
+        'own_causes=robot_causes vehicle_causes=robot_causes way_causes=route_causes',
     ('maps', 'maps'):
         'lanes=lane_extraction mending=graph_repair strangers=unsupported_formats '
         'unheld=dropped_attributes',
@@ -171,6 +189,8 @@ _MODULES = {
         'work_wire=action_parameter_wire',
     ('nodes.messages', 'nodes.messages.packed'):
         'cdr envelopes=raft_bytes flat=codec order_bytes=codec report_glance',
+    ('nodes.messages.packed', 'nodes.messages.packed'):
+        'flat=codec fleet_bytes=codec lease_bytes=codec order_bytes=codec',
     ('nodes.process', 'nodes.process'):
         'aftermath=crash_reports ends=polled_endpoints glance=ready_subscriptions '
         'seal_rules=authentication_rules sealing=signed_endpoints',
@@ -178,9 +198,7 @@ _MODULES = {
     ('nodes.robot', 'nodes.robot'):
         'drivers=plugin_loader fleet_ears=fleet_subscriptions model_keeper=model_manager '
         'rivals=competing_publishers wiring=connection_checks',
-    ('nodes.trials', 'benchmarks.fleet'):
-        f'{_FLEET_BENCHMARKS} bridge_bench=bridge offload_bench=offload offload_rig '
-        'vda5050_bench=vda5050',
+    ('nodes.trials', 'benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
     ('nodes.trials', 'evaluation.trials'): 'demo_client late_words',
     ('nodes.vda5050', 'devices'): 'broker=mqtt_client',
     ('perception', 'perception'): 'loading=model_loading',
@@ -200,6 +218,7 @@ _MODULES = {
     ('sim.judges', 'sim.checkers'):
         'battery_checks checks door_checks linearizability load_checks log_checks panel '
         'strict_panel turn_checks=sequence_checks word_checks zone_checks',
+    ('sim.scenarios', 'util'): 'section=sections',
     ('site', 'site'): 'escape=escape_routes parts=named_areas rooms=two_way_areas',
     ('studio', 'site_editor'): '__main__',
     ('trust', 'security'):

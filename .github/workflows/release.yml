@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 
-# A tag such as 0.2.0 makes a release: wheel, Debian package, image, and what they are made of. All are
+# A tag such as 0.3.0 makes a release: wheel, Debian package, image, and what they are made of. All are
 # signed by sigstore with the identity of this workflow, so there is no key to keep, lose or steal.
 name: release
 

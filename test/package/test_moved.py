@@ -12,6 +12,8 @@ import pytest
 import robot_swarm_orch
 from robot_swarm_orch.moved import MOVED
 
+RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428')
+ROOT = Path(__file__).resolve().parents[2]
 PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}
 
 
@@ -25,6 +27,19 @@ def test_a_module_that_moved_is_found_by_its_old_name(old):
         found = import_module(old)
     assert found is import_module(MOVED[old])
     assert found.__spec__.name == MOVED[old]
+
+
+@pytest.mark.parametrize('release', RELEASES)
+def test_every_module_of_a_release_is_still_there_or_has_an_alias(release):
+    listed = subprocess.run(['git', 'ls-tree', '-r', '--name-only', release, 'robot_swarm_orch'],
+                            cwd=ROOT, capture_output=True, text=True, check=False)
+    if listed.returncode:
+        pytest.skip(f'this checkout lacks the history back to {release}')
+    paths = [name.removesuffix('.py').removesuffix('/__init__')
+             for name in listed.stdout.splitlines() if name.endswith('.py')]
+    lost = [path for path in paths if path.replace('/', '.') not in MOVED
+            and not (ROOT / f'{path}.py').exists() and not (ROOT / path / '__init__.py').exists()]
+    assert paths and not lost, f'add these to moved.py: {lost}'
 
 
 def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
@@ -44,6 +59,7 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     ('insight.cause', 'CLEAR_AWAY', 'insight.cause_table:CLEAR_AWAY'),
     ('client.words', 'names', 'util.wording:joined'),
     ('trust', 'ring', 'security.keyring:'), ('trust', 'keys', 'security.keys:'),
+    ('evaluation.bench.driving', 'tracks', 'benchmarks.driving.tracks:'),
     ('bench', 'route', 'benchmarks.driving.route:'), ('', 'codec', 'util.codec:')])
 def test_a_name_that_moved_is_imported_from_its_old_module(module, name, now):
     """In a new process, where nothing else has imported either module."""
