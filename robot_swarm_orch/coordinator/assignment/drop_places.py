@@ -102,7 +102,7 @@ class DropPlaces:
 
     def unable(self, order, round_) -> frozenset:
         """Return the robots that cannot use the places of a waiting order, although others can."""
-        if self._view.is_uniform:
+        if self._view.is_uniform or order.only_robot in self._view.out_of_service:
             return frozenset()
         drop, why_not = self._drop_for(order, round_)
         first = order.place('pick') if order.leg_kind == OrderKind.MOVE else drop
