@@ -307,6 +307,12 @@ class Availability(RobotFacts):
                 or ('' if self.site.takes_load(place, order.load_of_leg) else
                     OrderReason.LOAD_NOT_ACCEPTED(place=place)))
 
+    def slots(self) -> List[str]:
+        """Return the storage places that can be chosen: those that no site change affects."""
+        coming = self.state.versions.coming
+        lasting = self.state.slots.places.difference(coming.places if coming else ())
+        return [name for name in self.site.storage if name in lasting]
+
     def rests(self, robot: str) -> FrozenSet[int]:
         """Return the nodes where a robot can park or charge, and go back to work from."""
         region, site = self.region(robot), self.site

@@ -299,7 +299,7 @@ class DropPlaces:
         place = order.refuge
         if place and order.misses < MISSES and not self._view.why_no_drop(order, place):
             return []
-        free = [name for name in sorted(self._state.slots.places - {place, *chosen})
+        free = [name for name in sorted(set(self._view.slots()) - {place, *chosen})
                 if not self._view.why_no_drop(order, name)]
         return self._redirect(order, free, chosen, OrderReason.NEAREST_FREE())
 

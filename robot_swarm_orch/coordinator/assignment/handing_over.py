@@ -53,7 +53,7 @@ def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str],
         return (), ''
     routes = view.routes(name)
     costs_s = routes.from_node(view.node(name)) + routes.to(*forecast.node_at.values())
-    nearer = sorted((costs_s[places[place].node], place) for place in view.state.slots.places
+    nearer = sorted((costs_s[places[place].node], place) for place in view.slots()
                     if costs_s[places[place].node] < costs_s[places[drop].node])
     return [place for _, place in nearer], OrderReason.HANDED_OVER(
         robot=name, percent=100.0 * battery, place=drop)
@@ -81,7 +81,7 @@ def _for_route(forecast: Forecast, rules: Eligibility,
     if not suits.any():
         return (), ''
     pick, places = order.place('pick'), view.site.places
-    free = [name for name in (pick, *view.site.storage)
+    free = [name for name in (pick, *view.slots())
             if name in places and suits[places[name].node] and name not in slots.loads]
     return (sorted(view.soonest(order.robot, free), key=pick.__ne__),
             OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=leg.drop))
