@@ -11,6 +11,7 @@ from typing import Any, Callable, Iterable, Optional
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.security.key_files import default_site_id, KEYS
 
 
 @dataclass(frozen=True)
@@ -63,8 +64,17 @@ def add_common(command) -> None:
 
 def add_site_id(command, text: str = 'site ID of the fleet') -> None:
     """Add the option that names a site."""
-    command.add_argument('--site', default=DEFAULT_SITE, metavar='ID',
-                         help=f'{text} (default: %(default)s)')
+    command.add_argument('--site', default=default_site_id(), metavar='ID', action=_SiteOption,
+                         help=f'{text} (default: the site of {KEYS}, else {DEFAULT_SITE})')
+    command.set_defaults(site_is_default=True)
+
+
+class _SiteOption(argparse.Action):
+    """Stores `--site`, and that it was given."""
+
+    def __call__(self, parser: argparse.ArgumentParser, namespace: argparse.Namespace,
+                 values: Any, option_string: Optional[str] = None) -> None:
+        namespace.site, namespace.site_is_default = values, False
 
 
 def show(options: argparse.Namespace, facts: object, lines: Iterable[str]) -> int:

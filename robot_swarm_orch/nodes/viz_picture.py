@@ -18,6 +18,7 @@ from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain
 from robot_swarm_orch.nodes.messages.viz_wire import read_grid, read_markers
+from robot_swarm_orch.security.key_files import default_site_id
 from robot_swarm_orch.viz.picture import draw
 from robot_swarm_orch.viz.stage import height_m, Stage
 
@@ -85,7 +86,7 @@ def options_of(arguments=None):
     """Return the options given on the command line."""
     parser = argparse.ArgumentParser(
         prog='viz_picture', description='save an image of a running fleet, as RViz would show it')
-    parser.add_argument('--site', default='warehouse', help='site id (default: %(default)s)')
+    parser.add_argument('--site', default=default_site_id(), help='site id (default: %(default)s)')
     parser.add_argument('--out', default='fleet.png', help='file to write (default: %(default)s)')
     parser.add_argument('--timeout', type=float, default=15.0,
                         help='time to wait for the viz node [s] (default: %(default)s)')

@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Loads the key files of one process, and reloads them when they change."""
 
+import getpass
 from math import inf
+import os
 from pathlib import Path
 from typing import Dict, List, Sequence, Tuple
 
+from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.security.key_authority import AUTHORITY, ROSTER
 from robot_swarm_orch.security.keyring import Keyring
@@ -39,6 +42,26 @@ SETTLES_S = 5.0
 """A new key speaks so long after it was found: by then the others have read the roster, too."""
 
 
+def user_name() -> str:
+    """Return the name of who runs this process, '' if it is unknown."""
+    try:
+        return getpass.getuser()
+    except (ImportError, KeyError, OSError):
+        return ''
+
+
+def default_site_id() -> str:
+    """Return the site of a command without `--site`: that of the user's key, if there is one."""
+    if not os.environ.get(KEYS):
+        return DEFAULT_SITE
+    try:
+        key, = own_files(Path(os.environ[KEYS]).expanduser(), (), user_name())
+        roster = key.parent / ROSTER
+        return read_roster(read_text(roster, 'roster'), read_secret(key)[1], roster).site
+    except (ConfigError, OSError):
+        return DEFAULT_SITE  # a command that needs the key reports what is wrong with it
+
+
 class KeyFiles:
     """A `Keyring` that follows its files."""
 
@@ -57,7 +80,8 @@ class KeyFiles:
         own, roster = self._read()
         if roster.site != site:
             raise ConfigError(f'the keys in {self._roster.parent} are for site {roster.site!r}, '
-                              f'but this site is {site!r}')
+                              f'but this site is {site!r}: use its keys, or select the site with '
+                              '--site (for a node: site_file or site_id)')
         self.ring = Keyring(own, roster)
 
     def _read(self) -> Tuple[Sequence[Secret], Roster]:

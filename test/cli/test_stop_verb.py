@@ -24,7 +24,8 @@ OWN = HeldStop(EmergencyStop('sam', 2, True, 'repair'), ('r002',))
 class Client:
     """A fleet of r001 to r003, of which r003 does not obey; r009 is off."""
 
-    site_id, node, is_paused = 'ring', None, False
+    site_id, guard, is_paused = 'ring', None, False
+    node = SimpleNamespace(get_topic_names_and_types=list)
 
     def __init__(self, held=()):
         self.held = list(held)
@@ -132,3 +133,19 @@ def test_a_fleet_release_says_how_to_release_the_robots_of_release_0_1(monkeypat
     monkeypatch.setattr(Client, 'older_robots', lambda client: ['r003'])
     assert stop('--release', held=(FLEET,))[0] == 1
     assert 'release it by name: swarm estop --release r003' in capsys.readouterr().out
+
+
+@pytest.mark.parametrize('words, sites', [
+    ('', ['north', 'south']), ('--site ring', ['north']), ('--release', ['north'])])
+def test_another_site_is_only_suggested_if_it_may_not_be_the_right_one(words, sites, monkeypatch):
+    async def unanswered(*_):
+        return {}
+    monkeypatch.setattr('robot_swarm_orch.cli.verbs.stop_verbs._DISCOVERY_S', 0.0)
+    client = Client()
+    client.stop, client.radio.listeners = unanswered, lambda robot: 0
+    client.node = SimpleNamespace(
+        get_topic_names_and_types=lambda: [(f'/fleet/{site}/lease', []) for site in sites],
+        count_publishers=lambda name: 1, get_publishers_info_by_topic=lambda name: [],
+        context=SimpleNamespace(get_domain_id=int))
+    with pytest.raises(NoAnswer, match='ring/emergency_stop .* nothing was .* --site north'):
+        send_stop(client, parser().parse_args(['estop', '--timeout', '0.05', *words.split()]))

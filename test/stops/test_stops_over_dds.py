@@ -51,6 +51,16 @@ def test_releasing_the_fleet_leaves_a_robot_that_was_stopped_on_its_own(fleet, w
     until_stopped(watcher)
 
 
+@pytest.mark.extended(only='one')
+@pytest.mark.parametrize('robots', [(), ('r002',)], ids=['all', 'one'])
+def test_a_stop_without_a_site_goes_to_the_only_site_that_runs(fleet, watcher, robots):
+    done = fleet.cli('estop', *robots, '--timeout', 30)
+    assert done.returncode == 0 and '--site ring' in done.stdout, done
+    until_stopped(watcher, *robots or fleet.robots)
+    assert fleet.estop('--release', *robots)[0] == 0
+    until_stopped(watcher)
+
+
 def test_one_message_stops_a_robot_that_starts_later_and_no_history_releases_it(fleet, watcher):
     fleet.end(fleet.edge_names[1])
     fleet.publish_once()

@@ -5,9 +5,10 @@
 from argparse import Namespace
 import asyncio
 from datetime import datetime
+from math import inf
 from random import SystemRandom
 import sys
-from typing import Dict, List, Optional, Sequence, Set
+from typing import Awaitable, Dict, List, Optional, Sequence, Set, Union
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.client.port import FleetPort, Listener
@@ -15,7 +16,7 @@ from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.connection import relay_hint
+from robot_swarm_orch.nodes.client.connection import relay_hint, sites_on, where_else
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
 from robot_swarm_orch.nodes.client.probing import key_problem, online
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
@@ -28,6 +29,9 @@ from robot_swarm_orch.util.wording import first_few
 
 # Mistyped names are looked up among the robots that have reported, after each such round [s].
 ROUND_S = 1.0
+# DDS participants announce themselves every 3 s, so by now all running sites are known [s].
+_DISCOVERY_S = 3.5
+_POLL_S = 0.1
 _NAMES_MAX = 10
 
 Confirmed = Dict[str, Optional[bool]]  # robot -> whether it confirms; None: it is silent
@@ -71,17 +75,39 @@ def _stop(client: FleetClient, options: Namespace, act: EmergencyStop, names: Li
         if not any(map(is_robot_id, names)):
             raise ConfigError(f'--robot {names[0]!r} is not a valid robot ID')
     end_s = client.clock.timeout_s() + options.timeout
+    # A key names its site, as --site does.
+    may_search = getattr(options, 'site_is_default', False) and client.guard is None
+    search_s = client.clock.timeout_s() + _DISCOVERY_S if may_search else inf
     confirmed: Confirmed = {}
     while not (confirmed and all(confirmed.values())):
         left_s = end_s - client.clock.timeout_s()
         if left_s <= 0.0:
             break
-        latest = client.run(_publish(port, {name: act for name in names or ['']},
-                                     min(ROUND_S, left_s) if names else left_s))
+        latest = client.run(_or_other_site(client, search_s, _publish(
+            port, {name: act for name in names or ['']},
+            min(ROUND_S, left_s) if names else left_s)))
+        if isinstance(latest, str):
+            print(f'site {client.site_id} was not found, so the stop goes to {latest}, the only '
+                  f'site here. Other commands need --site {latest}', flush=True)
+            with FleetClient(latest, options.timeout) as other:
+                return _stop(other, Namespace(timeout=options.timeout), act, names)
         names = _corrected(names, reporting.robots)
         known = {**confirmed, **{name: does for name, does in latest.items() if does is not None}}
         confirmed = {name: known.get(name) for name in names or latest}
     return _print_result(client, names, confirmed, 'stopped')
+
+
+async def _or_other_site(client: FleetClient, search_s: float,
+                         publishing: Awaitable[Confirmed]) -> Union[Confirmed, str]:
+    """Return the confirmations, or from `search_s` on the only running site if it is another."""
+    task = asyncio.ensure_future(publishing)
+    while not task.done():
+        sites = sites_on(client.node) if client.clock.timeout_s() >= search_s else []
+        if len(sites) == 1 and sites != [client.site_id]:
+            task.cancel()
+            return sites[0]
+        await asyncio.wait([task], timeout=_POLL_S)
+    return task.result()
 
 
 def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
@@ -197,7 +223,7 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
             client.radio.listeners(name) for name in names or ['']):
         topic = (topics.ROBOT_STOP.of_a_robot.name(robot=names[0]) if names
                  else topics.EMERGENCY_STOP.name(site=client.site_id))
-        hint = relay_hint(client.node)
+        hint = relay_hint(client.node) or _site_hint(client)
         raise NoAnswer(f'no subscriber on {topic} {on_domain(client.node)}: nothing was stopped '
                        'or released' + (f'. {hint}' if hint else _suggestion(client, names)))
     refusing = sorted(robot for robot, does in confirmed.items() if does is False)
@@ -215,9 +241,16 @@ def _print_result(client: FleetClient, names: List[str], confirmed: Confirmed, d
           + (f'; no response from {first_few(silent, _NAMES_MAX)}'
              if silent else '')
           + ('' if is_counted else '; no coordinator responded, so there may be more robots'))
-    if not any(confirmed.values()) and (problem := key_problem(client)):
+    if not any(confirmed.values()) and (problem := key_problem(client) or _site_hint(client)):
         print(problem)
     return int(not is_complete)
+
+
+def _site_hint(client: FleetClient) -> Optional[str]:
+    """Return how to select a site, if only other sites are running."""
+    sites = sites_on(client.node)
+    is_missing = sites and client.site_id not in sites
+    return where_else(client.node, client.site_id) if is_missing else None
 
 
 def _suggestion(client: FleetClient, names: List[str]) -> str:

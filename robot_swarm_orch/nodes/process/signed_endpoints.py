@@ -15,7 +15,6 @@ import binascii
 from contextlib import suppress
 from copy import deepcopy
 from functools import partial
-import getpass
 import os
 import secrets
 import time
@@ -33,7 +32,7 @@ from robot_swarm_orch.nodes.process.authentication_rules import RULES
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
-from robot_swarm_orch.security.key_files import KeyFiles, KEYS
+from robot_swarm_orch.security.key_files import KeyFiles, KEYS, user_name
 from robot_swarm_orch.security.message_authentication import (
     Rule, signed_ns, SignedEarlier, Signer, Verifier)
 
@@ -300,14 +299,6 @@ def guard_of_user(wire: Wire) -> Optional[Guard]:
     """Return the guard of a program that a person runs, None without `SWARM_KEYS`; ConfigError."""
     place = os.environ.get(KEYS, '')
     return Guard(KeyFiles(place, wire.site_id, usual=user_name()), wire) if place else None
-
-
-def user_name() -> str:
-    """Return the name of who runs this process, '' if it is unknown."""
-    try:
-        return getpass.getuser()
-    except (ImportError, KeyError, OSError):
-        return ''
 
 
 def _refuse(request: Any, response: Any) -> Any:
