@@ -41,6 +41,7 @@ from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.client import Client
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
+from robot_swarm_orch.sim.hardware.pallets import PalletOptions
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.process_delays import TickPoint
 from robot_swarm_orch.sim.processes import (
@@ -81,6 +82,7 @@ class ClusterOptions:
     watchdog_from_stamp: bool = False  # bases time out by a command's stamp, not by its arrival
     signed: bool = False      # message authentication (`signed_network.py`)
     rest_skips: int = 1       # ticks in a row that lockstep leaves out; more thin out reports
+    pallets: Optional[PalletOptions] = None  # None: every pick finds a load, every drop room
 
     def __post_init__(self):
         """Check relations."""
@@ -117,7 +119,7 @@ class Cluster:
         self.site, self.options, self.seed = site, options, seed
         self.placement = tuple(placement) or site.place_robots(robots)
         self.world = World(site, self.placement, options.robot, seed, options.world,
-                           configs=options.own)
+                           configs=options.own, pallets=options.pallets)
         late_s = 2.0 * (options.network.delay_s_min + 3.0 * options.network.delay_s_mean)
         self.doors = Doors(site, max(seen_m(config, late_s) for config in configs))
         self.authentication = (Authentication(self.world.robots, options.coordinator.voters)

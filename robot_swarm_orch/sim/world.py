@@ -32,6 +32,7 @@ from robot_swarm_orch.sim.gazebo.shown import Thing
 from robot_swarm_orch.sim.hardware.bodies import clearances
 from robot_swarm_orch.sim.hardware.doors import Doors
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
+from robot_swarm_orch.sim.hardware.pallets import Mover, Pallet, PalletOptions, Pallets, Spot
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
 from robot_swarm_orch.sim.hardware.scanner import Scanner
@@ -108,7 +109,7 @@ class Happening:
 
     Kinds: pick_started, pick, drop_started, drop, inspect (these with order, place and action id),
     moves, rests, watchdog (a moving base heard no velocity for too long), touches (an obstacle),
-    loaded and unloaded (by a person).
+    loaded and unloaded (by a person), pick_failed and drop_failed (after it had started).
     """
 
     time_s: float
@@ -161,12 +162,14 @@ class World:
 
     def __init__(self, site: Site, placement: Sequence[Tuple[str, int]], config: RobotConfig,
                  seed: int = 0, options: WorldOptions = WorldOptions(),
-                 obstacles: Sequence[Obstacle] = (), configs=None):
+                 obstacles: Sequence[Obstacle] = (), configs=None,
+                 pallets: Optional[PalletOptions] = None):
         """
         Place robots, given as (robot id, node), at rest and facing the way out.
 
         `obstacles` may be changed while the world runs. Lasers see those that are high enough.
         configs: {robot: RobotConfig} of those whose size, acceleration or battery differs.
+        pallets: None if every pick finds a load, and every drop finds room.
         """
         if len({node for _, node in placement}) < len(placement):
             raise SiteError('two robots are placed on the same node')
@@ -182,15 +185,17 @@ class World:
         self._near_m = np.full(len(own), 2.0 * config.position_error_m)  # to be at a charger
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
         self._initial = site, tuple(placement), seed, tuple(obstacles)
+        self._pallet_options = pallets
         self._start(PHYSICS[options.physics])
 
     def _start(self, make_bodies):
         """Set up everything that changes while the world runs."""
         site, placement, seed, obstacles = self._initial
-        config, options = self.config, self.options
+        config, options, pallets = self.config, self.options, self._pallet_options
         self.site = site
         self.time_s = 0.0
         self.truth = Truth()
+        self.pallets = Pallets(site.storage, pallets) if pallets else None
         self._rng = random.Random(seed)
         self._noise = self._pose_errors(np.random.Generator(np.random.PCG64(seed)))
         nodes = [node for _, node in placement]
@@ -370,6 +375,8 @@ class World:
     def change_site(self, site: Site) -> None:
         """Rebuild the hall: places and racks are where another version of the site has them."""
         self.site, self._chargers = site, self._chargers_of(site)
+        if self.pallets is not None:
+            self.pallets.change_slots(site.storage)
         for index, robot in enumerate(self.robots if self.options.physics == 'kinematic' else ()):
             if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
                 self._footprints[index] = site.polygon_of(robot)
@@ -530,13 +537,28 @@ class World:
     def load_by_hand(self, robot: int) -> None:
         """Let a person put a load that belongs to no order on a robot."""
         self._payloads[robot].put_on(self.robots[robot])
+        if self.pallets is not None:
+            self.pallets.move(Pallet(), Spot(self.robots[robot], True))
         self._working.add(robot)
         self.note('loaded', robot, order=self.robots[robot])
 
-    def unload_by_hand(self, robot: int, place: str) -> None:
-        """Let a person take the load off a robot and put it at a place."""
-        self.note('unloaded', robot, order=self._payloads[robot].take_off(), place=place)
+    def unload_by_hand(self, robot: int, place: Optional[str],
+                       mover: Mover = Mover.PERSON) -> None:
+        """Let a person take the load off a robot and put it at a place, or off the site."""
+        if self.pallets is not None and (pallet := self.pallets.on(self.robots[robot])):
+            self.pallets.move(pallet, Spot(place) if place else None, mover)
+        self.note('unloaded', robot, order=self._payloads[robot].take_off(), place=place or '')
         self._working.add(robot)
+
+    def load_pallet(self, robot: int, pallet: Pallet, order: str) -> None:
+        """Let an operator put the pallet of an order on a robot."""
+        self.pallets.move(pallet, Spot(self.robots[robot], True), Mover.OPERATOR)
+        self._payloads[robot].put_on(order)
+        self._working.add(robot)
+
+    def interrupt_transfer(self, robot: int) -> None:
+        """Let a person stop the pick or drop of a robot, if one is running."""
+        self._payloads[robot].fail_transfer('stopped by a person')
 
     def random_mass_kg(self) -> float:
         """Return the mass of the next load [kg]."""

@@ -10,7 +10,8 @@ Invariant (docs/concepts/verification.md)  Judge
 1 one history                     LeaderJudge, VoteJudge, PrefixJudge, LossJudge, CommitJudge
 2 nodes and bodies                OverlapJudge, HoldJudge, InsideJudge, OwnerJudge, HushJudge,
                                   DoorJudge
-3 orders once                     OrderJudge, LoadJudge, SequenceChecker, TransportChecker
+3 orders once                     OrderJudge, LoadJudge, SequenceChecker, TransportChecker,
+                                  StockChecker
 4 nothing stale is acted on       CommandJudge, LeaseJudge
 5 no consensus, no motion         LeaseJudge, MandateJudge, RestJudge
 6 the limiter only slows down     LimiterJudge
@@ -256,6 +257,8 @@ class OrderJudge(Checker):
                             f'second time by {happening.robot}')
             if kind == 'drop_started' and (order, 'pick') not in self._starts:
                 self.report(happening.time_s, f'{order} was dropped but never picked')
+        elif kind in ('pick_failed', 'drop_failed'):
+            self._starts.pop((order, kind[:4]), None)
         elif kind == 'drop':
             self.dropped[order] = (happening.place, happening.time_s)
             self._stands[order] = happening.place

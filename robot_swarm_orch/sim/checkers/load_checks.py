@@ -12,8 +12,9 @@ class LoadJudge(Checker):
     It knows picks and drops that were really completed, and answers; no order's life.
     """
 
-    def __init__(self, storage):
-        """Know the names of the places that take one load each."""
+    def __init__(self, storage, has_pallets=False):
+        """Know the places that take one load each; with pallets, the world enforces that."""
+        self._has_pallets = has_pallets
         self._storage = frozenset(storage)
         self._stands = {}  # storage place -> order whose load was set down there
         self._on = {}      # order -> robot that has its load
@@ -32,7 +33,7 @@ class LoadJudge(Checker):
         elif happening.kind in ('drop', 'unloaded'):
             self._on.pop(order, None)
             self._where[order] = place
-            if place in self._stands:
+            if place in self._stands and not self._has_pallets:
                 self.report(happening.time_s, f'{happening.robot} drops {order} at {place}, '
                             f'which is occupied by {self._stands[place]}')
             if place in self._storage:

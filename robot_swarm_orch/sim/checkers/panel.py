@@ -30,7 +30,7 @@ class Judges:
         self.inside = InsideJudge(cluster.site)
         self.hold = HoldJudge()
         self.order = OrderJudge()
-        self.load = LoadJudge(cluster.site.storage)
+        self.load = LoadJudge(cluster.site.storage, cluster.world.pallets is not None)
         self.leader = LeaderJudge()
         self.prefix = PrefixJudge()
         self.door = DoorChecker(cluster.world.radii_m)

@@ -18,10 +18,13 @@ from robot_swarm_orch.sim.checkers.checks import (
     AckJudge, CommandJudge, CommitJudge, HushJudge, LeaseJudge, LimiterJudge, LossJudge,
     MandateJudge, OwnerJudge, RestJudge, SentReports, SequenceChecker, VoteJudge)
 from robot_swarm_orch.sim.checkers.feature_counts import FeatureCounts
+from robot_swarm_orch.sim.checkers.fleet_stock import FleetStock
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.restriction_checks import RestrictionChecker
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
+from robot_swarm_orch.sim.checkers.stock_checks import StockChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of, TransportChecker
+from robot_swarm_orch.sim.pallet_work import PalletWork
 from robot_swarm_orch.types import Mode, OrderState
 from robot_swarm_orch.util.codec import unpack
 
@@ -53,7 +56,11 @@ class StrictJudges(Judges):
                                     robot.scan_required)
         self.restriction = RestrictionChecker()
         self.transport = TransportChecker({})
-        self.snapshots = self.overshoot = None
+        self.snapshots = self.overshoot = self.stock = None
+        if (pallets := cluster.world.pallets) is not None:
+            self.stock = StockChecker(pallets, lambda: cluster.now_s)
+            self._fleet_stock = FleetStock()
+            self._pallet_work = PalletWork(cluster.world, pallets, self.stock)
         self.features = FeatureCounts()
         self.leaders = []     # (term, id) in the order in which they began to lead
         self._leading = {}    # coordinator -> (term, boot) that was judged
@@ -95,6 +102,16 @@ class StrictJudges(Judges):
         self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner)
         self.owner.feed(entry.index, events)
         self.features.feed(events, self.cluster.site.chargers)
+        if self.stock is not None and batch is not None:
+            self._check_stock(entry.index, batch)
+
+    def _check_stock(self, index, batch):
+        update = None
+        for update in self._fleet_stock.updates(index, batch):
+            self._pallet_work.make_true(update)
+            self.stock.feed(update)
+        if update is not None:
+            self.stock.compare()
 
     def spoke(self, name, outputs):
         """Look at what leaves a coordinator."""

@@ -1,12 +1,14 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""A simulated payload device: it does whatever it is asked for, one action at a time."""
+"""A simulated payload device: it does what it is asked for if it can, one action at a time."""
 
 from functools import lru_cache
 from typing import Optional
 
+from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
 from robot_swarm_orch.sim.gazebo.shown import Transfer
 from robot_swarm_orch.sim.hardware.docking import DockingDrive
+from robot_swarm_orch.sim.hardware.pallets import Mover, Spot
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadStatus, UNDOCK
 
 _NOTES = {LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.INSPECT: 'inspect',
@@ -20,7 +22,7 @@ class PayloadDevice:
     def __init__(self, world, robot: int):
         """Belong to robot index `robot` of a `World`."""
         self._world = world
-        self._robot = robot
+        self._robot, self._name = robot, world.robots[robot]
         self._request = None
         self._seen = set()
         self._status = LoadStatus.IDLE
@@ -80,7 +82,32 @@ class PayloadDevice:
             return 'already carrying a load'
         if request.action == LoadAction.DROP and not self._carrying:
             return 'no load to drop'
-        return ''
+        pallets, name, report = self._world.pallets, self._name, None
+        if pallets is not None and request.action == LoadAction.PICK:
+            report = pallets.why_no_pick(name, request.place,
+                                         dict(request.parameters).get(EXPECTED_LOAD))
+        elif pallets is not None and request.action == LoadAction.DROP:
+            report = pallets.why_no_drop(name, request.place)
+        return '' if report is None else report.reason
+
+    def fail_transfer(self, reason: str) -> None:
+        """End a running pick or drop, with the load where it was."""
+        if self.transfer() is not None:
+            self._status, self._reason = LoadStatus.FAILED, reason
+            self._note(f'{_NOTES[self._request.action]}_failed')
+
+    def _move_pallet(self) -> bool:
+        """Move the pallet of an action that ends; return False if that has become impossible."""
+        pallets, name, request = self._world.pallets, self._name, self._request
+        if pallets is None or self.transfer() is None:
+            return True
+        if reason := self._obstacle(request):
+            self.fail_transfer(reason)
+        elif request.action == LoadAction.PICK:
+            pallets.move(pallets.offered(name, request.place), Spot(name, True), Mover.ROBOT)
+        else:
+            pallets.move(pallets.on(name), Spot(request.place), Mover.ROBOT)
+        return not reason
 
     def advance(self, now_s: float) -> bool:
         """Go on with the running action; return whether one runs still."""
@@ -98,7 +125,7 @@ class PayloadDevice:
             if self._world.charge(self._robot, now_s - self._charged_s):
                 self._status = LoadStatus.DONE
             self._charged_s = now_s
-        elif now_s >= self._done_s - 1e-9:
+        elif now_s >= self._done_s - 1e-9 and self._move_pallet():
             self._status = LoadStatus.DONE
             if action == LoadAction.PICK:
                 self.put_on(self._request.order_id)
@@ -132,5 +159,8 @@ class PayloadDevice:
     def reading(self) -> LoadReading:
         """Return what the device says now."""
         action_id = self._request.action_id if self._request else ''
-        return _reading(action_id, self._status, self._carrying, self.mass_kg, self._load_id,
+        pallets, load_id = self._world.pallets, self._load_id
+        if pallets is not None and self._carrying:
+            load_id = pallets.read(self._name, pallets.on(self._name)) or ''
+        return _reading(action_id, self._status, self._carrying, self.mass_kg, load_id,
                         self._reason)

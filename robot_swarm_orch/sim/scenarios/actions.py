@@ -4,12 +4,15 @@
 
 from collections import deque
 from dataclasses import replace
+from functools import partial
 from heapq import heappop, heappush
 from math import inf
 from typing import Deque, Dict, List, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
-from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation, Confirmation, undone
+from robot_swarm_orch.domain.operator_commands import (
+    Amendment, Cancellation, Confirmation, SlotWord, undone)
+from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
@@ -32,6 +35,15 @@ class Director:
         self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
         self._disconnected: List[str] = []
         self.log: List[EventResult] = []
+        self._unreported = dict(script.options.pallets.stock) if script.options.pallets else {}
+        for slot, load in self._unreported.items():
+            fleet.command(SlotWord(slot, True, load or '', WORDS_ONLY),
+                          partial(self._on_stock_answer, slot))
+
+    def _on_stock_answer(self, slot: str, rejection: str) -> None:
+        del self._unreported[slot]
+        if rejection:
+            self.log.append(EventResult(round(self._fleet.now_s, 2), f'occupy {slot}', rejection))
 
     @property
     def skipped(self) -> int:
@@ -42,7 +54,7 @@ class Director:
         """Carry out what is due."""
         fleet = self._fleet
         due_s = fleet.now_s + _ROUNDING_S
-        while self._orders and self._orders[0].at_s <= due_s:
+        while self._orders and self._orders[0].at_s <= due_s and not self._unreported:
             fleet.submit(self._orders.popleft().order)
         due, self._postponed = self._postponed, []
         while self._events and self._events[0][0] <= due_s:
@@ -91,6 +103,8 @@ class Director:
                 self._floor.make_true(event.command)
         if event.action == 'move':
             self._floor.move(event.target, event.points)
+        elif event.pallet is not None:
+            self._floor.move_pallet(event.pallet, on_answer)
         elif event.action == 'load':
             on_answer(self._floor.load(event.target))
         elif event.command is None:

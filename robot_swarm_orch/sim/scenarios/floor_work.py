@@ -5,10 +5,13 @@
 from itertools import count
 from typing import Dict, List, Sequence, Tuple
 
-from robot_swarm_orch.domain.operator_commands import Clearance, Enrolment, Stranding
+from robot_swarm_orch.domain.operator_commands import Clearance, Enrolment, SlotWord, Stranding
+from robot_swarm_orch.domain.order_reasons import UNKNOWN_PLACE
 from robot_swarm_orch.sim import by_hand
-from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
-from robot_swarm_orch.sim.scenarios.model import Command
+from robot_swarm_orch.sim.hardware.pallets import Spot
+from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
+from robot_swarm_orch.sim.scenarios.fleet import OnAnswer, ScenarioFleet
+from robot_swarm_orch.sim.scenarios.model import Command, PalletMove
 from robot_swarm_orch.stops.overview import naming, StopOverview
 from robot_swarm_orch.types import EmergencyStop, Pose, STANDSTILL
 
@@ -28,13 +31,13 @@ class FloorWork:
         fleet.stops.subscribe(lambda state: self._stops.receive(state, fleet.now_s))
 
     def make_true(self, command: Command) -> None:
-        """Do what an accepted command has reported about the floor."""
+        """Do what an accepted command has reported about the floor; see also `PalletWork`."""
         world = self._world
         if isinstance(command, Clearance) and not command.occupied:
             by_hand.take_away(world, command.robot)
         elif isinstance(command, Enrolment):
             by_hand.set_down(world, command.robot, command.node)
-        elif isinstance(command, Stranding) and self._carries(command.robot):
+        elif isinstance(command, Stranding) and not world.pallets and self._carries(command.robot):
             world.unload_by_hand(world.index_of[command.robot], command.place)
 
     def _carries(self, robot: str) -> bool:
@@ -46,6 +49,30 @@ class FloorWork:
             return f'{robot} already carries a load'
         self._world.load_by_hand(self._world.index_of[robot])
         return ''
+
+    def move_pallet(self, move: PalletMove, on_answer: OnAnswer) -> None:
+        """Move a pallet if that is possible, and then report it if the person does."""
+        world, pallets, source, target = self._world, self._world.pallets, move.source, move.target
+        assert pallets is not None
+        pallet = pallets.labeled(move.load_id) if source is None else pallets.held(source)
+        if pallet is None or move.load_id not in (None, pallet.label):
+            return on_answer(f'{source} holds {pallet or "no pallet"}')
+        if source is None and pallets.is_inside(pallet):
+            return on_answer(f'{pallet} is already at {pallet.spot}')
+        if target is not None and pallets.at(target) is not None:
+            return on_answer(f'{target} already holds {pallets.at(target)}')
+        reports: List[Command] = []
+        if source is not None and source.is_robot:
+            world.unload_by_hand(world.index_of[source.name], target)
+            reports.append(Stranding(source.name, target or UNKNOWN_PLACE, WORDS_ONLY))
+        else:
+            pallets.move(pallet, Spot(target) if target else None)
+            if source is not None:
+                reports.append(SlotWord(source.name, False, '', WORDS_ONLY))
+            if target is not None and target in pallets.slots:
+                reports.append(SlotWord(target, True, pallet.label or '', WORDS_ONLY))
+        for report in reports if move.is_reported else ():
+            self._fleet.command(report, lambda why: on_answer(why) if why else None)
 
     def set_stop(self, robot: str, is_active: bool) -> None:
         """Press or release the emergency stop of a robot, or of the fleet ('')."""

@@ -20,7 +20,8 @@ class ScenarioCheckers(VehicleCheckers):
         """Judge a fleet that has not started yet."""
         super().__init__(fleet)
         orders = [timed.order for timed in fleet.script.orders]
-        self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups)
+        self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups,
+                                     self.stock.excuses.orders if self.stock else ())
         self.ack = _SubmissionChecker({order.order_id for order in orders})
 
 
@@ -34,16 +35,23 @@ class DeliveryChecker(OrderJudge):
     """
 
     def __init__(self, orders: Iterable[Order],
-                 groups: Callable[[], Mapping[str, Tuple[str, ...]]] = dict):
-        """Know the orders that will be submitted; groups(): those of the site as it is now."""
+                 groups: Callable[[], Mapping[str, Tuple[str, ...]]] = dict,
+                 excused: Collection[str] = ()):
+        """
+        Know the orders that will be submitted; groups(): those of the site as it is now.
+
+        excused: the orders that people have interfered with, which the stock checker follows.
+        """
         super().__init__()
-        self._groups = groups
+        self._groups, self._excused = groups, excused
         self._left: Dict[str, List[Tuple[str, ...]]] = {
             order.order_id: _deliveries(order, groups()) for order in orders}
         self._stranded: Dict[str, str] = {}  # order -> where a person has put its load
 
     def feed(self, happening: Happening) -> None:
         """Judge one `Happening` of the world."""
+        if happening.order and self._is_excused(happening.order):
+            return
         if happening.order not in self._left and original_of(happening.order) in self._left:
             happening = replace(happening, order=original_of(happening.order))
         super().feed(happening)
@@ -66,7 +74,11 @@ class DeliveryChecker(OrderJudge):
     def close(self, ended: Collection[str]) -> None:
         """Judge the orders that are reported as DONE."""
         self.violations += [f'{name} is reported as done, but nothing was dropped at '
-                            f'{self._left[name][0][0]}' for name in ended if self._left[name]]
+                            f'{self._left[name][0][0]}' for name in ended
+                            if self._left[name] and not self._is_excused(name)]
+
+    def _is_excused(self, order: str) -> bool:
+        return original_of(order) in map(original_of, self._excused)
 
 
 def _deliveries(order: Order, groups: Mapping[str, Tuple[str, ...]]) -> List[Tuple[str, ...]]:

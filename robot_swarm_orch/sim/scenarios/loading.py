@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads a scenario file, or a mapping of its form, and validates it against its site."""
 
+from dataclasses import replace
 import json
 from os import PathLike
 from pathlib import Path
@@ -14,6 +15,7 @@ from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, 
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
+from robot_swarm_orch.sim.scenarios.parse_pallets import PALLETS_FORM, parse_pallets
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
 from robot_swarm_orch.sim.scenarios.parse_sites import parse_changes, parse_site
 from robot_swarm_orch.sim.third_party_vehicles import maps_of
@@ -28,7 +30,7 @@ SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
-         'people', 'camera_model', 'authentication', 'confirm_every_s')
+         'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -36,7 +38,7 @@ _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'pl
              'parameters': {}, 'pick_parameters': {}, 'drop_parameters': {}}
 _FORM = {
     'name': str, 'description': str, 'site': SITE_FORM, 'robot': {'tools': str},
-    'camera_model': str,
+    'camera_model': str, 'pallets': PALLETS_FORM,
     'robots': {...: {'at': str, 'tools': str}},
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
@@ -84,9 +86,11 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     if camera_model.lower().endswith('.onnx'):
         camera_model = rest['camera_model'] = str(
             (folder / camera_model.replace('\\', '/')).absolute())
-    script = Script(options, robots, orders, events,
+    pallets, recover_every_s = parse_pallets(top, site, robot_names)
+    script = Script(replace(options, pallets=pallets), robots, orders, events,
                     parse_expectations(top, names, events, duration_s), parse_people(top),
-                    camera_model, top.number('confirm_every_s', 0.0), maps_of(versions))
+                    camera_model, top.number('confirm_every_s', 0.0), maps_of(versions),
+                    recover_every_s)
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

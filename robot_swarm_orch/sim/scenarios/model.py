@@ -10,6 +10,7 @@ from typing import FrozenSet, Optional, Tuple
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
+from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import drawing_in, unpacked
 from robot_swarm_orch.site.writing import plain
@@ -50,6 +51,21 @@ class TimedOrder:
 
 
 @dataclass(frozen=True)
+class PalletMove:
+    """A person moves a pallet; None is off the site. load_id: its label, if that matters."""
+
+    source: Optional[Spot]
+    target: Optional[str]
+    load_id: Optional[str] = None
+    is_reported: bool = False
+
+    def __str__(self) -> str:
+        """Return the move as the list of events shows it."""
+        return ' '.join(filter(None, (self.load_id, self.source and f'from {self.source.name}',
+                                      self.target and f'to {self.target}')))
+
+
+@dataclass(frozen=True)
 class Event:
     """
     Something that happens at `at_s`; `until_s` is when it is undone, None for never.
@@ -64,6 +80,7 @@ class Event:
     target: str
     command: Optional[Command] = None
     points: Tuple[Tuple[float, float], ...] = ()
+    pallet: Optional[PalletMove] = None
 
 
 class Condition(Enum):
@@ -107,6 +124,7 @@ class Script:
     camera_model: str = CAMERA_MODEL
     confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
     vehicle_maps: Tuple[MapSettings, ...] = ()
+    recover_every_s: float = 0.0  # how often a person answers guided recovery; 0: never
 
 
 @dataclass(frozen=True, eq=False)

@@ -2,16 +2,19 @@
 # SPDX-License-Identifier: Apache-2.0
 """Parses the timed events of a scenario."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 import json
 from typing import Any, Dict, List, Optional, Tuple
 
 from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Interface, Kind, PLACE_KINDS, ROBOT_KINDS)
 from robot_swarm_orch.domain.operator_commands import (
-    Blockage, DESCRIPTORS, generated_for, make_command, Pause, SiteChange, SlotWord)
+    Blockage, DESCRIPTORS, generated_for, make_command, Pause, Settlement, SiteChange, SlotWord,
+    Stranding)
+from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET, node_named, place_or_node
+from robot_swarm_orch.sim.scenarios.parse_pallets import MOVE_FORM, parse_move
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import SITE_FORM
@@ -29,15 +32,16 @@ UNDONE_BY: Dict[str, str] = {
     'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
                                *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
-                               'change_site', 'message_loss')))
-EVENT_KEYS = ('at_s', 'for_s', *ACTIONS)
+                               'change_site', 'message_loss', 'move_pallet')))
+EVENT_KEYS = ('at_s', 'for_s', 'words_only', *ACTIONS)
 _NO_TEXT = (Kind.NUMBER, Kind.FLAG, Kind.PRIORITY, Kind.DEADLINE)
 
 
 def _form_of(action: str) -> object:
     """Return where the value of an action has names; see util/yaml_files.py."""
     if action not in _DESCRIBED:
-        return {'message_loss': None, 'change_site': SITE_FORM}.get(action, str)
+        return {'message_loss': None, 'change_site': SITE_FORM,
+                'move_pallet': MOVE_FORM}.get(action, str)
     arguments = _DESCRIBED[action].arguments
     texts = {one.name: str for one in arguments if one.kind not in _NO_TEXT}
     return str if len(texts) == len(arguments) else texts
@@ -64,6 +68,9 @@ def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, 
                     key=lambda pair: pair[0].at_s)
     events = tuple(event for event, _ in parsed)
     for number, (event, section) in enumerate(parsed):
+        for key in ('move_pallet', 'words_only'):
+            if key in section and 'pallets' not in top:
+                raise section.error(f'{key} needs simulated pallets: add `pallets: {{}}`')
         if event.action != 'move' or _is_under('kill', event, events[:number]):
             continue
         robot = event.target
@@ -94,7 +101,14 @@ def _event(section: Section, names: Names, duration_s: float) -> Event:
         nodes = [node_named(given, name, site) for name in given.texts('to') or [given.text('to')]]
         return Event(at_s, None, action, given.name('robot', names.robots, 'robot'),
                      points=tuple((x_m, y_m) for x_m, y_m in site.xy[nodes].tolist()))
+    if action == 'move_pallet':
+        move = parse_move(section, site, names.robots)
+        return Event(at_s, None, action, str(move), pallet=move)
     target, command = _target(section, action, names, site)
+    if section.flag('words_only'):
+        if not isinstance(command, (SlotWord, Stranding, Settlement)):
+            raise section.error('words_only is for occupy, vacate, strand and settle: remove it')
+        command = replace(command, operator_id=WORDS_ONLY)
     if action in ('cancel', 'amend') and at_s < names.orders[target]:
         raise section.error(f'{target} is not submitted until {names.orders[target]:g} s: '
                             f'{action} it later')
@@ -130,6 +144,10 @@ def _target(section: Section, action: str, names: Names,
         return section.name(action, names.orders, 'order'), None
     if action == 'press':
         return section.name(action, site.buttons, 'button'), None
+    if action == 'occupy' and isinstance(section.values[action], dict):
+        given = section.section(action, ('place', 'load_id'))
+        name = given.name('place', site.storage, 'storage place')
+        return name, SlotWord(name, True, given.text('load_id', ''))
     if action in ('occupy', 'vacate'):
         name = section.name(action, site.storage, 'storage place')
         return name, SlotWord(name, action == 'occupy')

@@ -1,0 +1,215 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Compares the stock records of a fleet, and each delivery that it reports, with the pallets."""
+
+from collections import Counter
+from typing import Callable, Dict, Optional, Sequence, Set, Union
+
+from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.sim.checkers.stock_excuses import Excuses
+from robot_swarm_orch.sim.checkers.stock_facts import (
+    Cause, Fenced, Job, Link, Records, Settled, SlotStated, Step, Stranded, Update)
+from robot_swarm_orch.sim.checkers.transport_checks import original_of
+from robot_swarm_orch.sim.hardware.pallets import Move, Mover, Pallet, Pallets, Spot
+
+
+class StockChecker(Checker):
+    """
+    Finds wrong records, wrong deliveries, and orders for one load in an impossible sequence.
+
+    It finds out by itself which statements of operators are false. They and unreported moves
+    excuse what they touch (`excuses`), but never a load that is recorded twice or erased.
+    """
+
+    def __init__(self, pallets: Pallets, clock: Callable[[], float]):
+        """Watch the pallets of a fleet that knows none of them yet."""
+        self._floor, self._clock = pallets, clock
+        self.records, self.excuses = Records(), Excuses(pallets)
+        self.excuses.add(self.records, *map(Spot, pallets.stock))
+        self._handled: Dict[str, Pallet] = {}  # order -> the pallet of its present transport
+        self._unloaded: Dict[str, Move] = {}   # robot -> how it lost the pallet of its transport
+        self._misled: Set[str] = set()         # robots that cannot know that their pallet is wrong
+        self._fenced: Set[str] = set()
+        pallets.listeners.append(self._moved)
+
+    def pallet_of(self, job: Job) -> Optional[Pallet]:
+        """Return the pallet that was picked for a transport, also before it was interrupted."""
+        return self._handled.get(original_of(job.order))
+
+    def _find(self, text: str) -> None:
+        self.report(self._clock(), text, once=text)
+
+    # The floor
+
+    def _moved(self, move: Move) -> None:
+        pallet, source, target, mover = move
+        is_unheard = any(spot and spot.is_robot and spot.name in self._fenced
+                         and spot not in self.records.in_transfer for spot in (source, target))
+        if mover is Mover.PERSON or mover is Mover.ROBOT and is_unheard:
+            self.excuses.pallets.add(pallet)
+            self.excuses.add(self.records, source, target)
+        if source is not None and source.is_robot:
+            self._unloaded[source.name] = move
+        if target is not None and target.is_robot and target.name in self.records.jobs:
+            self._picked(target.name, self.records.jobs[target.name], move)
+
+    def _picked(self, robot: str, job: Job, move: Move) -> None:
+        pallet, records = move.pallet, self.records
+        self._handled[original_of(job.order)] = pallet
+        if job.named is None:
+            return
+        # Where the records name neither load, the fleet has to believe the order.
+        is_believed = (move.source is None or records.loads.get(move.source) is None) and (
+            not records.spots_of(job.named))
+        if is_believed:
+            self._floor.attach_label(pallet, job.named)
+        if pallet.label == job.named:
+            return
+        is_read = move.mover is Mover.ROBOT and self._floor.read(robot, pallet) is not None
+        if is_believed or pallet in self.excuses.pallets or self.excuses.covers_load(job.named):
+            self.excuses.add(records, Spot(robot, True))
+            self.excuses.add_load(job.named)
+            if not is_read:
+                self._misled.add(robot)
+
+    # The records
+
+    def feed(self, update: Update) -> None:
+        """Check the records after one event."""
+        before, self.records = self.records, update.records
+        self._weigh(update.cause, before)
+        self._check_conservation(update.cause, before)
+        for robot in update.delivered:
+            self._check_delivery(robot, before.jobs[robot])
+        for robot, job in self.records.jobs.items():
+            if job != before.jobs.get(robot) and update.cause is None:
+                self._check_step(robot, job, before, update.chain)
+
+    def compare(self) -> None:
+        """Compare all slots and robots with their records, after the last event of an entry."""
+        records, excuses = self.records, self.excuses
+        spots = {*records.loads, *map(Spot, self._floor.stock),
+                 *(Spot(robot, True) for robot in records.jobs)}
+        for spot in sorted(spots - records.in_transfer):
+            if excuses.is_right(records, spot):
+                continue
+            if excuses.covers(records, spot):
+                excuses.add(records, spot)
+            else:
+                self._find(f'{spot.name} holds {self._floor.held(spot) or "nothing"}, but the '
+                           f'fleet records {records.loads.get(spot, "nothing") or "a load"}')
+        excuses.expire(records)
+
+    def _weigh(self, cause: Cause, before: Records) -> None:
+        """Excuse what a false statement touches."""
+        if isinstance(cause, Fenced):
+            self._fenced.add(cause.robot)
+        elif isinstance(cause, SlotStated):
+            spot = Spot(cause.place)
+            stated = Records({spot: cause.load} if cause.is_full else {})
+            # During a pick or drop, the fleet cannot know which of the two came first.
+            if spot in before.in_transfer or not self.excuses.is_right(stated, spot):
+                self.excuses.add(before, spot, *(
+                    Spot(robot, True) for robot, job in before.jobs.items()
+                    if job.place == cause.place and job.step in (Step.PICK, Step.DROP)))
+                self.excuses.add_load(cause.load)
+            elif (spot in self.records.loads) != cause.is_full or (
+                    cause.load not in (None, self.records.loads.get(spot))):
+                self._find(f'a correction of {cause.place} was accepted, but is not recorded')
+        elif isinstance(cause, (Stranded, Settled)) and not self.is_true(cause, before):
+            job = before.jobs[cause.robot]
+            places = job.place, cause.place if isinstance(cause, Stranded) else None
+            self.excuses.add(before, Spot(cause.robot, True), *map(Spot, filter(None, places)))
+            self.excuses.add_load(job.named)
+            self._misled.add(cause.robot)
+
+    def is_true(self, said: Union[Stranded, Settled], records: Records) -> bool:
+        """Return whether a statement about the load of a robot agrees with the floor."""
+        job, is_loaded = records.jobs[said.robot], self._floor.on(said.robot) is not None
+        if isinstance(said, Settled) and (job.step is Step.PICK or not said.happened):
+            return is_loaded == (said.happened == (job.step is Step.PICK))
+        place = said.place if isinstance(said, Stranded) else job.place
+        target, move = Spot(place) if place else None, self._unloaded.get(said.robot)
+        if move is None:  # it was never lifted
+            return not is_loaded and job.step is Step.PICK and place == job.place and (
+                place not in self._floor.slots or self._floor.at(place) is not None)
+        return not is_loaded and move.pallet.spot == target
+
+    def _check_conservation(self, cause: Cause, before: Records) -> None:
+        """Find loads that are recorded twice, or no longer although they have not left."""
+        counts = Counter(filter(None, self.records.loads.values()))
+        for name in (name for name, count in counts.items() if count > 1):
+            places = ' and '.join(sorted(spot.name for spot in self.records.spots_of(name)))
+            self._find(f'{name} is recorded twice, at {places}')
+        for spot, load in before.loads.items():
+            if load is not None and load not in counts and not self._may_go(spot, cause, before):
+                self._find(f'{load} was recorded at {spot.name}, and is erased without a report')
+
+    def _may_go(self, spot: Spot, cause: Cause, before: Records) -> bool:
+        """Return whether an event accounts for the end of the record at a spot."""
+        slots = self._floor.slots
+        if isinstance(cause, Stranded) and cause.place not in slots:
+            job = before.jobs[cause.robot]
+            return spot == (Spot(job.place) if job.step is Step.PICK and job.place
+                            else Spot(cause.robot, True))
+        if spot.is_robot:
+            job = before.jobs[spot.name]
+            return job.step is Step.DROP and job.place not in slots
+        return (spot.name not in slots or spot.name in self.records.differences
+                or isinstance(cause, SlotStated) and cause.place == spot.name)
+
+    def _check_delivery(self, robot: str, job: Job) -> None:
+        move = self._unloaded.pop(robot, None)
+        if move is None or move.target is None or move.target.name != job.place:
+            if Spot(robot, True) not in self.excuses.spots:
+                self._find(f'{job.order} is reported as delivered, but {robot} has set nothing '
+                           f'down at {job.place}')
+        elif job.named not in (None, move.pallet.label) and robot not in self._misled:
+            self._find(f'{job.order} is reported as delivered, but {robot} has brought '
+                       f'{move.pallet} to {job.place} instead of {job.named}')
+
+    def _check_step(self, robot: str, job: Job, before: Records, chain: Sequence[Link]) -> None:
+        """Check a step that the fleet has just commanded against its own records."""
+        earlier = before.jobs.get(robot)
+        if job.place is None or earlier is not None and earlier.step is job.step:
+            return
+        spot = Spot(job.place)
+        recorded = before.loads.get(spot)
+        if job.step is Step.DROP and spot in before.loads:
+            self._find(f'{robot} is told to drop for {job.order} at {job.place}, where the fleet '
+                       f'records {recorded or "a load"}')
+        if job.step is not Step.PICK:
+            return
+        self._unloaded.pop(robot, None)
+        self._misled.discard(robot)
+        self._fenced.discard(robot)
+        if not job.resumes:
+            self._handled.pop(original_of(job.order), None)
+        if job.named is None:
+            return
+        self._check_chain(job.order, job.named, chain, before)
+        told = f'{robot} is told to pick {job.named} for {job.order} at {job.place}'
+        if recorded not in (None, job.named):
+            self._find(f'{told}, where the fleet records {recorded}')
+        elif recorded is None and (elsewhere := before.spots_of(job.named)):
+            self._find(f'{told}, but the fleet records it at {elsewhere[0].name}')
+
+    def _check_chain(self, order: str, load: str, chain: Sequence[Link], before: Records) -> None:
+        """Find an order that goes ahead of earlier ones, although only their sequence works."""
+        turn = next((turn for turn, link in enumerate(chain) if link.order == order), 0)
+        if not turn or self.excuses.covers_load(load):
+            return
+        pallet, first = self._floor.labeled(load), chain[0]
+        is_ready = (pallet.spot == Spot(first.pick) if self._floor.is_inside(pallet)
+                    else first.pick not in self._floor.slots
+                    and pallet.spot in (None, Spot(first.pick)))
+        is_under_way = any(job.order == first.order and self._floor.on(robot) is pallet
+                           for robot, job in before.jobs.items())
+        if not (is_ready or is_under_way) or any(
+                one.drop != following.pick for one, following in zip(chain[:turn], chain[1:])):
+            return
+        # Earlier orders that form a round trip can still run if the load comes back onto it.
+        if is_under_way or chain[turn].pick != first.pick or {
+                one.drop for one in chain[turn:]}.isdisjoint(one.pick for one in chain[:turn]):
+            self._find(f'{order} picks {load} before {first.order} has moved it, which is an '
+                       'impossible sequence')
