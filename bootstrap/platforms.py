@@ -68,6 +68,7 @@ class Platform:
     distro: str
     python: Version
     libraries: Callable[[], Installs]
+    more_tests: Sequence[str] = ()
 
     def folders(self) -> Folders:
         """Return the folders of ./swarm's build, with the platform's virtual environment."""
@@ -85,7 +86,7 @@ class Platform:
 PLATFORMS = (
     Platform('oldest', 'jazzy', (3, 10), oldest_libraries),
     Platform('ubuntu', 'jazzy', (3, 12), ubuntu_libraries),
-    Platform('newest', 'kilted', (3, 13), newest_libraries),
+    Platform('newest', 'kilted', (3, 13), newest_libraries, ['test/platforms/grown_messages.py']),
 )
 
 
@@ -134,7 +135,7 @@ def passes(platform: Platform, tests: Sequence[str]) -> bool:
         print(f'swarm: {error}', file=sys.stderr, flush=True)
         return False
     # A skipped test would hide a library that does not import.
-    arguments = tests or ['--strict-skips', *TESTS]
+    arguments = tests or ['--strict-skips', *TESTS, *platform.more_tests]
     return subprocess.call([str(place.venv / 'bin' / 'python'), '-m', 'pytest', '-q',
                             '-p', 'no:cacheprovider', *arguments], cwd=ROOT, env=environment) == 0
 

@@ -16,6 +16,7 @@ from typing import Any, Callable, Iterator, List, Optional
 from rclpy.context import Context
 from rclpy.node import Node
 from rclpy.utilities import get_rmw_implementation_identifier
+from robot_swarm_orch.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.client.desk import Desk, Patience
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.radio import Radio
@@ -45,8 +46,9 @@ def client_node(name: str, domain_id: Optional[int] = None, context: Optional[Co
             context = Context()
             context.init(args=None if use_ros_args else [], domain_id=domain_id)
             stack.callback(context.try_shutdown)
-        node = Node(name, context=context, enable_rosout=False, use_global_arguments=use_ros_args,
-                    start_parameter_services=False)
+        with matching_by_type_name():
+            node = Node(name, context=context, enable_rosout=False,
+                        use_global_arguments=use_ros_args, start_parameter_services=False)
         stack.callback(node.destroy_node)
         yield node
 

@@ -22,6 +22,7 @@ from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
 from robot_swarm_orch.about import default_site_file
+from robot_swarm_orch.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -71,7 +72,8 @@ class Host(LifecycleNode):
 
         name: of the kind (`kinds.KINDS`), by which the node goes unless it is remapped.
         """
-        super().__init__(name)
+        with matching_by_type_name():
+            super().__init__(name)
         self._kind = name
         take_own(self, name)
         self.shared = declare(self, HostParams)
