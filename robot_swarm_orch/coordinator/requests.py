@@ -35,6 +35,7 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan
 from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import Alarm, AlarmEnd, Clearance, SiteChange, Together, Unloading
+from robot_swarm_orch.util.background_jobs import Job
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 _SITES_WAITING_MAX = 3
@@ -68,7 +69,7 @@ class Requests:
         self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
         self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
         self._recoveries: List[Tuple[Recovery, object]] = []
-        self._proposals: List[Tuple[SiteChange, object]] = []  # those of sites that are worked out
+        self._proposals: List[Tuple[SiteChange, Job, object]] = []  # sites being checked
         self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, event, request id).
         self._open: Dict[int, List[Tuple[int, object, object]]] = {}
@@ -143,15 +144,14 @@ class Requests:
 
     def _take_site(self, act: SiteChange, request_id: object) -> None:
         """Begin to work out a change of the site, unless too many others are waiting."""
-        if len({one.text for one, _ in self._proposals} | {act.text}) > _SITES_WAITING_MAX:
+        if len({one.text for one, *_ in self._proposals} | {act.text}) > _SITES_WAITING_MAX:
             self._take(None, request_id, 'other site files are still being checked: try again '
                        'later')
             return
         now, workshop = self._changing.now, self._parts.workshop
         robots = tuple(self._state.robots)
-        workshop.screening.begin(
-            id(act), lambda: proposal(act, now, workshop.why_not_change, robots))
-        self._proposals.append((act, request_id))
+        job = workshop.screening.start(lambda: proposal(act, now, workshop.why_not_change, robots))
+        self._proposals.append((act, job, request_id))
 
     def go_on(self, event: object, request_id: object) -> None:
         """Take up what was in doubt until a majority had answered (`Questions.answers`)."""
@@ -215,15 +215,15 @@ class Requests:
 
     def _take_proposals(self) -> None:
         """Let changes of the site be proposed that have been worked out."""
-        workshop, waiting = self._parts.workshop.screening, []
-        for act, request_id in self._proposals:
-            if workshop.is_ready(id(act)):
-                event, why_not = workshop.take(id(act), tuple)
+        waiting = []
+        for act, job, request_id in self._proposals:
+            if job.is_ready():
+                event, why_not = job.result()
                 if event is not None:
                     event = replace(event, asked_s=self._parts.ros_time())
                 self._take(event, request_id, why_not)
             else:
-                waiting.append((act, request_id))
+                waiting.append((act, job, request_id))
         self._proposals = waiting
 
     def due(self, now_s: float) -> List[object]:
@@ -258,7 +258,7 @@ class Requests:
 
     def abandoned(self) -> List[Answer]:
         """Return answers to the requests that this leadership can no longer answer."""
-        lost = [request_id for _, request_id in (
+        lost = [request_id for *_, request_id in (
             *self._acts, *self._unloadings, *self._recoveries, *self._proposals)
             if request_id is not None]
         lost += self._questions.abandoned()

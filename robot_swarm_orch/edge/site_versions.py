@@ -14,7 +14,7 @@ from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, forget_drawings, site_of, SiteWord, Ways
 from robot_swarm_orch.types import Mode
-from robot_swarm_orch.util.background_jobs import BackgroundJobs
+from robot_swarm_orch.util.background_jobs import BackgroundJobs, Job
 
 
 class SiteVersion(NamedTuple):
@@ -61,21 +61,21 @@ class SiteVersions:
         self._make_planner, self._workshop = make_planner, workshop or BackgroundJobs()
         self._known = {(chart.site.hash, b'', Ways.NEW): chart}
         self._heard = (0, chart.site.hash, 0)
-        self._word: Optional[SiteWord] = None
+        self._job: Optional[Job] = None
 
     def hear(self, word: SiteWord) -> None:
         """Take in the fleet's word; what it says is worked out beside the robots' ticks."""
         if (word.number, word.hash, word.coming_hash) != self._heard:
-            self._heard, self._word = (word.number, word.hash, word.coming_hash), word
-            self._workshop.begin(word, lambda: self.charts_of(word))
+            self._heard = word.number, word.hash, word.coming_hash
+            self._job = self._workshop.start(lambda: self.charts_of(word))
 
     def look(self) -> VersionCache:
         """Return the charts to go by now."""
-        if self._word is not None and self._workshop.is_ready(self._word):
-            self.charts = self._workshop.take(self._word, lambda: self.charts)
+        if self._job is not None and self._job.is_ready():
+            self.charts = self._job.result()
             self._known = {key: chart for key, chart in self._known.items()
                            if chart in self.charts}
-            self._word = None
+            self._job = None
             if self.charts.coming is None:
                 forget_drawings()
         return self.charts

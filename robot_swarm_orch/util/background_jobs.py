@@ -2,10 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs jobs in the background that take too long for the control loop or for consensus."""
 
-from typing import Any, Callable, Dict, Hashable, Optional, TYPE_CHECKING
+from typing import Any, Callable, Dict, Hashable, NamedTuple, Optional, TYPE_CHECKING
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
+
+
+class Job(NamedTuple):
+    """A job whose result lives only as long as this handle. `result()` waits for it."""
+
+    is_ready: Callable[[], bool]
+    result: Callable[[], Any]
 
 
 class BackgroundJobs:
@@ -23,22 +30,29 @@ class BackgroundJobs:
         """
         self._run = run
         self.screening, self.why_not_change = screening or self, why_not_change
-        self._made: Dict[Hashable, Any] = {}  # the key determines the type
+        self._made: Dict[Hashable, Job] = {}
+
+    def start(self, make: Callable[[], object]) -> Job:
+        """Start a job that belongs to the caller alone, and needs no key."""
+        if self._run is None:
+            result = make()
+            return Job(lambda: True, lambda: result)
+        future = self._run(make)
+        return Job(future.done, future.result)
 
     def begin(self, key: Hashable, make: Callable[[], object]) -> None:
         """Have something made, unless it is made or under way."""
         if key not in self._made:
-            self._made[key] = make() if self._run is None else self._run(make)
+            self._made[key] = self.start(make)
 
     def is_ready(self, key: Hashable) -> bool:
         """Return whether `take` need not wait."""
-        return key in self._made and (self._run is None or self._made[key].done())
+        return key in self._made and self._made[key].is_ready()
 
     def take(self, key: Hashable, make: Callable[[], object]) -> Any:
         """Return what was made, and forget it; wait for it, or make it, if need be."""
         self.begin(key, make)
-        made = self._made.pop(key)
-        return made if self._run is None else made.result()
+        return self._made.pop(key).result()
 
     def forget(self, key: Hashable) -> None:
         """Drop what is no longer needed, whether it is made or under way."""

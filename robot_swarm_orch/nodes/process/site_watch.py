@@ -4,7 +4,7 @@
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
-from typing import Any, Callable, Optional
+from typing import Any, Callable, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
@@ -14,7 +14,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
-from robot_swarm_orch.util.background_jobs import BackgroundJobs
+from robot_swarm_orch.util.background_jobs import BackgroundJobs, Job
 from robot_swarm_orch.util.precedence import switch_threads_quickly
 
 _PERIOD_S = 0.5
@@ -38,7 +38,7 @@ class SiteWatch:
         self._inbox = endpoints.inbox(node, topics.SITE)
         self._wire, self._workshop, self._due_s = wire, workshop(), 0.0
         self._hash, self._text = site.hash, site.source
-        self._coming: Optional[SiteWord] = None  # whose site is being built
+        self._coming: Optional[Tuple[SiteWord, Job]] = None  # whose site is being built
         self.word: Optional[SiteWord] = None  # the newest; other threads may look at it
 
     def go_back(self, site: Site) -> None:
@@ -52,11 +52,11 @@ class SiteWatch:
             self.word = self._wire.hear_newest(self._wire.read_site, self._inbox) or self.word
         word = self.word
         if word is not None and self._coming is None and is_news(word, self._hash, self._text):
-            self._coming = word  # one at a time: versions that pass meanwhile are skipped
-            self._workshop.begin((word.hash, word.now.text),
-                                 lambda: self._prepare(site_of(word.now, word.before)))
-        coming = self._coming
-        if coming is None or not self._workshop.is_ready((coming.hash, coming.now.text)):
+            # One at a time: versions that pass meanwhile are skipped.
+            self._coming = word, self._workshop.start(
+                lambda: self._prepare(site_of(word.now, word.before)))
+        if self._coming is None or not self._coming[1].is_ready():
             return None
+        coming, job = self._coming
         self._hash, self._text, self._coming = coming.hash, coming.now.text, None
-        return self._workshop.take((self._hash, self._text), lambda: None)
+        return job.result()
