@@ -177,10 +177,8 @@ class Floor:
 
     def assign(self, order_id='o', robot='r0', drop=''):
         """Give an order to a robot; return why not."""
-        refused = dict(self.state.counters.refused)
-        self.apply(ev.TaskAssigned(order_id, robot, '', drop))
-        return [why for why, number in self.state.counters.refused.items()
-                if number > refused.get(why, 0)]
+        effects = self.apply(ev.TaskAssigned(order_id, robot, '', drop))
+        return [f'TaskAssigned: {why}' for why in effects.refused.values()]
 
     def step(self, robot='r0', outcome=Outcome.DONE):
         """Let a robot do its next step."""

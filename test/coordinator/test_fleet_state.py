@@ -138,7 +138,9 @@ def test_an_order_is_given_to_one_robot_only():
     state = started((placed(), ev.TaskAssigned('o0', 'r0'), ev.TaskAssigned('o0', 'r1')))
     assert state.live['o0'].robot == 'r0'
     assert state.robots['r1'].order_id == ''
-    assert state.counters.refused == {'TaskAssigned: the order is not waiting': 1}
+    assert state.counters.refused == {'TaskAssigned: other': 1}
+    again = state.apply(state.index + 1, ev.Batch(0, (ev.TaskAssigned('o0', 'r1'),)))
+    assert again.refused == {0: 'the order is not waiting'}
 
 
 def test_a_robot_without_a_boot_gets_no_order():

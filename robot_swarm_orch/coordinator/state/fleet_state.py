@@ -26,7 +26,7 @@ from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Change, Effects
 from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.coordinator.state.slots import Slots
-from robot_swarm_orch.domain.order_reasons import Bar
+from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Counters
 from robot_swarm_orch.util.codec import pack, unpack
@@ -96,7 +96,8 @@ class FleetState(OrderBook):
             if self.ties.ends:
                 tell_followers(self, effects)
             if why_not:
-                self.counters.refuse(f'{type(event).__name__}: {why_not}')
+                code = OrderReason.read(why_not).code.name  # the sentence contains ids
+                self.counters.refuse(f'{type(event).__name__}: {code}')
                 effects.refused[position] = why_not
             robots.add(getattr(event, 'robot', ''))
             for order_id in dict.fromkeys(effects.orders[told:]):

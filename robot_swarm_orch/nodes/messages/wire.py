@@ -96,7 +96,9 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
             return read(msg, *more)
         except WireError as error:
             text = str(error)
-            kind = text.split(':', 1)[0]
+            kind, colon, _ = text.partition(':')
+            if not colon or ' ' in kind:  # it names no field, and may quote the message
+                kind = f'{type(msg).__name__}.payload'
             self.counters.refuse(kind)
             self.refusals[kind] = self.refused = text
             return None
