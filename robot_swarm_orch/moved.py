@@ -76,8 +76,8 @@ _MODULES = {
         'asking=device_polling changing=site_changes commanding=robot_commands '
         'group_acts=order_group_commands panels=fire_panels parts=context',
     ('coordinator', 'coordinator.assignment'):
-        'allocation backlog bid_book drop_places handing_over least_cost market parking '
-        'place_groups preemption strategies tasking',
+        'allocation backlog bid_book drop_places=order_places handing_over=phases.hand_over '
+        'least_cost market parking place_groups preemption strategies tasking=dispatch',
     ('coordinator', 'coordinator.assignment.batteries'): 'charging energy',
     ('coordinator', 'coordinator.event_log'):
         'chronicle chronicle_file chronicle_writer notes replay wording',
@@ -88,7 +88,10 @@ _MODULES = {
     ('coordinator', 'coordinator.state'):
         'bars commands ended=ended_orders events fleet_state frozen keeper legs operating '
         'order_acts order_book pauses records saga saga_diagram slots',
-    ('coordinator.assignment', 'coordinator.assignment'): 'later=scheduled_orders',
+    ('coordinator.assignment', 'coordinator.assignment'):
+        'drop_places=order_places held_orders=order_queue later=scheduled_orders tasking=dispatch',
+    ('coordinator.assignment', 'coordinator.assignment.phases'):
+        'handing_over=hand_over nearer_robots=reassign reassignment=reassign resting=rest',
     ('coordinator.assignment', 'coordinator.assignment.batteries'): 'charging energy',
     ('coordinator.assignment.batteries', 'coordinator.assignment.batteries'): 'top_up=charging',
     ('coordinator.event_log', 'coordinator.event_log'):
@@ -235,7 +238,7 @@ _CLASSES = {
     'coordinator':
         'Asking=DevicePolling Changing=SiteChanges Commanding=RobotCommands '
         'GroupActs=GroupCommands Panels=FirePanels Parts=Context',
-    'coordinator.assignment': 'Later=ScheduledOrders',
+    'coordinator.assignment': 'DropPlaces=OrderPlaces Later=ScheduledOrders Tasking=Dispatch',
     'coordinator.event_log':
         'HourFold=HourlySums Hours=ReportStore HoursWriter=ReportWriter NamedOrders=OrderFinder',
     'coordinator.right_of_way':

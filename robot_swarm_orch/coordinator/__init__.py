@@ -8,8 +8,8 @@ core), `saga.py` (what becomes of an order), `fleet_state.py` with `records.py` 
 log; orders in `order_book.py` and `order_acts.py`, commands in `commands.py`, storage places in
 `slots.py`), `replica.py` (the flow of one coordinator, top to bottom), `leader.py` (what only the
 leader does), and its tools: `reports.py` (who is heard, joins, is fenced or lost), `traffic.py`
-(who gets which node), `allocation.py` (who gets which order), `intake.py` (which orders are
-refused), `operating.py` (what people may do), `drop_places.py` (where loads can go),
+(who gets which node), `dispatch.py` (who gets which order), `intake.py` (which orders are
+refused), `operating.py` (what people may do), `order_places.py` (where loads can go),
 `dispatcher.py` (when commands go out).
 
 Beside that flow stands the event log: `notes.py` (what a replica notes as it applies an entry),

@@ -7,6 +7,7 @@ from typing import Callable, Iterable, Optional, Set, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import TravelTimes, warm_up
+from robot_swarm_orch.coordinator.containment import Containment
 from robot_swarm_orch.coordinator.plugin_host import Host
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -29,7 +30,7 @@ class Context:
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
                  '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins',
-                 'timed_moves')
+                 'timed_moves', 'containment')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -46,7 +47,7 @@ class Context:
         self._number = 0  # of that version; one that changes only rules can keep the hash
         self._jobs: Set[Tuple[Drawing, Ways]] = set()  # the sites that are being worked out
         warm_up()
-        self.plugins = plugins
+        self.plugins, self.containment = plugins, Containment()
         self.placement = tuple(placement)
         self.observe = observe or (lambda name, value_s: None)
         self.perf = perf or (lambda: 0.0)

@@ -16,9 +16,9 @@ from math import inf
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
+from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
 from robot_swarm_orch.coordinator.assignment.diversions import give_back_chargers
 from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_at
-from robot_swarm_orch.coordinator.assignment.tasking import Tasking
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
@@ -105,7 +105,7 @@ class Leader:
         self._lease_seq = 0
         self.changing = SiteChanges(state, parts.site, parts.workshop)
         self.batteries = BatteryMonitor(state, parts.site, parts.robot, now_s)
-        self._begin_tasking()
+        self._begin_dispatch()
         self.panels = FirePanels(state, self.node_id, term, now_s)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
@@ -117,17 +117,18 @@ class Leader:
         parts = self._parts
         schedule = parts.timed_moves and ScheduleInputs(
             parts.timed_moves,
-            lambda number: itinerary_of(self.availability, self.tasking.charging.plan, number),
+            lambda number: itinerary_of(self.availability, self.dispatch.fleet.charging.plan,
+                                        number),
             parts.config.schedule_robots_max, parts.show_life)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
                        obstacles=parts.floor, schedule=schedule)
 
-    def _begin_tasking(self):
+    def _begin_dispatch(self):
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
                                          self.commanding.why_not_begin)
         self.availability.waits = ExpectedWaits(self.availability, self.traffic.scheduling)
-        self.tasking = Tasking(self.availability, self.commanding.to_place, self.term)
+        self.dispatch = Dispatch(self.availability, self.commanding.to_place, self.term)
         self.evacuation = Evacuation(self.availability)
 
     def _take_over(self):
@@ -159,7 +160,7 @@ class Leader:
         self.traffic = self._new_traffic()
         self.traffic.take_over(before)
         self.stall_monitor = StallMonitor(self, parts.planner)
-        self._begin_tasking()
+        self._begin_dispatch()
         self._lay_slots()
 
     # What comes in
@@ -188,7 +189,7 @@ class Leader:
     def hear_ack(self, now_s, ack):
         """Take in a robot's answer to a command (types.Ack)."""
         if self.commanding.hear_ack(now_s, ack) and ack.reason == NO_PAYLOAD:
-            self.tasking.rules.lacks_payload(now_s, ack.robot)
+            self.dispatch.fleet.rules.lacks_payload(now_s, ack.robot)
 
     def submit(self, now_s, order) -> str:
         """
@@ -284,7 +285,7 @@ class Leader:
         missed = self._tally.missed()
         if missed:
             decided.append(events.DeadlinesMissed(missed))
-        for order, following in self.tasking.later.next_ones():
+        for order, following in self.dispatch.fleet.queue.later.next_ones():
             decided += [following, events.OrderRepeated(order.order_id),
                         *(() if order.is_paused else self._split(order))]
         decided += self.changing.due()
@@ -371,8 +372,8 @@ class Leader:
             decided += self.batteries.due(now_s)
         # A new leader would send orders to conveyors that are out of order.
         if (not self.state.alarms.is_site_wide and self.handovers.are_known(now_s)
-                and self.tasking.is_due()):
-            decided += self.tasking.decide(set(lost))
+                and self.dispatch.is_due()):
+            decided += self.dispatch.decide(set(lost))
         return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
 
     def _look(self, now_s):
@@ -409,7 +410,7 @@ class Leader:
         """Speak about an entry of this term that was just applied."""
         state = self.state
         self._tally.applied(effects)
-        self.tasking.applied(effects)
+        self.dispatch.applied(effects)
         for number in effects.granted:
             if self.reports.is_uninformed(number):
                 self._grants.add(number)
@@ -422,7 +423,7 @@ class Leader:
         for order_id in dict.fromkeys(effects.orders):
             order = state.order(order_id)
             self._orders_proposed.pop(order_id, None)
-            self.outbox.statuses.append(self.tasking.status_of(order))
+            self.outbox.statuses.append(self.dispatch.status_of(order))
         if effects.ways:
             self._view_s = now_s
         if effects.alarm:
@@ -438,14 +439,15 @@ class Leader:
         outbox = self.outbox
         self.stall_monitor.step(now_s)
         statuses, ready, acts = self.questions.answers(
-            self._is_coming, lambda order: self.tasking.status_of(order, now=True))
+            self._is_coming, lambda order: self.dispatch.status_of(order, now=True))
         outbox.statuses += statuses
         outbox.reads += ready
         for event, request_id in acts:
             self.requests.go_on(event, request_id)
         outbox.answers += self.requests.answers
         self.requests.answers.clear()
-        outbox.call = self.tasking.take_call()
+        bids = self.dispatch.fleet.bids
+        outbox.call, bids.unsent = bids.unsent, None
         outbox.grants += map(self._grant, self._grants.take_due(now_s))
         for number, node in self.traffic.advise():
             outbox.grants.append(self._grant(number, node))

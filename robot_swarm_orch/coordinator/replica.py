@@ -219,7 +219,7 @@ class Replica:
         """Take in a robot's bid; nobody waits for one."""
         self._wake(now_s)
         if self._leader is not None:
-            self._leader.tasking.bids.hear(now_s, bid)
+            self._leader.dispatch.fleet.bids.hear(now_s, bid)
 
     def submit(self, now_s, order):
         """Take in an order. Only the leader answers, with a status; clients repeat."""

@@ -21,8 +21,8 @@ def waits(leader, now_s):
     where the robot's last order was stranded, if it was. Each stall adds a row (`Stall.as_wait`).
     """
     names, rows = leader.keeper.names, []
-    charging = dict(leader.tasking.charging.waits())
-    detained = {} if leader.state.alarms.is_site_wide else leader.tasking.resting.detained
+    charging = dict(leader.dispatch.fleet.charging.waits())
+    detained = {} if leader.state.alarms.is_site_wide else leader.dispatch.round.claims.detained
     for number, name in enumerate(names):
         report = leader.reports.report_of(number)
         if report is None or not leader.reports.is_heard(now_s, number, _FRESH_S):

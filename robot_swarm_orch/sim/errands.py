@@ -66,7 +66,7 @@ class _ErrandLeader(Leader):
         decided = [events.RobotLost(name) for name in lost]
         decided += [events.RobotFound(name) for name in found]
         on_the_way = {name for name, robot in self.state.robots.items() if robot.open is not None}
-        for name in [robot.name for robot in self.tasking.idle(on_the_way.union(lost))]:
+        for name in [robot.name for robot in self.dispatch.idle(on_the_way.union(lost))]:
             errand = self._errands.goal(name)
             if errand is not None:
                 command_id = str(UUID(int=self._parts.rng.getrandbits(128), version=4))

@@ -89,7 +89,7 @@ class SizedFleet(MixedCluster):
 
     def away(self) -> Dict[str, str]:
         """Return the robots that are off work to charge, each with its charger; '': it waits."""
-        return {} if self._leader is None else dict(self._leader.tasking.charging.waits())
+        return {} if self._leader is None else dict(self._leader.dispatch.fleet.charging.waits())
 
 
 def _with_chargers(study: Study, count: int) -> Site:

@@ -57,5 +57,5 @@ def test_it_stays_if_its_place_was_chosen_from_a_group_for_its_robot():
 
 
 def test_it_moves_only_once(monkeypatch):
-    monkeypatch.setattr('robot_swarm_orch.coordinator.assignment.nearer_robots._SHARE', 1.0)
+    monkeypatch.setattr('robot_swarm_orch.coordinator.assignment.phases.reassign._SHARE', 1.0)
     assert robots_of({'middle': 4, 'near': 8}) == ['far', 'middle']

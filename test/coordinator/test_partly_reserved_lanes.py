@@ -24,5 +24,5 @@ def test_a_robot_that_holds_a_crossing_is_still_at_its_node(monkeypatch):
     monkeypatch.setattr(leader.reports, 'report_of', lambda number: report)
     assert waits(leader, view.now_s) == [('r1', start, 'load', '', 0.0)]
     assert aside(view, 'r1') == refuge
-    assert view.node('r1') == leader.tasking.rules.candidate('r1').node == start
+    assert view.node('r1') == leader.dispatch.fleet.rules.candidate('r1').node == start
     assert view.to_node_s('r1') < 0.1

@@ -9,8 +9,9 @@ from coordinator_rig import Group, move, STEP_S
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
-from robot_swarm_orch.coordinator.assignment.drop_places import DropPlaces
-from robot_swarm_orch.coordinator.assignment.tasking import Tasking
+from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
+from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
+from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
 from robot_swarm_orch.coordinator.replica import Lifeline
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.raft import Role
@@ -83,8 +84,8 @@ def test_one_election_is_enough_however_long_it_takes_to_take_the_orders_over(mo
         group.submit(move(f'o{number}'))
     group.run(seconds=0.5)
     term, = group.terms()
-    monkeypatch.setattr(Tasking, '_put', lambda tasking, _: group.hold_up(
-        tasking._parts.config.node_id, 0.02))
+    monkeypatch.setattr(OrderQueue, 'update', lambda queue, _: group.hold_up(
+        queue._view.config.node_id, 0.02))
     group.kill(group.leader)
     group.run(seconds=2.0)
     assert group.leader and group.terms() == {term + 1}
@@ -92,14 +93,14 @@ def test_one_election_is_enough_however_long_it_takes_to_take_the_orders_over(mo
 
 def slow_decisions(monkeypatch, group, piece_s):
     """Make each look at an order's places take time, and submit an order."""
-    look = DropPlaces._drop_for
+    look = OrderPlaces.destination
 
     def slowly(places, *given):
         for _ in range(10):
             group.hold_up(places._view.config.node_id, piece_s)
             found = look(places, *given)
         return found
-    monkeypatch.setattr(DropPlaces, '_drop_for', slowly)
+    monkeypatch.setattr(OrderPlaces, 'destination', slowly)
     group.submit(move('slow'))
 
 
@@ -124,19 +125,19 @@ def test_a_decision_during_which_the_lead_is_lost_is_dropped(monkeypatch):
 
 
 def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypatch):
-    group, look, spent_s, decisions_s = SlowGroup(robots=6), DropPlaces._drop_for, [0.0], []
+    group, look, spent_s, decisions_s = SlowGroup(robots=6), OrderPlaces.destination, [0.0], []
     group.replicas[group.leader]._parts.clock = lambda: spent_s[0]
 
     def slowly(places, *given):
         spent_s[0] += 0.1
         return look(places, *given)
 
-    def timed(tasking, *given, decide=Tasking.decide):
-        began_s, decided = spent_s[0], decide(tasking, *given)
+    def timed(dispatch, *given, decide=Dispatch.decide):
+        began_s, decided = spent_s[0], decide(dispatch, *given)
         decisions_s.append(spent_s[0] - began_s)
         return decided
-    monkeypatch.setattr(DropPlaces, '_drop_for', slowly)
-    monkeypatch.setattr(Tasking, 'decide', timed)
+    monkeypatch.setattr(OrderPlaces, 'destination', slowly)
+    monkeypatch.setattr(Dispatch, 'decide', timed)
     names = [f'o{number}' for number in range(6)]
     for name in names:
         group.submit(move(name))

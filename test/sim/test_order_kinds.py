@@ -132,7 +132,7 @@ def test_an_act_that_no_robot_can_do_waits_and_says_so():
     floor = Floor()
     floor.submit(Order('o', 't', OrderKind.ACT, '', DESK, work=Work('scan')))
     floor.cluster.run(5.0)
-    told = floor.replica._leader.tasking.status_of(floor.replica.state.order('o'))
+    told = floor.replica._leader.dispatch.status_of(floor.replica.state.order('o'))
     assert told.state == OrderState.ACCEPTED
     assert told.reason == OrderReason.NO_ROBOT(
         bars=[OrderReason.LACKS_TOOLS(who='2', tools='scan')])

@@ -24,6 +24,7 @@ class BidBook:
         self._term, self._period_s = term, period_s
         self._seq, self._due_s = 0, -inf
         self._bids = {}  # robot -> (when heard [s], Bid)
+        self.unsent = None  # the last CallForBids, until the leader takes it
 
     def is_due(self, now_s: float) -> bool:
         """Return whether it is time for the next call."""

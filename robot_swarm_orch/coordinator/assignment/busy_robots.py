@@ -1,12 +1,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Predicts when and where busy robots will be free, and measures how busy the fleet is.
+Predicts when and where busy robots will be free.
 
 Only a robot on the last leg of its order is predicted, and only while it gets on as expected.
 """
 
-from math import atan2, exp, inf
+from math import atan2, inf
 from operator import itemgetter
 from typing import Dict, List, NamedTuple, Optional, Tuple
 
@@ -29,7 +29,6 @@ _STALLED_S = 8.0     # a robot that gets no nearer to its end for this long is n
 _ADVANCE_S = 0.25    # a smaller gain may be noise of the pose
 _AT_ONCE = 20        # predictions in one decision
 _SOONEST_S = 0.1
-_LOAD_S = 60.0       # time constant of the fleet's load
 
 
 class _Prediction(NamedTuple):
@@ -41,7 +40,7 @@ class _Prediction(NamedTuple):
 
 
 class BusyRobots:
-    """Predictions of one leadership; `load` is the smoothed share of robots that are not idle."""
+    """Predictions of one leadership."""
 
     def __init__(self, forecast: Forecast, rules: Eligibility):
         """Start without measurements."""
@@ -50,14 +49,7 @@ class BusyRobots:
         self._predictions: Dict[str, _Prediction] = {}
         self._before = {after: node for node, following in enumerate(self._view.site.successors)
                         for after in following}  # a guess of where a robot arrives from
-        self.load, self._load_s, self._renewed_s = 1.0, inf, -inf
-
-    def count(self, idle: int) -> None:
-        """Update `load`; a new leader assumes a busy fleet."""
-        now_s, working = self._view.now_s, len(self._state.engaged)
-        weight = 1.0 - exp(-max(0.0, now_s - self._load_s) / _LOAD_S)
-        self.load += weight * (working / max(1, working + idle) - self.load)
-        self._load_s = now_s
+        self._renewed_s = -inf
 
     def free_soon(self, most: int) -> List[Candidate]:
         """Return busy robots as they will be when they are free, the soonest first."""

@@ -7,16 +7,14 @@ A loaded robot is diverted while it needs charge, is cut off from its drop, or i
 appointment. It continues when none of these holds any more.
 """
 
-from typing import Callable, Collection, Dict, Iterable, List, Mapping
+from typing import Collection, Dict, Iterable, List, Mapping
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.parking import aside
 from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
-
-Command = Callable[[str, int, str], events.CommandSent]
-"""Makes the event of a command from the robot, the kind and the place."""
 
 
 def send(view: Availability, command: Command, places: Dict[str, str],

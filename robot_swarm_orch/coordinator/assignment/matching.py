@@ -35,7 +35,7 @@ class Matching:
         self.planned: List[str] = []  # ids of the orders that the last `match` left to busy robots
 
     def match(self, idle: Sequence[Candidate], queues: Queues, topping_up: Collection[str],
-              has_time: Callable[[], bool]) -> Dict[str, Tuple[str, str]]:
+              load: float, has_time: Callable[[], bool]) -> Dict[str, Tuple[str, str]]:
         """Return (idle robot, why that one) by the id of each order that should start now."""
         parts, now_s, ahead, self.planned = self._view.parts, self._view.now_s, self._ahead, []
         names = dict.fromkeys(robot.name for robot in idle)
@@ -52,7 +52,7 @@ class Matching:
         self._is_by_plugin = pairs is not None
         if pairs is None:
             pairs = self._solve(problem, ahead.costs_s(
-                now_s, parts.ros_time(), problem, topping_up, self._busy.load), has_time)
+                now_s, parts.ros_time(), problem, topping_up, load), has_time)
         reasons, starts = problem.reasons(pairs), {}
         for row, _, order_id in pairs:
             if row < len(idle):

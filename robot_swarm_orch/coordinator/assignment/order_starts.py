@@ -17,17 +17,21 @@ from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.types import Leg, OrderKind
 
+Command = Callable[..., events.CommandSent]
+"""Makes the event of a command from the robot, the kind, the place and optionally an order id."""
+
 _TRIED = 4  # places of a stop among which one is sought for an estimate
 
 
 class OrderStarts:
     """Translates orders for the allocator, and its choices into events."""
 
-    def __init__(self, view: Availability, energy: Energy, dead_ends: DeadEndLimits,
-                 command: Callable[[str, int, str, str], events.CommandSent]):
-        """Take command(robot, kind, place, order_id), which makes the event of a command."""
-        self._site, self._energy, self._dead_ends = view.site, energy, dead_ends
-        self._view, self._command = view, command
+    def __init__(self, view: Availability, command: Command):
+        """Start with no robot excluded from any order."""
+        self._view, self._site, self._command, parts = view, view.site, command, view.parts
+        self.energy = Energy(view.site, parts.robot, view.config.battery_reserve,
+                             parts.travel.routes)
+        self.dead_ends = DeadEndLimits(view)
         self.unable: Dict[str, FrozenSet[str]] = {}  # by order id; see `Lane.unable`
 
     def exclude(self, order_id: str, robots: FrozenSet[str]) -> None:
@@ -36,13 +40,13 @@ class OrderStarts:
         if robots:
             self.unable[order_id] = robots
 
-    def begin(self, name: str, order: OrderRecord, why: str, drop: str) -> List[object]:
+    def begin(self, name: str, order: OrderRecord, why: str, drop: Optional[str]) -> List[object]:
         """Return the events that give an order to a robot and send it on its way."""
         kind, which = saga.STEPS[saga.next_state(
             saga.State.WAITING, saga.assigned_event(order.leg_kind))]
         assert kind is not None  # every leg begins with a drive
         place = drop if which == 'drop' and drop else order.place(which)
-        begun: List[object] = [events.TaskAssigned(order.order_id, name, why, drop)]
+        begun: List[object] = [events.TaskAssigned(order.order_id, name, why, drop or '')]
         return begun + [self._command(name, kind, place, order.order_id)] if place else begun
 
     def lane_of(self, order: OrderRecord) -> Lane:
@@ -58,11 +62,11 @@ class OrderStarts:
         start = nodes[0] if once and nodes and pick else goal
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
-                    self._energy.tail_s((start, *nodes[1:])) if once else -inf,
+                    self.energy.tail_s((start, *nodes[1:])) if once else -inf,
                     self._kinds(order),
-                    self._energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
+                    self.energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
-                    () if order.only_robot else self._dead_ends.of(order), pick,
+                    () if order.only_robot else self.dead_ends.of(order), pick,
                     self.unable.get(order.order_id, frozenset()))
 
     def demands_of(self, order: OrderRecord) -> Lane:

@@ -3,13 +3,14 @@
 """What a decision knows of each robot: its position, battery and speed, and whether it works."""
 
 from math import dist, inf, nan
-from typing import Callable, Dict, Optional, Set, Tuple
+from typing import Callable, Dict, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.routing.progress_guarantee import is_crowded
@@ -101,6 +102,15 @@ class RobotFacts:
         return bool(robot not in self.out_of_service and self.node(robot) >= 0
                     and not self.state.robots[robot].lost
                     and keeper.enrolled[keeper.numbers[robot]])
+
+    def has_idled(self, robot: str) -> bool:
+        """Return whether an idle robot has had no order for `park_after_s`."""
+        return self.state.robots[robot].idle_ms <= self.now_ms - 1000.0 * self.config.park_after_s
+
+    def running(self) -> List[OrderRecord]:
+        """Return the orders that have a robot."""
+        live = self.state.live
+        return [live[record.order_id] for record in self.state.robots.values() if record.order_id]
 
     def report(self, robot: str) -> Optional[Report]:
         """Return a robot's newest report."""

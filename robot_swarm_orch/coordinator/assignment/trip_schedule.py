@@ -71,7 +71,7 @@ class _Trip(NamedTuple):
 
 
 class TripSchedule:
-    """The trips of the orders under way; `reasons` says why orders were held back, by their id."""
+    """The trips of one round; `reasons` says why orders were held back, by their id."""
 
     def __init__(self, view: Availability, rules: Eligibility,
                  urgency_s: Callable[[OrderRecord], float]):
@@ -81,13 +81,8 @@ class TripSchedule:
         self._known: Optional[Dict[str, Tuple[OrderRecord, _Trip]]] = None
         self._next: Dict[str, _Trip] = {}  # robot -> the last waiting order that is left to it
         self.reasons: Dict[str, str] = {}
-        self._waiting = 0  # orders that have not got a robot in this decision
+        self._waiting = len(view.state.waiting)  # less those that get a robot in this round
         self.has_queue = False  # whether orders wait for their turn at a dead end
-
-    def begin(self) -> None:
-        """Begin a decision."""
-        self._known, self._next, self.reasons, self.has_queue = None, {}, {}, False
-        self._waiting = len(self._state.waiting)
 
     def holds_back(self, robot: str, order: OrderRecord) -> bool:
         """Return whether an order should wait rather than start now with an idle robot."""

@@ -41,6 +41,10 @@ class EnergyManager:
         """Start without recalls."""
         self._forecast, self._view, self._state = forecast, forecast.view, forecast.view.state
         self._plugins, self._reserve = plugins, forecast.view.config.battery_reserve
+        self.reset()
+
+    def reset(self) -> None:
+        """Forget the plan and all recalls."""
         self.plan = ChargingPlan()
         self._released: Dict[str, float] = {}  # robot -> the charge that its last order lacked
         self._moved_s: Dict[str, float] = {}
@@ -118,25 +122,26 @@ class EnergyManager:
         """Release orders, and note which loaded robots must charge or can continue."""
         if self._view.now_s >= self._watch_s and not self._unwatched:
             self._watch_s, self._unwatched = self._view.now_s + _WATCH_S, list(self._state.robots)
-        decided: List[object] = []
         names, self._unwatched = (self._unwatched[:_WATCHED_AT_ONCE],
                                   self._unwatched[_WATCHED_AT_ONCE:])
-        for name in names:
-            self.loaded.pop(name, None)
-            order = self._state.live.get(self._state.robots[name].order_id)
-            if (order is None or not self._view.is_working(name)
-                    or commands.is_diverted(self._state, name)):
-                self._moved_s.pop(name, None)
-            elif order.leg_kind == OrderKind.CHARGE:
-                if self._forecast.health.is_failing(name) and order.state == saga.State.WORKING:
-                    decided += self._release(
-                        order, OrderReason.CHARGER_DEAD(place=order.place('drop')))
-            elif not self._forecast.is_carefree(name) and self._must_charge(order):
-                decided += self._recall(order)
+        decided = self._view.parts.containment.each(names, self._watch_robot)
         for name, record in self._state.robots.items():
             if record.parking and commands.is_diverted(self._state, name):
                 self._watch_diverted(name)
         return decided
+
+    def _watch_robot(self, name: str) -> List[object]:
+        self.loaded.pop(name, None)
+        order = self._state.live.get(self._state.robots[name].order_id)
+        if (order is None or not self._view.is_working(name)
+                or commands.is_diverted(self._state, name)):
+            self._moved_s.pop(name, None)
+        elif order.leg_kind == OrderKind.CHARGE:
+            if self._forecast.health.is_failing(name) and order.state == saga.State.WORKING:
+                return self._release(order, OrderReason.CHARGER_DEAD(place=order.place('drop')))
+        elif not self._forecast.is_carefree(name) and self._must_charge(order):
+            return self._recall(order)
+        return []
 
     def _must_charge(self, order: OrderRecord) -> bool:
         """Return whether a robot lacks charge for its leg; while it drives it may use reserve."""

@@ -11,38 +11,46 @@ That happens in three cases (`saga.Event.HAND_OVER`):
 - It has waited `drop_wait_s` for the recovery of another robot, and could do other work.
 """
 
-from typing import Iterable, List, Set, Tuple
+from typing import Iterable, Optional, Set, Tuple
 
+from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
+from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.site.workflow.place_groups import places_for
 
-
-def hand_overs(forecast: Forecast, rules: Eligibility) -> List[events.LoadHandedOver]:
-    """Return the events that have loads set down for another robot."""
-    view, decided = forecast.view, []
-    chosen: Set[str] = set()
-    for name, record in view.state.robots.items():
-        order = view.state.live.get(record.order_id)
-        if order is None or order.state not in (State.TO_DROP, State.AT_DROP) or (
-                not order.held_ms and forecast.is_carefree(name)) or not view.is_working(name):
-            continue
-        places, reason = _for_route(forecast, rules, order) if order.held_ms else ((), '')
-        if not reason:
-            places, reason = _for_battery(forecast, order)
-        place = next((place for place in places
-                      if place not in chosen and not view.why_no_drop(order, place)), '')
-        if place:
-            chosen.add(place)
-            decided.append(events.LoadHandedOver(order.order_id, place, reason))
-    return decided
+_Options = Optional[Tuple[Iterable[str], str]]
+"""Where a load could be set down, the best place first, and why; None if it need not be."""
 
 
-def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str], str]:
+class HandOver(Phase):
+    """Claims the slots where loads are set down."""
+
+    def propose(self, round_: Round) -> Proposals:
+        """Return the events that have loads set down for another robot."""
+        loaded = [order for order in self.view.running()
+                  if order.state in (State.TO_DROP, State.AT_DROP)
+                  and order.order_id not in round_.claims.orders]
+        return self.each(loaded, lambda order: self._check(order, round_.claims.places))
+
+    def _check(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+        view, forecast, robot = self.view, self.fleet.forecast, order.robot
+        if not order.held_ms and forecast.is_carefree(robot) or not view.is_working(robot):
+            return []
+        if options := _for_route(view, self.fleet.rules, order) or _for_battery(forecast, order):
+            places, reason = options
+            for place in places:
+                if place not in chosen and not view.why_no_drop(order, place):
+                    chosen.add(place)
+                    return [events.LoadHandedOver(order.order_id, place, reason)]
+        return []
+
+
+def _for_battery(forecast: Forecast, order: OrderRecord) -> _Options:
     """Return the slots that cost a failing battery less than the drop, the cheapest first."""
     view, name, drop = forecast.view, order.robot, order.place('drop')
     battery, places = view.battery(name), view.site.places
@@ -50,7 +58,7 @@ def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str],
             or commands.is_diverted(view.state, name)
             or view.may_interrupt and battery > forecast.to_charger(name)
             or not battery < forecast.for_leg(order)):
-        return (), ''
+        return None
     routes = view.routes(name)
     costs_s = routes.from_node(view.node(name)) + routes.to(*forecast.node_at.values())
     nearer = sorted((costs_s[places[place].node], place) for place in view.slots()
@@ -59,12 +67,11 @@ def _for_battery(forecast: Forecast, order: OrderRecord) -> Tuple[Iterable[str],
         robot=name, percent=100.0 * battery, place=drop)
 
 
-def _for_route(forecast: Forecast, rules: Eligibility,
-               order: OrderRecord) -> Tuple[Iterable[str], str]:
+def _for_route(view: Availability, rules: Eligibility, order: OrderRecord) -> _Options:
     """Return where a held order's load can wait for another robot; its pick place comes first."""
-    view, leg, slots = forecast.view, order.present, forecast.view.state.slots
-    if view.is_uniform:
-        return (), ''
+    if view.is_uniform or not order.held_ms:
+        return None
+    leg, slots = order.present, view.state.slots
     drops = places_for(view.site, order.place_group('drop'), leg.kind) or (
         leg.drop, *leg.alternates)
     drops = tuple(drop for drop in drops if drop in view.site.places)
@@ -79,7 +86,7 @@ def _for_route(forecast: Forecast, rules: Eligibility,
                for drop, node in zip(drops, nodes)):
             suits |= own & theirs
     if not suits.any():
-        return (), ''
+        return None
     pick, places = order.place('pick'), view.site.places
     free = [name for name in (pick, *view.slots())
             if name in places and suits[places[name].node] and name not in slots.loads]

@@ -1,0 +1,140 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Decides what robots do, in rounds of a few phases.
+
+Each phase reads the same view and returns proposals for the log. The round's claims keep two
+phases from promising the same thing. A phase that raises loses its proposals, claims and caches,
+and the others go on (`coordinator/containment.py`).
+"""
+
+from dataclasses import replace
+from typing import Collection, Dict, List, Optional, Type
+
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.order_starts import Command
+from robot_swarm_orch.coordinator.assignment.pacing import Pacing
+from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, Estimate
+from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
+from robot_swarm_orch.coordinator.assignment.phases.match import Match
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.phases.places import Places
+from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
+from robot_swarm_orch.coordinator.assignment.phases.rest import Rest
+from robot_swarm_orch.coordinator.state import bars, saga
+from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import OrderStatus
+
+PHASES: Dict[str, Type[Phase]] = {
+    'places': Places,       # choose and check the places of running orders
+    'hand-over': HandOver,  # set down loads that their robots cannot deliver
+    'energy': Charge,       # decide which robots charge
+    'reassign': Reassign,   # take orders from robots that cannot go on
+    'match': Match,         # give waiting orders to robots
+    'improve': Improve,     # move orders to spare robots that are much nearer
+    'rest': Rest,           # send the other robots to charge, park or wait
+    'estimate': Estimate,   # update the cost of waiting orders
+}
+
+
+class Dispatch:
+    """The dispatch of one leader on one version of the site; `round` is the latest one."""
+
+    def __init__(self, view: Availability, command: Command, term: int):
+        """Start from the replicated state."""
+        self._view, self._state, self._term = view, view.state, term
+        self._containment, self._pacing = view.parts.containment, Pacing()
+        self.fleet = Fleet(view, command, term)
+        self.round = Round(self.fleet)
+        self._phases = {name: phase(self.fleet) for name, phase in PHASES.items()}
+
+    def applied(self, effects: Effects) -> None:
+        """Follow an entry of the log."""
+        fleet = self.fleet
+        fleet.loads.applied(effects)
+        if (effects.orders or effects.commands or effects.closed or effects.ways or effects.moves
+                or effects.alarm):
+            self._pacing.wake()
+        for order in filter(None, map(self._state.order, effects.orders)):
+            self._view.stays.applied(order.order_id)
+            self._phases['places'].applied(order.order_id)
+            fleet.queue.update(order.order_id)
+            if order.state in saga.ENDED:
+                fleet.appointments.ended(order)
+                fleet.queue.ended(order.order_id, effects.orders)
+
+    def is_due(self) -> bool:
+        """Take in the orders whose time has come; return whether a round is worth making."""
+        view, queue = self._view, self.fleet.queue
+        queue.release_due()
+        if queue.outdated or self.round.claims.early:
+            self._pacing.wake()
+        return self._pacing.is_due(view.now_s, (queue.backlog.version, view.is_scheduled, [
+            self.fleet.rules.why_not_idle(name) or view.has_idled(name)
+            for name in self._state.keeper.names]))
+
+    def idle(self, excluded: Collection[str]) -> List[Candidate]:
+        """Return the robots that could start on something new now."""
+        rules = self.fleet.rules
+        return self._containment.each(
+            (name for name in self._state.keeper.names
+             if name not in excluded and rules.why_not_idle(name) is None),
+            lambda name: [rules.candidate(name)])
+
+    def decide(self, excluded: Collection[str] = ()) -> Proposals:
+        """Make a round, without some robots; return the proposals of all phases."""
+        fleet = self.fleet
+        fleet.time.begin()
+        self.round = Round(fleet, self.idle(excluded), self.round)
+        self._containment.call('energy forecast', None, fleet.forecast.update)
+        fleet.plugins.begin_round()
+        return [event for name in PHASES for event in self._run(name)]
+
+    def _run(self, name: str) -> Proposals:
+        round_, claims = self.round, self.round.claims.copy()
+
+        def rebuild() -> None:
+            round_.claims, self._phases[name] = claims, PHASES[name](self.fleet)
+            for order_id in tuple(self._containment.newly_set_aside):
+                self.fleet.queue.update(order_id)
+        proposals = self._containment.run(
+            f'the {name} phase', rebuild, self._phases[name].propose, round_) or []
+        round_.claims.places.clear()
+        round_.claims.orders.update(filter(None, (
+            getattr(event, 'order_id', None) for event in proposals)))
+        return proposals
+
+    # Explanations
+
+    def status_of(self, order: OrderRecord, now: bool = False) -> OrderStatus:
+        """Return the status of an order with why it waits; `now` adds what takes time to find."""
+        status = self._state.status_of(order, self._term)
+        why = None
+        if order.state == saga.State.WAITING and not order.held_ms:
+            why = self._why_waits(order, status.reason, now)
+        return status if why is None else replace(status, reason=why)
+
+    def _why_waits(self, order: OrderRecord, last_reason: str, now: bool) -> str:
+        fleet, order_id, backlog = self.fleet, order.order_id, self.fleet.queue.backlog
+        if not_yet := fleet.queue.later.why_not(order):
+            return not_yet
+        if now and (why := fleet.places.why_not(order)):
+            return OrderReason.NO_PLACE(why=why)
+        lane = fleet.starts.lane_of(order)
+        if now and (why := self._why_held_back(order)) and not fleet.rules.who_could(lane, False):
+            return OrderReason.HELD_BACK(why=why)
+        robots = fleet.rules.who_could(lane, now)
+        if robots.code is OrderReason.CAN_TAKE and (
+                why := self._phases['match'].why_waits(order_id)):
+            return bars.shortened(OrderReason.HELD_BACK(why=why))
+        ahead = backlog.ahead_of(order_id, self._state.time_ms, self._view.parts.ros_time()) if (
+            now and order_id in backlog) else ()
+        return bars.in_context(robots, last_reason, *ahead)
+
+    def _why_held_back(self, order: OrderRecord) -> Optional[str]:
+        early = (OrderReason.EARLY(robot=name) for name, (order_id, _)
+                 in self.round.claims.early.items() if order_id == order.order_id)
+        return (self.fleet.queue.why_crowded(order) or self.round.trips.reasons.get(order.order_id)
+                or next(early, None))

@@ -1,0 +1,145 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Says whether the places of an order can be used, and holds an order whose places cannot.
+
+A held order is given up after `drop_wait_s`. No order fails for what will pass: other orders, a
+charger in use, an alarm, or a robot that a person has to recover.
+"""
+
+from typing import FrozenSet, List, NamedTuple, Optional, Sequence
+
+from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
+from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
+from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
+from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
+from robot_swarm_orch.coordinator.assignment.place_groups import open_choices, PlaceGroups
+from robot_swarm_orch.coordinator.assignment.stays import places_left
+from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.site.workflow.place_groups import places_for
+from robot_swarm_orch.types import OrderKind
+
+_PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
+            *NEEDS_RECOVERY, *BY_ALARM)
+
+
+class Destination(NamedTuple):
+    """Where a waiting order's leg would end, None if that is chosen later; or why it cannot."""
+
+    place: Optional[str] = None
+    why_not: Optional[str] = None
+
+
+class OrderPlaces:
+    """Answers by the view as it is now, and keeps nothing."""
+
+    def __init__(self, view: Availability, rules: Eligibility, groups: PlaceGroups,
+                 loads: LoadClaims, charging: EnergyManager):
+        """Take what decides whether a place can be used."""
+        self._view, self._state, self._rules = view, view.state, rules
+        self._groups, self._loads, self._charging = groups, loads, charging
+
+    def destination(self, order: OrderRecord, claims: Claims) -> Destination:
+        """Return the first destination of a waiting order that some robot can use."""
+        if order.only_robot in self._view.out_of_service:  # it waits for that robot first
+            return Destination()
+        self._view.parts.show_life()
+        with WorkingOn(order):
+            robots = not self._view.is_uniform and self._rules.equipped(order) or ['']
+            reasons = []
+            for place in [None] if order.place_group('drop') else self.options(order):
+                for robot in robots:
+                    why_not = self._why_not_with(order, robot, place, claims)
+                    if not why_not:
+                        return Destination(place)
+                    reasons.append(why_not)
+            is_any_charger = order.leg_kind == OrderKind.CHARGE and not order.place('drop')
+            return Destination(
+                None, OrderReason.NO_CHARGER() if is_any_charger else why_none(reasons))
+
+    def claim(self, order: OrderRecord, place: Optional[str], claims: Claims) -> None:
+        """Claim the destination, load and place groups of an order that begins."""
+        if place and (order.leg_kind == OrderKind.CHARGE or
+                      order.leg_kind == OrderKind.MOVE and place in self._state.slots.places):
+            claims.places.add(place)
+        claims.loads.update(dict.fromkeys(self._loads.claims_of(order), order.order_id))
+        claims.groups.update(open_choices(order))
+
+    def why_not(self, order: OrderRecord) -> Optional[str]:
+        """Return why a waiting order could not begin now, whichever robot took it."""
+        why_not = self.destination(order, Claims()).why_not
+        return why_not and self._with_cause(why_not)
+
+    def unable(self, order: OrderRecord, claims: Claims) -> FrozenSet[str]:
+        """Return the robots that cannot use the places of a waiting order, although others can."""
+        if self._view.is_uniform or order.only_robot in self._view.out_of_service:
+            return frozenset()
+        drop, why_not = self.destination(order, claims)
+        first = order.place('pick') if order.leg_kind == OrderKind.MOVE else drop
+        with WorkingOn(order):
+            return frozenset(name for names in self._view.regions() if not why_not and (
+                first and not self._view.has_route(names[0], first)
+                or self._why_not_with(order, names[0], drop, claims)) for name in names)
+
+    def options(self, order: OrderRecord) -> Sequence[str]:
+        """Return where a leg without a place group could end, by preference."""
+        if order.leg_kind == OrderKind.CHARGE:
+            return self._charging.chargers_for(order)
+        leg = order.spec if order.kind == OrderKind.MOVE else order.present
+        return leg.drop, *leg.alternates
+
+    def why_cut_off(self, order: OrderRecord, robot: str) -> Optional[str]:
+        """Return what keeps a robot from finishing the leg of an order until somebody acts."""
+        view, group = self._view, order.place_group('drop')
+        if view.is_uniform:
+            return None
+        is_loaded = order.state in saga.CARRYING
+        pick = '' if is_loaded else order.place('pick')
+        drops = (places_left(order) if is_loaded
+                 else places_for(view.site, group, order.leg_kind) if group
+                 else self.options(order) if order.leg_kind == OrderKind.MOVE
+                 else places_left(order))
+        return pick and view.why_unreachable(robot, pick, sightings=False) or why_none(
+            view.why_unreachable(robot, drop, pick, sightings=False) for drop in drops) or None
+
+    def hold(self, order: OrderRecord, why_not: str) -> List[object]:
+        """Return the events of an order that waits for a place, or has waited too long."""
+        reason, view = OrderReason.NO_PLACE(why=self._with_cause(why_not)), self._view
+        held = events.OrderHeld(order.order_id, reason)
+        if not order.held_ms:
+            return [held]
+        if not reason.part(*_PASSING) and order.leg_kind != OrderKind.CHARGE:
+            if OrderReason.read(order.reason).part(*_PASSING):  # the time-out begins now
+                return [events.OrderHeld(order.order_id, ''), held]
+            if view.now_ms - order.held_ms >= int(1000.0 * view.config.drop_wait_s):
+                return [events.OrderGivenUp(order.order_id, why_not)]
+        return [] if order.reason == reason else [held]
+
+    def _why_not_with(self, order: OrderRecord, robot: str, drop: Optional[str],
+                      claims: Claims) -> Optional[str]:
+        """Return why a robot cannot begin an order that ends at a place, or in its place group."""
+        view, pick = self._view, order.place('pick')
+        if order.leg_kind == OrderKind.MOVE:
+            return (
+                pick and view.why_closed(robot, pick)
+                or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
+                or self._loads.why_not(order, claims.loads)
+                or self._state.why_not_ready(order, drop or '')
+                or drop and view.why_closed(robot, drop, pick)
+                or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places else None))
+        if drop is None:
+            return self._groups.why_not_begin(order, robot, claims.groups)
+        return view.why_unreachable(robot, drop) or (
+            self._charging.why_no_charging(order, drop, claims.places)
+            if order.leg_kind == OrderKind.CHARGE else None)
+
+    def _with_cause(self, why_not: str) -> str:
+        """Return a reason, with the robot to recover if it is about that robot's order."""
+        robot = self._view.failed_robot_of(why_not)
+        if robot and not self._view.has_failed(robot):
+            return OrderReason.ORDER_IN_REFUGE(why=why_not, robot=robot)
+        return OrderReason.ORDER_IS_STUCK(why=why_not, robot=robot) if robot else why_not

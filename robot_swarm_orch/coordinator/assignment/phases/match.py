@@ -1,0 +1,263 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Gives waiting orders to robots.
+
+The allocator pairs idle robots with orders (`matching.py`). Each pair is then checked, since its
+order may have to wait for a place, a dead end, traffic or its appointment. The robots of such
+orders are offered others. Last, urgent orders that are left take the robots of less urgent ones.
+"""
+
+from functools import cache
+from math import inf
+from typing import Collection, Dict, List, Mapping, Optional, Sequence, Set, Tuple
+
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.backlog import NO_QUEUES, Queues
+from robot_swarm_orch.coordinator.assignment.batteries.charge_targets import charge_targets
+from robot_swarm_orch.coordinator.assignment.busy_robots import BusyRobots
+from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.matching import Matching
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
+from robot_swarm_orch.coordinator.assignment.preemption import takeovers
+from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import OrderKind
+
+_URGENT = 32    # orders that may preempt others in one round
+_DEMANDING = 8  # the most urgent lanes, for which robots charge more than usual or stay near
+_OFFERS = 3     # allocations in one round
+
+_Pairs = Mapping[str, Tuple[str, str]]
+"""An idle robot, and why that one, by order id."""
+
+
+class _Offers:
+    """The orders that one round offers to robots, and what becomes of them."""
+
+    def __init__(self, fleet: Fleet, round_: Round):
+        self._fleet, self._queue, self._places = fleet, fleet.queue, fleet.places
+        self._claims, self._trips = round_.claims, round_.trips
+        self.given: Dict[str, OrderRecord] = {}  # by robot
+        self.whys: Dict[str, str] = {}           # why each of these got its robot, by order id
+        self.drops: Dict[str, str] = {}          # those that take an alternate, by order id
+        self.holds: Proposals = []               # events of orders that wait for a place
+        self.without_place: Set[str] = set()     # ids of those that could have had a robot
+        self.unheld: List[str] = []              # ids of held orders whose places are usable again
+        self.asked = set(fleet.queue.held)       # ids of orders that are not offered any more
+
+    def check_held(self) -> Proposals:
+        """Offer the held orders that could begin now; return events about the others."""
+        view, orders, trial = self._fleet.view, self._queue.held_to_check(), Claims()
+        if orders and not view.is_uniform and not view.regions():
+            return []  # nothing is known of what robots can reach
+        # Only as many are let go as a place group has places, so the most urgent come first.
+        orders.sort(key=lambda order: -order.priority * bool(order.place_groups))
+        proposals = []
+        for order in self._fleet.time.in_rotation(orders):
+            if why_not := self._places.destination(order, trial).why_not:
+                proposals += self._places.hold(order, why_not)
+            else:
+                self.unheld.append(order.order_id)
+                trial.groups.update(open_choices(order))
+        self.asked.difference_update(self.unheld)
+        return proposals
+
+    def queues(self) -> Queues:
+        """Return the orders that can still be offered."""
+        view, dead_ends = self._fleet.view, self._fleet.starts.dead_ends
+        return self._queue.backlog.look(view.now_ms, view.parts.ros_time(), self.asked,
+                                        dead_ends.floor_s if dead_ends.is_any_full else None)
+
+    def claim_places(self, order: OrderRecord) -> bool:
+        """Return whether an order gets its places; if not, it is held."""
+        drop, why_not = self._places.destination(order, self._claims)
+        if why_not:
+            self.without_place.add(order.order_id)
+            self.holds += self._places.hold(order, why_not)
+            return False
+        if drop and order.leg_kind == OrderKind.MOVE and drop != order.place('drop'):
+            self.drops[order.order_id] = drop
+        self._places.claim(order, drop, self._claims)
+        return True
+
+    def hold_if_unusable(self, order: OrderRecord) -> None:
+        """Hold an order without a robot, if it waits for a place rather than for a robot."""
+        if self._places.why_not(order):
+            self.claim_places(order)
+            self.asked.add(order.order_id)
+
+    def accept(self, pairs: _Pairs, is_last: bool) -> bool:
+        """Start those of some pairs that can start; return whether to allocate once more."""
+        self.asked.update(pairs)
+        held_back: Set[str] = set()
+        orders, time = self._cheapest_first(pairs), self._fleet.time
+        for index, order in enumerate(orders):
+            if self.given and time.is_overdue:
+                return False
+            robot, why = pairs[order.order_id]
+            if not is_last and (rival := self._held_back_rival(why, held_back)):
+                self.asked -= {one.order_id for one in orders[index:]} - {rival}
+                return True
+            with WorkingOn(order):
+                if not self._offer(robot, order, why):
+                    held_back.add(order.order_id)
+        return bool(held_back) and not (self.given and time.is_overdue)
+
+    def _offer(self, robot: str, order: OrderRecord, why: str) -> bool:
+        """Start, hold or time an order; return False if its robot should be offered another."""
+        fleet = self._fleet
+        wait = fleet.appointments.wait(robot, order)
+        if robot in (unable := self._places.unable(order, self._claims)):
+            fleet.starts.exclude(order.order_id, unable)
+            self._queue.estimate(order)
+            return False
+        if wait and not self._places.why_not(order):
+            self._claims.early[robot] = order.order_id, wait
+        elif self._queue.why_crowded(order) or (
+                not fleet.time.is_overdue and self._trips.holds_back(robot, order)):
+            return False
+        elif self.claim_places(order):
+            fleet.starts.dead_ends.add(order, self._queue.urgency_s(order))
+            self._trips.add(robot, order)
+            self.given[robot], self.whys[order.order_id] = order, why
+        return True
+
+    def _held_back_rival(self, why: str, held_back: Collection[str]) -> Optional[str]:
+        """Return the order for which a nearer robot was passed over, if that does not begin."""
+        taken = OrderReason.read(why).part(OrderReason.NEAREST_TAKEN)
+        if taken is None or taken.args['other'] in self.given:
+            return None
+        rival = self._fleet.view.state.live[taken.args['order']]
+        is_held_back = rival.order_id in held_back or self._queue.why_crowded(rival)
+        return rival.order_id if is_held_back else None
+
+    def _cheapest_first(self, pairs: _Pairs) -> List[OrderRecord]:
+        """Sort orders by cost; of those to one place that may become taken, the oldest leads."""
+        fleet, orders, costs_s = self._fleet, self._queue.oldest_first(pairs), {}
+        latest_s: Dict[str, float] = {}
+        for order in orders:
+            cost_s = (fleet.rules.to_goal_s(pairs[order.order_id][0], fleet.starts.lane_of(order))
+                      - self._queue.urgency_s(order))
+            if (drop := order.place('drop')) not in fleet.view.site.stations:
+                cost_s = latest_s[drop] = max(cost_s, latest_s.get(drop, -inf))
+            costs_s[order.order_id] = cost_s
+        return sorted(orders, key=lambda order: costs_s[order.order_id])
+
+    def preempt(self, idle: Collection[str]) -> Proposals:
+        """Give orders that none of the `idle` robots can take the robots of less urgent ones."""
+        view, live = self._fleet.view, self._fleet.view.state.live
+        unable = cache(lambda order_id: self._places.unable(live[order_id], self._claims))
+
+        def way_s(robot: str, order: OrderRecord) -> Optional[float]:
+            with WorkingOn(order):
+                is_able = robot not in unable(order.order_id)
+                return self._fleet.rules.way_s(robot, order) if is_able else None
+        gap = view.config.preempt_priority_gap
+        least = gap + min((order.priority for order in (*view.running(), *self.given.values())),
+                          default=inf)
+        takers = [order for order in self._queue.top(_URGENT, self.asked)
+                  if order.priority >= least and all(way_s(name, order) is None for name in idle)]
+        proposals: Proposals = []
+        for robot, loser, order in takeovers(view.state, takers, gap, way_s, self.given,
+                                             self.claim_places, self._queue.urgency_s):
+            code = OrderReason.AHEAD_OF if robot in self.given else OrderReason.TAKEN_FROM
+            if robot not in self.given:
+                proposals.append(events.TaskPreempted(loser.order_id, robot, order.order_id))
+            self.given[robot], self.whys[order.order_id] = order, code(order=loser.order_id)
+        return proposals
+
+
+class Match(Phase):
+    """Claims robots, places and loads for the orders that begin."""
+
+    def __init__(self, fleet: Fleet):
+        """Start without predictions and plans."""
+        super().__init__(fleet)
+        self._busy = BusyRobots(fleet.forecast, fleet.rules)
+        self._matching = Matching(fleet.view, fleet.queue.backlog, self._busy, fleet.plugins)
+
+    def why_waits(self, order_id: str) -> Optional[str]:
+        """Return for which busy robot an order is planned, or that a plugin has declined it."""
+        return self._matching.why_waits(order_id) or None
+
+    def propose(self, round_: Round) -> Proposals:
+        """Return the events that start, hold and preempt orders."""
+        round_.charge_targets = {}
+        proposals = self._match(round_) if len(self.fleet.queue.backlog) else []
+        self._busy.keep_fresh()
+        return proposals
+
+    def _match(self, round_: Round) -> Proposals:
+        fleet, queue, available = self.fleet, self.fleet.queue, self.available(round_)
+        offers = _Offers(fleet, round_)
+        proposals = offers.check_held()
+        held = set(offers.asked)
+        fleet.starts.dead_ends.count(queue.urgency_s)
+        bidders = self._bidders(available)
+        queues = offers.queues() if round_.unclaimed or bidders else NO_QUEUES
+        if bidders and not fleet.bids.unsent:
+            fleet.bids.unsent = fleet.bids.call(self.view.now_s, bidders, queues.urgent_goals())
+        free = [robot for robot in round_.unclaimed if not fleet.rules.why_no_order(robot.name)]
+        self._allocate(round_, offers, list(map(fleet.rules.for_orders, free)), queues)
+        round_.trips.has_queue = fleet.starts.dead_ends.is_any_full and any(
+            map(queue.why_crowded, queue.top(_DEMANDING, held.union(offers.whys))))
+        if self.view.config.preempt_priority_gap:
+            proposals += offers.preempt([name for name in available if name not in offers.given])
+        if offers.without_place and not self.view.is_uniform:  # a closure seldom cuts off only one
+            for one in fleet.time.within(queue.top(_URGENT, offers.asked | offers.without_place)):
+                if fleet.places.why_cut_off(one, ''):
+                    offers.hold_if_unusable(one)
+        proposals += _outcome(self, round_, offers)
+        round_.charge_targets = self._charge_targets(
+            round_, queues, [robot for robot in free if robot.name not in offers.given])
+        return proposals
+
+    def _allocate(self, round_: Round, offers: _Offers, robots: Sequence[Candidate],
+                  queues: Queues) -> None:
+        fleet, plan = self.fleet, self.fleet.charging.plan
+        has_time = fleet.time.allocation_box()
+        for offers_left in reversed(range(_OFFERS)):
+            pairs = self._matching.match(robots, queues, plan.topping_up.union(plan.waiting),
+                                         round_.load, has_time)
+            for order in fleet.time.within(fleet.queue.oldest_first(self._matching.planned)):
+                offers.hold_if_unusable(order)
+            if not offers.accept(pairs, is_last=not offers_left):
+                return
+            robots = [robot for robot in robots
+                      if robot.name not in offers.given and robot.name not in round_.claims.early]
+            queues = offers.queues()
+
+    def _bidders(self, idle: Collection[str]) -> List[str]:
+        """Return the robots to ask for bids now: those that are idle, or at their last drop."""
+        return sorted({*idle, *(
+            order.robot for order in self.view.running() if order.state == saga.State.DROPPING)}
+        ) if self.fleet.bids.is_due(self.view.now_s) else []
+
+    def _charge_targets(self, round_: Round, queues: Queues,
+                        idle: Sequence[Candidate]) -> Dict[str, float]:
+        """Return the charge that idle robots need for the most urgent orders that are left."""
+        view, low = self.view, self.view.config.charge_below  # low robots charge anyway
+        if not view.site.chargers or all(view.battery(robot.name) < low for robot in idle):
+            return {}
+        lanes = [queues.lanes[lane] for lane in (-queues.heads_s()).argsort()[:_DEMANDING].tolist()
+                 if queues.order_ids(lane, 1)[0] not in round_.claims.robots.values()]
+        # A battery that lasts for one place of a group lasts for the nearest.
+        return charge_targets(self.fleet.forecast, [
+            lane._replace(goal=goals[0], pick=None)
+            if lane.pick and (goals := self.fleet.groups.pick_nodes(lane.pick)) else lane
+            for lane in lanes], idle)
+
+
+def _outcome(phase: Phase, round_: Round, offers: _Offers) -> Proposals:
+    """Return the events that hold and start the offered orders."""
+    proposals = list(offers.holds)
+    for robot, order in offers.given.items():
+        why = OrderReason.NAMED_ROBOT() if order.only_robot else offers.whys[order.order_id]
+        proposals += phase.assign(round_, robot, order, why, offers.drops.get(order.order_id))
+    # No time-out runs against orders that now wait only for a robot.
+    decided = offers.without_place.union(round_.claims.robots.values())
+    return proposals + [events.OrderHeld(one, '') for one in offers.unheld if one not in decided]

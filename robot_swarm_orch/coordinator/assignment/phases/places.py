@@ -1,0 +1,166 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Chooses the places of running orders, and chooses again when one can no longer be used.
+
+A drop place is also unusable when the robot has failed there several times in a row. The order
+then takes an alternate or another place of its group, or is held (`order_places.py`). A load that
+cannot be put back where it was goes to the nearest free slot.
+"""
+
+from typing import Dict, List, Optional, Set, Tuple
+
+from robot_swarm_orch.coordinator.assignment.availability import why_none
+from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
+from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
+
+MISSES = 3
+"""Failures in a row after which a place counts as out of reach."""
+
+
+class Places(Phase):
+    """Claims the places that it chooses, and the loaded robots that must wait."""
+
+    def __init__(self, fleet: Fleet):
+        """Start without failures."""
+        super().__init__(fleet)
+        self._groups = fleet.groups
+        self._failures: Dict[str, Tuple[int, str]] = {}  # order id -> (misses, the last cause)
+        self._left: Dict[str, Dict[str, int]] = {}  # order id -> {drop that it has left: log time}
+
+    def applied(self, order_id: str) -> None:
+        """Note why an order has just failed at its drop place; its next step erases the reason."""
+        order = self.state.live.get(order_id)
+        if order is None or order.state not in (State.TO_DROP, State.AT_DROP, State.DROPPING):
+            self._left.pop(order_id, None)
+        if order is None or not order.misses:
+            self._failures.pop(order_id, None)
+        elif order.misses != self._failures.get(order_id, (0,))[0]:
+            is_fresh = (order.state == State.AT_DROP
+                        and OrderReason.read(order.reason).code is not OrderReason.NO_PLACE)
+            self._failures[order_id] = order.misses, order.reason if is_fresh else ''
+
+    def propose(self, round_: Round) -> Proposals:
+        """Return events about the orders whose place is unusable, or still open."""
+        if self.view.site.place_groups:
+            self._groups.refresh()
+        return self.each(self.view.running(), lambda order: self._check(order, round_.claims))
+
+    def _check(self, order: OrderRecord, claims: Claims) -> Proposals:
+        if not self.view.is_working(order.robot):
+            return self._give_back(order)
+        if self.view.may_interrupt:
+            self._detain(order, claims)
+        if order.state in (State.TO_DROP, State.AT_DROP):
+            return self._drop_place(order, claims.places)
+        if order.state == State.TO_PICK:
+            return self._first_place(order, 'pick', claims.places)
+        if order.state in (State.GOING, State.TO_WORK) and order.place_group('drop'):
+            return self._first_place(order, 'visit', claims.places)
+        if order.state in saga.CARRYING:
+            return self._put_back(order, claims.places)
+        if order.state == State.TO_WORK and not order.place('drop'):
+            free = [place for place in self.fleet.places.options(order)
+                    if not self.fleet.charging.why_no_charging(order, place, claims.places)]
+            return self._redirect(order, free, claims.places, '')
+        return []
+
+    def _detain(self, order: OrderRecord, claims: Claims) -> None:
+        """Let a loaded robot wait if it is cut off from its place, or early for an appointment."""
+        robot = order.robot
+        if order.state == State.TO_SET_DOWN or order.held_ms and order.state == State.TO_DROP:
+            if why_not := self.fleet.places.why_cut_off(order, robot):
+                claims.detained[robot] = OrderReason.NO_PLACE(why=why_not)
+        elif wait := self.fleet.appointments.wait(robot, order):
+            claims.detained[robot] = OrderReason.EARLY(robot=robot)
+            claims.early[robot] = order.order_id, wait
+
+    def _give_back(self, order: OrderRecord) -> Proposals:
+        """Free a group's place that a failed robot keeps from others."""
+        is_due = (order.robot in self.view.out_of_service and order.state == State.TO_DROP
+                  and order.place_group('drop') and self._groups.is_wanted(order.target))
+        return [events.OrderRedirected(order.order_id, '', '')] if is_due else []
+
+    def _first_place(self, order: OrderRecord, step: str, chosen: Set[str]) -> Proposals:
+        """Give an empty robot a place of a group, or release its order."""
+        place, choice = order.place(step), None
+        if not order.place_group(step):  # a later leg begins without the match phase
+            why_not = order.leg and self.view.may_interrupt and self.fleet.loads.why_not(
+                order, {}) or None
+        else:
+            why_not = place and self._groups.why_unusable(order, order.robot, step, place)
+            if place and not why_not:
+                return self._avoid_wait(order, step, chosen)
+            choice, why_not = self._groups.choose(order, step, chosen, why_not)
+        return [choice] if choice else (
+            [events.OrderReleased(order.order_id, order.robot, why_not)] if why_not else [])
+
+    def _avoid_wait(self, order: OrderRecord, step: str, chosen: Set[str]) -> Proposals:
+        """Choose another place of a group, if a robot waits for a person at this order's."""
+        view, place = self.view, order.place(step)
+        if not view.awaits_person(place, order.robot):
+            return []
+        why = OrderReason.PLACE_BUSY(place=place)
+        choice, _ = self._groups.choose(order, step, set(chosen), why)
+        if (not choice or view.soonest(order.robot, [place, choice.place])[0] == place
+                or view.awaits_person(choice.place, order.robot)):
+            return []
+        chosen.add(choice.place)
+        return [choice]
+
+    def _drop_place(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+        """Keep, change or wait for the drop place of a load that is on its way."""
+        view, place = self.view, order.place('drop')
+        why_not = place and (view.why_no_drop(order, place) or self._why_failed(order)) or ''
+        if place and not why_not:
+            return [events.OrderHeld(order.order_id, '')] if order.held_ms else (
+                self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
+        choice: events.PlaceChosen | events.OrderRedirected | None
+        if order.place_group('drop'):
+            choice, why_no_other = self._groups.choose(order, 'drop', chosen, why_not)
+        else:
+            others = {other: view.why_no_drop(order, other)
+                      for other in self.fleet.places.options(order)
+                      if other != place and other not in chosen}
+            choice = next((events.OrderRedirected(order.order_id, other, why_not)
+                           for other, reason in others.items() if not reason), None)
+            why_no_other = why_none([why_not, *filter(None, others.values())])
+        if choice is None:
+            return self.fleet.places.hold(order, why_no_other)
+        if order.misses >= MISSES:  # going back and forth does not start the time-out again
+            left = self._left.setdefault(order.order_id, {})
+            left.setdefault(place, order.held_ms or view.now_ms)
+            if choice.place in left and (
+                    view.now_ms - min(left.values()) >= int(1000.0 * view.config.drop_wait_s)):
+                return [events.OrderGivenUp(order.order_id, why_not)]
+        chosen.add(choice.place)
+        return [choice]
+
+    def _why_failed(self, order: OrderRecord) -> Optional[str]:
+        """Return how a robot has failed at its drop place, if it has too often."""
+        if order.misses < MISSES:
+            return None
+        cause = self._failures.get(order.order_id, (0, ''))[1]
+        code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
+                if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
+        return code(robot=order.robot, misses=order.misses, place=order.place('drop'), why=cause)
+
+    def _put_back(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+        """Choose another slot for a load that cannot be set down where it was to be."""
+        view, place = self.view, order.refuge
+        if place and order.misses < MISSES and not view.why_no_drop(order, place):
+            return []
+        free = [name for name in sorted(set(view.slots()) - {place, *chosen})
+                if not view.why_no_drop(order, name)]
+        return self._redirect(order, free, chosen, OrderReason.NEAREST_FREE())
+
+    def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],
+                  reason: str) -> Proposals:
+        """Send an order to the place that its robot can use soonest."""
+        best = self.view.soonest(order.robot, places)[:1]
+        chosen.update(best)
+        return [events.OrderRedirected(order.order_id, place, reason) for place in best]

@@ -1,0 +1,81 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Sends the robots that do not work to charge, park or wait, and lets loaded ones continue."""
+
+from typing import Dict, List, Tuple
+
+from robot_swarm_orch.coordinator.assignment import diversions, parking
+from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.batteries.charging import AT_ONCE
+from robot_swarm_orch.coordinator.assignment.claims import Claims
+from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
+from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.state import commands
+
+_APPOINTMENTS = 8  # due appointments for which a waiting robot is considered
+
+
+class Rest(Phase):
+    """Runs last among the phases that command robots, so it gets those that are left."""
+
+    def propose(self, round_: Round) -> Proposals:
+        """Return the commands to chargers and parking places."""
+        fleet, claims = self.fleet, round_.claims
+        fleet.appointments.hurry(claims.early, lambda name: self._is_needed(name, claims))
+        places = self._places(round_)
+        return diversions.send(self.view, fleet.command, places, claims.detained) + (
+            diversions.resume(self.view, {*places, *claims.detained, *fleet.charging.loaded}))
+
+    def _is_needed(self, robot: str, claims: Claims) -> bool:
+        """Return whether a robot could keep a due appointment that has no other robot."""
+        queue = self.fleet.queue
+        unserved = queue.backlog.due_appointments(self.view.parts.ros_time()).difference(
+            queue.held, claims.robots.values(), (one for one, _ in claims.early.values()))
+        return self.view.is_working(robot) and any(
+            self.fleet.rules.could_do(robot, self.state.live[order_id], 0.0)
+            for order_id in sorted(unserved)[:_APPOINTMENTS])
+
+    def _places(self, round_: Round) -> Dict[str, str]:
+        """Return where robots are sent."""
+        view, plan = self.view, self.fleet.charging.plan
+        places = {name: charger for name, charger in self.fleet.charging.departures().items()
+                  if name not in round_.claims.robots}
+        early = [name for name in round_.claims.early
+                 if name not in places and name not in plan.busy and not view.why_not_begin(name)]
+        for name in early:
+            order_id, wait = round_.claims.early[name]
+            with WorkingOn(self.state.live[order_id]):
+                if place := parking.place_to_wait(view, name, wait, places.values()):
+                    places[name] = place
+        robots, leaving = self._to_park(round_, places, early)
+        latest = self.state.ended.newest() if view.config.park_near_demand else ()
+        places.update(parking.places_to_park(
+            view, robots, leaving, latest, plan.spare, round_.load, self.fleet.plugins,
+            places.values(), round_.trips.should_stay))
+        for name in [name for name in leaving if name not in places][:AT_ONCE]:
+            with WorkingOn(name):
+                if place := parking.aside(view, name, places.values(), plan.leaving.get(name, '')):
+                    places[name] = place
+        return places
+
+    def _to_park(self, round_: Round, places: Dict[str, str],
+                 early: List[str]) -> Tuple[List[Candidate], List[str]]:
+        """Return the robots that may park, and the names of those that must go somewhere now."""
+        view, state, plan = self.view, self.state, self.fleet.charging.plan
+        waiting = dict.fromkeys((*round_.claims.detained, *plan.waiting, *plan.leaving))
+        loaded = [name for name in waiting
+                  if commands.is_loaded(state, name) and not view.why_not_begin(name)]
+        idle = [robot for robot in round_.unclaimed if robot.name not in state.pauses.newcomers]
+        robots, leaving = [], []
+        for robot in idle + self.each(loaded, lambda name: [self.fleet.rules.candidate(name)]):
+            name, record = robot.name, state.robots[robot.name]
+            if name in places:
+                continue
+            if name in plan.leaving or diversions.has_lost_its_place(view, name) or (
+                    name in loaded and name not in early and not record.parking):
+                leaving.append(name)
+            elif (name in early or record.open is not None or self.fleet.appointments.stays(name)
+                  or name in plan.busy and name not in plan.waiting):
+                continue
+            robots.append(robot)
+        return robots, leaving
