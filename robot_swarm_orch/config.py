@@ -172,6 +172,9 @@ class RobotConfig:
     forecast_horizon: int = param(
         18, 'minimum horizon length on two-way sites without a traffic schedule, where robots '
         "plan around each other's routes; 1: always use horizon", 1, 18)
+    check_load_id: bool = param(
+        True, 'send the load id of an order to the payload device, and have the id that it reads '
+        'checked; false: the device uses other ids than orders do')
 
     def __post_init__(self):
         """Check ranges and relations."""

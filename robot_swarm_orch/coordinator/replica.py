@@ -114,6 +114,7 @@ class Replica:
         self._joins = config.join
         self.speakers = frozenset()
         self.outdated = self.earlier = frozenset()  # see `note_releases`
+        self._knows_ledger = None
         self._begin()
         self._alarm, self._alarm_s = None, -inf
         self._tick_at_s = None
@@ -428,11 +429,16 @@ class Replica:
         self._leader.is_upgraded = self.outdated.isdisjoint(members.all)
         self._leader.requests.earlier_members = tuple(
             sorted(self.earlier.intersection(members.all)))
+        # A member that was not heard may run an earlier release, unless the fleet is new.
+        known, is_new = self._knows_ledger, not self.state.keeper.site_hash
+        self._leader.requests.may_open_ledger = (
+            self._leader.is_upgraded and self.earlier.isdisjoint(members.all)
+            and (known is None or all(known.get(member, is_new) for member in members.all)))
 
-    def note_releases(self, outdated: frozenset, earlier: frozenset) -> None:
+    def note_releases(self, outdated: frozenset, earlier: frozenset, knows_ledger=None) -> None:
         """Take in which coordinators run earlier releases; see `Presence`."""
-        if (outdated, earlier) != (self.outdated, self.earlier):
-            self.outdated, self.earlier = outdated, earlier
+        if (outdated, earlier, knows_ledger) != (self.outdated, self.earlier, self._knows_ledger):
+            self.outdated, self.earlier, self._knows_ledger = outdated, earlier, knows_ledger
             if self._leader is not None:
                 self._tell_members()
 

@@ -24,7 +24,7 @@ from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
 from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
-    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LoadStranded)
+    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LedgerOpened, LoadStranded)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
@@ -32,7 +32,7 @@ from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.unloading import unload, why_not_unload
 from robot_swarm_orch.domain.operator_commands import given_by, Recovery, SchedulePause, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan
+from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan, STOCK_DIFFERENCE
 from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.types import Alarm, AlarmEnd, Clearance, SiteChange, Together, Unloading
 from robot_swarm_orch.util.background_jobs import Job
@@ -62,6 +62,7 @@ class Requests:
         """
         self.answers: List[Answer] = []
         self.earlier_members: Tuple[str, ...] = ()
+        self.may_open_ledger = True  # whether all members can read LedgerOpened
         self._may_need_repair = True
         self._parts, self._state, self._reports = parts, state, reports
         self._changing, self._panels, self._questions = changing, panels, questions
@@ -186,7 +187,9 @@ class Requests:
             return
         events: List[object] = []
         for command in (given_by(one, act.operator_id) for one in commands):
-            if isinstance(command, Unloading):
+            if plan.incidents[0].kind == STOCK_DIFFERENCE:  # its plan consists of events
+                events.append(command)
+            elif isinstance(command, Unloading):
                 events += unload(command, self._state, self._command)
             elif not isinstance(command, Stranding):
                 events.append(event_of(command, self._parts.site)[0])
@@ -236,6 +239,8 @@ class Requests:
         if self._proposals:
             self._take_proposals()
         self._acts += self._group_acts.due()
+        if self.may_open_ledger and not self._state.ledger.is_open:
+            self.add(LedgerOpened())
         return [event for event, _ in self._acts] if self._acts else []
 
     def proposed(self, index: int) -> None:

@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
 from robot_swarm_orch.coordinator.state import commands, events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
+from robot_swarm_orch.domain.load_reports import with_expected_load
 from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.domain.reasons import Code
 from robot_swarm_orch.types import Ack, Command, CommandKind, Nodes, Outcome, Report
@@ -199,6 +200,10 @@ class RobotCommands:
         trace_id, priority, deadline_s = (command.command_id, 100, 0.0) if order is None else (
             order.trace_id, order.priority, order.deadline_s)
         name, parameters = ('', ()) if order is None else order.said_of(command)
+        if order is not None and command.kind == CommandKind.PICK and (
+                load_id := order.named_load) and self._state.ledger.is_open and (
+                not self._state.ledger.is_provisional(load_id)):
+            parameters = with_expected_load(parameters, load_id)
         return Command(
             robot, keeper.boots[number], command.command_id, trace_id, self._term, command.seq,
             reports.heard_seq(number), self._config.command_ttl_s, CommandKind(command.kind),

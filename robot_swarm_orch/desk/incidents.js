@@ -6,7 +6,7 @@ import { openRecovery } from './pages/recovery_form.js';
 import { Poll } from './poll.js';
 
 /**
- * The robots that need recovery, as the leader lists them.
+ * The robots that need recovery, as the leader lists them. A stock difference has its own id in place of a robot.
  *
  * @typedef {{answer: string, label: string, needs_place: boolean}} Choice
  * @typedef {{robot: string, kind: string, text: string, needs_person: boolean, at: string | null,
@@ -66,8 +66,9 @@ export class Incidents {
     if (!incident) return false;
     const { kind, order_id: order, robot } = incident;
     const isAwaited = kind === 'awaited' && !order;  // all that is left to do is on the floor
+    const verb = kind === 'stock_difference' ? 'Resolve' : kind === 'removed' && !order ? 'Bring back' : 'Recover';
     return button(
-      isAwaited ? `${robot} is elsewhere …` : `${kind === 'removed' && !order ? 'Bring back' : 'Recover'} ${robot} …`,
+      isAwaited ? `${robot} is elsewhere …` : `${verb} ${robot} …`,
       () => openRecovery(this.desk, robot), { className: isAwaited ? null : 'main', 'data-needs': 'operator' });
   }
 }

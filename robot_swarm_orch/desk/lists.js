@@ -65,7 +65,8 @@ function isAllStopped({ alerts, past, shownView }) {
 function ofIncidents(desk) {
   const { incidents, past } = desk;
   return (past.isPast ? [] : [...incidents.byRobot.values()]).map((one) => row(
-    one.robot, () => desk.chooseByName(one.robot), one.needs_person ? 2 : 0, one.text, ' ', incidents.button(one)));
+    one.robot, () => desk.chooseByName(one.kind === 'stock_difference' ? one.at : one.robot),
+    one.needs_person ? 2 : 0, one.text, ' ', incidents.button(one)));
 }
 
 /** Other robots with a problem of their own. @param {Desk} desk @returns {Row[]} */

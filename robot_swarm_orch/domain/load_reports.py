@@ -11,6 +11,9 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import Optional
 
+from robot_swarm_orch.domain.action_parameters import (
+    Parameters, PARAMETERS_MAX, parameters_of, why_no_value)
+
 EXPECTED_LOAD = 'loadId'
 """The parameter of a pick that holds the load id of the order. VDA 5050 uses the same name."""
 
@@ -44,3 +47,16 @@ class LoadReport:
             return cls(Finding(code), load_id.strip() or None)
         except ValueError:
             return None
+
+
+def with_expected_load(parameters: Parameters, load_id: str) -> Parameters:
+    """Return the parameters of a pick with its load id, if robots accept it; the order's win."""
+    if len(parameters) >= PARAMETERS_MAX or why_no_value(load_id):
+        return parameters
+    return parameters_of({EXPECTED_LOAD: load_id, **dict(parameters)})
+
+
+def reason_of_pick(load_id: str, *echoes: str) -> Optional[str]:
+    """Return the report of a completed pick; a device without a reader may echo other ids."""
+    reason = LoadReport(Finding.LOAD_READ, load_id.strip()).reason
+    return None if load_id.strip() in ('', *echoes) or why_no_value(reason) else reason

@@ -83,6 +83,10 @@ _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it 
 _END_IT = 'when all is safe, end it with {command}', 'when all is safe, end the alarm'
 _RECOVER_IT = ('see {swarm:why {robot}}; if it has failed, run {swarm:recover {robot}}',
                'get {robot} moving, or recover it')
+_CORRECT_IT = ('cancel the order, or correct the stock with {swarm:occupy PLACE --load NAME}',
+               'cancel the order, or correct the stock')
+_CHECK_IT = ('check the place; {swarm:recover} lists the open stock differences',
+             'check the place, and correct the stock')
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
              'empty the place, or mark it as empty')
 
@@ -253,6 +257,17 @@ class OrderReason(Bar):
     LOAD_CLAIMED = Code(INFO, 'order {order:s} picks up the load at {place}')
     LOAD_TAKEN = Code(ERROR, 'order {order:s} has already taken the load from {place}', '',
                       'cancel this order, and submit a new one if another load is there')
+    LOAD_AWAITED = Code(INFO, 'order {order:s} moves the load first')
+    LOAD_ELSEWHERE = Code(ERROR, 'the load {load} is recorded at {other}, not at {place}', '',
+                          *_CORRECT_IT)
+    LOAD_NOT_FOUND = Code(ERROR, 'the load {load} is not at {place}, and its location is unknown',
+                          '', *_CHECK_IT)
+    LOAD_AMBIGUOUS = Code(ERROR, 'two loads have the id {load}', '', *_CHECK_IT)
+    OTHER_LOAD_THERE = Code(ERROR, 'the load at {place} is {other}, not {load}', '', *_CORRECT_IT)
+    FOUND_EMPTY = Code(ERROR, '{robot:s} found no load at {place}', '', *_CHECK_IT)
+    FOUND_OCCUPIED = Code(ERROR, '{robot:s} found {place} occupied', '', *_CHECK_IT)
+    FOUND_OTHER_LOAD = Code(ERROR, '{robot:s} found another load at {place}: {load}', '',
+                            *_CHECK_IT)
     LOAD_NOT_ACCEPTED = Code(ERROR, '{place} does not accept this kind of load')
     LOAD_NEEDS_MORE = Code(ERROR, '{place} holds a {kind}: give the order its load_mass_kg and '
                            'tools')

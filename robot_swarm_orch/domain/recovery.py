@@ -7,15 +7,17 @@ from typing import Tuple
 
 from robot_swarm_orch.domain.operator_commands import Recovery
 
-KINDS = OFFLINE, REMOVED, AWAITED, MISPLACED, POSE_UNCERTAIN, IN_DOUBT, STRAY_LOAD = (
+STOCK_DIFFERENCE = 'stock_difference'
+ROBOT_KINDS = OFFLINE, REMOVED, AWAITED, MISPLACED, POSE_UNCERTAIN, IN_DOUBT, STRAY_LOAD = (
     'offline', 'removed', 'awaited', 'misplaced', 'pose_uncertain', 'in_doubt', 'stray_load')
+KINDS = (*ROBOT_KINDS, STOCK_DIFFERENCE)
 
 MOVED, UNMOVED = 'moved', 'unmoved'
 ROBOT_ANSWERS = MOVED, REMOVED, UNMOVED
 
 ON_ROBOT, NOT_PICKED, DELIVERED, GONE, UNLOAD = (
     'on_robot', 'not_picked', 'delivered', 'gone', 'unload')
-DONE, NOT_DONE = 'done', 'not_done'  # of a custom action
+DONE, NOT_DONE = 'done', 'not_done'  # of a custom action, or whether a robot was right
 LOAD_ANSWERS = MOVED, ON_ROBOT, NOT_PICKED, DELIVERED, GONE, UNLOAD, DONE, NOT_DONE
 
 NEEDS_PLACE = MOVED, UNLOAD
@@ -26,7 +28,7 @@ Choices = Tuple[Tuple[str, str], ...]
 
 @dataclass(frozen=True)
 class Incident:
-    """A robot that cannot work until a person recovers it; `Incident.msg` explains the fields."""
+    """A robot or stock difference that needs a person; `Incident.msg` explains the fields."""
 
     robot: str
     kind: str

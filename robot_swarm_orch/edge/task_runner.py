@@ -31,6 +31,7 @@ from math import isnan
 from typing import Callable, Optional
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, reason_of_pick
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.errors import InvariantError, StorageError
@@ -229,8 +230,10 @@ class TaskRunner:
         command = self._command
         if command is None:
             return LoadRequest(started.action_id, action, self.order_id)
+        parameters = tuple(pair for pair in command.parameters
+                           if self.config.check_load_id or pair[0] != EXPECTED_LOAD)
         return LoadRequest(started.action_id, action, self.order_id, command.place,
-                           command.action_name, command.parameters)
+                           command.action_name, parameters)
 
     def _known(self, command):
         """Return the (outcome, reason) of a command that was seen before, None for a new one."""
@@ -336,12 +339,19 @@ class TaskRunner:
     def _outcome_of(self, reading):
         """Return what a reading that names the action says of it, None while it is under way."""
         if reading.status == LoadStatus.DONE:
-            return self._end(Event.END, Outcome.DONE, reading.reason)
+            return self._end(Event.END, Outcome.DONE, self._load_read(reading) or reading.reason)
         if reading.status == LoadStatus.FAILED:
             return self._end(Event.END, Outcome.FAILED, reading.reason or 'device_failed')
         if reading.status == LoadStatus.CANCELLED:
             return self._end(Event.END, Outcome.FAILED, 'cancelled')
         return None
+
+    def _load_read(self, reading):
+        """Return the report of the load id that the device has read in a pick, or None."""
+        started = self._state.started
+        if started.action != LoadAction.PICK or not self.config.check_load_id:
+            return None
+        return reason_of_pick(reading.load_id, self.order_id, started.action_id)
 
     def _settle(self, now_s, reading):
         """Find out what became of an action that nobody watched."""
@@ -363,8 +373,8 @@ class TaskRunner:
         happened = _happened(started.action, reading)
         if happened is None:
             return self._end(Event.DOUBT, Outcome.IN_DOUBT, 'load_unknown')
-        return self._end(Event.END, *((Outcome.DONE, 'measured') if happened
-                                      else (Outcome.FAILED, 'not_happened')))
+        return self._end(Event.END, *((Outcome.DONE, self._load_read(reading) or 'measured')
+                                      if happened else (Outcome.FAILED, 'not_happened')))
 
     def _end(self, event, outcome, reason=''):
         """Move on by an event and close the command."""

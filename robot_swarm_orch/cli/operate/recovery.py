@@ -17,7 +17,7 @@ def add_recover(verbs: Subcommands) -> None:
         'switch it off.')
     add = command.add_argument
     add('robot', metavar='ROBOT', nargs='?', default='',
-        help='robot ID (default: list the robots that need recovery)')
+        help='robot ID, or a stock difference such as stock-1 (default: list what needs recovery)')
     add('--robot-is', choices=ROBOT_ANSWERS, default='',
         help='where the robot is: moved (to --robot-at), removed (off the lanes) or unmoved '
         '(where it stopped)')
@@ -26,7 +26,8 @@ def add_recover(verbs: Subcommands) -> None:
     add('--load-is', choices=LOAD_ANSWERS, default='', metavar='ANSWER',
         help='where the load is: moved (by hand, to --load-at), on_robot, not_picked (still at '
         'its pick place), delivered, gone (damaged or missing) or unload (a robot without an '
-        'order brings it to --load-at); for a custom action: done or not_done')
+        'order brings it to --load-at); for a custom action, or for whether a robot was right '
+        'about a place: done or not_done')
     add('--load-at', default='', metavar='PLACE',
         help='place of the load; implies --load-is moved, unless that is unload')
     add_asking(add, 'recover')

@@ -12,6 +12,7 @@ import json
 from typing import Dict, NamedTuple
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
 from robot_swarm_orch.errors import WireError
@@ -208,8 +209,16 @@ def _pause_set(event) -> str:
 
 def _acked(event) -> str:
     outcome = _OUTCOMES.get(event.outcome) or f'reports {_name(Outcome, event.outcome)}'
-    return f'{event.robot} {outcome}{_because(event.reason)}'
+    reason = event.reason
+    if report := LoadReport.from_reason(reason):
+        reason = _FINDINGS[report.finding] + (f' ({report.load_id})' if report.load_id else '')
+    return f'{event.robot} {outcome}{_because(reason)}'
 
+
+_FINDINGS = {
+    Finding.NO_LOAD: 'it found no load', Finding.PLACE_OCCUPIED: 'it found the place occupied',
+    Finding.WRONG_LOAD: 'it found another load', Finding.LOAD_READ: 'it read the id of the load',
+}
 
 _OUTCOMES = {
     Outcome.DONE: 'completed its last command', Outcome.FAILED: 'failed its last command',
@@ -250,6 +259,9 @@ _WORDS = {
     events.SlotsLaid: lambda e: (
         f'occupancy is tracked for {counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
+    events.LedgerOpened: lambda e: 'the load ledger is opened',
+    events.DifferenceResolved: lambda e: f'the difference {e.difference} is resolved' + (
+        f': its load is at {e.place}' if e.place else ''),
     events.OrderRedirected: lambda e: (
         f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}' if e.place
         else f'order {e.order_id} gives up the place that was chosen for its drop'),

@@ -4,5 +4,6 @@
 Guided recovery of a failed robot and its load.
 
 `incidents.py` finds what is wrong and what to ask. `planner.py` turns the answers into operator
-commands. Both only read. They run on the leader, which can commit a whole plan in one log entry.
+commands. `stock_differences.py` does both for loads that were not where the ledger had them.
+All only read. They run on the leader, which can commit a whole plan in one log entry.
 """

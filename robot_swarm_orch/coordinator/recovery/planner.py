@@ -11,11 +11,13 @@ the robot, which each plan changes: so a confirmation works at most once.
 from copy import deepcopy
 from hashlib import sha256
 from math import dist
-from typing import Any, List, Optional, Tuple
+from typing import Any, List, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.intake import why_no_load_place
+from robot_swarm_orch.coordinator.recovery.answers import check_answers, NoPlan
 from robot_swarm_orch.coordinator.recovery.incidents import (
     DELIVERING, incident_of, PICKING, Situation)
+from robot_swarm_orch.coordinator.recovery.stock_differences import stock_incident, StockPlan
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.derived_orders import rescue_of
@@ -28,7 +30,7 @@ from robot_swarm_orch.coordinator.words import stranded_at
 from robot_swarm_orch.domain import recovery
 from robot_swarm_orch.domain.operator_commands import Enrolment, make_command, Unloading
 from robot_swarm_orch.domain.order_reasons import for_operator, OrderReason, UNKNOWN_PLACE
-from robot_swarm_orch.domain.recovery import Choices, Incident, PlanRecovery, RecoveryPlan
+from robot_swarm_orch.domain.recovery import Incident, PlanRecovery, RecoveryPlan
 from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import describe_node, with_node_names
@@ -38,17 +40,16 @@ from robot_swarm_orch.util.spelling import did_you_mean
 _AT_REST_MPS = 0.02
 
 
-class _NoPlan(Exception):
-    """The answers are incomplete, or cannot be acted on now; the text says what to do."""
-
-
 def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, site: Site,
                   reach: Reachability, now_s: float) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
-    """Return the answer to a question, and the commands that carry its plan out."""
+    """Return the answer to a question, and the commands or events that carry its plan out."""
     if not asked.robot:
         return RecoveryPlan(tuple(filter(None, (
             incident_of(Situation(robot, state, reports, site, now_s))
-            for robot in sorted(state.robots))))), ()
+            for robot in sorted(state.robots)))) + tuple(
+            stock_incident(key, state, site) for key in state.ledger.differences)), ()
+    if asked.robot in state.ledger.differences:
+        return _plan_difference(asked, state, site)
     if asked.robot not in state.robots:
         return RecoveryPlan(problem=OrderReason.ROBOT_UNKNOWN(robot=asked.robot)
                             + did_you_mean(asked.robot, state.robots)), ()
@@ -59,24 +60,27 @@ def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, s
                             'is online, switch it off first.'), ()
     try:
         plan = _Plan(now, incident, asked, reach)
-    except _NoPlan as problem:
+    except NoPlan as problem:
         return RecoveryPlan((incident,), problem=str(problem)), ()
     basis = (plan.commands, state.keeper.incarnations[now.number], now.is_enrolled,
              now.record.order_id, now.order_state, now.record.command_seq)
+    return _preview(incident, plan, basis)
+
+
+def _plan_difference(asked: PlanRecovery, state: FleetState,
+                     site: Site) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
+    incident = stock_incident(asked.robot, state, site)
+    try:
+        plan = StockPlan(incident, asked, state, site)
+    except NoPlan as problem:
+        return RecoveryPlan((incident,), problem=str(problem)), ()
+    return _preview(incident, plan, (asked, plan.effects, plan.warnings))
+
+
+def _preview(incident: Incident, plan: Union['_Plan', StockPlan],
+             basis: tuple) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
     return RecoveryPlan((incident,), tuple(plan.steps), tuple(plan.effects), tuple(plan.warnings),
                         '', sha256(ascii(basis).encode()).hexdigest()[:16]), tuple(plan.commands)
-
-
-def _check_answer(subject: str, answer: str, place: str, choices: Choices) -> None:
-    possible = [name for name, _ in choices]
-    if answer and not possible:
-        raise _NoPlan(f'Nothing is asked about the {subject} now: leave that answer out.')
-    if possible and answer not in possible:
-        raise _NoPlan(f'Say where the {subject} is: one of {", ".join(possible)}.')
-    if answer in recovery.NEEDS_PLACE and not place:
-        raise _NoPlan(f'Name the place of the {subject}.')
-    if place and answer not in recovery.NEEDS_PLACE:
-        raise _NoPlan(f'That answer about the {subject} takes no place: leave {place} out.')
 
 
 class _Plan:
@@ -84,9 +88,8 @@ class _Plan:
 
     def __init__(self, now: Situation, incident: Incident, asked: PlanRecovery,
                  reach: Reachability):
-        """Make the plan; raise _NoPlan."""
-        _check_answer('robot', asked.robot_is, asked.robot_at, incident.robot_choices)
-        _check_answer('load', asked.load_is, asked.load_at, incident.load_choices)
+        """Make the plan; raise NoPlan."""
+        check_answers(incident, asked)
         self._now, self._asked, self._robot, self._order = now, asked, now.robot, now.order
         self._reach = reach
         self.commands: List[Any] = []
@@ -116,27 +119,27 @@ class _Plan:
         now, site, name = self._now, self._now.site, self._asked.robot_at
         node = site.node_named(name)
         if node is None or not site.is_point(node):
-            raise _NoPlan(f'The map has no point {name!r}'
-                          + did_you_mean(name, [*site.places, *site.node_names]))
+            raise NoPlan(f'The map has no point {name!r}'
+                         + did_you_mean(name, [*site.places, *site.node_names]))
         coming = now.state.versions.coming
         if coming is not None and (node >= coming.now.count or node in coming.gone):
-            raise _NoPlan(f'The site is changing at {name}. Put {self._robot} at another point.')
+            raise NoPlan(f'The site is changing at {name}. Put {self._robot} at another point.')
         if why_not := event_of(Enrolment(self._robot, node), site)[1]:
-            raise _NoPlan(why_not)
+            raise NoPlan(why_not)
         keeper = deepcopy(now.state.keeper)
         if why_not := keeper.clear(self._robot, ()) or keeper.enrol(self._robot, node):
-            raise _NoPlan(f'{with_node_names(site, why_not)}. Wait until it is free, or put '
-                          f'{self._robot} at another point.')
+            raise NoPlan(f'{with_node_names(site, why_not)}. Wait until it is free, or put '
+                         f'{self._robot} at another point.')
         return node
 
     def _clear(self) -> None:
         """Fence the robot, which puts its load in doubt; if unmoved, it blocks all its nodes."""
         now, robot = self._now, self._robot
         if now.is_enrolled and not now.is_off and not self._is_locked_out():
-            raise _NoPlan(f'{robot} may still be switched on. Switch it off and wait a few '
-                          'seconds, so that it cannot move.' + (
-                              f' It reports that it is at {describe_node(now.site, now.node)}.'
-                              if now.kind == recovery.MISPLACED else ''))
+            raise NoPlan(f'{robot} may still be switched on. Switch it off and wait a few '
+                         'seconds, so that it cannot move.' + (
+                             f' It reports that it is at {describe_node(now.site, now.node)}.'
+                             if now.kind == recovery.MISPLACED else ''))
         self._add('clear', robot=robot, occupied=() if self._is_moved else now.nodes)
         self._is_cleared = True
         if self._is_moved:
@@ -222,9 +225,9 @@ class _Plan:
         now, order, state = self._now, self._order, self._now.order_state
         is_unpicked = state in PICKING and place == order.place('pick')
         if why_not := why_no_load_place(place, now.site):
-            raise _NoPlan(why_not)
+            raise NoPlan(why_not)
         if not is_unpicked and (why_not := now.state.slots.why_taken(place, order.order_id)):
-            raise _NoPlan(f'{why_not}. Put {now.load} at another place, or correct the stock.')
+            raise NoPlan(f'{why_not}. Put {now.load} at another place, or correct the stock.')
         self.effects.append(f'{now.load} is recorded at {place}.')
         can_settle = self._is_in_doubt() or now.is_off
         if is_unpicked:
@@ -276,7 +279,7 @@ class _Plan:
     def _unload(self, place: str) -> None:
         now, robot = self._now, self._robot
         if why_not := why_not_unload(Unloading(robot, place), now.state, now.reports, now.site):
-            raise _NoPlan(for_operator(why_not))
+            raise NoPlan(for_operator(why_not))
         self._add('unload', robot=robot, place=place)
         self.effects.append(f'{robot} brings the load to {place}, and then takes orders again.')
         if recorded := stranded_at(now.state, robot):

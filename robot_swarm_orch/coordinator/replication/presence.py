@@ -17,7 +17,7 @@ give way to each other. The older one goes on and says what it meets.
 """
 
 from robot_swarm_orch.errors import ConfigError, GivesWay, WireError
-from robot_swarm_orch.util.codec import pack, unpack
+from robot_swarm_orch.util.codec import array_header, pack, unpack
 
 PERIOD_S = 0.2
 LISTEN_S = 0.6
@@ -41,6 +41,9 @@ _AGE_MS_MAX = 1 << 50
 RANDOM_BITS = 24
 _MARK, _MARK_SHIFT = 0x200200, 38
 _BOTH_MARKS = _MARK << (_MARK_SHIFT - RANDOM_BITS) | 0x2d02
+# The boot id has no room for a third mark. A release with the load ledger therefore encodes the
+# version as a MessagePack uint 8 instead of a fixint, which earlier releases read as the same.
+_LEDGER_MARK = array_header(4) + bytes((0xcc, _VERSION))
 
 
 def marked_boot_id(random_bits: int) -> int:
@@ -61,6 +64,7 @@ class Presence:
         self._peers = {}  # other coordinators of the cluster -> (group, when it was heard)
         self.outdated = frozenset()  # those that lacked the first mark when last heard
         self.earlier = frozenset()   # those that lacked either
+        self.knows_ledger = {node_id: True}  # of each one that was heard; replaced, never changed
         self._site_id, self._cluster_id, self._node_id = site_id, cluster_id, node_id
         self._boot_id = boot_id
         self._began_s = now_s
@@ -75,8 +79,8 @@ class Presence:
         if now_s < self._due_s:
             return None
         self._due_s = now_s + PERIOD_S
-        return pack((_VERSION, self._boot_id, _ms(now_s - self._began_s),
-                     _ms(now_s - self._fleet_began_s)))
+        return _LEDGER_MARK + b''.join(map(pack, (
+            self._boot_id, _ms(now_s - self._began_s), _ms(now_s - self._fleet_began_s))))
 
     def may_speak(self, now_s: float) -> bool:
         """Return whether this one has listened for long enough, and need not give way."""
@@ -122,6 +126,7 @@ class Presence:
                              else self.outdated | {sender})
             self.earlier = (self.earlier - {sender} if boot_id >> RANDOM_BITS == _BOTH_MARKS
                             else self.earlier | {sender})
+            self.knows_ledger = {**self.knows_ledger, sender: word.startswith(_LEDGER_MARK)}
             self._fleet_began_s = min(self._fleet_began_s, now_s - fleet_age_s)
 
     def _meet_double(self, now_s, boot_id, age_s):

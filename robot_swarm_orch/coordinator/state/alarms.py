@@ -184,7 +184,10 @@ def _release(state: Fleet, names: Iterable[str]) -> None:
     for record in map(state.robots.__getitem__, names):
         if record.open is not None and record.open.kind == CommandKind.PARK:
             record.open = None  # superseded by whatever comes next
-        record.parking = state.parking_for(state.live.get(record.order_id))
+        order = state.live.get(record.order_id)
+        record.parking = state.parking_for(order)
+        if order is not None and state.ledger.is_open:  # people had left, so a wait starts anew
+            order.waited_ms, order.wait_ms = 0, order.wait_ms and state.time_ms
 
 
 def hear(state: Fleet, event: events.PanelsHeard, effects: Effects) -> str:

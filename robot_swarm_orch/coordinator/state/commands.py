@@ -13,9 +13,10 @@ refuge instead, whatever it was driving for, and work that may be broken off is.
 
 from typing import Optional, Tuple
 
-from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state import load_moves, saga
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.coordinator.state.saga import Event, State
+from robot_swarm_orch.domain.load_reports import LoadReport
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import CommandKind
 
@@ -165,7 +166,14 @@ def answer(state, event, effects) -> str:
     if order is not None:
         means = _count_failure(order, means)
         found = command.kind in (CommandKind.ACT, CommandKind.REPEATABLE_ACT)
-        state.move(order, means, effects, event.reason if failed or found else '')
+        reason = event.reason if failed or found else ''
+        if state.ledger.is_open:
+            if report := LoadReport.from_reason(event.reason):
+                reason = load_moves.apply_report(state, order, means, report, effects) or reason
+            if failed:
+                is_drop = order.state == State.DROPPING and means == Event.STEP_FAILED
+                order.drop_failure = reason if is_drop else None
+        state.move(order, means, effects, reason)
     elif not record.order_id:
         if failed:
             record.parking = ''

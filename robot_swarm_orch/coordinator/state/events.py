@@ -12,7 +12,7 @@ second: there they go by their number in the order of first enrolment.
 """
 
 from dataclasses import dataclass
-from typing import Any, Tuple
+from typing import Any, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
 from robot_swarm_orch.domain.orders import OrderSpec
@@ -547,6 +547,20 @@ class PlaceChosen:
     step: str
     place: str
     reason: str = ''
+
+
+@stored(100)
+class LedgerOpened:
+    """All coordinators know the load ledger, so its rules apply from here on (`ledger.py`)."""
+
+
+@stored(101)
+class DifferenceResolved:
+    """A person has checked a stock difference; place: where its missing load is, if anywhere."""
+
+    difference: str
+    place: Optional[str] = None
+    operator_id: str = ''
 
 
 @stored(94)

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The type of `FleetState` for the modules that apply events, which cannot import that class."""
 
-from typing import Any, Dict, Iterable, Optional, Protocol, Tuple
+from typing import Any, Dict, Iterable, Optional, Protocol, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.keeper import Keeper
+from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord, RobotRecord
 from robot_swarm_orch.coordinator.state.saga import Event
@@ -21,12 +22,17 @@ class BaseFleet(Protocol):
     ended: EndedOrders
     robots: Dict[str, RobotRecord]
     waiting: Dict[str, Any]
+    engaged: Set[str]
     index: int
     time_ms: int
 
     @property
     def live(self) -> Dict[str, OrderRecord]:
         """Return the live orders by id."""
+
+    @property
+    def ledger(self) -> Ledger:
+        """Return the load ledger."""
 
     def order(self, order_id: str) -> Optional[OrderRecord]:
         """Return an order, live or ended, or None."""

@@ -20,6 +20,8 @@ from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
+from robot_swarm_orch.coordinator.state.ledger_opening import open_ledger
+from robot_swarm_orch.coordinator.state.load_moves import release_outdated_picks
 from robot_swarm_orch.coordinator.state.order_book import OrderBook
 from robot_swarm_orch.coordinator.state.order_dependencies import Dependencies, tell_followers
 from robot_swarm_orch.coordinator.state.pauses import Pauses
@@ -36,7 +38,7 @@ DIGEST_EVERY = 256
 
 _DIGESTS_KEPT = 8
 _DIGEST_WAITING = 1000
-_VERSION, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 6, 5, 4
+_VERSION, _VERSION_WITHOUT_LEDGER, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 7, 6, 5, 4
 _VERSION_OF_ONE_SITE, _VERSION_WITHOUT_TIES = 3, 2
 _TAIL_PARTS = 6  # of `plain_tail`, at the most
 
@@ -93,6 +95,8 @@ class FleetState(OrderBook):
         for position, event in enumerate(batch.events):
             told = len(effects.orders)
             why_not = _APPLY[type(event)](self, event, effects)
+            if self.ledger.unchecked:
+                release_outdated_picks(self, effects)
             if self.ties.ends:
                 tell_followers(self, effects)
             if why_not:
@@ -232,8 +236,10 @@ class FleetState(OrderBook):
     @property
     def _version(self) -> int:
         """Return the format to write: the former one while nothing needs the new."""
-        if self.keeper.heirs:
+        if self.ledger.is_open:
             return _VERSION
+        if self.keeper.heirs:
+            return _VERSION_WITHOUT_LEDGER
         if self.alarms.to_plain() or self.energy_hints.to_plain():
             return _VERSION_WITHOUT_HEIRS
         if self.versions.now is not None:
@@ -320,6 +326,7 @@ _APPLY = {
     events.RobotDiverted: recalls.divert,
     events.EnergyMeasured: recalls.note_energy,
     events.DependenciesRepaired: earlier_rules.repair,
+    events.LedgerOpened: open_ledger,
     events.AlarmRaised: alarms.begin,
     events.AlarmEnded: alarms.end,
     events.AlarmCovered: alarms.cover,

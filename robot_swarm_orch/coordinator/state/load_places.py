@@ -1,9 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Derives the location of each load from storage places and orders.
+Answers where a load is, from the ledger and from what open orders say.
 
-A load that no place of storage holds and no order moves is not in the state: where it was last is
+A load that no place of storage holds and no order moves is not listed: where it was last is
 in the event log, for which each move is noted here.
 """
 
@@ -13,6 +13,7 @@ from typing import AbstractSet, Dict, Iterator, Optional, Sequence, Set, Union
 from robot_swarm_orch.coordinator.state.events import LoadStranded, SlotSet
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.legs import legs_of
+from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.loads import LoadPlace, LoadState
@@ -42,6 +43,15 @@ def load_of(order: OrderRecord) -> Optional[LoadPlace]:
     return LoadPlace(order.load, where[0], order.place(where[1]), order.robot, order.order_id)
 
 
+def _is_contradicted(state: BaseFleet, order: OrderRecord, said: LoadPlace) -> bool:
+    """Return whether the ledger knows better than an order that has yet to pick a load."""
+    ledger = state.ledger
+    if not ledger.is_open or said.state != LoadState.STANDS or said.load_id != order.load:
+        return False
+    return bool(why_absent(ledger, order, said.place) or not order.named_load
+                and ledger.stock.get(said.place) not in (None, '', said.load_id))
+
+
 # What is noted for the event log
 
 def note_step(order: OrderRecord, before: State, effects: Effects) -> None:
@@ -56,7 +66,8 @@ def note_step(order: OrderRecord, before: State, effects: Effects) -> None:
 def note_claim(state: BaseFleet, order: OrderRecord, effects: Effects) -> None:
     """Note where a load stands by the word of who has just ordered it moved."""
     said = load_of(order)
-    if said is not None and state.slots.loads.get(said.place) != said.load_id:
+    if said is not None and state.slots.loads.get(said.place) != said.load_id and (
+            not _is_contradicted(state, order, said)):
         effects.moves.append(replace(said, who=order.spec.client))
 
 
@@ -73,11 +84,11 @@ def note_word(effects: Effects, load: str, how: LoadState, event: Union[SlotSet,
 def _names(order: OrderRecord) -> Sequence[str]:
     """Return what the loads are called that an order still moves."""
     if order.kind == OrderKind.MOVE:
-        return (order.load_id or order.found_load or order.order_id,)
+        return (order.load,)
     if order.kind != OrderKind.SEQUENCE:
         return ()
     return [leg.load_id or order.order_id for leg in legs_of(order)[order.leg:]
-            if leg.kind == OrderKind.MOVE] + [order.found_load] * bool(order.found_load)
+            if leg.kind == OrderKind.MOVE] + [order.load_of_leg] * bool(order.load_of_leg)
 
 
 def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
@@ -113,6 +124,8 @@ def known_loads(state: BaseFleet, names: AbstractSet[str]) -> Dict[str, LoadPlac
         for one in _loads_of(order):
             known = result.get(one.load_id)
             if one.load_id not in names or known is not None and known.order_id:
+                continue
+            if known is None and _is_contradicted(state, order, one):
                 continue
             # What stands somewhere for sure is not where an order that waits believes it to be.
             result[one.load_id] = one if known is None or one.state != LoadState.STANDS else (

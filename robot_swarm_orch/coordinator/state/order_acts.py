@@ -11,7 +11,7 @@ who may say what, and when.
 from dataclasses import replace
 
 from robot_swarm_orch.coordinator.state import (
-    derived_orders, earlier_rules, events, order_dependencies, saga)
+    derived_orders, earlier_rules, events, order_dependencies, saga, stock_commands)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
@@ -76,6 +76,9 @@ def settle(state, event, effects) -> str:
     order = state.live.get(record.order_id) if record else None
     if order is None or order.state not in saga.IN_DOUBT:
         return f'no step of {event.robot} is in doubt'
+    if event.happened and state.ledger.is_open and (
+            why_not := stock_commands.why_not_settle(state, order)):
+        return why_not
     state.move(order, Event.HAPPENED if event.happened else Event.DID_NOT_HAPPEN, effects)
     return ''
 
@@ -139,11 +142,11 @@ def redirect(state, event, effects) -> str:
     why_not = state.slots.why_taken(event.place, order.order_id)
     if why_not:
         return why_not
+    state.leave_drop_place(order)
     if order.state in saga.SETTING_DOWN:
         order.refuge = event.place
     else:
         order.target = event.place
-    order.misses = order.held_ms = 0
     state.move(order, Event.REDIRECTED, effects, event.reason)
     return ''
 
@@ -176,7 +179,8 @@ def choose_place(state, event, effects) -> str:
     reason = event.reason and OrderReason.OTHER_PLACE(
         step=event.step, place=event.place, why=event.reason)
     if event.step == 'drop':
-        order.target, order.misses, order.held_ms = event.place, 0, 0
+        state.leave_drop_place(order)
+        order.target = event.place
         state.move(order, Event.REDIRECTED, effects, reason)
         return ''
     if is_pick:
@@ -237,7 +241,8 @@ def _end_wait(state, order, effects, reason):
     if order.leg_kind == OrderKind.GO or order.state == State.WORKING:
         state.move(order, Event.WAIT_OVER, effects, reason)
     else:
-        order.wait_ms, order.reason = 0, reason
+        state.stop_waiting(order)
+        order.reason = reason
         state.touch(order, effects)
 
 
@@ -286,9 +291,15 @@ def strand(state, event, effects) -> str:
     if Event.STRANDED not in saga.TRANSITIONS[order.state]:
         return (f'order {order.order_id} of {event.robot} is {State(order.state).name}: no load '
                 'of it is on the robot or in doubt. If its device hangs, clear the robot first')
+    if state.ledger.is_open and (
+            why_not := stock_commands.strand(state, order, event.place, effects)):
+        return why_not
     load, reason, rescue = order.load, OrderReason.LOAD_LEFT(place=event.place), None
     if event.place == UNKNOWN_PLACE:
         reason = OrderReason.LOAD_MISSING()
+    if order.wrong_load:
+        reason = OrderReason.FOUND_OTHER_LOAD(robot=order.robot, place=order.place('pick'),
+                                              load=load)
     followers = []
     if is_to_go_on(order):
         rescue = _DERIVED_BY[event.rules].rescue_of(
@@ -301,7 +312,8 @@ def strand(state, event, effects) -> str:
         order_dependencies.redirect(state, follower, order.order_id,
                                     '' if rescue is None else rescue.order_id)
     state.move(order, Event.STRANDED, effects, reason)
-    state.slots.put(event.place, load)
+    if not state.ledger.is_open:
+        state.slots.put(event.place, load)
     note_word(effects, load, LoadState.STRANDED, event, order.order_id)
     if rescue is not None:
         state.accept(rescue, effects)
@@ -312,8 +324,8 @@ def strand(state, event, effects) -> str:
 
 
 def is_to_go_on(order) -> bool:
-    """Return whether an order with a load is neither cancelled nor given up."""
-    return not order.is_cancelled and order.follow != Event.GAVE_UP
+    """Return whether an order has its own load, and is neither cancelled nor given up."""
+    return not (order.is_cancelled or order.wrong_load) and order.follow != Event.GAVE_UP
 
 
 def lost_by_earlier_rules(state, event) -> str:
@@ -336,6 +348,8 @@ def set_slot(state, event, effects) -> str:
     """Apply a SlotSet."""
     if event.place not in state.slots.places:
         return f'{event.place} is not a storage place of this site'
+    if state.ledger.is_open:
+        return stock_commands.set_slot(state, event, effects) or ''
     if event.is_occupied:
         state.slots.put(event.place, event.load_id)
         note_word(effects, event.load_id, LoadState.STANDS, event)
@@ -419,5 +433,6 @@ APPLY = {
     events.DeadlinesMissed: miss_deadlines,
     events.SlotsLaid: lay_slots,
     events.SlotSet: set_slot,
+    events.DifferenceResolved: stock_commands.resolve,
 }
 """The function that applies each of these events."""

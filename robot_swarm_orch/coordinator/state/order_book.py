@@ -12,9 +12,11 @@ from itertools import count
 import re
 from typing import Optional
 
-from robot_swarm_orch.coordinator.state import order_dependencies, saga
+from robot_swarm_orch.coordinator.state import load_moves, order_dependencies, saga
+from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.load_places import note_step
+from robot_swarm_orch.coordinator.state.load_rules import why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
@@ -23,11 +25,19 @@ from robot_swarm_orch.types import OrderKind, OrderStatus
 ATTEMPTS = 5
 """Robots that may fail on an order before its pick, until the order itself has failed."""
 
+MISSES = 3
+"""Failures in a row after which a place counts as out of reach."""
+
 _WAITS_IN = frozenset((State.AT_PICK, State.AT_DROP, State.AT_WORK, State.WORKING))
 
 
 class OrderBook:
     """The part of `fleet_state.FleetState` that holds the orders."""
+
+    @property
+    def ledger(self) -> Ledger:
+        """Return the load ledger."""
+        return self.slots.ledger
 
     def order(self, order_id: str) -> Optional[OrderRecord]:
         """Return an order, live or ended, or None."""
@@ -62,7 +72,7 @@ class OrderBook:
 
     def index_order(self, order: OrderRecord) -> None:
         """
-        Bring `waiting`, `engaged`, `slots` and `ties` up to date with an order.
+        Bring `waiting`, `engaged`, `slots`, `ledger` and `ties` up to date with an order.
 
         Applying an event and restoring a snapshot both call this and nothing else, and the result
         depends on the order alone. So a restored replica has the same indexes as any other.
@@ -78,6 +88,7 @@ class OrderBook:
             else:
                 self.engaged.add(order_id)
         self.slots.note(order)
+        self.ledger.note(order)
         self.ties.note(order)
 
     def accept(self, order: OrderRecord, effects: Effects) -> None:
@@ -100,9 +111,13 @@ class OrderBook:
             return why_not
         if order.leg_kind != OrderKind.MOVE:
             return ''
-        pick = order.place('pick')
+        pick, ledger = order.place('pick'), self.ledger
+        if ledger.is_open and (why_not := why_not_pick(self, order)):
+            return why_not
         if pick in self.slots.places:
-            for other in self.slots.aims_at(pick, order.order_id):
+            # An order that aims at a full slot waits for this pick, not the other way round.
+            is_full = ledger.is_open and pick in ledger.stock
+            for other in () if is_full else self.slots.aims_at(pick, order.order_id):
                 return OrderReason.PLACE_AWAITS_LOAD(place=pick, order=other)
             why_not = self.slots.why_reserved(pick, order.order_id)
             if why_not:
@@ -132,6 +147,7 @@ class OrderBook:
                       done(why=order.why) if order.is_cancelled else found)
             return
         order.leg += 1
+        order.wrong_load = None
         order.source = order.target = order.origin = order.found_load = ''
         order.attempts = order.misses = order.step = order.held_ms = 0
         why_not = self.why_not_ready(order)
@@ -170,7 +186,11 @@ class OrderBook:
         order.reason = reason
         self._note_wait(order, event)
         self.touch(order, effects)
-        self._move_load(order, before)
+        if self.ledger.is_open:
+            _forget_setbacks(order, before)
+            load_moves.follow_step(self, order, before, effects)
+        else:
+            self._move_load(order, before)
         note_step(order, before, effects)
         self.index_order(order)
         if order.state == State.LEG_DONE:
@@ -179,6 +199,8 @@ class OrderBook:
             self._load_is_down(order, effects)
         elif order.state == State.TO_SET_DOWN and before not in saga.SETTING_DOWN:
             self._choose_refuge(order, event)
+        elif order.wrong_load and order.state == State.TO_DROP and not order.is_cancelled:
+            self._put_back_wrong_load(order, effects)
         elif order.state == State.WAITING:
             self._wait(order, effects, reason)
         elif order.state in saga.ENDED:
@@ -190,7 +212,7 @@ class OrderBook:
 
     def _note_wait(self, order: OrderRecord, event: Event) -> None:
         """End an order's wait for a person, and begin one if its robot has arrived for that."""
-        order.wait_ms = 0
+        self.stop_waiting(order)
         if order.state not in _WAITS_IN or order.confirm is None or (
                 order.state == State.AT_PICK and order.source):  # not where a load was handed over
             return
@@ -198,6 +220,20 @@ class OrderBook:
         if event == begins and order.confirm.applies_to(order.wait_step):
             order.waits, order.wait_ms = order.waits + 1, max(1, self.time_ms)
             order.reason = order.wait_reason
+
+    def stop_waiting(self, order: OrderRecord) -> None:
+        """End an order's wait for a person; unless it was confirmed, the next one continues it."""
+        if order.wait_ms and self.ledger.is_open:
+            order.waited_ms = (0 if order.confirmed == order.waits
+                               else order.waited_ms + self.time_ms - order.wait_ms)
+        order.wait_ms = 0
+
+    def leave_drop_place(self, order: OrderRecord) -> None:
+        """Prepare an order for another drop place, and remember one at which it has failed."""
+        place = order.place('drop')
+        if self.ledger.is_open and order.misses >= MISSES and place not in dict(order.left_places):
+            order.left_places += ((place, order.held_ms or self.time_ms),)
+        order.misses = order.held_ms = 0
 
     def take_cancellation(self, order: OrderRecord, effects: Effects) -> bool:
         """Cancel an order whose owner wants it, if it can be now; return whether it was."""
@@ -297,13 +333,22 @@ class OrderBook:
     # Loads
 
     def _move_load(self, order, before):
-        """Note where the load of an order is after a step from the state `before`."""
+        """Note where a load is after a step from `before`, as releases without a ledger did."""
         if order.state == State.TO_DROP and before in (State.PICKING, State.PICK_IN_DOUBT):
             self.slots.take(order.place('pick'))
         elif order.state == State.LEG_DONE and before in (State.DROPPING, State.DROP_IN_DOUBT):
             self.slots.put(order.place('drop'), order.load)
         elif order.state == State.SET_DOWN:
             self.slots.put(order.refuge, order.load)
+
+    def _put_back_wrong_load(self, order, effects):
+        """Have a load set down that the order does not name; the order then waits for its own."""
+        pick = order.place('pick')
+        order.attempts += 1
+        order.refuge = '' if self.slots.why_taken(pick, order.order_id) else pick
+        order.why = OrderReason.FOUND_OTHER_LOAD(robot=order.robot, place=pick,
+                                                 load=order.wrong_load)
+        self.move(order, Event.HAND_OVER, effects, order.why)
 
     def _choose_refuge(self, order, event):
         """Choose where the load is set down: where it was, if that is free; else it is open."""
@@ -321,7 +366,22 @@ class OrderBook:
         place, order.refuge = order.refuge, ''
         event = Event.CANCELLED if order.is_cancelled else Event(order.follow)
         order.follow = 0
+        if order.wrong_load:
+            reason, order.wrong_load = order.why, None
+            if event == Event.HANDED_OVER:
+                order.why = ''
+            self.move(order, event, effects, reason)
+            return
         if event == Event.HANDED_OVER:
             order.source, order.attempts, order.step = place, 0, 0
         self.move(order, event, effects, OrderReason.LOAD_PUT_BACK(why=order.why, place=place)
                   if place else OrderReason.LOAD_SET_DOWN(why=order.why))
+
+
+def _forget_setbacks(order: OrderRecord, before: State) -> None:
+    """Drop the time-outs and failures of an order that its step from `before` has ended."""
+    if order.state == State.LEG_DONE or (
+            order.state == State.TO_DROP and before in load_moves.PICKING):
+        order.waited_ms = 0
+    if order.state not in (State.TO_DROP, State.AT_DROP, State.DROPPING):
+        order.left_places, order.drop_failure = (), None

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Tuple, Union
 
 from robot_swarm_orch.coordinator.state.flat_orders import FlatOrder, stored_flat
-from robot_swarm_orch.coordinator.state.legs import leg_under_way
+from robot_swarm_orch.coordinator.state.legs import leg_under_way, legs_of
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm
@@ -87,6 +87,11 @@ class OrderRecord(FlatOrder):
 
     is_rescue: it continues a stranded order, so orders placed before it may depend on it.
     is_paused: it is the next order of a paused schedule.
+
+    Only with an open ledger: wrong_load: the load on its robot, if that is not the one it names.
+    waited_ms: how long it waited for the present confirmation before a detour. drop_failure: the
+    robot's reason for the last of its `misses`. left_places: the drop places that it gave up after
+    failures, each with the log time since which it could not be used.
     """
 
     spec: OrderSpec
@@ -122,6 +127,10 @@ class OrderRecord(FlatOrder):
     confirmed: int = 0
     is_rescue: bool = False
     is_paused: bool = False
+    wrong_load: Optional[str] = None
+    waited_ms: int = 0
+    drop_failure: Optional[str] = None
+    left_places: Tuple[Tuple[str, int], ...] = ()
 
     @property
     def present(self) -> Leg:
@@ -136,7 +145,7 @@ class OrderRecord(FlatOrder):
     @property
     def load_of_leg(self) -> str:
         """Return the id of the load of the leg that is under way."""
-        return self._as_leg.load_id or self.found_load
+        return self.wrong_load or self._as_leg.load_id or self.found_load
 
     @property
     def leg_kind(self) -> int:
@@ -147,7 +156,24 @@ class OrderRecord(FlatOrder):
     @property
     def load(self) -> str:
         """Return what the load of this leg is called."""
-        return self.present.load_id or self.found_load or self.order_id
+        return self.load_of_leg or self.order_id
+
+    @property
+    def named_load(self) -> Optional[str]:
+        """Return the load that this leg must pick, None if it takes whichever is there."""
+        return self._as_leg.load_id or (self.found_load or self.order_id if self.source else None)
+
+    def named_moves(self) -> List[Tuple[str, Tuple[str, str]]]:
+        """Return (load, (pick, drop)) of each transport that is not done and names its load."""
+        legs = legs_of(self.spec)[self.leg:] if self.spec.legs else (self.spec,)
+        return [(load_id, (leg.pick if number else self.source or leg.pick, leg.drop))
+                for number, leg in enumerate(legs) if leg.kind == OrderKind.MOVE
+                and (load_id := leg.load_id if number else self.named_load)]
+
+    @property
+    def is_unloading(self) -> bool:
+        """Return whether it only sets down a load that its robot has already (`unloading.py`)."""
+        return self.spec.kind == OrderKind.MOVE and self.spec.pick == self.spec.drop
 
     def place(self, which: str) -> str:
         """Return the name of the 'pick', 'drop' or 'set_down' place of this leg, '' if open."""

@@ -50,6 +50,8 @@ def rename(state: BaseFleet, event: PlacesRenamed, effects: Effects) -> str:
         order = state.live[order_id]
         for name, value in _changes(order, places).items():
             setattr(order, name, value)
+        if state.ledger.is_open:  # earlier releases left it as it was
+            order.origin = places.get(order.origin, order.origin)
         state.index_order(order)
     for robot in state.robots.values():
         robot.parking = places.get(robot.parking, robot.parking)

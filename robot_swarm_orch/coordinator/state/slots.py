@@ -11,7 +11,7 @@ A slot is
   can be put back. Of several the first that has to gets it; the others go elsewhere;
 - *occupied* by a load, from a drop there until a pick from there, or by the word of a person.
 
-Only what is occupied is a memory of its own; the rest follows from the orders. A slot of which
+What is occupied is in the ledger (`ledger.py`); the rest follows from the orders. A slot of which
 nothing is known may still hold a load: whoever orders a pick says that there is one. Stations take
 any number of loads, so they are no slots; who aims at them is known all the same, and who is on
 the way to a charger or parking place, or there.
@@ -20,6 +20,7 @@ A place that was chosen from a place group is *reserved* until the step there is
 and is not chosen for a second order. A slot that an open order has yet to use is *named*.
 """
 
+from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.saga import ENDED, SETTING_DOWN, State
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -34,34 +35,37 @@ _WITH_PLACE = _ON_THE_WAY | _AT_WORK | {State.ACTING, State.ACT_IN_DOUBT}
 
 
 class Slots:
-    """
-    Who aims at which place, and what stands where.
-
-    For reading: `places` (names of the slots), `loads` (slot -> name of the load there).
-    """
+    """Who aims at which place, and the `ledger` of what stands where."""
 
     def __init__(self):
         """Start without any slot."""
-        self.places = frozenset()
-        self.loads = {}
+        self.ledger = Ledger()
         self._aims = {}   # place -> set of ids of those that will set down, or go, there
         self._kept = {}   # slot -> set of ids of those that picked, or will pick, from it
         self._reserved = {}  # place -> set of ids of those for which it was chosen
         self._of = {}     # order id -> (place aimed at, slot kept, place reserved), '' for none
-        self._named = {'pick': {}, 'drop': {}}  # place -> how many legs have yet to use it
+        self._named = {'pick': {}, 'drop': {}}  # place -> ids of those that have yet to use it
         self._named_by = {}  # order id -> (pick, drop) of each such leg
         self._changed = set()  # places where `why_taken` may answer otherwise now
 
+    @property
+    def places(self) -> frozenset:
+        """Return the names of the slots."""
+        return self.ledger.slots
+
+    @property
+    def loads(self) -> dict:
+        """Return the name of the load in each occupied slot."""
+        return self.ledger.stock
+
     def lay(self, places) -> None:
         """Fix which places are slots."""
-        self.places = frozenset(places)
+        self.ledger.set_slots(frozenset(places))
         self._changed.update(self._aims)
-        self.loads = {place: load for place, load in self.loads.items() if place in self.places}
 
     def rename(self, names) -> None:
         """Call slots otherwise: old name -> new name. The orders are to be noted anew."""
-        self.places = frozenset(names.get(place, place) for place in self.places)
-        self.loads = {names.get(place, place): load for place, load in self.loads.items()}
+        self.ledger.rename(names)
 
     def note(self, order) -> None:
         """Bring what an OrderRecord aims at and keeps up to date."""
@@ -89,23 +93,36 @@ class Slots:
         known = self._named_by.pop(order_id, ())
         if legs:
             self._named_by[order_id] = legs
-        for change, some in ((-1, known), (1, legs)) if legs != known else ():
-            for leg in some:
-                for counts, place in zip(self._named.values(), leg):
-                    counts[place] = counts.get(place, 0) + change
-                    if not counts[place]:
-                        del counts[place]
+        for step, index in enumerate(self._named.values()) if legs != known else ():
+            for place in {leg[step] for leg in known}:
+                index[place].discard(order_id)
+                if not index[place]:
+                    del index[place]
+            for leg in legs:
+                index.setdefault(leg[step], set()).add(order_id)
 
     def take(self, place) -> None:
-        """Note that a load was picked up from a place."""
+        """Note that a load was picked up from a place, before the ledger is open."""
         if self.loads.pop(place, None) is not None:
             self._changed.add(place)
 
     def put(self, place, load) -> None:
-        """Note that a load was set down at a place."""
+        """Note that a load was set down at a place, before the ledger is open."""
         if place in self.places:
             self.loads[place] = load
             self._changed.add(place)
+
+    def mark_changed(self, places) -> None:
+        """Note places whose stock the ledger has changed."""
+        self._changed.update(places)
+
+    def picks_at(self, place):
+        """Return the orders under way that have picked, or will pick, at a place."""
+        return self._kept.get(place, ())
+
+    def fillers(self, place):
+        """Return the orders with a leg that has not begun and drops at a slot."""
+        return self._named['drop'].get(place, ()) if place in self.places else ()
 
     def affected_orders(self) -> list:
         """Return the orders that aim at a slot whose use has changed since the last call."""
@@ -150,17 +167,20 @@ class Slots:
 
     def is_named(self, place, step) -> bool:
         """Return whether a leg that has not begun names a slot as its 'pick' or 'drop'."""
-        return place in self.places and self._named[step].get(place, 0) > 0
+        return place in self.places and place in self._named[step]
 
     def to_plain(self) -> tuple:
         """Return what must be remembered as plain values, the same for equal states."""
-        return tuple(sorted(self.places)), tuple(sorted(self.loads.items()))
+        plain = tuple(sorted(self.places)), tuple(sorted(self.loads.items()))
+        return (*plain, self.ledger.to_plain()) if self.ledger.is_open else plain
 
     @classmethod
     def from_plain(cls, plain) -> 'Slots':
         """Return what `to_plain` described; the live orders are still to be noted."""
         slots = cls()
-        slots.places, slots.loads = frozenset(plain[0]), dict(plain[1])
+        slots.ledger = Ledger(slots=frozenset(plain[0]), stock=dict(plain[1]))
+        if len(plain) > 2:
+            slots.ledger.restore(plain[2])
         return slots
 
 

@@ -94,8 +94,9 @@ class RecoveryForm {
     this.texts = el('div', { 'aria-live': 'polite' });
     this.fields = el('div');
     this.foot = el('div', { className: 'foot' });
-    this.heading = el('h2', { tabIndex: -1 }, `Recover ${robot}`);
-    this.element = el('form', { id: 'recovery', 'aria-label': `Recover ${robot}`,
+    const title = `${desk.incidents.of(robot)?.kind === 'stock_difference' ? 'Resolve' : 'Recover'} ${robot}`;
+    this.heading = el('h2', { tabIndex: -1 }, title);
+    this.element = el('form', { id: 'recovery', 'aria-label': title,
       onsubmit: (/** @type {Event} */ event) => {
         event.preventDefault();
         this.next();
@@ -242,8 +243,10 @@ class RecoveryForm {
 /** Open the form, and show the robot on the map. @param {Desk} desk @param {string} robot */
 export function openRecovery(desk, robot) {
   const form = new RecoveryForm(desk, robot);
-  const at = desk.floor.nodes[desk.floor.find(desk.incidents.of(robot)?.at ?? '')];
-  desk.choose({ robot });
+  const incident = desk.incidents.of(robot);
+  const at = desk.floor.nodes[desk.floor.find(incident?.at ?? '')];
+  if (incident?.kind === 'stock_difference') desk.chooseByName(incident.at);
+  else desk.choose({ robot });
   desk.showSide(form);
   form.update();
   if (!at) return;

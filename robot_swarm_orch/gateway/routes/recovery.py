@@ -60,21 +60,21 @@ class ToldChoice(BaseModel):
 
 
 class ToldIncident(BaseModel):
-    """A robot that cannot work until a person recovers it."""
+    """A robot that cannot work until a person recovers it, or a stock difference."""
 
-    robot: str
+    robot: str = Field(description='the robot, or the id of the stock difference')
     kind: str = Field(description=f'one of {", ".join(KINDS)}')
     text: str
     needs_person: bool = Field(description='false: it was set aside, and holds up nothing')
     at: Optional[str] = Field(description='the place or node nearest to its last position')
     order_id: Optional[str]
-    load_id: Optional[str] = Field(description='the load of the order, if it may be on the robot')
+    load_id: Optional[str] = Field(description='the load that may be on the robot, or is missing')
     robot_choices: List[ToldChoice] = Field(description='for `robot_is`; empty: leave it out')
     load_choices: List[ToldChoice] = Field(description='for `load_is`; empty: leave it out')
 
 
 class ToldIncidents(BaseModel):
-    """All robots that need recovery."""
+    """All robots and stock differences that need recovery."""
 
     incidents: List[ToldIncident]
     restriction: Optional[str] = Field(description='which recoveries the caller may not do')
@@ -129,7 +129,7 @@ def add_recovery_routes(app: Api, gate: Gate, names: Names) -> None:
 
     @app.serve('GET /incidents', 'viewer', 'sights')
     async def list_incidents(request: Request) -> ToldIncidents:
-        """List the robots that need recovery, with the questions to answer for each."""
+        """List the robots and stock differences that need recovery, with their questions."""
         return ToldIncidents(restriction=restriction(request), incidents=[
             _tell_incident(one, names.site) for one in (await ask(PlanRecovery())).incidents])
 

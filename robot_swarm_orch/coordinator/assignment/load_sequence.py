@@ -1,0 +1,202 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Runs the orders for one load in a possible sequence.
+
+The ledger says whether an order may pick now (`state/load_rules.py`). This adds which other order
+it waits for: the one that brings its load, or a round trip that would be impossible afterwards.
+Such a wait has no time limit, so it counts only if it leads to an order that can run. Orders
+therefore never wait for each other in a cycle.
+"""
+
+from collections import Counter, deque
+from itertools import islice
+from typing import Collection, Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
+
+from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.ledger import Ledger
+from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger
+from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_claimed
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import OrderKind
+
+Claim = Tuple[str, str]
+"""('load', its id), or ('slot', the place of a known load)."""
+
+Moves = Dict[Tuple[str, str], List[OrderRecord]]
+"""The open orders for one load by (pick, drop), oldest first; a place may be a group."""
+
+_BRANCHES = 16  # orders that the search follows from each order
+
+
+class LoadSequence:
+    """Reads the fleet state, and keeps nothing beyond one log index."""
+
+    def __init__(self, state: FleetState, site: Site):
+        """Take the site for its place groups."""
+        self._state = state
+        self._groups = {name: frozenset(places) for name, places in site.place_groups.items()}
+        self._index = -1
+        self._ledger = state.ledger
+        self._moves: Dict[str, Moves] = {}
+        self._ranks: Dict[str, int] = {}
+
+    @property
+    def ledger(self) -> Ledger:
+        """Return the ledger; during a rolling upgrade, the one that would be opened now."""
+        state = self._state
+        if self._index != state.index:
+            self._index, self._moves, self._ranks = state.index, {}, {}
+            self._ledger = state.ledger if state.ledger.is_open else derived_ledger(state)
+        return self._ledger
+
+    def claims_of(self, order: OrderRecord) -> Set[Claim]:
+        """Return what a waiting order claims if it begins."""
+        if order.leg_kind != OrderKind.MOVE:
+            return set()
+        pick, load_id = order.place('pick'), order.named_load
+        claims = {('load', load_id)} if load_id else set()
+        return claims | {('slot', pick)} if pick in self.ledger.stock else claims
+
+    def why_not(self, order: OrderRecord, beginning: Mapping[Claim, str]) -> Optional[str]:
+        """Return why a transport must not begin now; beginning: the claims of this round."""
+        pick = order.place('pick')
+        for claim in sorted(self.claims_of(order)) if beginning else ():
+            if beginning.get(claim, order.order_id) != order.order_id:
+                return OrderReason.LOAD_CLAIMED(place=_pick(order), order=beginning[claim])
+        if claimed := why_claimed(self._state, self.ledger, order):
+            return claimed
+        if first := self._runs_first(order):
+            return OrderReason.LOAD_AWAITED(order=first)
+        return why_absent(self.ledger, order, pick) if pick else None
+
+    def _runs_first(self, order: OrderRecord) -> Optional[str]:
+        """Return an order that this one waits for and that does not wait in vain itself."""
+        live, seen = self._state.live, {order.order_id}
+        queue = deque((other.order_id, other) for other in self._awaited(order))
+        while queue:
+            first, other = queue.popleft()
+            if other.order_id in seen:
+                continue
+            seen.add(other.order_id)
+            if other.state not in (State.WAITING, State.SPLIT):
+                return first
+            awaited = [live[one] for one in other.after if one in live][:1]
+            if not awaited and (other.leg_kind != OrderKind.MOVE
+                                or why_claimed(self._state, self.ledger, other)):
+                return first
+            awaited = awaited or self._awaited(other)
+            if not awaited and self._can_pick(other, is_trusted=bool(order.named_load)):
+                return first
+            queue.extend((first, one) for one in awaited)
+        return None
+
+    def _can_pick(self, order: OrderRecord, is_trusted: bool = True) -> bool:
+        """Return whether an order's load may be at its pick; unless trusted, whether it is."""
+        ledger, pick = self.ledger, order.place('pick')
+        if pick:
+            return (is_trusted or pick in ledger.stock) and not why_absent(ledger, order, pick)
+        slot = ledger.slot_of(order.named_load) if order.named_load else None
+        return self._meet(slot, _pick(order)) if slot else is_trusted
+
+    def _awaited(self, order: OrderRecord) -> List[OrderRecord]:
+        """Return orders of which one should run before a transport."""
+        load_id, found = order.named_load, []
+        if load_id and len(self.ledger.named_by.get(load_id, ())) > 1:
+            found = _some(self._preferred(order, load_id) if self._can_pick(order)
+                          else self._bringers(order, load_id), order)
+        return found or _some(self._fillers(order), order)
+
+    def _bringers(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
+        """Yield the orders that bring a load to a pick; it may pass from station to station."""
+        pick, slots = _pick(order), self.ledger.slots
+        for (other_pick, drop), orders in self._moves_of(load_id).items():
+            if self._meet(drop, pick) or other_pick != pick and slots.isdisjoint((pick, drop)):
+                yield from orders
+
+    def _fillers(self, order: OrderRecord) -> Iterator[OrderRecord]:
+        """Yield the orders that fill the empty slot of a pick, where either names no load."""
+        ledger, pick = self.ledger, order.place('pick')
+        fillers: Collection[str] = () if pick in ledger.stock else self._state.slots.fillers(pick)
+        for other in map(self._state.live.__getitem__, sorted(fillers)):
+            if not (order.named_load and other.named_load) and (
+                    not self._can_pick(order) or self._is_older(other, order)):
+                yield other
+
+    def _preferred(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
+        """Yield the orders for a load that could no longer run after one that may pick now."""
+        moves, start = self._moves_of(load_id), self._start_of(load_id)
+        is_at_start = self._meet(_pick(order), start)
+        if is_at_start and self._leads_to(moves, order.present.drop, start):
+            return
+        for (pick, drop), orders in moves.items():
+            if self._meet(pick, start) and (not is_at_start or self._leads_to(moves, drop, start)):
+                yield from (other for other in orders
+                            if _start_s(other) <= _start_s(order) or self._is_older(other, order))
+
+    def _start_of(self, load_id: str) -> str:
+        """Return where a load is, or must be for all its orders to be possible."""
+        moves, load = self._moves_of(load_id), self.ledger.loads.get(load_id)
+        if load and load.place and any(self._meet(pick, load.place) for pick, _ in moves):
+            return load.place
+        surplus: Counter[str] = Counter()
+        for (pick, drop), orders in moves.items():
+            surplus[pick] += len(orders)
+            surplus.subtract({other: len(orders) for other, _ in moves if self._meet(other, drop)})
+        return max((pick for pick, _ in moves), key=lambda pick: surplus[pick] > 0)
+
+    def _leads_to(self, moves: Moves, place: str, goal: str) -> bool:
+        """Return whether some moves in a row take a load from a place to another."""
+        places, unused = [place], set(moves)
+        for here in places:
+            if self._meet(here, goal):
+                return True
+            onward = {move for move in unused if self._meet(move[0], here)}
+            unused -= onward
+            places.extend(drop for _, drop in onward)
+        return False
+
+    def _moves_of(self, load_id: str) -> Moves:
+        if load_id not in self._moves:
+            orders = [self._state.live[one] for one in sorted(self.ledger.named_by[load_id])]
+            has_ties = len({order.placed_ms for order in orders}) < len(orders)
+            orders.sort(key=lambda order: (order.placed_ms, has_ties and self._rank(order)))
+            moves = self._moves[load_id] = {}
+            for order in orders:
+                for name, move in order.named_moves():
+                    if name == load_id:
+                        moves.setdefault(move, []).append(order)
+        return self._moves[load_id]
+
+    def _is_older(self, one: OrderRecord, other: OrderRecord) -> bool:
+        if one.placed_ms == other.placed_ms:
+            return self._rank(one) < self._rank(other)
+        return one.placed_ms < other.placed_ms
+
+    def _rank(self, order: OrderRecord) -> int:
+        """Return the position in the queue, which tells apart the orders of one log entry."""
+        if not self._ranks:
+            self._ranks = dict(zip(self._state.waiting, range(len(self._state.waiting))))
+        return self._ranks.get(order.order_id, -1)
+
+    def _meet(self, one: str, other: str) -> bool:
+        """Return whether two places or groups have a place in common."""
+        return not self._places(one).isdisjoint(self._places(other))
+
+    def _places(self, name: str) -> FrozenSet[str]:
+        return self._groups.get(name) or frozenset((name,))
+
+
+def _some(orders: Iterator[OrderRecord], without: OrderRecord) -> List[OrderRecord]:
+    return list(islice((order for order in orders if order is not without), _BRANCHES))
+
+
+def _pick(order: OrderRecord) -> str:
+    return order.place('pick') or order.present.pick
+
+
+def _start_s(order: OrderRecord) -> float:
+    return order.not_before_s or order.appointment_s
