@@ -89,7 +89,8 @@ _MODULES = {
         'bars commands ended=ended_orders events fleet_state frozen keeper legs operating '
         'order_acts order_book pauses records saga saga_diagram slots',
     ('coordinator.assignment', 'coordinator.assignment'):
-        'drop_places=order_places held_orders=order_queue later=scheduled_orders tasking=dispatch',
+        'drop_places=order_places held_orders=order_queue later=scheduled_orders '
+        'load_claims=load_sequence tasking=dispatch',
     ('coordinator.assignment', 'coordinator.assignment.phases'):
         'handing_over=hand_over nearer_robots=reassign reassignment=reassign resting=rest',
     ('coordinator.assignment', 'coordinator.assignment.batteries'): 'charging energy',
@@ -238,7 +239,8 @@ _CLASSES = {
     'coordinator':
         'Asking=DevicePolling Changing=SiteChanges Commanding=RobotCommands '
         'GroupActs=GroupCommands Panels=FirePanels Parts=Context',
-    'coordinator.assignment': 'DropPlaces=OrderPlaces Later=ScheduledOrders Tasking=Dispatch',
+    'coordinator.assignment':
+        'DropPlaces=OrderPlaces Later=ScheduledOrders LoadClaims=LoadSequence Tasking=Dispatch',
     'coordinator.event_log':
         'HourFold=HourlySums Hours=ReportStore HoursWriter=ReportWriter NamedOrders=OrderFinder',
     'coordinator.right_of_way':

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from typing import Counter, Dict, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.appointments import Wait
-from robot_swarm_orch.coordinator.assignment.load_claims import Claim
+from robot_swarm_orch.coordinator.assignment.load_sequence import Claim
 
 
 @dataclass

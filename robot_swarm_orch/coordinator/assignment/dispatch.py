@@ -53,13 +53,11 @@ class Dispatch:
     def applied(self, effects: Effects) -> None:
         """Follow an entry of the log."""
         fleet = self.fleet
-        fleet.loads.applied(effects)
         if (effects.orders or effects.commands or effects.closed or effects.ways or effects.moves
                 or effects.alarm):
             self._pacing.wake()
         for order in filter(None, map(self._state.order, effects.orders)):
             self._view.stays.applied(order.order_id)
-            self._phases['places'].applied(order.order_id)
             fleet.queue.update(order.order_id)
             if order.state in saga.ENDED:
                 fleet.appointments.ended(order)

@@ -13,7 +13,7 @@ from robot_swarm_orch.coordinator.assignment.availability import Availability, w
 from robot_swarm_orch.coordinator.assignment.batteries.energy_manager import EnergyManager
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
+from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices, PlaceGroups
 from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
@@ -24,7 +24,7 @@ from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
 
 _PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
-            *NEEDS_RECOVERY, *BY_ALARM)
+            OrderReason.LOAD_AWAITED, *NEEDS_RECOVERY, *BY_ALARM)
 
 
 class Destination(NamedTuple):
@@ -38,7 +38,7 @@ class OrderPlaces:
     """Answers by the view as it is now, and keeps nothing."""
 
     def __init__(self, view: Availability, rules: Eligibility, groups: PlaceGroups,
-                 loads: LoadClaims, charging: EnergyManager):
+                 loads: LoadSequence, charging: EnergyManager):
         """Take what decides whether a place can be used."""
         self._view, self._state, self._rules = view, view.state, rules
         self._groups, self._loads, self._charging = groups, loads, charging
@@ -126,8 +126,8 @@ class OrderPlaces:
         if order.leg_kind == OrderKind.MOVE:
             return (
                 pick and view.why_closed(robot, pick)
-                or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
                 or self._loads.why_not(order, claims.loads)
+                or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
                 or self._state.why_not_ready(order, drop or '')
                 or drop and view.why_closed(robot, drop, pick)
                 or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places else None))

@@ -16,8 +16,9 @@ from typing import Dict, Iterable, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
 from robot_swarm_orch.coordinator.assignment.backlog import GroupPick
-from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
+from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import OrderKind
@@ -45,7 +46,7 @@ def group_pick(order: OrderRecord, site: Site) -> GroupPick:
 class PlaceGroups:
     """The choices of one leadership."""
 
-    def __init__(self, view: Availability, loads: LoadClaims):
+    def __init__(self, view: Availability, loads: LoadSequence):
         """Start without choices."""
         self._view, self._site, self._state, self._loads = view, view.site, view.state, loads
         self._tried: Dict[str, Set[str]] = {}            # order id -> places that it had before
@@ -54,12 +55,11 @@ class PlaceGroups:
         self._found: Dict[tuple, Tuple[str, ...]] = {}
         self._promised: Promises = Counter()
         self._nodes: Dict[object, Tuple[int, ...]] = {}
-        self._slot_of: Optional[Dict[str, str]] = None   # load id -> the slot that holds it
 
     def refresh(self) -> None:
         """Forget what was worked out, because the state or what is closed may have changed."""
         state = self._state
-        self._index, self._found, self._nodes, self._slot_of = state.index, {}, {}, None
+        self._index, self._found, self._nodes = state.index, {}, {}
         self._tried = {key: places for key, places in self._tried.items() if key in state.live}
         self._promised = Counter(
             key for order in map(state.live.__getitem__, state.engaged)
@@ -73,7 +73,7 @@ class PlaceGroups:
         """Return why a place group has no place for an order; promises: of this decision."""
         for step, group in open_choices(order):
             count = len(set(self._suitable(order, robot, step)) - set(_own(order)))
-            has_own_slot = step == 'pick' and self._slot_with(order.present.load_id)
+            has_own_slot = step == 'pick' and self._loads.ledger.slot_of(order.present.load_id)
             if count <= (0 if has_own_slot else
                          self._promised[step, group] + promises.get((step, group), 0)):
                 return self._why_none(order, robot, step, count > 0)
@@ -88,7 +88,7 @@ class PlaceGroups:
         """
         if self._index != self._state.index:
             self.refresh()
-        if slot := self._slot_with(pick.load_id):
+        if slot := self._loads.ledger.slot_of(pick.load_id):
             return (self._site.places[slot].node,)
         # Any load that is in no slot is at a station.
         rough, is_pick = (pick.group, bool(pick.load_id), pick.kind), pick.kind == OrderKind.MOVE
@@ -107,14 +107,6 @@ class PlaceGroups:
                     else self._why_claimed('visit', place))] or places
             self._nodes[key] = tuple(self._site.places[place].node for place in places)
         return self._nodes[key]
-
-    def _slot_with(self, load_id: str) -> str:
-        """Return the slot that holds a load, '' if none is known to."""
-        if not load_id:
-            return ''
-        if self._slot_of is None:
-            self._slot_of = {load: slot for slot, load in self._state.slots.loads.items()}
-        return self._slot_of.get(load_id, '')
 
     def _suitable(self, order: OrderRecord, robot: str, step: str) -> Tuple[str, ...]:
         """Return places that suit a step of a leg now: at most two more than there are robots."""
@@ -198,7 +190,8 @@ class PlaceGroups:
         if step == 'visit':
             return self._view.why_unreachable(robot, place)
         return self._view.why_closed(robot, place) or (
-            self._why_no_pick(group_pick(order, self._site), place) if step == 'pick'
+            self._why_no_pick(group_pick(order, self._site), place)
+            or why_absent(self._loads.ledger, order, place) or '' if step == 'pick'
             else '' if self._site.takes_load(place, order.load_of_leg)
             else OrderReason.LOAD_NOT_ACCEPTED(place=place))
 
@@ -236,8 +229,10 @@ class PlaceGroups:
     def _pick_candidates(self, group: str, load_id: str) -> List[str]:
         slots, loads = self._state.slots.places, self._state.slots.loads
         members = self._members(group)
-        if load_id and load_id in loads.values():  # then it is at no station
-            return [place for place in members if loads.get(place) == load_id]
+        ledger = self._loads.ledger
+        last = ledger.loads[load_id].place if load_id in ledger.loads else None
+        if ledger.slot_of(load_id) or last in members:
+            return [place for place in members if place == last]
         return [place for place in members if place not in slots or place in loads and not load_id]
 
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
@@ -259,7 +254,7 @@ class PlaceGroups:
         site, slots = self._site, self._state.slots
         if place in slots.places and place not in slots.loads:
             return OrderReason.PLACE_EMPTY(place=place)
-        if not pick.load_id and slots.loads.get(place) in self._loads.named:
+        if not pick.load_id and slots.loads.get(place) in self._state.ledger.named_by:
             return OrderReason.PLACE_NAMED(place=slots.loads[place])
         kind = None if pick.load_id or place not in slots.loads else site.kind_of_load(
             slots.loads[place])

@@ -32,6 +32,8 @@ def _text(one: Difference, state: FleetState) -> str:
              f'the load {one.found}' if one.found else 'an unexpected load')
     text = (f'Two loads have the id {one.expected}; one was at {one.place}.'
             if one.kind == DifferenceKind.DUPLICATE else
+            f'{one.place} is no longer a storage place, but held a load.'
+            if one.kind == DifferenceKind.REMOVED else
             f'{one.robot} found {found} at {one.place}, and the stock was corrected.')
     if one.expected is None:
         return f'{text} Check that place.'
@@ -46,6 +48,8 @@ def _choices(one: Difference) -> Choices:
     if one.expected:
         return ((recovery.MOVED, 'At another place'), (recovery.NOT_PICKED, f'At {one.place}'),
                 (recovery.GONE, 'Damaged or missing'))
+    if one.kind == DifferenceKind.REMOVED:
+        return (recovery.DONE, 'The load was taken away'),
     return ((recovery.DONE, 'The robot was right'),
             (recovery.NOT_DONE, f'The robot was wrong: {one.place} '
              + ('holds a load' if one.kind == DifferenceKind.EMPTY else 'is empty')))

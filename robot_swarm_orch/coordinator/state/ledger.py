@@ -59,11 +59,12 @@ class DifferenceKind(IntEnum):
     OCCUPIED = 2
     OTHER_LOAD = 3
     DUPLICATE = 4  # the load at the place has the id of a load that is recorded elsewhere
+    REMOVED = 5    # the place was filled while a site change was removing it
 
 
 @stored(102)
 class Difference:
-    """What a robot or the upgrade has found at a place, until a person has checked it."""
+    """A question about a place or its load, until a person has answered it."""
 
     kind: int
     place: str
@@ -222,15 +223,19 @@ class Ledger:
                 order.load_id or order.legs or order.found_load or order.source):
             return
         claimed = {order.load_of_leg} - {''} if order.state != State.WAITING else set()
-        self._indexed[order_id] = {load_id for load_id, _ in order.named_moves()}, claimed
-        for index, load_ids in zip(indexes, self._indexed[order_id]):
+        named = {load_id for load_id, _ in order.named_moves()}
+        if named or claimed:
+            self._indexed[order_id] = named, claimed
+        for index, load_ids in zip(indexes, (named, claimed)):
             for load_id in load_ids:
                 index.setdefault(load_id, set()).add(order_id)
 
     # The site
 
     def set_slots(self, slots: FrozenSet[str]) -> None:
-        """Set which places are slots. The load of a former slot was last seen there."""
+        """Set which places are slots. A person must say what becomes of the loads of others."""
+        for slot in sorted(self.stock.keys() - slots) if self.is_open else ():
+            self.report(Difference(DifferenceKind.REMOVED, slot, self.stock[slot] or None))
         self.slots = slots
         self.stock = {slot: held for slot, held in self.stock.items() if slot in slots}
         self.vacancies = {slot: one for slot, one in self.vacancies.items() if slot in slots}

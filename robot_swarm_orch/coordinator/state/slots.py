@@ -102,15 +102,22 @@ class Slots:
                 index.setdefault(leg[step], set()).add(order_id)
 
     def take(self, place) -> None:
-        """Note that a load was picked up from a place, before the ledger is open."""
-        if self.loads.pop(place, None) is not None:
-            self._changed.add(place)
+        """Empty a slot without any check, as log entries from before the ledger do."""
+        self._changed.update(self.places & {place})
+        if self.ledger.is_open:
+            self.ledger.clear(place, 0)
+        else:
+            self.loads.pop(place, None)
 
     def put(self, place, load) -> None:
-        """Note that a load was set down at a place, before the ledger is open."""
-        if place in self.places:
+        """Replace the load of a slot without any check, as those entries do."""
+        if place not in self.places:
+            return
+        self.take(place)
+        if self.ledger.is_open and load:
+            self.ledger.move(load, 0, place=place)
+        else:
             self.loads[place] = load
-            self._changed.add(place)
 
     def mark_changed(self, places) -> None:
         """Note places whose stock the ledger has changed."""

@@ -15,7 +15,7 @@ from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.load_claims import LoadClaims
+from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
 from robot_swarm_orch.coordinator.assignment.order_starts import Command, OrderStarts
@@ -40,7 +40,7 @@ class Fleet:
         self.bids = BidBook(term, view.config.bid_period_s)
         self.forecast, self.plugins = Forecast(view), PluginCalls(view)
         self.charging = EnergyManager(self.forecast, self.plugins)
-        self.loads = LoadClaims(view.state)
+        self.loads = LoadSequence(view.state, view.site)
         self.groups, self.starts = PlaceGroups(view, self.loads), OrderStarts(view, command)
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,
@@ -88,9 +88,6 @@ class Phase(ABC):
     @abstractmethod
     def propose(self, round_: Round) -> Proposals:
         """Return this phase's decisions, and add what they promise to `round_.claims`."""
-
-    def applied(self, order_id: str) -> None:
-        """Follow a change of an order."""
 
     def why_waits(self, order_id: str) -> Optional[str]:
         """Return why this phase gave an order none of the robots that could do it."""

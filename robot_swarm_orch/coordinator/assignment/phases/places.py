@@ -8,41 +8,25 @@ then takes an alternate or another place of its group, or is held (`order_places
 cannot be put back where it was goes to the nearest free slot.
 """
 
-from typing import Dict, List, Optional, Set, Tuple
+from typing import List, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import events, saga
+from robot_swarm_orch.coordinator.state.order_book import MISSES
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
-
-MISSES = 3
-"""Failures in a row after which a place counts as out of reach."""
 
 
 class Places(Phase):
     """Claims the places that it chooses, and the loaded robots that must wait."""
 
     def __init__(self, fleet: Fleet):
-        """Start without failures."""
+        """Share the fleet's place groups."""
         super().__init__(fleet)
         self._groups = fleet.groups
-        self._failures: Dict[str, Tuple[int, str]] = {}  # order id -> (misses, the last cause)
-        self._left: Dict[str, Dict[str, int]] = {}  # order id -> {drop that it has left: log time}
-
-    def applied(self, order_id: str) -> None:
-        """Note why an order has just failed at its drop place; its next step erases the reason."""
-        order = self.state.live.get(order_id)
-        if order is None or order.state not in (State.TO_DROP, State.AT_DROP, State.DROPPING):
-            self._left.pop(order_id, None)
-        if order is None or not order.misses:
-            self._failures.pop(order_id, None)
-        elif order.misses != self._failures.get(order_id, (0,))[0]:
-            is_fresh = (order.state == State.AT_DROP
-                        and OrderReason.read(order.reason).code is not OrderReason.NO_PLACE)
-            self._failures[order_id] = order.misses, order.reason if is_fresh else ''
 
     def propose(self, round_: Round) -> Proposals:
         """Return events about the orders whose place is unusable, or still open."""
@@ -132,8 +116,7 @@ class Places(Phase):
         if choice is None:
             return self.fleet.places.hold(order, why_no_other)
         if order.misses >= MISSES:  # going back and forth does not start the time-out again
-            left = self._left.setdefault(order.order_id, {})
-            left.setdefault(place, order.held_ms or view.now_ms)
+            left = {place: order.held_ms or view.now_ms, **dict(order.left_places)}
             if choice.place in left and (
                     view.now_ms - min(left.values()) >= int(1000.0 * view.config.drop_wait_s)):
                 return [events.OrderGivenUp(order.order_id, why_not)]
@@ -144,7 +127,7 @@ class Places(Phase):
         """Return how a robot has failed at its drop place, if it has too often."""
         if order.misses < MISSES:
             return None
-        cause = self._failures.get(order.order_id, (0, ''))[1]
+        cause = order.drop_failure
         code = (OrderReason.DROP_FAILED_FOR if cause else OrderReason.DROP_FAILED
                 if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
         return code(robot=order.robot, misses=order.misses, place=order.place('drop'), why=cause)
