@@ -42,6 +42,11 @@ _ONLY = {OrderKind.CHARGE: ((PlaceKind.CHARGER,), 'charging'),
          OrderKind.PARK: ((PlaceKind.PARKING,), 'parking')}
 
 
+def required_fields(kind):
+    """Return the fields that an order or leg of a kind must have, those of its work too."""
+    return _NEEDS[kind] + ('action',) * (kind == OrderKind.ACT)
+
+
 def why_refused(order, site, robots=None, inspect_places_max=25):
     """
     Return why an order (types.Order) can't be accepted on this site (`refusals`), '' if it can.

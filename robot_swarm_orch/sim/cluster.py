@@ -135,7 +135,7 @@ class Cluster:
                                   lambda version: Planner(version, options.robot))
         self.peers = PeerTable(options.robot.peer_forget_s)
         self.client = Client(site, seed, robots, options.backlog) if options.orders else None
-        self.overhear = None   # called with (name, outputs) when a coordinator has spoken
+        self.overhear: Optional[Callable] = None  # gets (name, outputs) of each coordinator
         self.customers = None  # takes answers to calls, if there is somebody who calls
         self.now_s = 0.0
         self.steps, self.stride = 0, round(options.step_s / STEP_S)  # both in units of STEP_S

@@ -35,6 +35,11 @@ changes, alarms for the site and for an area, and message authentication. Seven
 seeds combine every pair at least twice. A matrix shows in how many seeds one
 robot really used both features, and which pairs the product refuses.
 
+With --operator, a random operator submits orders of every kind, sends every
+command and query and changes the site, sensibly or not, while robots and the
+leader fail. A seed fails on an exception, a stock error or another violated
+invariant, and is then shrunk to a short scenario for `swarm simulate`.
+
 Runs are deterministic. A failing seed is printed with its faults, the commit
 and the command that replays it, and the exit status is 1. See
 docs/concepts/verification.md for what is simulated and checked, and the limits
@@ -66,6 +71,7 @@ what --sites generates:
   every third seed  30 % message loss throughout; temporary kills, closures,
                     pauses, stuck devices and dead chargers"""
 _ROBOTS = 10
+_SHRINK_RUNS = 200
 _FAILURES = Path('failed_seeds')
 
 
@@ -95,6 +101,11 @@ def add_verify(verbs) -> None:
         'site, the timeline and the final state')
     add('--combinations', action='store_true',
         help='generate sites that combine features, and print the pairs covered; implies --sites')
+    add('--operator', action='store_true',
+        help='send random orders, commands, queries and site changes; implies --sites')
+    add('--shrink-runs', type=int, default=_SHRINK_RUNS, metavar='N',
+        help='with --operator: most runs to spend on shrinking each failed seed; 0: save it whole '
+        '(default: %(default)s)')
     add('--results', type=Path, metavar='JSONL',
         help='with --sites: append one JSON line per seed, and skip the seeds already there')
     add('--failures', type=Path, metavar='FOLDER',
@@ -113,15 +124,23 @@ def _verify_sites(options: argparse.Namespace) -> int:
     if options.combinations and (family or options.breakdowns or options.full_solo):
         raise ConfigError('--combinations chooses its own sites and faults: remove the family, '
                           '--breakdowns and --full-solo')
+    if options.operator and (family or options.breakdowns or options.full_solo
+                             or options.combinations):
+        raise ConfigError('--operator chooses its own sites and faults: remove the family, '
+                          '--breakdowns, --combinations and --full-solo')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
-        options.combinations))
+        options.combinations, options.operator, options.shrink_runs))
 
 
 def _verify(options) -> int:
-    if options.sites or options.combinations:
+    if options.shrink_runs < 0:
+        raise ConfigError(f'--shrink-runs is {options.shrink_runs}: it must be 0 or more')
+    if options.shrink_runs != _SHRINK_RUNS and not options.operator:
+        raise ConfigError('--shrink-runs applies to the random operator: add --operator')
+    if options.sites or options.combinations or options.operator:
         return _verify_sites(options)
     if options.breakdowns:
         raise ConfigError('--breakdowns applies to generated sites: add --sites')

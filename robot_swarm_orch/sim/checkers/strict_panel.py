@@ -62,6 +62,7 @@ class StrictJudges(Judges):
             self._fleet_stock = FleetStock()
             self._pallet_work = PalletWork(cluster.world, pallets, self.stock)
         self.features = FeatureCounts()
+        self.followers = []   # functions that get each committed entry once
         self.leaders = []     # (term, id) in the order in which they began to lead
         self._leading = {}    # coordinator -> (term, boot) that was judged
         self._commit = None   # (leader, term, commit index) that was judged last
@@ -104,6 +105,8 @@ class StrictJudges(Judges):
         self.features.feed(events, self.cluster.site.chargers)
         if self.stock is not None and batch is not None:
             self._check_stock(entry.index, batch)
+        for follower in self.followers:
+            follower(entry)
 
     def _check_stock(self, index, batch):
         update = None

@@ -26,8 +26,9 @@ class SimButtons:
                         for name in names}
 
     def press(self, now_s: float, name: str) -> None:
-        """Press a button."""
-        self.presses[name] = self.presses.get(name, 0) + self._queues[name].press(now_s)
+        """Press a button, unless a site change has removed it."""
+        if name in self._queues:
+            self.presses[name] = self.presses.get(name, 0) + self._queues[name].press(now_s)
 
     def hear(self, request: DeviceRequest) -> None:
         """Note a request, if it is the newest for one of them."""

@@ -6,6 +6,7 @@ from collections import deque
 from dataclasses import replace
 from functools import partial
 from heapq import heappop, heappush
+from itertools import count
 from math import inf
 from typing import Deque, Dict, List, Tuple
 
@@ -18,6 +19,8 @@ from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
+from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
 
 _ROUNDING_S = 1e-6
@@ -39,6 +42,13 @@ class Director:
         for slot, load in self._unreported.items():
             fleet.command(SlotWord(slot, True, load or '', WORDS_ONLY),
                           partial(self._on_stock_answer, slot))
+        self._numbers = count(len(script.events))
+        self.client = RequestClient(fleet) if script.check_log or any(
+            event.action in REQUESTS for event in script.events) else None
+
+    def add(self, event: Event) -> None:
+        """Queue an event as if it were the last of the script."""
+        heappush(self._events, (event.at_s, next(self._numbers), event))
 
     def _on_stock_answer(self, slot: str, rejection: str) -> None:
         del self._unreported[slot]
@@ -69,6 +79,8 @@ class Director:
 
     def _has_to_wait(self, event: Event) -> bool:
         """Return whether an event needs a leader, or the end of a drive by hand."""
+        if event.action in REQUESTS:
+            return self._fleet.leader() is None
         if event.action == 'automatic':
             return self._floor.is_driving(event.target)
         return (event.action in ('kill', 'disconnect') and event.target == LEADER
@@ -107,6 +119,8 @@ class Director:
             self._floor.move_pallet(event.pallet, on_answer)
         elif event.action == 'load':
             on_answer(self._floor.load(event.target))
+        elif self.client is not None and isinstance(event.command, (Ask, Send, Submit)):
+            self.client.send(event.command, on_answer)
         elif event.command is None:
             self._inject(event.action, event.target)
         else:
@@ -147,10 +161,10 @@ class Director:
         device = fleet.doors.doors.get(name) or fleet.doors.lifts.get(name)
         if name in fleet.site.docks and device is None:
             fleet.world.docking_faults[name] = '' if works else 'dock'
-        elif device is None:
-            fleet.world.set_charger_power(fleet.world.site.places[name].node, works)
-        else:
+        elif device is not None:
             device.faults.sticks_until_s = -inf if works else inf
+        elif name in fleet.world.site.chargers:  # else a site change has removed it
+            fleet.world.set_charger_power(fleet.world.site.places[name].node, works)
 
     def _set_connected(self, name: str, is_connected: bool) -> None:
         fleet = self._fleet

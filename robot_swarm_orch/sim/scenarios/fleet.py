@@ -96,6 +96,10 @@ class ScenarioFleet(MixedCluster):
         """Send an operator command, after the earlier ones were answered."""
         self._commands.append((command, on_answer))
 
+    def send(self, kind: str, item: object) -> None:
+        """Hand one message to the leader now, without repeating it; see `Cluster._take`."""
+        self._hand(self.leader(), kind, item)
+
     def current(self, order_id: str) -> str:
         """Return the id under which a submitted order goes on: its own, or its rescue's."""
         return self._rescues.get(order_id, order_id)

@@ -7,6 +7,7 @@ from typing import Callable, Collection, Dict, Iterable, List, Mapping, Set, Tup
 
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
+from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.world import Happening
@@ -23,6 +24,8 @@ class ScenarioCheckers(VehicleCheckers):
         self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups,
                                      self.stock.excuses.orders if self.stock else ())
         self.ack = _SubmissionChecker({order.order_id for order in orders})
+        if fleet.script.check_log:
+            self.snapshots = SnapshotChecker()
 
 
 class DeliveryChecker(OrderJudge):

@@ -30,7 +30,7 @@ SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
-         'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets')
+         'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -90,7 +90,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     script = Script(replace(options, pallets=pallets), robots, orders, events,
                     parse_expectations(top, names, events, duration_s), parse_people(top),
                     camera_model, top.number('confirm_every_s', 0.0), maps_of(versions),
-                    recover_every_s)
+                    recover_every_s, top.flag('check_log'))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

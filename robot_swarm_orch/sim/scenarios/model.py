@@ -125,6 +125,7 @@ class Script:
     confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
     vehicle_maps: Tuple[MapSettings, ...] = ()
     recover_every_s: float = 0.0  # how often a person answers guided recovery; 0: never
+    check_log: bool = False
 
 
 @dataclass(frozen=True, eq=False)

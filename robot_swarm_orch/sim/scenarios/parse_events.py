@@ -4,7 +4,7 @@
 
 from dataclasses import dataclass, replace
 import json
-from typing import Any, Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 
 from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Interface, Kind, PLACE_KINDS, ROBOT_KINDS)
@@ -15,6 +15,7 @@ from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET, node_named, place_or_node
 from robot_swarm_orch.sim.scenarios.parse_pallets import MOVE_FORM, parse_move
+from robot_swarm_orch.sim.scenarios.parse_requests import parse_request, plain_argument, REQUESTS
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import SITE_FORM
@@ -32,13 +33,15 @@ UNDONE_BY: Dict[str, str] = {
     'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
                                *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
-                               'change_site', 'message_loss', 'move_pallet')))
+                               'change_site', 'message_loss', 'move_pallet', *REQUESTS)))
 EVENT_KEYS = ('at_s', 'for_s', 'words_only', *ACTIONS)
 _NO_TEXT = (Kind.NUMBER, Kind.FLAG, Kind.PRIORITY, Kind.DEADLINE)
 
 
 def _form_of(action: str) -> object:
     """Return where the value of an action has names; see util/yaml_files.py."""
+    if action in REQUESTS:
+        return None
     if action not in _DESCRIBED:
         return {'message_loss': None, 'change_site': SITE_FORM,
                 'move_pallet': MOVE_FORM}.get(action, str)
@@ -63,7 +66,7 @@ class Names:
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
     """Return the events, sorted by time."""
-    parsed = sorted(((_event(section, names, duration_s), section)
+    parsed = sorted(((parse_event(section, names, duration_s), section)
                      for section in top.items('events', EVENT_KEYS)),
                     key=lambda pair: pair[0].at_s)
     events = tuple(event for event, _ in parsed)
@@ -88,7 +91,8 @@ def _is_under(action: str, event: Event, earlier: Tuple[Event, ...]) -> bool:
         last.until_s is None or last.until_s > event.at_s)
 
 
-def _event(section: Section, names: Names, duration_s: float) -> Event:
+def parse_event(section: Section, names: Names, duration_s: float) -> Event:
+    """Return one event."""
     action = section.one_of(ACTIONS)
     at_s, until_s = section.moment('at_s', duration_s), None
     if 'for_s' in section:
@@ -119,6 +123,8 @@ def _target(section: Section, action: str, names: Names,
             site: Site) -> Tuple[str, Optional[Command]]:
     """Return the checked value of an action's key, and the operator command if it is one."""
     begins = action in UNDONE_BY
+    if action in REQUESTS:
+        return parse_request(section, action, names.sites.first)
     if action in ('block', 'unblock'):
         return ', '.join(section.texts(action)), _blockage(section, action, site)
     if action in ('close', 'open'):
@@ -193,10 +199,6 @@ def _argument(section: Section, key: str, descriptor: Descriptor, argument: Argu
         return section.name(key, names.groups, 'order group')
     if kind is Kind.COORDINATOR:
         return section.name(key, names.coordinators, 'coordinator')
-    if kind is Kind.PRIORITY:
-        return section.integer(key, None, 0, 255)
-    if kind is Kind.DEADLINE:
-        return section.number(key, 0.0)
     if kind in ROBOT_KINDS:
         return section.name(key, names.robots, 'robot')
     if kind in PLACE_KINDS:
@@ -205,10 +207,7 @@ def _argument(section: Section, key: str, descriptor: Descriptor, argument: Argu
         return section.name(key, names.orders, 'order')
     if kind is Kind.AREA or argument.name == 'area':
         return _area(section, section.text(key), site, [], 'area or aisle')
-    if kind is Kind.NUMBER:
-        read: Any = section.integer if descriptor.type_of(argument) is int else section.number
-        return read(key, None, argument.low, argument.high)
-    return section.flag(key) if kind is Kind.FLAG else section.text(key)
+    return plain_argument(section, key, descriptor, argument)
 
 
 def _area(section: Section, name: str, site: Site, others: List[str], what: str) -> str:

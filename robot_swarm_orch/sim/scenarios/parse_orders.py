@@ -10,6 +10,7 @@ from robot_swarm_orch.domain.action_parameters import (
     Parameters, parameters_of, why_no_value, Work)
 from robot_swarm_orch.domain.confirmations import confirm_of
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.orders import ADDED_FIELDS
 from robot_swarm_orch.sim.scenarios.model import TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.types import Leg, Order, OrderKind
@@ -17,9 +18,10 @@ from robot_swarm_orch.util.sections import ITEMS_MAX, Section
 
 LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 'action',
             'repeatable', 'parameters', 'pick_parameters', 'drop_parameters', 'confirm')
-ORDER_KEYS = ('at_s', 'every_s', 'order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools',
-              'priority', 'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment',
-              'repeat')
+FIELD_KEYS = ('order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools', 'priority',
+              'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment', 'repeat',
+              'client', 'trace_id', *ADDED_FIELDS)
+ORDER_KEYS = ('at_s', 'every_s', *FIELD_KEYS)
 _KINDS = {kind.name.lower(): kind for kind in OrderKind}
 
 
@@ -28,7 +30,7 @@ def parse_orders(top: Section, sites: Sites, robots: Collection[str], duration_s
     """Return the orders in the sequence of their submission."""
     parsed: List[Tuple[TimedOrder, Section]] = []
     for number, section in enumerate(top.items('orders', ORDER_KEYS), 1):
-        order = _order(section, section.text('order_id', f'order-{number}'))
+        order = parse_order(section, section.text('order_id', f'order-{number}'))
         at_s = section.moment('at_s', duration_s)
         reason = why_refused(order, sites.at(at_s), robots, inspect_places_max)
         if reason:
@@ -57,11 +59,13 @@ def _series(section: Section, order: Order, at_s: float, duration_s: float) -> L
             for number, name in enumerate(names)]
 
 
-def _order(section: Section, order_id: str) -> Order:
+def parse_order(section: Section, order_id: str) -> Order:
+    """Return an order whose fields have the right types; the fleet may still reject it."""
     own = _leg(section, _KINDS)
     leg_kinds = [kind for kind in _KINDS if kind != 'sequence']
-    return Order(
-        order_id, order_id, own.kind, own.pick, own.drop, own.load_id,
+    order = Order(
+        order_id, section.text('trace_id', order_id) or order_id,
+        own.kind, own.pick, own.drop, own.load_id,
         priority=section.integer('priority', 100, 0, 255),
         deadline_s=section.number('deadline', 0.0), alternates=own.alternates, places=own.places,
         legs=tuple(_leg(leg, leg_kinds) for leg in section.items('legs', LEG_KEYS)),
@@ -70,7 +74,9 @@ def _order(section: Section, order_id: str) -> Order:
         group=section.text('group', ''), after=section.texts('after'),
         not_before_s=section.number('not_before', 0.0),
         appointment_s=section.number('appointment', 0.0), repeat=section.text('repeat', ''),
-        work=own.work)
+        work=own.work, client=section.text('client', ''))
+    added = {name: section.values[name] for name in ADDED_FIELDS if name in section}
+    return Section(added, section.where, None).applied_to(order) if added else order
 
 
 def _leg(section: Section, kinds: Collection[str]) -> Leg:

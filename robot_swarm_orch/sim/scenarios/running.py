@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs a scenario in virtual time until its verdict is known."""
 
+from contextlib import contextmanager
 from pathlib import Path
 from traceback import extract_tb
-from typing import Callable, Optional
+from typing import Callable, Iterator, Optional
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sim.scenarios.actions import Director
@@ -52,6 +53,11 @@ class Run:
         self._encounters = EncounterLog(self.fleet)
         self._has_crashed = False
 
+    @property
+    def director(self) -> Director:
+        """Return what carries out the events."""
+        return self._director
+
     def finish(self, full: bool = False, progress: Optional[Progress] = None,
                until: Callable[[], bool] = lambda: False) -> Result:
         """Run to the end, or until a condition holds; see `run_scenario`."""
@@ -69,23 +75,36 @@ class Run:
         self._recorder.sample(is_last=True)
         result = self._result()
         fleet.plugins.close()
+        if self._director.client is not None:
+            self._director.client.log.close()
         if fleet.cameras is not None:
             fleet.cameras.close()
         return result
 
     def _advance(self, steps: int, acts: bool = True) -> bool:
         """Let time pass; return False once the code under test has crashed, which is a finding."""
-        try:
+        with self._catching():
             for _ in range(0, steps, self.fleet.stride):
                 if acts:
                     self._director.act()
                 self.fleet.step()
                 self._encounters.update()
+        return not self._has_crashed
+
+    @contextmanager
+    def _catching(self) -> Iterator[None]:
+        try:
+            yield
         except Exception as error:
             frame = extract_tb(error.__traceback__)[-1]
             self.fleet.judges.failed(f'{Path(frame.filename).name}:{frame.lineno}', error)
             self._has_crashed = True
-        return not self._has_crashed
+
+    def _why(self, subject: str) -> str:
+        why = f'`swarm why {subject}` crashed'
+        with self._catching():
+            why = self.fleet.why(subject)
+        return why
 
     def _result(self) -> Result:
         fleet, script = self.fleet, self._scenario.script
@@ -97,10 +116,14 @@ class Run:
         if isinstance(fleet.judges.order, DeliveryChecker):
             fleet.judges.order.close([one.order.order_id for one in script.orders
                                       if self._state(one) == OrderState.DONE])
+        if script.check_log and self._director.client is not None and not self._has_crashed:
+            with self._catching():
+                self._director.client.log.read_all(fleet.world.site)
+        orders = tuple(map(self._order, script.orders))
+        robots = tuple(map(self._robot, fleet.robots))
         return Result(
             self._scenario, self._seed, time_s, checks,
-            (*fleet.judges.violations(), *self._encounters.violations),
-            tuple(map(self._order, script.orders)), tuple(map(self._robot, fleet.robots)),
+            (*fleet.judges.violations(), *self._encounters.violations), orders, robots,
             tuple(self._director.log), self._director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
             tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures),
@@ -117,10 +140,10 @@ class Run:
         return OrderResult(
             name, state.name, next((robot for *_, robot in reversed(history) if robot), ''),
             timed.at_s, history[-1][0] if state in FINAL_STATES else None,
-            '' if state == OrderState.DONE else self.fleet.why(name), history)
+            '' if state == OrderState.DONE else self._why(name), history)
 
     def _robot(self, name: str) -> RobotResult:
         fleet, recorder, index = self.fleet, self._recorder, self.fleet.world.index_of[name]
         return RobotResult(name, fleet.nearest_place(name), float(fleet.world.battery[index]),
                            float(recorder.battery_min[index]),
-                           round(float(recorder.waited_s[index]), 2), fleet.why(name))
+                           round(float(recorder.waited_s[index]), 2), self._why(name))

@@ -17,6 +17,8 @@ from robot_swarm_orch.sim.sites.generator import family_of
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
+from robot_swarm_orch.sim.verification.random_operator.trial import (
+    requests_table, run_operator_seed)
 from robot_swarm_orch.sim.verification.seed_records import (
     append_records, counts_table, read_records, SeedRecord, summary_table)
 from robot_swarm_orch.sim.verification.verify import shared_out
@@ -39,6 +41,8 @@ class SitesOptions:
     ray: str = ''
     breakdowns: bool = False
     combinations: bool = False
+    operator: bool = False
+    shrink_runs: int = 0
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -53,6 +57,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
     run = (run_combination if options.combinations
+           else partial(run_operator_seed, shrink_runs=options.shrink_runs) if options.operator
            else partial(run_breakdown_seed, family=options.family) if options.breakdowns
            else partial(run_seed, family=options.family, full_solo=options.full_solo))
     for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
@@ -68,12 +73,13 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
             show(f'{len(records)} of {len(seeds)} seeds, {len(_failed(records))} failed, '
                  f'{shown_s - started_s:.0f} s')
     failed = _failed(records)
-    show(*(counts_table if options.breakdowns else summary_table)(records), sep='\n')
+    show(*(requests_table if options.operator else counts_table if options.breakdowns
+           else summary_table)(records), sep='\n')
     at_limit = (f' {sum(one.is_at_limit for one in records)} at the limit of the progress '
-                'guarantee,')
+                'guarantee,') * (not options.combinations and not options.operator)
     if options.combinations:
         show(*coverage_table(records), sep='\n')
-    show(f'{len(seeds)} seeds from {seeds[0]},{"" if options.combinations else at_limit} in '
+    show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
          + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
     return 1 if failed else 0
@@ -88,6 +94,7 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
     return list({one.seed: one for one in records if one.seed in seeds
                  and bool(one.counts) == options.breakdowns
                  and (one.covered is not None) == options.combinations
+                 and (one.requests is not None) == options.operator
                  and (options.combinations or one.family == family_of(one.seed, options.family))
                  }.values())
 
@@ -101,7 +108,8 @@ def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
     record = outcome.record
     if not outcome.scenario_yaml:
         return f'seed {record.seed} REFUSED ({", ".join(record.features)}): {record.failure}'
-    prefix = 'breakdowns_' * options.breakdowns + 'combinations_' * options.combinations
+    prefix = ('breakdowns_' * options.breakdowns + 'combinations_' * options.combinations
+              + 'operator_' * options.operator)
     path = options.failures / f'{prefix}{record.family}_{record.seed}.yaml'
     try:
         options.failures.mkdir(parents=True, exist_ok=True)
@@ -115,7 +123,8 @@ def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
                   'folder in --failures')
     if options.breakdowns:
         return f'seed {record.seed} FAILED at {record.failure} ({replay})'
-    traits = (record.family, f'{record.robots} robots', *record.features,
-              *(['faults'] if record.has_faults else []), f'commit {commit() or "unknown"}')
+    features = () if options.operator else (*record.features, *['faults'] * record.has_faults)
+    traits = (record.family, f'{record.robots} robots', *features,
+              f'commit {commit() or "unknown"}')
     return '\n  '.join((f'seed {record.seed} FAILED ({", ".join(traits)})',
                         *outcome.explanation.splitlines(), replay))

@@ -22,6 +22,7 @@ class SeedRecord:
     was cut short. stall_share: see `LivenessChecker.longest_share`. counts: what happened
     in a run with breakdowns, which measures neither stall_share nor leader_step_ms; else empty.
     covered: the pairs of features that a run with combinations has used; else None.
+    requests: what happened how often in a run of the random operator; else None.
     """
 
     seed: int
@@ -41,6 +42,7 @@ class SeedRecord:
     cpu_s: float
     counts: Dict[str, int] = field(default_factory=dict, hash=False)
     covered: Optional[List[str]] = field(default=None, hash=False)
+    requests: Optional[Dict[str, int]] = field(default=None, hash=False)
 
 
 def read_records(path: Path) -> List[SeedRecord]:

@@ -1,0 +1,207 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Decides when the random operator does what.
+
+Each run leaves out about half of the commands and faults and uses a few heavily (swarm testing,
+Groce et al., 2012). The operator also reacts when an order changes state or a robot needs
+recovery, so that states which last only a second meet commands too.
+"""
+
+from functools import partial
+from typing import Callable, Dict, List, Optional, Tuple
+
+from robot_swarm_orch.coordinator.state.saga import PUBLIC
+from robot_swarm_orch.domain.command_descriptor import Descriptor, Kind
+from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
+from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.sim.scenarios.model import LEADER
+from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
+from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.sim.scenarios.queries import QUERIES
+from robot_swarm_orch.sim.scenarios.request_client import RequestClient
+from robot_swarm_orch.sim.verification.random_operator.requests import (
+    draw_answers, draw_arguments, draw_question, Orders)
+from robot_swarm_orch.sim.verification.random_operator.values import PLACE_FOCUS, Values
+from robot_swarm_orch.util.documents import Document
+
+PERIOD_S = 0.1
+_START_S = 1.0
+_WEIGHTS = (0, 0, 0, 1, 1, 5)
+# These change the most, or are the only way into some states of robots and orders.
+_EMPHASIS = {'kill': 3, 'cancel': 3, 'change_site': 3, 'occupy': 3, 'block': 2, 'failover': 2}
+# What gets in the way of an order, and in which share of the interruptions.
+_INTERRUPTIONS = {'cancel': 0.6, 'occupy': 0.6, 'block': 0.5, 'change_site': 0.4, 'vacate': 0.2,
+                  'move_pallet': 0.5, 'failover': 0.2}
+_OUT_OF_SERVICE = ('kill', 'kill', 'kill', 'disconnect', 'pause', 'manual', 'stop', 'drain')
+_UNDO_AFTER_S = (0.1, 1, 2, 4, 6, 12)
+_UNDONE_SHARE = 0.95
+
+
+class RandomOperator:
+    """Draws the events of one run while the fleet works."""
+
+    def __init__(self, values: Values, client: RequestClient):
+        """Draw the habits of this run."""
+        rng = self._rng = values.rng
+        self._values, self._fleet, self._client = values, values.fleet, client
+        self._orders = Orders(values)
+        self._actions: Dict[str, Callable[[], None]] = {
+            **{name: partial(self._send, one) for name, one in DESCRIPTORS.items()},
+            **self._faults(), 'move_pallet': self._move_pallet}
+        self._moves_pallets = rng.random() < 0.3  # which excuses errors, so most runs do not
+        self._weights = [rng.choice(_WEIGHTS) * _EMPHASIS.get(name, 1) for name in self._actions]
+        self._action_hz, self._recovery_hz = rng.choice((0.05, 0.2, 0.6)), rng.choice((0.3, 1, 2))
+        self._reaction_share = rng.choice((0.0, 0.1, 0.3))
+        self._watched = rng.choice((OrderState.PICKING, OrderState.CARRYING, rng.choice((
+            OrderState.ASSIGNED, OrderState.DROPPING, OrderState.WORKING,
+            OrderState.SETTING_DOWN))))
+        self._guided = rng.choice((0.15, 0.7))  # share of recoveries that use guided recovery
+        self._order_hz = rng.choice((0.4, 2.0, 2.0))
+        self._backlog = len(self._fleet.robots) + rng.choice((0, 2, 5))
+        self._order_states: Dict[str, int] = {}
+        self._planned: List[Tuple[float, Document]] = []
+        self._forgotten: Optional[str] = None
+        self._plan_conditions()
+
+    @property
+    def features(self) -> Tuple[str, ...]:
+        """Return the commands and faults that this run draws from."""
+        return tuple(name for name, weight in zip(self._actions, self._weights) if weight)
+
+    def events(self) -> List[Document]:
+        """Return the events that are due; call it every `PERIOD_S`."""
+        now_s = round(self._fleet.now_s, 1)
+        if now_s >= _START_S:
+            self._react()
+            self._work()
+        due = [{'at_s': now_s, **event} for at_s, event in self._planned if at_s <= now_s]
+        self._planned = [one for one in self._planned if one[0] > now_s]
+        return due
+
+    def _plan(self, event: Document, after_s: float = 0.0) -> None:
+        self._planned.append((round(self._fleet.now_s + after_s, 1), event))
+
+    def _plan_conditions(self) -> None:
+        """Begin some runs with a robot that stays out of service, and some with a site change."""
+        rng, robots = self._rng, list(self._fleet.robots)
+        if rng.random() < 0.3 * (len(robots) - 1):
+            self._forgotten = robots[0]
+            self._plan({rng.choice(_OUT_OF_SERVICE): self._forgotten}, _START_S)
+        if rng.random() < 0.4:
+            self._plan({'send': {'change_site': draw_arguments(
+                self._values, DESCRIPTORS['change_site'])}}, _START_S)
+
+    def _happens(self, rate_hz: float) -> bool:
+        return self._rng.random() < rate_hz * PERIOD_S
+
+    def _react(self) -> None:
+        """Act on robots whose order has changed state, and on the incidents last asked for."""
+        values, before = self._values, self._order_states
+        self._order_states = {name: order.state for name, order in values.state.live.items()}
+        for name, order in values.state.live.items():
+            if order.robot and before.get(name) != order.state:
+                values.focus = order.robot
+                if PUBLIC[order.state] == self._watched and self._rng.random() < 0.6:
+                    self._interrupt()
+                elif self._rng.random() < self._reaction_share:
+                    self._act()
+        plan = self._client.answers.pop('recovery', None)
+        for incident in plan.incidents if plan else ():
+            if incident.robot == self._forgotten:
+                continue
+            values.focus = incident.robot
+            if incident.robot not in values.state.robots or self._rng.random() < self._guided:
+                self._plan({'send': {'recover': draw_answers(values, incident)}})
+                self._switch_on(incident.robot)
+            else:
+                values.several(self._send_for_one_robot, 2)
+
+    def _work(self) -> None:
+        """Submit, ask and act at random times."""
+        values, rng = self._values, self._rng
+        values.focus = rng.choice((self._forgotten, *self._fleet.robots))
+        is_full = len(values.state.live) >= self._backlog
+        if self._happens(self._order_hz * (0.15 if is_full else 1.0)):
+            self._plan({'submit': self._orders.draw() if rng.random() < 0.9
+                        else values.several(self._orders.draw, 2)})
+        if self._happens(0.15):
+            self._plan({'submit': self._orders.draw_for(values.robot())})
+        waiting = [name for name, order in values.state.live.items() if not order.robot]
+        if is_full and waiting and self._happens(0.3):  # or impossible orders fill the backlog
+            self._plan({'send': {'cancel': {'order_id': waiting[0]}}})
+        if self._happens(0.4):
+            name = rng.choice((*QUERIES, 'why', 'why'))
+            self._plan({'ask': {name: draw_question(values, name)}})
+        if self._happens(self._recovery_hz):
+            self._plan({'ask': {'recovery': {}}})
+        if self._happens(self._action_hz):
+            self._act()
+
+    def _act(self) -> None:
+        """Draw a few commands or faults for the same moment."""
+        for action in self._rng.choices(list(self._actions.values()), self._weights,
+                                        k=self._rng.choice((1, 1, 2, 3))):
+            action()
+
+    def _interrupt(self) -> None:
+        """Let the robot in focus fail, or interfere with its order in several ways at once."""
+        if self._rng.random() < 0.4:
+            self._plan({'kill': self._values.focus, 'for_s': 15}, self._rng.choice((0.0, 0.5)))
+            return
+        self._values.place_focus = 1.0
+        for name, share in _INTERRUPTIONS.items():
+            if self._rng.random() < share:
+                self._actions[name]()
+        self._values.place_focus = PLACE_FOCUS
+
+    def _move_pallet(self) -> None:
+        """Let a person bring, move or remove a pallet, mostly without reporting it."""
+        rng, first, now = self._rng, self._fleet.site, self._values.site
+        move: Document = {'report': rng.random() < 0.3}
+        for key, names in (('from', (*first.storage, *self._fleet.robots)), ('to', first.storage)):
+            name = self._values.robot() if rng.random() < 0.1 else self._values.load_place()
+            if name in names and name in (*now.storage, *self._fleet.robots):
+                move[key] = name
+        if 'from' not in move and rng.random() < 0.5:
+            move['load_id'] = self._values.load()
+        if self._moves_pallets and {'from', 'to'} & set(move):
+            self._plan({'move_pallet': move})
+
+    def _send(self, descriptor: Descriptor) -> None:
+        """Send a command, and mostly take it back later so that the fleet keeps working."""
+        arguments = draw_arguments(self._values, descriptor)
+        self._plan({'send': {descriptor.name: arguments}})
+        undo = DESCRIPTORS.get(UNDONE_BY.get(descriptor.name, ''))
+        if undo is not None and self._rng.random() < _UNDONE_SHARE:
+            self._plan({'send': {undo.name: arguments if undo.undoes else {}}},
+                       self._rng.choice(_UNDO_AFTER_S))
+
+    def _send_for_one_robot(self) -> None:
+        self._send(self._rng.choice([one for one in DESCRIPTORS.values()
+                                     if one.arguments and one.arguments[0].kind is Kind.ROBOT]))
+
+    def _switch_on(self, robot: str) -> None:
+        if robot in self._fleet.robots and self._rng.random() < 0.8:
+            self._plan({'restart': robot}, self._rng.choice((0.5, 2)))
+
+    def _faults(self) -> Dict[str, Callable[[], None]]:
+        """Return the events that are no requests; their names must exist on the first site."""
+        site, robots = self._fleet.site, list(self._fleet.robots)
+        devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
+        faults: Dict[str, Tuple[str, list]] = {
+            'kill': ('kill', robots), 'failover': ('kill', [LEADER]), 'load': ('load', robots),
+            'disconnect': ('disconnect', [*robots, LEADER]), 'stop': ('stop', [*robots, FLEET]),
+            'fail': ('fail', [*devices, *site.chargers, *site.docks]),
+            'button': ('press', list(site.buttons)), 'message_loss': ('message_loss', [0.3])}
+        return {name: partial(self._inject, action, targets)
+                for name, (action, targets) in faults.items() if targets}
+
+    def _inject(self, action: str, targets: list) -> None:
+        focus = self._values.focus
+        event = {action: focus if focus in targets else self._rng.choice(targets)}
+        if event[action] == LEADER:
+            event['for_s'] = self._rng.choice((0.1, 0.5, 2))
+        elif action in (*UNDONE_BY, 'message_loss'):
+            event['for_s'] = self._rng.choice((*_UNDO_AFTER_S, 12, 20))
+        self._plan(event)
