@@ -266,8 +266,8 @@ class _Merged:
             zone_size_m=self._drawing.zones[4], zone_bounds=self._drawing.zones[:4],
             areas=areas, devices=devices, _locks=locks, _releases=releases, _lengths=lengths,
             **topology_of(count, arcs, free_zones, devices),
-            rides={(drawn.ids[a], drawn.ids[b]): time_s
-                   for (a, b), time_s in plain.rides.items()},
+            rides={ride: time_s for (a, b), time_s in plain.rides.items()
+                   if (ride := (drawn.ids[a], drawn.ids[b])) in lengths},
             _place_at={place.node: place for place in places.values()},
             _in_area=frozenset().union(*(area.nodes for area in areas if area.robots_max)),
             speeds={(one.ids[a], one.ids[b]): speed_mps for one in (self._old, self._new)
