@@ -90,3 +90,4 @@
     backwards_mps: 0.0  # speed for reversing out of dead ends instead of turning around; 0: never reverse [m/s]; 0.0 to 5.0
     follow_closely: true  # moving block: a robot may advance while the robot ahead is still leaving a node; false: enter a node only when it is completely free
     forecast_horizon: 18  # minimum horizon length on two-way sites without a traffic schedule, where robots plan around each other's routes; 1: always use horizon; 1 to 18
+    check_load_id: true  # send the load id of an order to the payload device, and have the id that it reads checked; false: the device uses other ids than orders do

@@ -574,6 +574,7 @@ parameters:
     robot.camera_margin_m: double, default 0.5, 0.0 to 5.0, read-only
     robot.camera_required: bool, default False, read-only
     robot.camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
+    robot.check_load_id: bool, default True, read-only
     robot.command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     robot.finish_base: bool, default False, read-only
     robot.follow_closely: bool, default True, read-only
@@ -670,6 +671,7 @@ parameters:
     camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
     camera_sure: double, default 0.35, 0.01 to 0.99, read-only
     camera_threads: integer, default 1, 1 to 64, read-only
+    check_load_id: bool, default True, read-only
     cmd_vel_stamped: bool, default True, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only
@@ -937,6 +939,7 @@ parameters:
     camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
     camera_sure: double, default 0.35, 0.01 to 0.99, read-only
     camera_threads: integer, default 1, 1 to 64, read-only
+    check_load_id: bool, default True, read-only
     cmd_vel_stamped: bool, default True, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only
@@ -1175,6 +1178,7 @@ parameters:
     camera_margin_m: double, default 0.5, 0.0 to 5.0, read-only
     camera_required: bool, default False, read-only
     camera_stale_s: double, default 0.5, 0.02 to 60.0, read-only
+    check_load_id: bool, default True, read-only
     cmd_vel_stamped: bool, default True, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     cpu_error: double, default 0.97, 0.0 to 1024.0, read-only
