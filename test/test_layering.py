@@ -103,10 +103,11 @@ SIBLINGS = {
     'perception.installation': {'onboard'},
     'perception.offload': {'onboard'},
     'perception.scoring': {'onboard'},
+    'sim.checkers': {'hardware'},
     'sim.hardware': {'gazebo'},
     'sim.scenarios': {'checkers', 'hardware'},
-    'sim.sites': {'checkers'},
-    'sim.verification': {'checkers', 'scenarios', 'sites'},
+    'sim.sites': {'checkers', 'hardware'},
+    'sim.verification': {'checkers', 'hardware', 'scenarios', 'sites'},
 }
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}

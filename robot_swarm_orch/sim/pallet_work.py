@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """What people do with pallets for a fleet: serve its stations, and do what operators report."""
 
+from itertools import count
 from typing import Optional
 
 from robot_swarm_orch.sim.checkers.stock_checks import StockChecker
 from robot_swarm_orch.sim.checkers.stock_facts import (
-    Job, Settled, SlotStated, Step, Stranded, Update)
+    Departed, Job, Settled, SlotStated, Step, Stranded, Update)
 from robot_swarm_orch.sim.hardware.pallets import Mover, Pallet, Pallets, Spot
 from robot_swarm_orch.sim.world import World
 
@@ -17,19 +18,30 @@ WORDS_ONLY = 'simulated operator'
 class PalletWork:
     """Moves pallets in the instant in which a command is committed, so that it is true."""
 
-    def __init__(self, world: World, pallets: Pallets, checker: StockChecker):
+    def __init__(self, world: World, pallets: Pallets, checker: StockChecker, restocks: bool):
         """Begin to serve the stations; the checker knows the transport of each robot."""
         self._world, self._pallets, self._checker = world, pallets, checker
+        self._restocks, self._numbers = restocks, count(1)
         pallets.ordered = self._ordered
 
     def _ordered(self, robot: str) -> Pallet:
         job = self._checker.records.jobs.get(robot)
         if job is None:
             return Pallet()
-        left = self._checker.pallet_of(job)
-        if left is not None and job.named is None and job.place and left.spot == Spot(job.place):
-            return left
-        return self._pallets.labeled(job.named)
+        named = self._pallets.labeled(job.named)
+        return next((one for one in (named, self._checker.pallet_of(job))
+                     if one is not None and job.place and one.spot == Spot(job.place)), named)
+
+    def restock(self, update: Update) -> None:
+        """Supply the pick that has just been commanded, if it is at a slot that is known empty."""
+        pallets, before = self._pallets, self._checker.records
+        for robot, job in update.records.jobs.items() if self._restocks else ():
+            if (job.step is Step.PICK and job != before.jobs.get(robot) and not job.resumes
+                    and job.place is not None and job.place in pallets.slots
+                    and pallets.at(job.place) is None and Spot(job.place) not in before.loads):
+                pallet = pallets.labeled(job.named or f'IN-{next(self._numbers)}')
+                if pallet.spot is None:
+                    pallets.move(pallet, Spot(job.place))
 
     def make_true(self, update: Update) -> None:
         """Do what an accepted command says, as far as that is physically possible."""
@@ -38,6 +50,10 @@ class PalletWork:
             return
         if isinstance(said, SlotStated):
             self._set_slot(said)
+        elif isinstance(said, Departed):
+            pallet = self._pallets.labeled(said.load)
+            if pallet.spot is None or not pallet.spot.is_robot:
+                self._bring(pallet, said.place)
         elif isinstance(said, (Stranded, Settled)):
             job = records.jobs[said.robot]
             self._world.interrupt_transfer(self._world.index_of[said.robot])
@@ -62,10 +78,14 @@ class PalletWork:
         if there is not None:
             pallets.move(there, None, Mover.OPERATOR)
         if said.is_full:
-            # The command does not name the slot that the pallet leaves.
-            is_known = not pallets.is_inside(pallet) or (
-                said.load is not None and pallet.spot in self._checker.records.spots_of(said.load))
-            pallets.move(pallet, Spot(said.place), Mover.OPERATOR if is_known else Mover.PERSON)
+            self._bring(pallet, said.place)
+
+    def _bring(self, pallet: Pallet, place: Optional[str]) -> None:
+        """Move a pallet for a command that does not name the slot which the pallet leaves."""
+        is_known = (not self._pallets.is_inside(pallet)
+                    or pallet.spot in self._checker.records.spots_of(str(pallet)))
+        self._pallets.move(pallet, Spot(place) if place else None,
+                           Mover.OPERATOR if is_known else Mover.PERSON)
 
     def _put_on(self, robot: str, job: Job) -> None:
         """Put the load of a transport on its robot, if it is at the place of the step."""

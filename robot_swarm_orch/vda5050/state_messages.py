@@ -47,11 +47,12 @@ def state_words(robot: Any) -> Document:
 
 
 def _loads(reading: Optional[LoadReading]) -> List[Document]:
-    """Return the loads on board; a mass that is not known is left out."""
+    """Return the loads on board; an id or mass that is not known is left out."""
     if reading is None or not reading.carrying:
         return []
     is_known = isfinite(reading.load_mass_kg) and reading.load_mass_kg >= 0.0
-    return [{'weight': reading.load_mass_kg} if is_known else {}]
+    return [{**({'loadId': reading.load_id} if reading.load_id else {}),
+             **({'weight': reading.load_mass_kg} if is_known else {})}]
 
 
 def factsheet(robot: Any) -> Document:

@@ -104,8 +104,7 @@ def test_a_load_put_on_by_hand_is_dropped_once():
     assert 'never picked' in judge.violations[0]
 
 
-@pytest.mark.parametrize(('kinds', 'found'), [
-    (('placed',), 1), (('unloaded',), 1), (('placed', 'removed'), 0)])
+@pytest.mark.parametrize(('kinds', 'found'), [(('unloaded',), 1), (('unloaded', 'pick'), 0)])
 def test_a_drop_onto_a_load_that_a_person_put_there_is_found(kinds, found):
     judge = LoadJudge(('X',))
     for kind in (*kinds, 'drop'):

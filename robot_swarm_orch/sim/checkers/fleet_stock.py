@@ -3,7 +3,7 @@
 """Reads what a fleet records about loads. This is the only part of the stock checks that does."""
 
 from dataclasses import replace
-from typing import Dict, Iterator, Optional, Set, Tuple
+from typing import Dict, Iterator, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -12,7 +12,8 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 from robot_swarm_orch.domain.order_reasons import UNKNOWN_PLACE
 from robot_swarm_orch.sim.checkers.stock_facts import (
-    Cause, Fenced, Job, Link, Met, Records, Settled, SlotStated, Step, Stranded, Update)
+    Cause, Departed, Fenced, Job, Link, Met, Records, Settled, SlotsChanged, SlotStated, Step,
+    Stranded, Update)
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.types import CommandKind, OrderKind
 
@@ -32,32 +33,30 @@ class FleetStock:
         self.state = FleetState()
         self._records = Records()
         self._legs: Dict[str, Tuple[OrderRecord, int]] = {}  # robot -> its order and leg
-        self._order_ids: Set[str] = set()
 
     def updates(self, index: int, batch: events.Batch) -> Iterator[Update]:
         """Yield the records after each accepted event of an entry that may concern loads."""
         for event in batch.events:
             if isinstance(event, events.StateDigest):
                 continue
+            cause = self._cause(event)
             self.state.index = index - 1
             effects = self.state.apply(index, replace(batch, events=(event,)))
             if effects.refused or isinstance(event, events.AuthorityChanged):
                 continue
-            self._order_ids.update(effects.orders)
-            cause = self._cause(event)
             delivered = tuple(robot for robot, (order, leg) in self._legs.items()
                               if order.leg > leg or order.state == State.DONE)
             self._records = self._read()
             yield Update(self._records, cause, delivered, self._chain(event),
                          getattr(event, 'operator_id', None))
 
-    def _name(self, load: str) -> Optional[str]:
+    def _name(self, load: Optional[str]) -> Optional[str]:
         """Return a load id, unless the fleet has made it up from the id of an order."""
-        return load if load and load not in self._order_ids else None
+        return load if load and not self.state.ledger.is_provisional(load) else None
 
     def _read(self) -> Records:
         state, jobs = self.state, {}
-        loads = {Spot(slot): self._name(load) for slot, load in state.slots.loads.items()}
+        loads = {Spot(slot): self._name(load) for slot, load in state.ledger.stock.items()}
         self._legs = {order.robot: (order, order.leg) for name in state.busy()
                       if (order := state.live[name]).state in _STEPS}
         for robot, (order, _) in self._legs.items():
@@ -66,14 +65,20 @@ class FleetStock:
                 loads[Spot(robot, True)] = self._name(order.load)
                 which = 'set_down' if order.state in saga.SETTING_DOWN else 'drop'
             jobs[robot] = Job(order.order_id, step, order.place(which) or None,
-                              self._name(order.present.load_id),
+                              self._name(order.named_load),
                               bool(order.source) or order.is_rescue and not order.leg)
-        return Records(loads, jobs)
+        return Records(loads, jobs,
+                       {key: one.place for key, one in state.ledger.differences.items()})
 
     def _cause(self, event: object) -> Cause:
         if isinstance(event, events.SlotSet):
-            return SlotStated(event.place, event.is_occupied,
-                              self._name(event.load_id) if event.is_occupied else None)
+            return (self._located(event.load_id, event.place) if event.is_occupied
+                    else SlotStated(event.place, False))
+        if isinstance(event, events.DifferenceResolved):
+            asked = self.state.ledger.differences.get(event.difference)
+            return self._located(asked.expected, event.place) if asked and asked.expected else None
+        if isinstance(event, events.SlotsLaid):
+            return SlotsChanged(frozenset(event.places))
         if isinstance(event, events.Cleared):
             return Fenced(event.robot)
         job = self._records.jobs.get(getattr(event, 'robot', ''))
@@ -86,8 +91,15 @@ class FleetStock:
         if isinstance(event, events.CommandAcked) and job.place is not None:
             report = LoadReport.from_reason(event.reason)
             if report is not None and report.finding is not Finding.LOAD_READ:
-                return Met(event.robot, job.place)
+                return Met(event.robot, job.place, report.finding is not Finding.NO_LOAD)
         return None
+
+    def _located(self, load: str, place: Optional[str]) -> Cause:
+        ledger, name = self.state.ledger, self._name(load)
+        unsure = ledger.slot_of(load) if name is None or ledger.duplicate_of(load) else None
+        if place is not None and place in ledger.slots:
+            return SlotStated(place, True, name, unsure)
+        return Departed(place, name, unsure)
 
     def _chain(self, event: object) -> Tuple[Link, ...]:
         """Return the orders for the load of a pick, unless one of them has a say in its turn."""

@@ -26,10 +26,6 @@ class LoadJudge(Checker):
         if happening.kind == 'pick':
             self._on[order] = happening.robot
             self._stands.pop(place, None)
-        elif happening.kind == 'placed':  # by a person, as is 'removed'
-            self._stands[place] = order
-        elif happening.kind == 'removed':
-            self._stands.pop(place, None)
         elif happening.kind in ('drop', 'unloaded'):
             self._on.pop(order, None)
             self._where[order] = place

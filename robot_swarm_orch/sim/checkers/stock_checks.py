@@ -8,9 +8,12 @@ from typing import Callable, Dict, Optional, Sequence, Set, Union
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.stock_excuses import Excuses
 from robot_swarm_orch.sim.checkers.stock_facts import (
-    Cause, Fenced, Job, Link, Records, Settled, SlotStated, Step, Stranded, Update)
+    Cause, Departed, Fenced, Job, Link, Met, Records, Settled, SlotsChanged, SlotStated, Step,
+    Stranded, Update)
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.hardware.pallets import Move, Mover, Pallet, Pallets, Spot
+
+_UNREPORTED_MAX = 2  # failed transfers at a slot; a robot that restarts can lose its report
 
 
 class StockChecker(Checker):
@@ -30,7 +33,9 @@ class StockChecker(Checker):
         self._unloaded: Dict[str, Move] = {}   # robot -> how it lost the pallet of its transport
         self._misled: Set[str] = set()         # robots that cannot know that their pallet is wrong
         self._fenced: Set[str] = set()
+        self._unreported: Counter[str] = Counter()
         pallets.listeners.append(self._moved)
+        pallets.on_failure = self._failed
 
     def pallet_of(self, job: Job) -> Optional[Pallet]:
         """Return the pallet that was picked for a transport, also before it was interrupted."""
@@ -52,6 +57,11 @@ class StockChecker(Checker):
             self._unloaded[source.name] = move
         if target is not None and target.is_robot and target.name in self.records.jobs:
             self._picked(target.name, self.records.jobs[target.name], move)
+
+    def _failed(self, place: str) -> None:
+        self._unreported[place] += place in self._floor.slots
+        if self._unreported[place] > _UNREPORTED_MAX:
+            self._find(f'robots keep failing at {place}, but the fleet reports no difference')
 
     def _picked(self, robot: str, job: Job, move: Move) -> None:
         pallet, records = move.pallet, self.records
@@ -79,6 +89,8 @@ class StockChecker(Checker):
         before, self.records = self.records, update.records
         self._weigh(update.cause, before)
         self._check_conservation(update.cause, before)
+        if isinstance(update.cause, Met) and update.cause.place in self._floor.slots:
+            self._check_finding(update.cause, before)
         for robot in update.delivered:
             self._check_delivery(robot, before.jobs[robot])
         for robot, job in self.records.jobs.items():
@@ -104,24 +116,48 @@ class StockChecker(Checker):
         """Excuse what a false statement touches."""
         if isinstance(cause, Fenced):
             self._fenced.add(cause.robot)
-        elif isinstance(cause, SlotStated):
-            spot = Spot(cause.place)
-            stated = Records({spot: cause.load} if cause.is_full else {})
-            # During a pick or drop, the fleet cannot know which of the two came first.
-            if spot in before.in_transfer or not self.excuses.is_right(stated, spot):
-                self.excuses.add(before, spot, *(
-                    Spot(robot, True) for robot, job in before.jobs.items()
-                    if job.place == cause.place and job.step in (Step.PICK, Step.DROP)))
+        elif isinstance(cause, SlotsChanged):
+            self.excuses.add(before, *map(Spot, self._floor.slots - cause.slots))
+        elif isinstance(cause, (SlotStated, Departed)):
+            self.excuses.add(before, Spot(cause.unsure) if cause.unsure else None)
+            if isinstance(cause, SlotStated):
+                self._weigh_slot(cause, before)
+            elif self._floor.is_inside(self._floor.labeled(cause.load)):
                 self.excuses.add_load(cause.load)
-            elif (spot in self.records.loads) != cause.is_full or (
-                    cause.load not in (None, self.records.loads.get(spot))):
-                self._find(f'a correction of {cause.place} was accepted, but is not recorded')
-        elif isinstance(cause, (Stranded, Settled)) and not self.is_true(cause, before):
-            job = before.jobs[cause.robot]
-            places = job.place, cause.place if isinstance(cause, Stranded) else None
-            self.excuses.add(before, Spot(cause.robot, True), *map(Spot, filter(None, places)))
-            self.excuses.add_load(job.named)
-            self._misled.add(cause.robot)
+        elif isinstance(cause, (Stranded, Settled)):
+            robot, job = Spot(cause.robot, True), before.jobs[cause.robot]
+            if not self.is_true(cause, before):
+                places = job.place, cause.place if isinstance(cause, Stranded) else None
+                self.excuses.add(before, robot, *map(Spot, filter(None, places)))
+                self.excuses.add_load(job.named)
+                self._misled.add(cause.robot)
+            elif job.step is Step.PICK and robot in self.excuses.spots:
+                self._misled.add(cause.robot)  # the report of its reader is lost
+
+    def _weigh_slot(self, said: SlotStated, before: Records) -> None:
+        spot, loads = Spot(said.place), self.records.loads
+        stated = Records({spot: said.load} if said.is_full else {})
+        # During a pick or drop, the fleet cannot know which of the two came first.
+        if spot in before.in_transfer or not self.excuses.is_right(stated, spot):
+            self.excuses.add(before, spot, *(
+                Spot(robot, True) for robot, job in before.jobs.items()
+                if job.place == said.place and job.step in (Step.PICK, Step.DROP)))
+            self.excuses.add_load(said.load)
+        elif (spot in loads) != said.is_full or said.load not in (None, loads.get(spot)):
+            self._find(f'a correction of {said.place} was accepted, but is not recorded')
+
+    def _new_differences(self, before: Records) -> Set[str]:
+        return {place for key, place in self.records.differences.items()
+                if key not in before.differences}
+
+    def _check_finding(self, met: Met, before: Records) -> None:
+        """Check that a difference which a robot has met is reported, and no longer recorded."""
+        found = f'{met.robot} has found {met.place} {"full" if met.is_full else "empty"}'
+        del self._unreported[met.place]
+        if met.place not in self._new_differences(before):
+            self._find(f'{found}, but the fleet reports no difference')
+        if (Spot(met.place) in self.records.loads) != met.is_full:
+            self._find(f'{found}, but the fleet records the opposite')
 
     def is_true(self, said: Union[Stranded, Settled], records: Records) -> bool:
         """Return whether a statement about the load of a robot agrees with the floor."""
@@ -148,6 +184,8 @@ class StockChecker(Checker):
     def _may_go(self, spot: Spot, cause: Cause, before: Records) -> bool:
         """Return whether an event accounts for the end of the record at a spot."""
         slots = self._floor.slots
+        if isinstance(cause, Departed):
+            return cause.load == before.loads[spot]
         if isinstance(cause, Stranded) and cause.place not in slots:
             job = before.jobs[cause.robot]
             return spot == (Spot(job.place) if job.step is Step.PICK and job.place
@@ -155,7 +193,7 @@ class StockChecker(Checker):
         if spot.is_robot:
             job = before.jobs[spot.name]
             return job.step is Step.DROP and job.place not in slots
-        return (spot.name not in slots or spot.name in self.records.differences
+        return (spot.name in self._new_differences(before)
                 or isinstance(cause, SlotStated) and cause.place == spot.name)
 
     def _check_delivery(self, robot: str, job: Job) -> None:
@@ -173,13 +211,24 @@ class StockChecker(Checker):
         earlier = before.jobs.get(robot)
         if job.place is None or earlier is not None and earlier.step is job.step:
             return
+        if earlier is not None and (earlier.step, job.step) == (Step.PICK, Step.CARRY):
+            self._check_reading(robot)
         spot = Spot(job.place)
         recorded = before.loads.get(spot)
         if job.step is Step.DROP and spot in before.loads:
-            self._find(f'{robot} is told to drop for {job.order} at {job.place}, where the fleet '
-                       f'records {recorded or "a load"}')
-        if job.step is not Step.PICK:
-            return
+            self._find(f'{robot} is told to drop for {job.order} at {job.place}, which is '
+                       f'occupied by {recorded or "a load"}')
+        elif job.step is Step.PICK:
+            self._begin_pick(robot, job, recorded, before, chain)
+
+    def _check_reading(self, robot: str) -> None:
+        label = self._floor.read(robot, self._floor.on(robot))
+        recorded = self.records.loads.get(Spot(robot, True))
+        if label is not None and recorded not in (None, label):
+            self._find(f'{robot} has read {label}, but the fleet records {recorded} on it')
+
+    def _begin_pick(self, robot: str, job: Job, recorded: Optional[str], before: Records,
+                    chain: Sequence[Link]) -> None:
         self._unloaded.pop(robot, None)
         self._misled.discard(robot)
         self._fenced.discard(robot)

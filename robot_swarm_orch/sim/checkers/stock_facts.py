@@ -43,11 +43,11 @@ class Link(NamedTuple):
 
 @dataclass(frozen=True)
 class Records:
-    """The load in each full slot and on each loaded robot, and the places reported as wrong."""
+    """The load in each full slot and on each loaded robot, and the place of each difference."""
 
     loads: Mapping[Spot, Optional[str]] = field(default_factory=dict)
     jobs: Mapping[str, Job] = field(default_factory=dict)
-    differences: FrozenSet[str] = frozenset()
+    differences: Mapping[str, str] = field(default_factory=dict)
 
     def spots_of(self, load: str) -> List[Spot]:
         """Return where a load is recorded."""
@@ -62,11 +62,24 @@ class Records:
 
 
 class SlotStated(NamedTuple):
-    """An operator has said that a slot is full or empty."""
+    """
+    An operator has said that a slot is full or empty.
+
+    unsure: the slot in which that load was recorded, if its id does not identify one pallet.
+    """
 
     place: str
     is_full: bool
     load: Optional[str] = None
+    unsure: Optional[str] = None
+
+
+class Departed(NamedTuple):
+    """An operator has said that a load is at a station, or (None) is gone."""
+
+    place: Optional[str]
+    load: Optional[str]
+    unsure: Optional[str] = None
 
 
 class Stranded(NamedTuple):
@@ -90,13 +103,20 @@ class Fenced(NamedTuple):
 
 
 class Met(NamedTuple):
-    """A robot has reported that a place is empty, full, or holds another load."""
+    """A robot has reported that a pick or drop failed because of what is at its place."""
 
     robot: str
     place: str
+    is_full: bool
 
 
-Cause = Union[SlotStated, Stranded, Settled, Fenced, Met, None]
+class SlotsChanged(NamedTuple):
+    """The fleet has switched to a site with these slots; the floor follows a moment later."""
+
+    slots: FrozenSet[str]
+
+
+Cause = Union[SlotStated, Departed, Stranded, Settled, Fenced, Met, SlotsChanged, None]
 
 
 @dataclass(frozen=True)

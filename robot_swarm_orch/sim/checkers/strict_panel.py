@@ -60,7 +60,8 @@ class StrictJudges(Judges):
         if (pallets := cluster.world.pallets) is not None:
             self.stock = StockChecker(pallets, lambda: cluster.now_s)
             self._fleet_stock = FleetStock()
-            self._pallet_work = PalletWork(cluster.world, pallets, self.stock)
+            self._pallet_work = PalletWork(cluster.world, pallets, self.stock,
+                                           cluster.options.pallets.restocks)
         self.features = FeatureCounts()
         self.followers = []   # functions that get each committed entry once
         self.leaders = []     # (term, id) in the order in which they began to lead
@@ -112,6 +113,7 @@ class StrictJudges(Judges):
         update = None
         for update in self._fleet_stock.updates(index, batch):
             self._pallet_work.make_true(update)
+            self._pallet_work.restock(update)
             self.stock.feed(update)
         if update is not None:
             self.stock.compare()

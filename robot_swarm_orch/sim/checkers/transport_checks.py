@@ -8,6 +8,7 @@ import re
 from typing import Callable, Dict, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters
+from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
 from robot_swarm_orch.domain.orders import ADDED_FIELDS
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening
@@ -66,7 +67,8 @@ class TransportChecker(Checker):
             if order is None or order.kind not in (OrderKind.MOVE, OrderKind.SEQUENCE):
                 return None
             self._transports[name] = _Transport(order.legs or (
-                Leg(order.kind, order.pick, order.drop, order.alternates, work=order.work),))
+                Leg(order.kind, order.pick, order.drop, order.alternates, load_id=order.load_id,
+                    work=order.work),))
         return self._transports[name]
 
     def leg_of(self, order_id: str) -> Optional[Leg]:
@@ -125,7 +127,7 @@ class TransportChecker(Checker):
         elif where != happening.place:
             self._report(happening, f'but its load is at {where}')
         elif not transport.place:
-            self._compare(happening, leg.work.pick_parameters)
+            self._compare(happening, leg.work.pick_parameters, leg.load_id or None)
         transport.robot = happening.robot
         if original_of(happening.order) != happening.order:
             self.rescued.add(original_of(happening.order))
@@ -146,9 +148,11 @@ class TransportChecker(Checker):
             self._compare(happening, leg.work.drop_parameters)
         transport.done, transport.place = transport.done + 1, ''
 
-    def _compare(self, happening: Happening, ordered: Parameters) -> None:
+    def _compare(self, happening: Happening, ordered: Parameters,
+                 load_id: Optional[str] = None) -> None:
         given = tuple(pair for pair in self._parameters.get(happening.robot, ())
-                      if pair in ordered or pair[0] not in ADDED_FIELDS)
+                      if pair in ordered or pair[0] not in ADDED_FIELDS
+                      and pair != (EXPECTED_LOAD, load_id))
         if given != ordered:
             self._report(happening, f'with the parameters {dict(given)}, not {dict(ordered)}')
 

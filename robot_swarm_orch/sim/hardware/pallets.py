@@ -9,6 +9,7 @@ any number, and hand a robot the pallet that its order asks for, unless that is 
 
 from dataclasses import dataclass, field
 from enum import Enum
+from random import Random
 from typing import Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional
 
 from robot_swarm_orch.domain.load_reports import Finding, LoadReport
@@ -24,10 +25,21 @@ class Reader(Enum):
 
 @dataclass(frozen=True)
 class PalletOptions:
-    """The label of the pallet in each slot that is full at the start, and each robot's reader."""
+    """
+    The label of the pallet in each slot that is full at the start, and each robot's reader.
+
+    restocks: clients put a pallet into an empty slot just before a robot picks there for them.
+    """
 
     stock: Mapping[str, Optional[str]] = field(default_factory=dict, hash=False)
     readers: Mapping[str, Reader] = field(default_factory=dict, hash=False)
+    restocks: bool = False
+
+
+def draw_readers(seed: int, robots: Iterable[str]) -> Dict[str, Reader]:
+    """Return any kind of reader, or none, for each robot."""
+    rng = Random(f'readers {seed}')
+    return {robot: rng.choice(list(Reader)) for robot in robots}
 
 
 class Spot(NamedTuple):
@@ -74,14 +86,16 @@ class Pallets:
     """
     The true place of every pallet.
 
-    `listeners` are called after each move. `ordered(robot)` returns the pallet that the people at
-    a station have ready for a robot; by default a new one.
+    `listeners` are called after each move, and `on_failure(place)` when a pick or drop fails over
+    a pallet. `ordered(robot)` returns the pallet that the people at a station have ready for a
+    robot; by default a new one.
     """
 
     def __init__(self, slots: Iterable[str], options: PalletOptions = PalletOptions()):
         """Fill the slots."""
         self.slots, self._readers = frozenset(slots), options.readers
         self.listeners: List[Callable[[Move], None]] = []
+        self.on_failure: Callable[[str], None] = lambda place: None
         self.ordered: Callable[[str], Pallet] = lambda robot: Pallet()
         self._inside: Dict[Spot, Pallet] = {}
         self._by_label: Dict[str, Pallet] = {}

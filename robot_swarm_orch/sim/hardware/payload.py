@@ -88,7 +88,10 @@ class PayloadDevice:
                                          dict(request.parameters).get(EXPECTED_LOAD))
         elif pallets is not None and request.action == LoadAction.DROP:
             report = pallets.why_no_drop(name, request.place)
-        return '' if report is None else report.reason
+        if report is None:
+            return ''
+        pallets.on_failure(request.place)
+        return report.reason
 
     def fail_transfer(self, reason: str) -> None:
         """End a running pick or drop, with the load where it was."""

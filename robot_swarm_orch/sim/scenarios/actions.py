@@ -22,6 +22,7 @@ from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
+from robot_swarm_orch.sim.stock_clerk import answer_differences
 
 _ROUNDING_S = 1e-6
 
@@ -38,6 +39,7 @@ class Director:
         self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
         self._disconnected: List[str] = []
         self.log: List[EventResult] = []
+        self._recover_s = script.recover_every_s or inf
         self._unreported = dict(script.options.pallets.stock) if script.options.pallets else {}
         for slot, load in self._unreported.items():
             fleet.command(SlotWord(slot, True, load or '', WORDS_ONLY),
@@ -74,8 +76,23 @@ class Director:
                 self._postponed.append((time_s, number, event))
             else:
                 self._begin(number, self._resolved(event))
+        if self._recover_s <= due_s:
+            self._recover()
         self._floor.step()
         fleet.serve_client()
+
+    def _recover(self) -> None:
+        """Let a person answer a stock difference, once the leader has answered all commands."""
+        fleet, leader = self._fleet, self._fleet.leader()
+        if leader is None or fleet.world.pallets is None or fleet.has_open_commands:
+            return
+        self._recover_s = fleet.now_s + fleet.script.recover_every_s
+        for command in answer_differences(fleet.replicas[leader], fleet.world.pallets):
+            if isinstance(command, SlotWord):
+                action, target = 'occupy' if command.is_occupied else 'vacate', command.place
+            else:
+                action, target = 'recover', f'{command.robot}: {command.load_is} {command.load_at}'
+            self._begin(0, Event(fleet.now_s, None, action, target.rstrip(), command))
 
     def _has_to_wait(self, event: Event) -> bool:
         """Return whether an event needs a leader, or the end of a drive by hand."""

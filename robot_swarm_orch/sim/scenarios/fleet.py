@@ -86,6 +86,11 @@ class ScenarioFleet(MixedCluster):
         """Return how many of the submitted orders have ended."""
         return len(self.history) - len(self._open)
 
+    @property
+    def has_open_commands(self) -> bool:
+        """Return whether an operator command has no answer yet."""
+        return bool(self._commands)
+
     def submit(self, order: Order) -> None:
         """Submit an order as soon as there is a leader."""
         self.history[order.order_id] = []

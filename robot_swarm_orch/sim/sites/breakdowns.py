@@ -13,7 +13,7 @@ from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.features import add_features, add_places, CHARGER, PARKING, STATION
 from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, family_of, Generated, PERIODS
 from robot_swarm_orch.sim.sites.geometry import site_document, SMALL
-from robot_swarm_orch.sim.sites.workload import battery_s
+from robot_swarm_orch.sim.sites.workload import battery_s, with_pallets
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 
@@ -68,9 +68,10 @@ def _attempt(rng: Random, seed: int, family: str, count: int) -> Optional[Genera
     robots = {name: {'at': at, 'battery': round(rng.uniform(0.25, 0.8), 2),
                      'speed_mps': speeds_mps[kind]}
               for name, kind, at in zip(names, types, starts)}
-    return Generated(seed, family, tuple(features), not check_progress(site, count + 1).holds, {
+    is_at_limit = not check_progress(site, count + 1).holds
+    return Generated(seed, family, tuple(features), is_at_limit, with_pallets({
         'name': f'breakdowns_{family}_{seed}', 'seed': seed, 'site': document, 'robots': robots,
-        **_draw_work(rng, site, robots)})
+        **_draw_work(rng, site, robots)}))
 
 
 def _draw_work(rng: Random, site: Site, robots: Document) -> Document:

@@ -23,6 +23,7 @@ from robot_swarm_orch.sim.sites.features import (
 from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, draw_settings, Generated, PERIODS
 from robot_swarm_orch.sim.sites.geometry import add_free_zone, site_document, SMALL
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
+from robot_swarm_orch.sim.sites.workload import with_pallets
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.util.documents import Document
@@ -72,8 +73,8 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
         except SiteError as invalid:
             scenario, error = None, invalid
         if scenario is not None:
-            return Generated(seed, family, tuple(features), False,
-                             {'name': f'combination_{seed}', 'seed': seed, **scenario})
+            return Generated(seed, family, tuple(features), False, with_pallets(
+                {'name': f'combination_{seed}', 'seed': seed, **scenario}))
     raise error
 
 

@@ -14,7 +14,8 @@ from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.faults import draw_faults, LOSS_RATIO
 from robot_swarm_orch.sim.sites.features import add_features, add_places, CHARGER, PARKING, STATION
 from robot_swarm_orch.sim.sites.geometry import add_close_station, draw_spacing_m, site_document
-from robot_swarm_orch.sim.sites.workload import battery_s, draw_orders, draw_robots, draw_speed_mps
+from robot_swarm_orch.sim.sites.workload import (
+    battery_s, draw_orders, draw_robots, draw_speed_mps, with_pallets)
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 
@@ -50,7 +51,7 @@ class Generated:
         """Return the scenario in which the first robot, which is the slowest, works alone."""
         name, robot = next(iter(self.scenario['robots'].items()))
         speed_mps = robot.get('speed_mps', self.scenario['robot']['speed_mps'])
-        return {**self.scenario, 'robots': {name: robot},
+        return {**self.scenario, 'robots': {name: robot}, 'pallets': {},
                 'robot': {**self.scenario['robot'], 'speed_mps': speed_mps}}
 
 
@@ -100,7 +101,7 @@ def _attempt(rng: Random, seed: int, family: str, count: int,
                 **_draw_work(rng, site, robots, speed_mps, has_faults=seed % 3 == 0)}
     if seed % 6 == 0:  # the traffic rules are all that larger fleets have
         scenario['coordinator'] = {'schedule_robots_max': 0}
-    return Generated(seed, family, tuple(features), is_at_limit, scenario)
+    return Generated(seed, family, tuple(features), is_at_limit, with_pallets(scenario))
 
 
 def _draw_site(rng: Random, family: str, robots: int, spacing_m: float,

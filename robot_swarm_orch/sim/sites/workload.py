@@ -7,6 +7,7 @@ from random import Random
 from typing import List, Optional, Sequence
 
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.sim.hardware.pallets import draw_readers
 from robot_swarm_orch.sim.sites.geometry import SMALL
 from robot_swarm_orch.sim.world import REST_SHARE
 from robot_swarm_orch.site import Site
@@ -75,6 +76,17 @@ def battery_s(robots: int, chargers: int, trip_s: float, handling_s: float, char
     # The chargers supply what all robots use while driving.
     supply_s = robots / chargers * charge_s
     return _MARGIN * max(order_s, waiting_s, supply_s)
+
+
+def with_pallets(scenario: Document) -> Document:
+    """Return a scenario with real pallets, in which about half the transports name their load."""
+    seed = scenario['seed']
+    rng, readers = Random(f'loads {seed}'), draw_readers(seed, scenario['robots'])
+    orders = [{**order, 'load_id': f'L-{order["order_id"]}'}
+              if order['kind'] == 'move' and rng.random() < 0.5 else order
+              for order in scenario['orders']]
+    return {**scenario, 'orders': orders,
+            'pallets': {'readers': {name: kind.value for name, kind in readers.items()}}}
 
 
 def draw_orders(rng: Random, site: Site, robots: Sequence[str], may_pin: bool) -> List[Document]:

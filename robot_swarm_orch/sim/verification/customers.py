@@ -6,13 +6,15 @@ Customers under faults: they hand in, repeat, ask, and write down every call and
 Some orders they cancel or amend later, again and again until that is answered. Some belong to a
 wave, which may be cancelled as a whole; some come after others, or wait for a moment. Some are to
 be repeated each day, so that the next one is placed in the midst of all faults, and waits. Some
-are sequences of two transports, and some have parameters for the payload device.
+are sequences of two transports, and some have parameters for the payload device or name their
+load.
 
 A call goes to all coordinators, as over the service `submit_order`; whoever leads answers. A call
 without an answer is repeated under the same order id, the idempotency key. Now and then a second
 customer hands the same order in too, or asks about it.
 """
 
+from collections import Counter
 from dataclasses import replace
 from datetime import datetime, timezone
 from math import ceil
@@ -91,7 +93,17 @@ class Customers:
         daily = [order for _, kind, order in self._plan if kind == 'submit' and order.repeat]
         if daily and series.random() < 0.3:
             self._plan_act(SchedulePause(daily[0].order_id, True, 'customer'), from_s)
+        self._name_loads(slots)
         self._plan.sort(key=lambda step: -step[0])
+
+    def _name_loads(self, drops):
+        """Let each single transport name its load, if no other order uses its pick place."""
+        orders = {order.order_id: order for _, _, order in self._plan}
+        picks = Counter(leg.pick for order in orders.values() for leg in order.legs or (order,))
+        for name, order in orders.items():
+            if picks[order.pick] == 1 and order.pick not in drops and not order.repeat:
+                orders[name] = replace(order, load_id=f'L-{name}')
+        self._plan = [(at_s, kind, orders[order.order_id]) for at_s, kind, order in self._plan]
 
     def _detailed(self, rng, order, sequence_ratio):
         """Return an order, now and then with parameters or with a second transport."""

@@ -78,6 +78,7 @@ class FloorWorker:
         free = [name for name in (*site.storage, *site.stations)
                 if site.places[name].node not in site.only
                 and not state.slots.why_taken(name, order_id)
+                and not (self._world.pallets and self._world.pallets.at(name))
                 and (name in site.stations or self.is_clear(site.places[name].node))]
         own = rng.choice((leg.pick, leg.drop, leg.drop, '', '', ''))
         return own if own in free else rng.choice(free)

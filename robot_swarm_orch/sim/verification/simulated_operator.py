@@ -21,15 +21,17 @@ from robot_swarm_orch.domain.command_descriptor import (
 from robot_swarm_orch.domain.operator_commands import (
     AuditNote, Blockage, Clearance, DESCRIPTORS, Drain, Enrolment, generated_for, make_command,
     Pause, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
+from robot_swarm_orch.sim.hardware.pallets import Spot
+from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
+from robot_swarm_orch.sim.stock_clerk import answer_differences
 from robot_swarm_orch.sim.verification.console import Waiting
 from robot_swarm_orch.sim.verification.faults import Fault, OPERATIONS
 from robot_swarm_orch.sim.verification.floor_worker import FloorWorker
 from robot_swarm_orch.sim.verification.injector import Injector
-from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.site.named_areas import part_names
 from robot_swarm_orch.site.node_names import node_name
 
-_WHO = 'simulated operator'
+_WHO = WORDS_ONLY    # it does the work on the floor by itself
 _SAME_AT_ONCE = 2    # routines of one kind
 _SEARCH_S = 40.0     # for a robot that suits a routine
 _PATIENCE_S = 10.0   # for a robot to stop or to respond
@@ -48,7 +50,7 @@ class Operator:
         """Take over the operations from an injector."""
         self.settled_drops: Set[str] = set()
         self._injector, self._cluster = injector, injector.cluster
-        self._console = injector.console
+        self._console, self._pallets = injector.console, self._cluster.world.pallets
         self._floor = FloorWorker(self._cluster, self._console)
         self._routines: List[Tuple[str, Waiting[None]]] = []
         self._busy: Set[object] = set()  # robots, nodes and places that a routine works with
@@ -65,11 +67,13 @@ class Operator:
             self._routines.append((fault.kind, getattr(self, '_' + fault.kind)(fault, rng)))
 
     def step(self) -> None:
-        """Notice steps in doubt, and continue each routine."""
+        """Notice steps in doubt and stock differences, and continue each routine."""
         leader = self._console.leader()
         orders = [leader.state.live[name] for name in leader.state.busy()] if leader else []
         self._routines += [('settle', self._resolve_doubt(order.robot)) for order in orders
                            if order.state in saga.IN_DOUBT and order.robot not in self._busy]
+        if leader and leader.state.ledger.differences and 'recover' not in self.unfinished:
+            self._routines.append(('recover', self._resolve_difference()))
         self._routines = [one for one in self._routines if next(one[1], one) is None]
 
     # Helpers
@@ -257,26 +261,30 @@ class Operator:
 
     def _occupy(self, fault: Fault, rng: Random) -> Waiting[None]:
         """Put a pallet on a storage place, often one that an order aims at, and remove it."""
-        console, site, pallet = self._console, self._cluster.world.site, f'PAL-{fault.at_s:g}'
-        slots = (yield from console.state()).slots
-        free = [name for name in site.storage if name not in slots.loads
+        console, site, label = self._console, self._cluster.world.site, f'PAL-{fault.at_s:g}'
+        pallets, slots = self._pallets, (yield from console.state()).slots
+        free = [name for name in site.storage if name not in slots.loads and not pallets.at(name)
                 and name not in self._busy and self._floor.is_clear(site.places[name].node)]
         place = rng.choice([name for name in free if slots.aims_at(name)] or free or [''])
         if not place:
             return
         with self._claim(place):
-            self._note_pallet('placed', pallet, place)
+            pallet = pallets.labeled(label)
+            pallets.move(pallet, Spot(place))
             self._injector.record(fault.kind, f'{place} for {fault.lasts_s:.2f} s')
-            yield from console.insist(SlotWord(place, True, pallet, _WHO))
+            yield from console.insist(SlotWord(place, True, label, _WHO),
+                                      lambda _: pallets.at(place) is not pallet)
             yield from console.wait(fault.lasts_s)
-            if (yield from console.state()).slots.loads.get(place) == pallet:
-                self._note_pallet('removed', pallet, place)
+            if pallets.at(place) is pallet:
+                pallets.move(pallet, None)
                 yield from console.insist(SlotWord(place, False, '', _WHO),
-                                          lambda state: state.slots.loads.get(place) != pallet)
+                                          lambda state: state.slots.loads.get(place) != label)
 
-    def _note_pallet(self, kind: str, pallet: str, place: str) -> None:
-        world = self._cluster.world
-        world.truth.happenings.append(Happening(world.time_s, kind, '', pallet, place))
+    def _resolve_difference(self) -> Waiting[None]:
+        yield from self._console.wait(_LOOK_S)
+        leader = self._console.leader()
+        for command in answer_differences(leader, self._pallets) if leader else ():
+            yield from self._console.ask(command)
 
     def _resolve_doubt(self, robot: str) -> Waiting[None]:
         with self._claim(robot):

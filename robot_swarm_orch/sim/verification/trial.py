@@ -23,6 +23,7 @@ from robot_swarm_orch.sim.checkers.linearizability import order_violations
 from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.hardware.pallets import draw_readers, PalletOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.shelves import with_shelves
 from robot_swarm_orch.sim.verification import workers
@@ -177,6 +178,8 @@ class Run:
             robot=robot, network=network, world=WORLD, orders=False,
             scans=lasers, disks=True, drift_ratio=trial.faults.drift_ratio,
             coordinator=self._coordinator(rng),
+            pallets=PalletOptions(restocks=True, readers=draw_readers(
+                seed, (name for name, _ in self.ground.site.place_robots(trial.robots)))),
             watchdog_from_stamp=is_late and rng.random() < 0.3,
             coordinator_network=NetworkOptions(delay_s_mean=rng.choice((0.0005, 0.002))))
         self.plugins = FaultyPlugins(seed)
