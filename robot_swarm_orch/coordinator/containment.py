@@ -14,7 +14,7 @@ from enum import Enum
 from math import inf
 from pathlib import Path
 from traceback import walk_tb
-from typing import Any, Callable, Container, Dict, Iterable, List, Optional, TypeVar, Union
+from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, TypeVar, Union
 
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
@@ -75,6 +75,11 @@ class Failure:
         about = f', while working on {self.subject}' if self.subject else ''
         return f'internal error in {self.part}: {self.cause}{about}'
 
+    @property
+    def rejection(self) -> str:
+        """Return the answer to the order, command or query that has met the failure."""
+        return f'{self.text}. Nothing was changed; please report it, with the crash report'
+
 
 FailureHandler = Callable[[Failure, Exception], None]
 
@@ -93,7 +98,7 @@ class Containment:
         self._parts: Dict[str, Failure] = {}
         self._orders: Dict[str, Failure] = {}
         self._robots: Dict[str, Failure] = {}
-        self.newly_set_aside: List[str] = []  # order ids, until dispatch takes them
+        self.newly_set_aside: List[str] = []  # order ids, until `take_set_aside`
 
     def contain(self, part: str, error: Exception) -> Failure:
         """Record an exception that a part has raised; raise it again if it must not pass."""
@@ -137,7 +142,7 @@ class Containment:
             return work(*arguments)
         except Exception as error:
             self.contain(part, error)
-        rebuild()
+        self.call(part, None, rebuild)
         return None
 
     def each(self, subjects: Iterable[_S], work: Callable[[_S], Iterable[_T]]) -> List[_T]:
@@ -161,9 +166,13 @@ class Containment:
                    else self._orders.get(subject.order_id))
         return failure if failure and self._is_in_force(failure) else None
 
-    def keep_orders(self, live: Container[str]) -> None:
-        """Forget the failures of orders that have ended."""
+    def take_set_aside(self, live: Mapping[str, OrderRecord]) -> List[OrderRecord]:
+        """Return the orders that were set aside since the last call; forget those that ended."""
+        if not self.newly_set_aside:
+            return []
+        order_ids, self.newly_set_aside = self.newly_set_aside, []
         self._orders = {key: failure for key, failure in self._orders.items() if key in live}
+        return [live[order_id] for order_id in order_ids if order_id in live]
 
     @property
     def failures(self) -> List[Failure]:

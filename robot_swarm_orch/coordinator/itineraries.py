@@ -3,15 +3,17 @@
 """Connects allocation and the traffic schedule: orders give it stops, and it tells their waits."""
 
 from math import inf
-from typing import Collection, Dict, Optional, Tuple
+from typing import Callable, Collection, Dict, Optional, Tuple, TypeVar
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
-from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
+from robot_swarm_orch.coordinator.right_of_way.scheduling import SCHEDULE, Scheduling
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.routing.schedule.schedule import Delay, Schedule
+
+_T = TypeVar('_T')
 
 _FRESH_S = 1.0
 """An estimate is reused for this long, unless an order begins or ends [s]."""
@@ -46,15 +48,12 @@ class ExpectedWaits:
 
     def announce(self, robot: str, order: OrderRecord) -> None:
         """Count on an order that a robot is about to begin."""
-        number, schedule = self._schedule_of(robot)
-        if schedule:
-            schedule.announce(number, _stops_of(self._view, order))
-            self._delays.clear()
+        self._ask(Schedule.announce, robot, _stops_of(self._view, order))
+        self._delays.clear()
 
     def is_in_the_way(self, robot: str) -> bool:
         """Return whether a robot without an order has to make way for another."""
-        number, schedule = self._schedule_of(robot)
-        return schedule is not None and schedule.is_in_the_way(number)
+        return bool(self._ask(Schedule.is_in_the_way, robot))
 
     def delay_to(self, robot: str, node: int) -> Delay:
         """Return how traffic would hold up an idle robot that set out for a node now."""
@@ -62,8 +61,8 @@ class ExpectedWaits:
 
     def arrives_in_s(self, robot: str, node: int) -> float:
         """Return how long a robot is scheduled to take to a node; -inf if it is not."""
-        number, schedule = self._schedule_of(robot)
-        return schedule.arrival_s(number, node) - self._view.now_s if schedule else -inf
+        arrival_s = self._ask(Schedule.arrival_s, robot, node)
+        return -inf if arrival_s is None else arrival_s - self._view.now_s
 
     def _delay(self, robot: str, stops: Tuple[Stop, ...]) -> Delay:
         view, key = self._view, (robot, stops)
@@ -71,13 +70,15 @@ class ExpectedWaits:
             self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
             self._delays.clear()
         if key not in self._delays:
-            number, schedule = self._schedule_of(robot)
-            self._delays[key] = schedule.expected_delay(number, stops) if schedule else Delay()
+            self._delays[key] = self._ask(Schedule.expected_delay, robot, stops) or Delay()
         return self._delays[key]
 
-    def _schedule_of(self, robot: str) -> Tuple[int, Optional[Schedule]]:
+    def _ask(self, method: Callable[..., _T], robot: str, *arguments: object) -> Optional[_T]:
+        """Call a method of the schedule that leads a robot; its failure costs no order."""
         number = self._view.state.keeper.numbers[robot]
-        return number, self._scheduling.schedule_of(number)
+        schedule = self._scheduling.schedule_of(number)
+        return None if schedule is None else self._view.parts.containment.run(
+            SCHEDULE, self._scheduling.reset, method, schedule, number, *arguments)
 
 
 def _stops_of(view: Availability, order: OrderRecord) -> Tuple[Stop, ...]:

@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.assignment.evacuation import Evacuation, name_
 from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
+from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.grant_sending import GrantSending
 from robot_swarm_orch.coordinator.intake import (
@@ -51,12 +52,14 @@ from robot_swarm_orch.coordinator.state.order_dependencies import successor
 from robot_swarm_orch.coordinator.state.order_forms import order_placed
 from robot_swarm_orch.coordinator.tally import Tally
 from robot_swarm_orch.domain.error_codes import coded, Refusal
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import (
     ButtonPress, content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind,
     OrderState)
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
 _ZONES_PERIOD_S, _ZONES_AGAIN_S = 0.2, 2.0
+_INTAKE = 'order intake'
 
 
 class Leader:
@@ -69,7 +72,7 @@ class Leader:
         parts: the replica's fixed parts (`parts.Parts`). state: the FleetState that it folds.
         """
         self._parts, self.state = parts, state
-        self.keeper = state.keeper
+        self.keeper, self._containment = state.keeper, parts.containment
         self.term = term
         self.outbox = Outbox()
         self.reports = ReportBook(state, parts.config, parts.robot, term, now_s,
@@ -80,7 +83,7 @@ class Leader:
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
                                         self._is_paused,
                                         term, now_s)
-        self.stall_monitor = StallMonitor(self, parts.planner)
+        self._watch_stalls()
         self.questions = Questions(state, term)
         self.back_pressure = BackPressure(parts.robot.report_period_s,
                                           parts.config.traffic_period_s, parts.config.lease_s)
@@ -122,7 +125,10 @@ class Leader:
             parts.config.schedule_robots_max, parts.show_life)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
-                       obstacles=parts.floor, schedule=schedule)
+                       obstacles=parts.floor, schedule=schedule, containment=parts.containment)
+
+    def _watch_stalls(self):
+        self.stall_monitor = StallMonitor(self, self._parts.planner)
 
     def _begin_dispatch(self):
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
@@ -130,6 +136,11 @@ class Leader:
         self.availability.waits = ExpectedWaits(self.availability, self.traffic.scheduling)
         self.dispatch = Dispatch(self.availability, self.commanding.to_place, self.term)
         self.evacuation = Evacuation(self.availability)
+        self._needs_new_dispatch = False
+
+    def _drop_dispatch(self):
+        """Have the next round start from the replicated state, as a new leader does."""
+        self._needs_new_dispatch = True
 
     def _take_over(self):
         """Lay the site in an empty log, and tell what was decided last."""
@@ -159,7 +170,7 @@ class Leader:
         self.batteries.change_site(parts.site)
         self.traffic = self._new_traffic()
         self.traffic.take_over(before)
-        self.stall_monitor = StallMonitor(self, parts.planner)
+        self._watch_stalls()
         self._begin_dispatch()
         self._lay_slots()
 
@@ -172,7 +183,7 @@ class Leader:
             return
         self.changing.hear(report)
         self._mileage.hear(now_s, report)
-        self.batteries.receive(now_s, report)
+        self._containment.call('battery monitoring', None, self.batteries.receive, now_s, report)
         if report.mode == Mode.AUTOMATIC:
             record = self.state.robots[report.robot]
             order = self.state.live.get(record.order_id)
@@ -197,6 +208,19 @@ class Leader:
 
         One that `only_asks`: it is answered with the order's state, or UNKNOWN.
         """
+        try:
+            reason = self._admit(now_s, order)
+        except Exception as error:
+            reason = coded(Refusal.INVALID, self._containment.contain(_INTAKE, error).rejection)
+        if reason:
+            self._reject(order, reason)
+        return reason
+
+    def _reject(self, order, reason):
+        self._tally.refused(order)
+        self.outbox.statuses.append(refusal(order, self.term, reason))
+
+    def _admit(self, now_s, order):
         known = self.state.order(order.order_id)
         coming = self._coming(order.order_id)
         reason = (why_another(order, known.content) if known is not None else
@@ -218,10 +242,7 @@ class Leader:
             if not reason and waiting >= self._config.queue_bound:
                 reason = coded(Refusal.QUEUE_FULL,
                                f'queue full: {waiting} orders are waiting; try again later')
-        if reason:
-            self._tally.refused(order)
-            self.outbox.statuses.append(refusal(order, self.term, reason))
-        else:
+        if not reason:
             self._orders_in[order.order_id] = order
         return reason
 
@@ -256,12 +277,13 @@ class Leader:
 
     def operate(self, now_s, act, request_id):
         """Take in a person's act (see `acts`); answered after commit."""
-        if isinstance(act, ButtonPress):  # its order is proposed before the record of the press
-            self.requests.answer_after(
-                events.ButtonPressed(act.button, act.order_id, act.operator_id), request_id,
-                self.buttons.press(now_s, act))
-        else:
-            self.requests.take(now_s, act, request_id)
+        with self.requests.contained(request_id):
+            if isinstance(act, ButtonPress):  # its order is proposed before the press is recorded
+                self.requests.answer_after(
+                    events.ButtonPressed(act.button, act.order_id, act.operator_id), request_id,
+                    self.buttons.press(now_s, act))
+            else:
+                self.requests.take(now_s, act, request_id)
 
     # Deciding
 
@@ -273,10 +295,9 @@ class Leader:
         """
         proposed = False
         # An order that depends on a stranded one must see its rescue.
-        if self._orders_in and self._stranding <= self.state.index:
+        if self._orders_in and self._stranding <= self.state.index and (placed := self._accept()):
             proposed = True
-            propose(tuple(event for order in self._orders_in.values()
-                          for event in self._placed(order)))
+            propose(placed)
             self._orders_proposed.update(self._orders_in)
             self._orders_in = {}
         if self._in_flight > self.state.index:
@@ -285,9 +306,7 @@ class Leader:
         missed = self._tally.missed()
         if missed:
             decided.append(events.DeadlinesMissed(missed))
-        for order, following in self.dispatch.fleet.queue.later.next_ones():
-            decided += [following, events.OrderRepeated(order.order_id),
-                        *(() if order.is_paused else self._split(order))]
+        decided += self._containment.run('repetition', self._drop_dispatch, self._repeat) or ()
         decided += self.changing.due()
         acks = self.commanding.acks
         if acks:
@@ -304,6 +323,31 @@ class Leader:
                 self._stranding = self._in_flight
             self.requests.proposed(self._in_flight)
         return proposed or bool(decided)
+
+    def _accept(self):
+        """Return the events of the orders that came in: all or none, as they may be related."""
+        placed = []
+        for order in self._orders_in.values():
+            try:
+                placed += self._placed(order)
+            except Exception as error:
+                why = self._containment.contain(_INTAKE, error).rejection
+                for other in self._orders_in.values():
+                    self._reject(other, coded(Refusal.INVALID, why) if other is order else coded(
+                        Refusal.QUEUE_FULL, f'it came with order {order.order_id}, which caused '
+                        'an internal error: submit it again'))
+                self._orders_in = {}
+                return ()
+        return tuple(placed)
+
+    def _repeat(self):
+        """Return the events that place the next orders of the series that are due."""
+        decided = []
+        for order, following in self.dispatch.fleet.queue.later.next_ones():
+            with WorkingOn(order):
+                decided += [following, events.OrderRepeated(order.order_id),
+                            *(() if order.is_paused else self._split(order))]
+        return decided
 
     def _placed(self, order):
         """Return the events that accept an order."""
@@ -350,12 +394,12 @@ class Leader:
                 now_s, self._site.panels, parts.ros_time(),
                 None if self.requests.earlier_members else self._site.panel_areas)
         if self.state.alarms:
-            decided += self._evacuate(now_s)
+            decided += self._containment.call('evacuation', [], self._evacuate, now_s)
         if now_s >= self._allocation_s:
             self._allocation_s = _next_due(
                 self._allocation_s, self._config.allocation_period_s, now_s)
             allocation_started = parts.perf()
-            self._look(now_s)
+            self._containment.run('dispatch', self._drop_dispatch, self._look, now_s)
             decided += self.decide_tasks(now_s)
             parts.observe('allocation_s', parts.perf() - allocation_started)
         parts.observe('decide_s', parts.perf() - started)
@@ -364,20 +408,23 @@ class Leader:
     def decide_tasks(self, now_s):
         """Return who is lost or found, who gets which order, who parks, what is forgotten."""
         lost, found = self.reports.silence(now_s)
-        decided = give_back_chargers(self.availability, (*lost, *self.availability.out_of_service))
+        decided = self._containment.call('charging', [], give_back_chargers, self.availability,
+                                         (*lost, *self.availability.out_of_service))
         decided += [events.RobotLost(name) for name in lost]
         decided += [events.RobotFound(name) for name in found]
         now_ms = self.log_time_ms(now_s)
         if self.is_upgraded:
-            decided += self.batteries.due(now_s)
+            decided += self._containment.call('battery monitoring', [], self.batteries.due, now_s)
         # A new leader would send orders to conveyors that are out of order.
-        if (not self.state.alarms.is_site_wide and self.handovers.are_known(now_s)
-                and self.dispatch.is_due()):
-            decided += self.dispatch.decide(set(lost))
+        if not self.state.alarms.is_site_wide and self.handovers.are_known(now_s):
+            decided += self._containment.run('dispatch', self._drop_dispatch, lambda: (
+                self.dispatch.is_due() and self.dispatch.decide(set(lost)))) or ()
         return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
 
     def _look(self, now_s):
         """Bring the view of what is usable up to date."""
+        if self._needs_new_dispatch:
+            self._begin_dispatch()
         self.availability.update(now_s, self.log_time_ms(now_s), self.devices.closed,
                                  self.handovers.out_of_order(now_s), self.is_upgraded)
 
@@ -410,7 +457,11 @@ class Leader:
         """Speak about an entry of this term that was just applied."""
         state = self.state
         self._tally.applied(effects)
-        self.dispatch.applied(effects)
+        try:
+            self.dispatch.applied(effects)
+        except Exception as error:  # it has missed a change
+            self._containment.contain('dispatch', error)
+            self._drop_dispatch()
         for number in effects.granted:
             if self.reports.is_uninformed(number):
                 self._grants.add(number)
@@ -423,7 +474,7 @@ class Leader:
         for order_id in dict.fromkeys(effects.orders):
             order = state.order(order_id)
             self._orders_proposed.pop(order_id, None)
-            self.outbox.statuses.append(self.dispatch.status_of(order))
+            self.outbox.statuses.append(self._status_of(order))
         if effects.ways:
             self._view_s = now_s
         if effects.alarm:
@@ -437,13 +488,19 @@ class Leader:
     def speak(self, now_s):
         """Fill the outbox with what is to be said now."""
         outbox = self.outbox
-        self.stall_monitor.step(now_s)
+        self._containment.run('stall detection', self._watch_stalls, self.stall_monitor.step,
+                              now_s)
+        for order in self._containment.take_set_aside(self.state.live):
+            self._containment.call('dispatch', None, self.dispatch.fleet.queue.update,
+                                   order.order_id)
+            outbox.statuses.append(self._status_of(order))
         statuses, ready, acts = self.questions.answers(
-            self._is_coming, lambda order: self.dispatch.status_of(order, now=True))
+            self._is_coming, lambda order: self._status_of(order, now=True))
         outbox.statuses += statuses
         outbox.reads += ready
         for event, request_id in acts:
-            self.requests.go_on(event, request_id)
+            with self.requests.contained(request_id):
+                self.requests.go_on(event, request_id)
         outbox.answers += self.requests.answers
         self.requests.answers.clear()
         bids = self.dispatch.fleet.bids
@@ -469,6 +526,16 @@ class Leader:
         if now_s >= self._view_s:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
             outbox.view = replace(self.view(), street_loads=self.traffic.loads.word(now_s))
+
+    def _status_of(self, order, now=False):
+        """Return an order's status, with the explanation of dispatch unless that fails."""
+        try:
+            return self.dispatch.status_of(order, now)
+        except Exception as error:
+            failure = self._containment.contain('an explanation', error)
+        status = self.state.status_of(order, self.term)
+        return replace(status, reason=status.reason or OrderReason.UNEXPLAINED(
+            cause=failure.cause)) if order.state == saga.State.WAITING else status
 
     def _is_lossy(self, now_s, number):
         """Return whether a robot's reports get lost; under back pressure it omits some itself."""

@@ -24,6 +24,7 @@ from math import inf
 from typing import Callable, NamedTuple, Optional
 
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
+from robot_swarm_orch.coordinator.containment import Kernel, WorkingOn
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.outputs import (  # noqa: F401: released as names of this module
@@ -37,6 +38,7 @@ from robot_swarm_orch.coordinator.state.events import Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.renaming import renaming
 from robot_swarm_orch.coordinator.words import silent, waits
+from robot_swarm_orch.domain.recovery import RecoveryPlan
 from robot_swarm_orch.errors import NotLeader
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import (
@@ -80,7 +82,7 @@ class Replica:
     PluginHost for those that `config` names.
 
     `speakers` is set by the shell while the group has no id: the other coordinators whose release
-    knows of ids.
+    knows of ids. Exceptions of policy code are contained once it sets `containment.on_failure`.
 
     Where the site was changed while the fleet drove, the log's version counts, not `site`. Raises
     ConfigError when the log was laid for another roadmap and does not hold it, or `voters` would
@@ -102,6 +104,7 @@ class Replica:
         self.store = store
         self._parts = Context(config, site, robot, rng, planner, placement, observe, perf, count,
                               ros_time, clock, workshop, self.show_life, plugins)
+        self.containment = self._parts.containment
         self._disk = DiskWatch()
         self._answers = []
         self._witness = witness
@@ -286,13 +289,14 @@ class Replica:
         now_s = line.now()
         if now_s - self._tick_at_s < self.config.tick_s:
             return
-        age_s = self._contact_age_s(now_s)
-        if age_s is None or age_s > self.config.election_min_s:
-            line.listen()
-        self.tick(now_s)
-        self._follow_role(now_s)
-        for message in self.raft.early_messages():
-            line.send(message)
+        with WorkingOn(Kernel.RAFT):
+            age_s = self._contact_age_s(now_s)
+            if age_s is None or age_s > self.config.election_min_s:
+                line.listen()
+            self.tick(now_s)
+            self._follow_role(now_s)
+            for message in self.raft.early_messages():
+                line.send(message)
 
     def _wake(self, now_s):
         """Step down first if this replica was away for too long."""
@@ -305,7 +309,7 @@ class Replica:
                                 f'{self._saving_s:.3f} s of that for the disk')
             self._tick_at_s = now_s
             self._follow_role(now_s)
-        self._awake_s, self._saving_s = now_s, 0.0
+        self._awake_s, self._saving_s, self.containment.now_s = now_s, 0.0, now_s
 
     # The flow
 
@@ -392,7 +396,8 @@ class Replica:
             batch = unpack(entry.data)
             effects = self.state.apply(entry.index, batch)
             if self._notes is not None:
-                self._notes.batch(entry, batch, effects, self.state)
+                self.containment.call('the event log', None, self._notes.batch, entry, batch,
+                                      effects, self.state)
             self._follow_site()
             if self._leader is not None:
                 self._observe_commit(entry.index)
@@ -589,7 +594,8 @@ class Replica:
         """Return what the leader can tell people about robots that stand: (waits, silent)."""
         if self._leader is None:
             return [], {}
-        return waits(self._leader, self._awake_s), silent(self._leader, self._awake_s)
+        return (self.containment.call('an explanation', [], waits, self._leader, self._awake_s),
+                silent(self._leader, self._awake_s))
 
     def leading_s(self):
         """Return for how long this one has led [s], which bounds the times in `words`."""
@@ -597,7 +603,10 @@ class Replica:
 
     def plan_recovery(self, asked):
         """Return the answer to a `domain.recovery.PlanRecovery`; None unless this one leads."""
-        return self._leader and self._leader.requests.plan(self._awake_s, asked)[0]
+        try:
+            return self._leader and self._leader.requests.plan(self._awake_s, asked)[0]
+        except Exception as error:
+            return RecoveryPlan(problem=self.containment.contain('a query', error).rejection)
 
     def doors(self):
         """Return ({device: what it says}, troubles with devices), as far as this one leads."""

@@ -8,8 +8,9 @@ a while before that: a site that is worked out, an order that may be known to an
 orders of a group.
 """
 
+from contextlib import contextmanager
 from dataclasses import replace
-from typing import Any, Callable, Dict, List, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
@@ -74,6 +75,17 @@ class Requests:
         self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, event, request id).
         self._open: Dict[int, List[Tuple[int, object, object]]] = {}
+
+    @contextmanager
+    def contained(self, request_id: object) -> Iterator[None]:
+        """Reject a request, and drop its events, if the work on it raises."""
+        count = len(self._acts)
+        try:
+            yield
+        except Exception as error:
+            failure = self._parts.containment.contain('an operator command', error)
+            del self._acts[count:]
+            self._take(None, request_id, failure.rejection)
 
     def add(self, event: object) -> None:
         """Let an event be proposed that nobody has asked for."""
@@ -208,31 +220,34 @@ class Requests:
         """Let robots bring loads of no order away, by the state as it is now."""
         waiting, self._unloadings = self._unloadings, []
         for act, request_id in waiting:
-            why_not = why_not_unload(act, self._state, self._reports, self._parts.site)
-            if why_not:
-                self._take(None, request_id, why_not)
-                continue
-            placed, assigned, *steps = unload(act, self._state, self._command)
-            self._acts += [(placed, None), (assigned, request_id),
-                           *((step, None) for step in steps)]
+            with self.contained(request_id):
+                why_not = why_not_unload(act, self._state, self._reports, self._parts.site)
+                if why_not:
+                    self._take(None, request_id, why_not)
+                    continue
+                placed, assigned, *steps = unload(act, self._state, self._command)
+                self._acts += [(placed, None), (assigned, request_id),
+                               *((step, None) for step in steps)]
 
     def _take_proposals(self) -> None:
         """Let changes of the site be proposed that have been worked out."""
         waiting = []
         for act, job, request_id in self._proposals:
-            if job.is_ready():
+            if not job.is_ready():
+                waiting.append((act, job, request_id))
+                continue
+            with self.contained(request_id):
                 event, why_not = job.result()
                 if event is not None:
                     event = replace(event, asked_s=self._parts.ros_time())
                 self._take(event, request_id, why_not)
-            else:
-                waiting.append((act, job, request_id))
         self._proposals = waiting
 
     def due(self, now_s: float) -> List[object]:
         """Return the events to propose now; they come first in their entry."""
         if self._recoveries:
-            self._take_recovery(now_s)
+            with self.contained(self._recoveries[0][1]):
+                self._take_recovery(now_s)
         elif self._unloadings:
             self._take_unloadings()
         self._take_repair()
@@ -257,9 +272,11 @@ class Requests:
         refused = effects.refused
         self.answers += sum_up([
             (request_id, position not in refused,
-             rejection_text(event, refused.get(position, ''), self._parts.site)
+             self._parts.containment.call('an explanation', why_not, rejection_text, event,
+                                          why_not, self._parts.site)
              or effects.notes.get(position, ''))
-            for position, event, request_id in self._open.pop(self._state.index, ())])
+            for position, event, request_id in self._open.pop(self._state.index, ())
+            for why_not in [refused.get(position, '')]])
 
     def abandoned(self) -> List[Answer]:
         """Return answers to the requests that this leadership can no longer answer."""

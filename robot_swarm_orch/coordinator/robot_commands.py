@@ -10,6 +10,7 @@ out, so a new leader begins without it.
 from typing import Callable, Dict, Iterator, List, Optional
 from uuid import UUID
 
+from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.dispatcher import Dispatcher, is_last_word
 from robot_swarm_orch.coordinator.reports import ReportBook
@@ -110,9 +111,14 @@ class RobotCommands:
             elif self._is_paused(name) or not self._may_try(now_s, name, order) or (
                     kind in _HANDOVERS and self._handovers.waits_for(now_s, place)):
                 continue
-            result.append(self.to_place(name, kind, place, '' if order is None
-                                        else order.order_id))
             self._not_before[name] = now_s + self._config.traffic_period_s
+            try:
+                with WorkingOn(order or name):
+                    result.append(self.to_place(name, kind, place, '' if order is None
+                                                else order.order_id))
+            except Exception as error:
+                failure = self._parts.containment.contain('a robot command', error)
+                self._not_before[name] = now_s + failure.pause_s
         return result
 
     def _may_try(self, now_s: float, name: str, order: Optional[OrderRecord]) -> bool:

@@ -45,7 +45,7 @@ function ofFleet(desk) {
   return [
     ...view?.alarm ? [row('Alarm', open, 2, view.alarm)] : [],
     ...isAllStopped(desk) ? [row('The fleet', open, 2, 'Emergency stop')] : [],
-    ...active.filter(({ kind }) => ['no_quorum', 'coordinator_offline'].includes(kind)).map(
+    ...active.filter(({ kind }) => ['no_quorum', 'coordinator_offline', 'internal_error'].includes(kind)).map(
       ({ title, severity }) => row('Control', open, severity === 'critical' ? 2 : 1, title)),
     ...view?.queue_bound && waiting >= view.queue_bound ? [row('Orders', () => {
       desk.tab = 'orders';

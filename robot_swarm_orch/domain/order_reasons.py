@@ -48,6 +48,8 @@ class Bar(ReasonTable):
     ALARM = _bar(ERROR, 'is stopped by the alarm', 'are stopped by the alarm')
     JOINING = _bar(WARNING, 'is joining', 'are joining')
     NOT_READY = _bar(WARNING, 'is not ready', 'are not ready')
+    ROBOT_SET_ASIDE = _bar(ERROR, 'has caused an internal error', 'have caused internal errors',
+                           'set aside after a software error')
     JUST_ENDED = _bar(INFO, 'has just ended a command', 'have just ended a command')
     CHARGING = _bar(INFO, 'charges', 'charge')
     APPOINTMENT = _bar(INFO, 'stays for an appointment', 'stay for appointments')
@@ -125,6 +127,15 @@ class OrderReason(Bar):
                         'damaged or missing', 'submit a new order for a replacement')
     LOAD_LEFT = Code(ERROR, 'its load was left at {place}', '', 'if the load must still be moved, '
                      'submit a new order that picks it up at {place}')
+
+    # The coordinator has contained an exception
+    SET_ASIDE = Code(ERROR, 'is set aside after an internal error in {part}: {cause}',
+                     'set aside after a software error', 'it is tried again within 5 minutes, or '
+                     'cancel it with {swarm:cancel ORDER}; please report the error, with the '
+                     "leader's crash report", 'cancel it or wait, and call IT')
+    UNEXPLAINED = Code(ERROR, 'waits, and an internal error hides why: {cause}',
+                       'waiting; a software error hides why',
+                       "please report the error, with the leader's crash report", 'call IT')
 
     # It waits
     CAN_TAKE = Code(INFO, '{again}{count:d} robots can take it now{behind}',

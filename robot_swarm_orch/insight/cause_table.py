@@ -399,6 +399,7 @@ class Why(ReasonTable):
                'distance within a second')
     NO_ROBOT = Row(WARNING, 'is waiting{again}: {why}{queue}{behind}')
     NO_ROBOT_YET = NO_ROBOT.variant(NO_ROBOT.text + '; {hint}', NO_ROBOT.text)
+    INTERNAL_ERROR = Row(ERROR, '{why}')
     NO_PLACE = Row(WARNING, '{why}')
     PLACE_BEHIND_OBSTACLE = NO_PLACE.variant('{why}', '', '{obstacles}: ' + CLEAR_AWAY,
                                              '{operator_obstacle}: ' + CLEAR_AWAY)

@@ -21,6 +21,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 _AFTER = (OrderReason.COMES_AFTER, OrderReason.AFTER_RUNNING, OrderReason.AFTER_WAITING,
           OrderReason.AFTER_UNDONE)
 _WITH_ADVICE = (*STRANDED, OrderReason.LOAD_MISSING)
+_INTERNAL_ERRORS = (OrderReason.SET_ASIDE, OrderReason.UNEXPLAINED)
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
     OrderState.CARRYING: 'is carried by', OrderState.DROPPING: 'is being set down by',
@@ -36,6 +37,9 @@ def explain_order(picture: Picture, order_id: str) -> Answer:
         return explain_pause(picture, order_id)
     if status is None:
         return _answer(order_id, _unanswered(picture, order_id))
+    if (reason := OrderReason.read(status.reason)).code in _INTERNAL_ERRORS:
+        return _answer(order_id, Why.INTERNAL_ERROR.of(picture, _name(order_id), advice=reason,
+                                                       why=reason))
     if status.state in _UNDER_WAY and status.robot:
         waiting = confirmation(picture, _name(order_id), order_id, status.reason)
         if waiting is not None:

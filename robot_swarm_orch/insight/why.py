@@ -39,12 +39,14 @@ class Answer:
     causes: Tuple[Cause, ...]
     unheard: Tuple[str, ...] = ()
     offline_coordinators: Tuple[str, ...] = ()
+    internal_errors: Tuple[Tuple[str, str], ...] = ()
 
     def to_plain(self) -> dict:
         """Return the answer as values for JSON."""
-        offline = list(self.offline_coordinators)
+        offline, errors = list(self.offline_coordinators), dict(self.internal_errors)
         return {'subject': self.subject, 'text': self.text,
                 **({'offline_coordinators': offline} if offline else {}),
+                **({'internal_errors': errors} if errors else {}),
                 'person_needed': any(cause.remedy for cause in self.causes),
                 'causes': [cause.to_plain() for cause in self.causes]}
 
@@ -77,14 +79,15 @@ def account(picture: Picture, robot: str, subject: str = '') -> Tuple[Tuple[Caus
 
 
 def explain_stalls(waits: Optional[Mapping[str, Wait]],
-                   offline_coordinators: Tuple[str, ...] = ()) -> Answer:
+                   offline_coordinators: Tuple[str, ...] = (),
+                   internal_errors: Tuple[Tuple[str, str], ...] = ()) -> Answer:
     """Return a line for each stall among the leader's waits; None: those were not received."""
     picture = Picture('', 0.0)  # no remedy of a stall has a command for this fleet
     if waits is None:
         return _about_fleet(Why.NO_DIAGNOSTICS.of(picture, FLEET))
     causes = tuple(stall_cause(picture, stall) for stall in stalls_in(waits))
     return Answer(FLEET, '\n'.join(sentence((cause,)) for cause in causes)
-                  or 'no robot is stalled', causes, (), offline_coordinators)
+                  or 'no robot is stalled', causes, (), offline_coordinators, internal_errors)
 
 
 def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:

@@ -35,6 +35,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401: released name
     Cadence, TICKS_AT_ONCE)
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
+from robot_swarm_orch.nodes.coordinator.internal_errors import InternalErrors
 from robot_swarm_orch.nodes.coordinator.load_service import LoadService
 from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
 from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
@@ -136,6 +137,8 @@ class CoordinatorNode(Host):
                 lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen),
                 plugins=self._plugins)
         self._replica = self._kept.opened(self.site, make)
+        self._errors = InternalErrors(self, config.node_id, self._replica.containment)
+        self._contained = self._replica.containment.call
         for name in initial_counts():
             self.metrics.count(name, 0)
         self.metrics.histogram('failover_s')  # told from 0 as well, or the first one is no change
@@ -242,7 +245,7 @@ class CoordinatorNode(Host):
             if ears.is_called or self._door.is_reading:
                 self._serve(now_s, 0 if replica.is_behind else ORDERS_AT_ONCE)
             elif not ears.heard_only(self._raft_in):
-                self._door.serve(now_s, ORDERS_AT_ONCE)
+                self._contained('order intake', None, self._door.serve, now_s, ORDERS_AT_ONCE)
         self._send(replica.poll(self.clock.now_s(), hurries=True))
 
     @property
@@ -346,12 +349,12 @@ class CoordinatorNode(Host):
     def _serve(self, now_s, orders_at_once) -> None:
         """Take in acts, and orders and questions if any are wanted; only a leader takes them."""
         if orders_at_once and self._replica.leads:
-            self._door.serve(now_s, orders_at_once)
-        self._desk.serve(now_s, orders_at_once)
+            self._contained('order intake', None, self._door.serve, now_s, orders_at_once)
+        self._contained('a service call', None, self._desk.serve, now_s, orders_at_once)
         if orders_at_once:
-            self._reading_desk.serve(now_s)
-            self._report_desk.serve(self._replica.leads)
-            self._load_desk.serve(now_s)
+            self._contained('a query', None, self._reading_desk.serve, now_s)
+            self._contained('a query', None, self._report_desk.serve, self._replica.leads)
+            self._contained('a query', None, self._load_desk.serve, now_s)
 
     def _discard(self):
         """Empty the queues that only a leader reads."""
@@ -388,12 +391,10 @@ class CoordinatorNode(Host):
                 self._stops.restrict(outputs.lease, self.clock.now_s())))
         self._talk.tell(outputs.grants, outputs.commands)
         for status in outputs.statuses:
-            self._status_out.send(wire.status_to_send(status))
-            self._trail.status(status)
+            self._contained('an order status', None, self._send_status, status)
             self._replica.show_life()
         if outputs.statuses and self._news_out.listeners:
-            self._news_out.send(wire.write_news(self._scribe.notes.details.news(
-                outputs.statuses, self._replica.state)))
+            self._contained('an order status', None, self._send_news, outputs.statuses)
         if outputs.call is not None:
             self._call_out.send(wire.write_call(outputs.call))
         for request in outputs.devices:
@@ -406,8 +407,17 @@ class CoordinatorNode(Host):
                 forget_drawings()
             self._site_out.send(wire.write_site(outputs.site, self._config.cluster_id,
                                                 self._config.node_id))
-        self._desk.answer(outputs.statuses, outputs.answers)
+        self._contained('a service call', None, self._desk.answer, outputs.statuses,
+                        outputs.answers)
         self._reading_desk.answer(outputs.reads)
+
+    def _send_status(self, status) -> None:
+        self._status_out.send(self.wire.status_to_send(status))
+        self._trail.status(status)
+
+    def _send_news(self, statuses) -> None:
+        self._news_out.send(self.wire.write_news(self._scribe.notes.details.news(
+            statuses, self._replica.state)))
 
     def _withdraw_view(self) -> None:
         """Take back what is latched: whoever comes late is to hear the present leader alone."""
@@ -476,7 +486,8 @@ class CoordinatorNode(Host):
         found = self._presence.trouble(now_s) or why_foreign(self._replica.raft)
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
-                    self._stops.trouble, *self._plugins.failures.values())
+                    self._stops.trouble, *self._plugins.failures.values(),
+                    *self._errors.texts().values())
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)
@@ -521,6 +532,8 @@ class CoordinatorNode(Host):
             words.update(waits=waits_to_json(waits), silent=json.dumps(silent),
                          leading_s=f'{self._replica.leading_s():.1f}',
                          doors=json.dumps(self._replica.doors()[0]))
+            if errors := self._errors.texts():
+                words['internal_errors'] = json.dumps(errors)
         return words
 
     def digest(self) -> dict:

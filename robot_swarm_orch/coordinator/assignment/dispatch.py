@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
 from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, Estimate
 from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
-from robot_swarm_orch.coordinator.assignment.phases.match import Match
+from robot_swarm_orch.coordinator.assignment.phases.match import Match, MatchNearest
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.phases.places import Places
 from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
@@ -37,6 +37,11 @@ PHASES: Dict[str, Type[Phase]] = {
     'rest': Rest,           # send the other robots to charge, park or wait
     'estimate': Estimate,   # update the cost of waiting orders
 }
+_FALLBACK = 'fallback match'
+
+
+def _part(phase: str) -> str:
+    return f'the {phase} phase'
 
 
 class Dispatch:
@@ -49,6 +54,7 @@ class Dispatch:
         self.fleet = Fleet(view, command, term)
         self.round = Round(self.fleet)
         self._phases = {name: phase(self.fleet) for name, phase in PHASES.items()}
+        self._phases[_FALLBACK] = MatchNearest(self.fleet)
 
     def applied(self, effects: Effects) -> None:
         """Follow an entry of the log."""
@@ -57,10 +63,10 @@ class Dispatch:
                 or effects.alarm):
             self._pacing.wake()
         for order in filter(None, map(self._state.order, effects.orders)):
-            self._view.stays.applied(order.order_id)
+            self._containment.call('statistics', None, self._view.stays.applied, order.order_id)
             fleet.queue.update(order.order_id)
             if order.state in saga.ENDED:
-                fleet.appointments.ended(order)
+                self._containment.call('appointments', None, fleet.appointments.ended, order)
                 fleet.queue.ended(order.order_id, effects.orders)
 
     def is_due(self) -> bool:
@@ -86,19 +92,23 @@ class Dispatch:
         fleet = self.fleet
         fleet.time.begin()
         self.round = Round(fleet, self.idle(excluded), self.round)
-        self._containment.call('energy forecast', None, fleet.forecast.update)
+        self._containment.call('the energy forecast', None, fleet.forecast.update)
         fleet.plugins.begin_round()
-        return [event for name in PHASES for event in self._run(name)]
+        proposals = []
+        for name in PHASES:
+            proposals += self._run(name)
+            if name == 'match' and self._containment.is_suspended(_part(name)):
+                proposals += self._run(_FALLBACK)
+        return proposals
 
     def _run(self, name: str) -> Proposals:
-        round_, claims = self.round, self.round.claims.copy()
+        phase, round_, claims = self._phases[name], self.round, self.round.claims.copy()
 
         def rebuild() -> None:
-            round_.claims, self._phases[name] = claims, PHASES[name](self.fleet)
+            round_.claims, self._phases[name] = claims, type(phase)(self.fleet)
             for order_id in tuple(self._containment.newly_set_aside):
                 self.fleet.queue.update(order_id)
-        proposals = self._containment.run(
-            f'the {name} phase', rebuild, self._phases[name].propose, round_) or []
+        proposals = self._containment.run(_part(name), rebuild, phase.propose, round_) or []
         round_.claims.places.clear()
         round_.claims.orders.update(filter(None, (
             getattr(event, 'order_id', None) for event in proposals)))
@@ -109,10 +119,13 @@ class Dispatch:
     def status_of(self, order: OrderRecord, now: bool = False) -> OrderStatus:
         """Return the status of an order with why it waits; `now` adds what takes time to find."""
         status = self._state.status_of(order, self._term)
-        why = None
-        if order.state == saga.State.WAITING and not order.held_ms:
-            why = self._why_waits(order, status.reason, now)
-        return status if why is None else replace(status, reason=why)
+        if order.state not in saga.ENDED and not order.wait_ms and (
+                failure := self._containment.set_aside(order)):
+            return replace(status, reason=OrderReason.SET_ASIDE(part=failure.part,
+                                                                cause=failure.cause))
+        if order.state != saga.State.WAITING or order.held_ms:
+            return status
+        return replace(status, reason=self._why_waits(order, status.reason, now))
 
     def _why_waits(self, order: OrderRecord, last_reason: str, now: bool) -> str:
         fleet, order_id, backlog = self.fleet, order.order_id, self.fleet.queue.backlog

@@ -54,7 +54,8 @@ class Eligibility:
 
     def why_not_idle(self, name: str) -> Optional[Code]:
         """Return what keeps a robot from starting on something new now."""
-        return self._state.why_not_idle(name) or self._view.why_not_begin(name)
+        return self._state.why_not_idle(name) or self._view.why_not_begin(name) or (
+            Bar.ROBOT_SET_ASIDE if self._view.parts.containment.set_aside(name) else None)
 
     def why_no_order(self, name: str) -> Optional[Code]:
         """Return what keeps an idle robot from orders, though it may park and charge."""

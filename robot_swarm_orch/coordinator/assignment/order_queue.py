@@ -51,7 +51,7 @@ class OrderQueue:
         if order_id in self._state.waiting:
             order = self._state.live[order_id]
             if not self._containment.set_aside(order) and self._containment.call(
-                    'order queue', False, self._put, order):
+                    'the order queue', False, self._put, order):
                 return
             self._set_aside[order_id] = None
         self.backlog.drop(order_id)

@@ -23,6 +23,7 @@ from typing import Callable, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.assignment.batteries.energy import DETOUR, WORK_S
 from robot_swarm_orch.coordinator.assignment.route_costs import along_s, longest, RouteCosts
+from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state.derived_orders import repetition_of
 from robot_swarm_orch.coordinator.state.earlier_rules import unfinished_rescue
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
@@ -112,12 +113,12 @@ class ScheduledOrders:
         """Return the order that repeats one whose moment has come."""
         moment_s = order.not_before_s or order.appointment_s
         at_s = max(moment_s, self._ros_time())
-        while True:
-            at_s = next_or_week_s(order.repeat, at_s, moment_s)
-            order_id = next_id(order.order_id, at_s)
-            if self._state.order(order_id) is None:
-                break
-        return repetition_of(order, order_id, at_s - moment_s)
+        with WorkingOn(order):
+            while True:
+                at_s = next_or_week_s(order.repeat, at_s, moment_s)
+                order_id = next_id(order.order_id, at_s)
+                if self._state.order(order_id) is None:
+                    return repetition_of(order, order_id, at_s - moment_s)
 
     def why_not(self, order: OrderRecord) -> str:
         """Return in words why a waiting order can't begin yet, '' if it can."""

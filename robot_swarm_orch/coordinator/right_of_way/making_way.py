@@ -25,6 +25,9 @@ from robot_swarm_orch.coordinator.right_of_way.wait_graph import deadlocked, Wai
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.types import Nodes, Reason
 
+ADVICE = 'deadlock resolution'
+"""The name of this part in `coordinator/containment.py`."""
+
 _PERIOD_S = 0.3
 """How often to look for deadlocks, and to repeat advice [s]."""
 
@@ -53,6 +56,12 @@ class MakingWay:
         self._due_s = 0.0
         self._advice: List[Tuple[int, int]] = []
         self._routes: Dict[int, Tuple[int, Nodes]] = {}
+
+    def reset(self) -> None:
+        """Withdraw all plans and advice."""
+        self.resolution.abandon()
+        self.advisor.withdraw(lambda robot: True)
+        self._advice, self._routes = [], {}
 
     def observe(self, now_s: float, request: ReservationRequest) -> None:
         """Take in a robot's newest report."""

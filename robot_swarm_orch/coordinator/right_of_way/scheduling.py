@@ -24,6 +24,9 @@ from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove, TimedMoves
 from robot_swarm_orch.types import Nodes, Reason
 
+SCHEDULE = 'the traffic schedule'
+"""The name of this part in `coordinator/containment.py`."""
+
 _PERIOD_S, _PERIOD_MAX_S = 0.2, 1.6
 """Routes are planned again after the first time; it doubles while nothing improves [s]."""
 
@@ -56,15 +59,20 @@ class Scheduling:
         self._inputs, self._requests, self._situation = inputs, requests, situation
         self._errands = inputs and RobotErrands(inputs.moves, requests, situation, restrictions,
                                                 inputs.itinerary)
-        self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
         self._lifts = [device for device in situation.site.devices if device.is_lift]
+        self.is_possible = inputs is not None
+        self.reset()
+
+    def reset(self) -> None:
+        """Forget the schedule, and all that was worked out for it."""
+        inputs = self._inputs
+        self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
         self._bases: Dict[int, Base] = {}
         self._planned_for: object = None
         self._now_s = self._due_s = self._resumes_s = -inf
         self._period_s = _PERIOD_S
         self._trouble_s: Dict[int, float] = {}  # robot -> since when it has no route
         self._able_s: Dict[int, float] = {}     # robot -> when it last could drive or worked
-        self.is_possible = inputs is not None
         self.is_in_force = self.has_news = False
 
     def suspend(self, now_s: float) -> None:

@@ -54,13 +54,14 @@ A row is due when it would free a node, give one, or when the robot still wants 
 
 from math import hypot
 
+from robot_swarm_orch.coordinator.containment import Containment
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.claims import Claims
 from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
 from robot_swarm_orch.coordinator.right_of_way.grant_timing import GrantTiming, lookahead_for
-from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
+from robot_swarm_orch.coordinator.right_of_way.making_way import ADVICE, MakingWay
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
@@ -70,7 +71,7 @@ from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRout
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
-from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
+from robot_swarm_orch.coordinator.right_of_way.scheduling import SCHEDULE, Scheduling
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import WaitGraph
@@ -90,15 +91,18 @@ class Traffic:
     """Decides rows from reports and the keeper's state; one object a leadership."""
 
     def __init__(self, site, robot, coordinator, keeper, lookahead_m=None, travel=None,
-                 pauses=None, devices=None, units=None, obstacles=None, schedule=None):
+                 pauses=None, devices=None, units=None, obstacles=None, schedule=None,
+                 containment=None):
         """
         Read the site once. `lookahead_m` overrides the computed look-ahead [m].
 
         travel: allocation.TravelTimes, what ways are left; distances if None. pauses: who is to
         come to rest; nobody if None. devices: the doors on the way; all shut if None. units: of
         the site, if they are worked out already. obstacles: what robots have seen on the lanes.
-        schedule: ScheduleInputs; without them, robots always plan for themselves.
+        schedule: ScheduleInputs; without them, robots always plan for themselves. containment:
+        takes the exceptions of the schedule and of deadlock resolution.
         """
+        self._containment = containment or Containment()
         self.keeper = keeper
         self._site = site
         cost_s, admit = ((self._distance_m, None) if travel is None
@@ -143,7 +147,7 @@ class Traffic:
             wish.told, wish.cut_off, wish.is_immobile = None, None, False
         self._wishes.update(other._wishes)
         for wish in self._wishes.values():
-            self._making_way.observe(wish.heard_s, wish)
+            self._containment.call(ADVICE, None, self._making_way.observe, wish.heard_s, wish)
         self.waits.is_new, self._since_s = other.waits.is_new, other._since_s
         self._by_hand.take_over(other._by_hand)
 
@@ -159,7 +163,7 @@ class Traffic:
         wish.hear(now_s, report, priority, awaits_work)
         if wish.end < 0 and len(report.held) == 1:
             wish.end, = report.held  # so that the first allocation finds a schedule in force
-        self._making_way.observe(now_s, wish)
+        self._containment.call(ADVICE, None, self._making_way.observe, now_s, wish)
         if number in self._by_hand.nodes and any(
                 self._survey.is_at(report.pose, node) for node in report.held):
             self._by_hand.take(number)
@@ -176,9 +180,27 @@ class Traffic:
             self.waits.is_new = now_s - self._since_s < _HEARING_S
         self._forget()
         self.obstructions.update(now_s)
-        self._resolution.advance(now_s)
-        self._making_way.schedule(now_s, not self.waits.is_new
-                                  or 0 < len(self._wishes) == sum(self.keeper.enrolled))
+        run = self._containment.run
+        run(ADVICE, self._drop_plans, self._resolution.advance, now_s)
+        run(SCHEDULE, self.scheduling.reset, self._making_way.schedule, now_s,
+            not self.waits.is_new or 0 < len(self._wishes) == sum(self.keeper.enrolled))
+        planner = SCHEDULE if self.scheduling.is_in_force else ADVICE
+        if self._containment.is_suspended(planner):
+            self._drop_plans()
+            return self._rows(now_s)  # by the rules alone, whose exceptions are not contained
+        rows = run(planner, self._drop_plans, self._rows, now_s) or ()
+        run(planner, self._drop_plans, self._making_way.step, now_s, not self.waits.is_new)
+        return rows
+
+    def _drop_plans(self):
+        """Let robots plan for themselves, and look at each one's request anew."""
+        if self.scheduling.is_in_force:
+            self.scheduling.reset()
+        self._making_way.reset()
+        for wish in self._wishes.values():
+            wish.told = None
+
+    def _rows(self, now_s):
         promised = {} if self.scheduling.is_in_force else {
             node: wish.number for wish in self._wishes.values()
             if wish.end >= 0 and self._junction[wish.end] and now_s - wish.heard_s < _PROMISE_S
@@ -210,7 +232,6 @@ class Traffic:
                 rows.append((wish.number, report.seq, keep, grant or ()))
         self._devices.need(now_s, self.keeper.owner, self._wishes.values(),
                            self.scheduling.lift_calls())
-        self._making_way.step(now_s, not self.waits.is_new)
         return tuple(rows)
 
     def _forget(self):

@@ -15,9 +15,9 @@ from robot_swarm_orch.util.documents import Document
 
 CRITICAL, WARNING = SEVERITIES = 'critical', 'warning'
 KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
-         COORDINATOR_OFFLINE) = (
+         COORDINATOR_OFFLINE, INTERNAL_ERROR) = (
     'stop', 'alarm', 'no_quorum', 'robot_offline', 'queue_full', 'robot_fault', 'stall',
-    'coordinator_offline')
+    'coordinator_offline', 'internal_error')
 
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
@@ -90,13 +90,17 @@ def of_report(report: Report, view: Optional[FleetView] = None) -> Optional[Cond
 
 
 def of_explanation(why: Document) -> Iterator[Condition]:
-    """Yield the stalls and offline coordinators in the explanation of the whole fleet."""
+    """Yield the stalls, internal errors and offline coordinators in the fleet's explanation."""
     for cause in why['causes']:
         if cause['kind'] == 'stalled':
             found = cause['arguments']['why']
             yield Condition(STALL, cause['who'], WARNING, f'{cause["who"]} is stuck',
                             cause['remedy'], CAUSES[found['code']](**found['arguments']),
                             cause['who'], reason_code=found['code'])
+    for part, text in why.get('internal_errors', {}).items():
+        yield Condition(INTERNAL_ERROR, part, WARNING, 'Software error in fleet control',
+                        'Call IT to report it, with the crash report. An order that is set aside '
+                        'can be cancelled.', text, delay_s=_DELAY_S)
     for name in why.get('offline_coordinators', ()):
         yield Condition(COORDINATOR_OFFLINE, name, WARNING, f'Coordinator {name} does not respond',
                         'Call IT to check whether it is stopped, overloaded or cut off from the '

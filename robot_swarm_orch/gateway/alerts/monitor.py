@@ -103,7 +103,7 @@ class AlertMonitor:
             checked.add(found.ROBOT_FAULT)
         if self._explained is not None:
             present += self._explained
-            checked |= {found.STALL, found.COORDINATOR_OFFLINE}
+            checked |= {found.STALL, found.COORDINATOR_OFFLINE, found.INTERNAL_ERROR}
         self.book.update(present, checked, now_s)
 
     async def catch_up(self) -> None:

@@ -1,12 +1,13 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Receives the leader's stall reports and offline coordinators from /diagnostics, and nothing else.
+Receives the leader's stalls, internal errors and offline coordinators from /diagnostics.
 
 Every open web UI asks for them continually. A `Lookout` would read the reports of all robots for
 that, on the thread that also publishes emergency stops.
 """
 
+import json
 from math import inf
 import time
 from typing import Mapping, Optional, Tuple
@@ -30,12 +31,14 @@ class StallListener:
         self._node, self._site_id = node, site_id
         self._inbox = Endpoints(node, site_id, Traffic()).tap(node, topics.DIAGNOSTICS)
         self._text, self._group, self._received_s = '', '', -inf
+        self._errors = '{}'
 
     def look(self) -> None:
         """Take in all that has arrived."""
         for _, values in statuses_with((WAITS,), self._inbox, self._site_id):
             if WAITS in values:
                 self._text, self._group = values[WAITS], values.get('group', '')
+                self._errors = values.get('internal_errors', '{}')
                 self._received_s = time.monotonic()  # diagnostics come in real time
 
     def waits(self) -> Optional[Mapping[str, Wait]]:
@@ -47,6 +50,13 @@ class StallListener:
         """Return the voters that did not answer the leader when it sent its waits."""
         word = read_word(self._group)
         return offline_voters(word) if word is not None and word['role'] == 'leader' else ()
+
+    def internal_errors(self) -> Tuple[Tuple[str, str], ...]:
+        """Return (part, description) of the exceptions that the leader has contained lately."""
+        try:
+            return tuple((part, str(text)) for part, text in json.loads(self._errors).items())
+        except (ValueError, AttributeError, RecursionError):  # anybody can publish diagnostics
+            return ()
 
     def close(self) -> None:
         """Unsubscribe."""

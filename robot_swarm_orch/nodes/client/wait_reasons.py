@@ -80,7 +80,7 @@ class StallExplainer(OnDemand):
         waits = listener.waits()
         if waits is None and now_s <= self._opened_s + LISTEN_S:
             return []
-        answer = explain_stalls(waits, listener.offline_coordinators())
+        answer = explain_stalls(waits, listener.offline_coordinators(), listener.internal_errors())
         return [(number, answer) for number in self._questions]
 
 

@@ -62,7 +62,8 @@ class LoadService:
                        if call.search.index > index and call.until_s > now_s]
         for call in calls:
             if call.search.index <= index:
-                self._look(call.ticket, call.search)
+                self._replica.containment.call('a query', None, self._look, call.ticket,
+                                               call.search)
 
     def _is_for_me(self, search: LoadSearch) -> bool:
         """Return whether this replica is one of those that are to answer."""

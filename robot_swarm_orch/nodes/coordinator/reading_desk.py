@@ -113,7 +113,7 @@ class ReadingDesk:
         follows = not self._replica.leads and self._replica.hears_leader(now_s)
         for index, leader_s, call in waiting:
             if follows and self._replica.state.index >= index:
-                call.look(call.ticket, call.request, False)
+                self._look(call, False)
             elif now_s >= leader_s:
                 self._confirm(now_s, call)
             else:
@@ -124,7 +124,11 @@ class ReadingDesk:
         for _, number in reads:
             call = self._calls.pop(number, None)
             if call is not None:
-                call.look(call.ticket, call.request)
+                self._look(call)
+
+    def _look(self, call, *leads):
+        self._replica.containment.call('a query', None, call.look, call.ticket, call.request,
+                                       *leads)
 
     def _look_recovery(self, service, ticket, request):
         wire = self._wire

@@ -14,7 +14,7 @@ from pathlib import Path
 from secrets import token_hex
 from threading import Thread
 import time
-from typing import Any, Mapping, Optional
+from typing import Any, Callable, Mapping, Optional
 
 from rclpy.logging import get_logging_directory
 from robot_swarm_orch.about import release
@@ -90,9 +90,10 @@ class CrashReports:
             _send(self._folder, self._service)
         return str(path)
 
-    def faulted(self, error: BaseException) -> None:
+    def faulted(self, error: BaseException,
+                on_written: Callable[[str], None] = lambda path: None) -> None:
         """Write a report while the process goes on, beside it: a tick has no time for that."""
-        Thread(target=self.crashed, args=(error,), daemon=True).start()
+        Thread(target=lambda: on_written(self.crashed(error)), daemon=True).start()
 
     def close(self) -> None:
         """End as planned, or after the report."""

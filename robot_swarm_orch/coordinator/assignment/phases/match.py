@@ -30,6 +30,7 @@ from robot_swarm_orch.types import OrderKind
 _URGENT = 32    # orders that may preempt others in one round
 _DEMANDING = 8  # the most urgent lanes, for which robots charge more than usual or stay near
 _OFFERS = 3     # allocations in one round
+_FALLBACK_ORDERS = 256
 
 _Pairs = Mapping[str, Tuple[str, str]]
 """An idle robot, and why that one, by order id."""
@@ -125,6 +126,18 @@ class _Offers:
             self._trips.add(robot, order)
             self.given[robot], self.whys[order.order_id] = order, why
         return True
+
+    def offer_to_nearest(self, order: OrderRecord, idle: Collection[str]) -> None:
+        """Give an order to the nearest of some robots, whatever traffic it will meet."""
+        with WorkingOn(order):
+            robots = set(idle).difference(self.given, self._places.unable(order, self._claims))
+            ways = [(way_s, name) for name in sorted(robots)
+                    if (way_s := self._fleet.rules.way_s(name, order)) is not None]
+            if ways and self.claim_places(order):
+                way_s, robot = min(ways)
+                self.given[robot] = order
+                self.whys[order.order_id] = OrderReason.RANKED(
+                    rank=1, idle=len(ways), away_s=way_s)
 
     def _held_back_rival(self, why: str, held_back: Collection[str]) -> Optional[str]:
         """Return the order for which a nearer robot was passed over, if that does not begin."""
@@ -250,6 +263,20 @@ class Match(Phase):
             lane._replace(goal=goals[0], pick=None)
             if lane.pick and (goals := self.fleet.groups.pick_nodes(lane.pick)) else lane
             for lane in lanes], idle)
+
+
+class MatchNearest(Phase):
+    """Stands in while `Match` is suspended: each order gets the nearest robot that can do it."""
+
+    def propose(self, round_: Round) -> Proposals:
+        """Return the events that start and hold orders; an exception costs only its order."""
+        fleet, offers, idle = self.fleet, _Offers(self.fleet, round_), self.available(round_)
+        proposals = offers.check_held()
+        orders = fleet.queue.top(_FALLBACK_ORDERS if idle else 0, offers.asked)
+        for order in fleet.time.within(sorted(orders, key=lambda order: -order.priority)):
+            self.view.parts.containment.call(
+                'the fallback match phase', None, offers.offer_to_nearest, order, idle)
+        return proposals + _outcome(self, round_, offers)
 
 
 def _outcome(phase: Phase, round_: Round, offers: _Offers) -> Proposals:
