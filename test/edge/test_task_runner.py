@@ -317,3 +317,16 @@ def test_a_payload_device_that_speaks_in_time_is_asked():
 
 def test_a_robot_without_a_payload_device_drives():
     assert answer(make(), 1, GO, device=False) == (Outcome.ACCEPTED, '')
+
+
+@pytest.mark.parametrize('load_id, is_checked, reason', [
+    ('P7', True, 'load_read:P7'), ('P7', False, ''), ('', True, ''), ('o', True, ''),
+    ('c1', True, ''), ('x' * 256, True, '')],
+    ids=['read', 'switched_off', 'none', 'order_id', 'action_id', 'too_long'])
+def test_a_pick_reports_the_load_id_that_the_device_has_read(load_id, is_checked, reason):
+    runner = make()
+    runner.config = RobotConfig(check_load_id=is_checked)
+    answer(runner, 1, PICK, at=4, parameters=(('loadId', 'P7'),))
+    assert bool(runner.load_request(1.0).parameters) == is_checked
+    ack = runner.step(1.1, 4, LoadReading('c1', LoadStatus.DONE, True, 9.0, load_id))
+    assert (ack.outcome, ack.reason) == (Outcome.DONE, reason)

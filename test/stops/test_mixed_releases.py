@@ -3,12 +3,8 @@
 """Stops in a fleet of mixed releases, against the code of those releases from Git."""
 
 from dataclasses import replace
-from importlib import import_module
-from pathlib import Path
-import subprocess
-import sys
-from types import SimpleNamespace
 
+from earlier_code import release_of
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -21,37 +17,10 @@ from robot_swarm_orch.stops.relay import relayed, StopState  # noqa: E402
 from robot_swarm_orch.stops.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
-PACKAGE = 'robot_swarm_orch'
 NOW_NS = 1_800_000_000 * 10 ** 9
 WIRE = Wire('hall')
 PANEL = EmergencyStop('panel', 1, True, 'drill', is_fleet=True, sent_ns=NOW_NS)
 RELEASE = EmergencyStop('admin', NOW_NS, False, is_fleet=True)
-
-
-def release_of(commit, folder, **modules):
-    """Return modules of an earlier commit; they share only the generated messages with ours."""
-    archive = subprocess.run(['git', 'archive', commit, PACKAGE], capture_output=True,
-                             cwd=Path(__file__).resolve().parents[2])
-    if archive.returncode:
-        pytest.skip(f'the Git history lacks {commit}')
-    subprocess.run(['tar', '-x', '-C', str(folder)], input=archive.stdout, check=True)
-
-    def take_out():
-        return {name: sys.modules.pop(name) for name in list(sys.modules)
-                if name.split('.')[0] == PACKAGE
-                and name.split('.')[1:2] not in (['msg'], ['srv'], ['action'])}
-    ours, finders = take_out(), sys.meta_path[:]
-    sys.meta_path[:] = [one for one in finders if not type(one).__module__.startswith(PACKAGE)]
-    sys.path.insert(0, str(folder))
-    try:
-        found = {key: import_module(f'{PACKAGE}.{name}') for key, name in modules.items()}
-    finally:
-        sys.path.remove(str(folder))
-        take_out()
-        sys.modules.update(ours)
-        sys.meta_path[:] = finders
-    assert all(str(folder) in module.__file__ for module in found.values())
-    return SimpleNamespace(**found)
 
 
 @pytest.fixture(scope='module', params=[('cb304bb', 'nodes.wire'),
