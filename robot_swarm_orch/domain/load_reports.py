@@ -21,7 +21,7 @@ EXPECTED_LOAD = 'loadId'
 class Finding(Enum):
     """The code of a report."""
 
-    NO_LOAD = 'no_load'                # a pick failed: the place is empty
+    NO_LOAD = 'no_load'                # a pick or drop failed: the place, or robot, is empty
     PLACE_OCCUPIED = 'place_occupied'  # a drop failed: the place holds a load
     WRONG_LOAD = 'wrong_load'          # a pick failed: the load is not the expected one
     LOAD_READ = 'load_read'            # a pick succeeded; the robot adds this from `load_id`

@@ -18,6 +18,7 @@ Commands and the payload device: what the robot does for the coordinators, each 
     word settles it: the action it names, else the load that it measures. If neither tells, a
     PICK, DROP or ACT is IN_DOUBT: the robot stands. It never tries again on a guess. Any other
     action has failed: to do it twice does no harm.
+-   A DROP that fails while the load is no longer measured is IN_DOUBT too: somebody took it off.
 -   A device that has not spoken since the boot is never asked: the command must come again for a
     while, then it has failed, and nothing was started.
 -   At a place with a dock, PICK, DROP and CHARGE start once the robot has docked (`docking/`).
@@ -31,7 +32,7 @@ from math import isnan
 from typing import Callable, Optional
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, reason_of_pick
+from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, Finding, reason_of_pick
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.errors import InvariantError, StorageError
@@ -71,7 +72,8 @@ TABLE = {
                  Event.DOCK: Phase.DOCKING},
     Phase.DOCKING: {Event.WORK: Phase.WORKING, Event.END: Phase.IDLE},
     Phase.DRIVING: {Event.ARRIVE: Phase.IDLE, Event.FORGET: Phase.IDLE},
-    Phase.WORKING: {Event.END: Phase.IDLE, Event.LOSE: Phase.SETTLING},
+    Phase.WORKING: {Event.END: Phase.IDLE, Event.LOSE: Phase.SETTLING,
+                    Event.DOUBT: Phase.IN_DOUBT},
     Phase.SETTLING: {Event.END: Phase.IDLE, Event.RESUME: Phase.WORKING,
                      Event.DOUBT: Phase.IN_DOUBT},
     Phase.IN_DOUBT: {Event.FORGET: Phase.IDLE},
@@ -115,6 +117,7 @@ class TaskRunner:
         self._command: Optional[Command] = None  # the open one, if it came since the boot
         self._answered = BoundedDict(_REMEMBERED)  # seq -> (outcome, reason)
         self._named = False                      # the device has named the action at work
+        self._senses_loads = False               # it has reported a load since the boot
         self._cancelling = False
         self._asking = None                      # (whether to cancel, since when)
         self._asked_s = self._settling_s = self._needed_s = None
@@ -203,6 +206,7 @@ class TaskRunner:
              reading: Optional[LoadReading]) -> Optional[Ack]:
         """Look whether the open command has ended; return its acknowledgement if so."""
         command, ended = self._command, None
+        self._senses_loads = self._senses_loads or reading is not None and reading.carrying
         if self.phase is Phase.IDLE or self.phase is Phase.DRIVING and standing_at != command.node:
             return None
         with suppress(StorageError):  # the command stays open, and the next step tries again
@@ -341,6 +345,9 @@ class TaskRunner:
         if reading.status == LoadStatus.DONE:
             return self._end(Event.END, Outcome.DONE, self._load_read(reading) or reading.reason)
         if reading.status == LoadStatus.FAILED:
+            if self._state.started.action == LoadAction.DROP and not reading.carrying and (
+                    self._senses_loads or reading.reason == Finding.NO_LOAD.value):
+                return self._end(Event.DOUBT, Outcome.IN_DOUBT, 'load_unknown')
             return self._end(Event.END, Outcome.FAILED, reading.reason or 'device_failed')
         if reading.status == LoadStatus.CANCELLED:
             return self._end(Event.END, Outcome.FAILED, 'cancelled')

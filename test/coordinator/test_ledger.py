@@ -21,7 +21,7 @@ from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.order_reasons import OrderReason, UNKNOWN_PLACE
 from robot_swarm_orch.domain.orders import Leg, OrderKind, OrderSpec
 from robot_swarm_orch.types import Outcome, Unloading
-from snapshot_twin import APPLY
+from snapshot_twin import APPLY, apply_with_twin
 
 SLOTS, STATIONS, ROBOTS = tuple('abcde'), ('x', 'y'), ('r0', 'r1', 'r2')
 SITE = SimpleNamespace(place_groups={'racks': SLOTS})
@@ -133,6 +133,17 @@ def test_orders_without_a_load_id_form_a_chain_and_keep_the_id(first, second):
     log.run('one')
     log.run('two')
     assert log.stock == {'c': 'P'}
+
+
+@pytest.mark.parametrize('submitted, is_duplicate', [('ab ac xa', True), ('ab xa ac', False)])
+def test_an_order_without_a_load_id_means_the_load_in_its_slot_unless_a_refill_is_ordered(
+        submitted, is_duplicate):
+    log = Log(a='P')
+    for move in submitted.split():
+        log.move(move, *move)
+    log.run('ab')
+    log.run('xa')
+    assert bool(log.apply(ev.TaskAssigned('ac', 'r1'))) == is_duplicate
 
 
 def test_a_pick_from_a_group_waits_for_the_order_that_stores_the_load_until_that_is_cancelled():
@@ -330,11 +341,14 @@ def check_law(state, before):
         reason and has_reason(reason, OrderReason.LOAD_AWAITED) for reason in reasons)
 
 
-@pytest.mark.parametrize('seed', [
-    *range(6), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(6, 300))])
-def test_the_law_holds_under_random_orders_commands_and_reports(seed, monkeypatch):
-    if seed % 10:
-        monkeypatch.setattr(FleetState, 'apply', APPLY)
+@pytest.mark.parametrize('seeds', [range(6), pytest.param(range(6, 300), marks=pytest.mark.slow)])
+def test_the_law_holds_under_random_orders_commands_and_reports(seeds, monkeypatch):
+    for seed in seeds:
+        monkeypatch.setattr(FleetState, 'apply', APPLY if seed % 25 else apply_with_twin)
+        check_seed(seed)
+
+
+def check_seed(seed):
     log, rng = Log(is_open=False), Random(seed)
     for _ in range(200 * (seed % 2)):  # what an earlier release may have left
         random_step(log, rng)

@@ -29,7 +29,7 @@ def old(tmp_path_factory):
         presence='coordinator.replication.presence', config='config', raft='raft', site='site',
         messages='raft.messages', types='types', orders='domain.orders',
         commands='domain.operator_commands', work='domain.action_parameters',
-        planning='routing.planning')
+        planning='routing.planning', robot_states='domain.robot_states')
 
 
 def converted(value, module_of):

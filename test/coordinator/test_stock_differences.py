@@ -13,11 +13,11 @@ from robot_swarm_orch.domain.recovery import PlanRecovery
 class Hall:
     """One robot, and the pallet P in rack_a."""
 
-    def __init__(self, orders, *moved, reader='none', **more):
+    def __init__(self, orders, *moved, reader='none', moved_s=2, **more):
         self.run = start(
             600, robots={'r1': {'at': 'park_1'}}, orders=orders, **more,
             pallets={'stock': {'rack_a': 'P'}, 'readers': {'r1': reader}},
-            events=[{'at_s': 2 + 0.2 * number, 'move_pallet': one}
+            events=[{'at_s': moved_s + 0.2 * number, 'move_pallet': one}
                     for number, one in enumerate(moved)])
         self.fleet = self.run.fleet
         self.until(self.fleet.leader)
@@ -88,6 +88,12 @@ def test_an_order_fails_when_its_load_is_reported_as_gone():
             PlanRecovery(hall.incident().robot, load_is=answer, load_at=place)).problem
     hall.resolve('gone')
     assert hall.ended('o').state == State.FAILED and not hall.state.slots.loads
+
+
+def test_a_load_that_was_taken_off_its_robot_puts_the_drop_in_doubt():
+    hall = Hall(ORDER, {'from': 'r1', 'to': 'rack_b'}, moved_s=20)
+    hall.until(lambda: hall.leader.plan_recovery(PlanRecovery()).incidents)
+    assert hall.state.live['o'].state == State.DROP_IN_DOUBT
 
 
 def test_a_slot_that_is_found_full_is_recorded_and_the_order_goes_on_once_it_is_empty():

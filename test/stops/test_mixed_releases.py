@@ -3,6 +3,7 @@
 """Stops in a fleet of mixed releases, against the code of those releases from Git."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 from earlier_code import release_of
 import pytest

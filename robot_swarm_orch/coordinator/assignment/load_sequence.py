@@ -11,7 +11,7 @@ therefore never wait for each other in a cycle.
 
 from collections import Counter, deque
 from itertools import islice
-from typing import Collection, Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
+from typing import Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.ledger import Ledger
@@ -30,10 +30,11 @@ Moves = Dict[Tuple[str, str], List[OrderRecord]]
 """The open orders for one load by (pick, drop), oldest first; a place may be a group."""
 
 _BRANCHES = 16  # orders that the search follows from each order
+_UNNAMED_SEARCHED = 16  # orders that it visits for one without a load id, in a large backlog
 
 
 class LoadSequence:
-    """Reads the fleet state, and keeps nothing beyond one log index."""
+    """Reads the fleet state, and keeps only caches."""
 
     def __init__(self, state: FleetState, site: Site):
         """Take the site for its place groups."""
@@ -49,7 +50,7 @@ class LoadSequence:
         """Return the ledger; during a rolling upgrade, the one that would be opened now."""
         state = self._state
         if self._index != state.index:
-            self._index, self._moves, self._ranks = state.index, {}, {}
+            self._index, self._moves = state.index, {}
             self._ledger = state.ledger if state.ledger.is_open else derived_ledger(state)
         return self._ledger
 
@@ -77,7 +78,7 @@ class LoadSequence:
         """Return an order that this one waits for and that does not wait in vain itself."""
         live, seen = self._state.live, {order.order_id}
         queue = deque((other.order_id, other) for other in self._awaited(order))
-        while queue:
+        while queue and (order.named_load or len(seen) <= _UNNAMED_SEARCHED):
             first, other = queue.popleft()
             if other.order_id in seen:
                 continue
@@ -89,18 +90,18 @@ class LoadSequence:
                                 or why_claimed(self._state, self.ledger, other)):
                 return first
             awaited = awaited or self._awaited(other)
-            if not awaited and self._can_pick(other, is_trusted=bool(order.named_load)):
+            if not awaited and self._can_pick(other):
                 return first
             queue.extend((first, one) for one in awaited)
         return None
 
-    def _can_pick(self, order: OrderRecord, is_trusted: bool = True) -> bool:
-        """Return whether an order's load may be at its pick; unless trusted, whether it is."""
+    def _can_pick(self, order: OrderRecord) -> bool:
+        """Return whether an order's load may be at its pick."""
         ledger, pick = self.ledger, order.place('pick')
         if pick:
-            return (is_trusted or pick in ledger.stock) and not why_absent(ledger, order, pick)
+            return not why_absent(ledger, order, pick)
         slot = ledger.slot_of(order.named_load) if order.named_load else None
-        return self._meet(slot, _pick(order)) if slot else is_trusted
+        return slot is None or self._meet(slot, _pick(order))
 
     def _awaited(self, order: OrderRecord) -> List[OrderRecord]:
         """Return orders of which one should run before a transport."""
@@ -120,10 +121,14 @@ class LoadSequence:
     def _fillers(self, order: OrderRecord) -> Iterator[OrderRecord]:
         """Yield the orders that fill the empty slot of a pick, where either names no load."""
         ledger, pick = self.ledger, order.place('pick')
-        fillers: Collection[str] = () if pick in ledger.stock else self._state.slots.fillers(pick)
+        fillers = self._state.slots.planned_at(pick, 'drop')
+        if pick in ledger.stock or not 0 < len(fillers) <= _BRANCHES:
+            return
+        is_empty = not self._can_pick(order)
         for other in map(self._state.live.__getitem__, sorted(fillers)):
-            if not (order.named_load and other.named_load) and (
-                    not self._can_pick(order) or self._is_older(other, order)):
+            if not (order.named_load and other.named_load or order.meant_load) and (
+                    is_empty or _start_s(other) <= _start_s(order)
+                    and self._is_older(other, order)):
                 yield other
 
     def _preferred(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
@@ -162,8 +167,9 @@ class LoadSequence:
     def _moves_of(self, load_id: str) -> Moves:
         if load_id not in self._moves:
             orders = [self._state.live[one] for one in sorted(self.ledger.named_by[load_id])]
-            has_ties = len({order.placed_ms for order in orders}) < len(orders)
-            orders.sort(key=lambda order: (order.placed_ms, has_ties and self._rank(order)))
+            if len({order.placed_ms for order in orders}) < len(orders):
+                self._rank(*orders)
+            orders.sort(key=self._age)
             moves = self._moves[load_id] = {}
             for order in orders:
                 for name, move in order.named_moves():
@@ -173,14 +179,17 @@ class LoadSequence:
 
     def _is_older(self, one: OrderRecord, other: OrderRecord) -> bool:
         if one.placed_ms == other.placed_ms:
-            return self._rank(one) < self._rank(other)
-        return one.placed_ms < other.placed_ms
+            self._rank(one, other)
+        return self._age(one) < self._age(other)
 
-    def _rank(self, order: OrderRecord) -> int:
-        """Return the position in the queue, which tells apart the orders of one log entry."""
-        if not self._ranks:
-            self._ranks = dict(zip(self._state.waiting, range(len(self._state.waiting))))
-        return self._ranks.get(order.order_id, -1)
+    def _age(self, order: OrderRecord) -> Tuple[int, int]:
+        return order.placed_ms, self._ranks.get(order.order_id, -1)
+
+    def _rank(self, *orders: OrderRecord) -> None:
+        """Look up positions in the queue, which tell apart the orders of one log entry."""
+        waiting = self._state.waiting
+        if any(one.order_id in waiting and one.order_id not in self._ranks for one in orders):
+            self._ranks = dict(zip(waiting, range(len(waiting))))
 
     def _meet(self, one: str, other: str) -> bool:
         """Return whether two places or groups have a place in common."""

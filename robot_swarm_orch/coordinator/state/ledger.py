@@ -220,7 +220,8 @@ class Ledger:
                 if not index[load_id]:
                     del index[load_id]
         if order.state in ENDED or not (
-                order.load_id or order.legs or order.found_load or order.source):
+                order.load_id or order.legs or order.found_load or order.source
+                or order.meant_load):
             return
         claimed = {order.load_of_leg} - {''} if order.state != State.WAITING else set()
         named = {load_id for load_id, _ in order.named_moves()}

@@ -11,7 +11,7 @@ from typing import Optional
 
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.ledger import Difference, DifferenceKind, Vacancy
-from robot_swarm_orch.coordinator.state.load_rules import why_not_pick
+from robot_swarm_orch.coordinator.state.load_rules import means_next_load, why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, Finding, LoadReport
@@ -91,6 +91,8 @@ def _lift(state: BaseFleet, order: OrderRecord, load_id: str,
     if ledger.stock.get(place) != load_id:
         ledger.clear(place, now_ms)
         ledger.move(load_id, now_ms, place=place)
+    else:
+        _bind_duplicates(state, order, load_id)
     ledger.move(load_id, now_ms, robot=order.robot, order_id=order.order_id,
                 is_provisional=is_provisional)
     if not was_recorded:  # no other order can have meant this load by its slot
@@ -100,6 +102,19 @@ def _lift(state: BaseFleet, order: OrderRecord, load_id: str,
     for key, difference in ledger.differences_of(load_id).items():
         if difference.kind != DifferenceKind.DUPLICATE and order.named_load in (None, load_id):
             del ledger.differences[key]  # the missing load is on its way again
+
+
+def _bind_duplicates(state: BaseFleet, order: OrderRecord, load_id: str) -> None:
+    """Tie waiting orders that meant a load by its slot to it, so that they take no later one."""
+    slots, place, load = state.slots, order.place('pick'), state.ledger.loads[load_id]
+    refill_ms = min((state.live[one].placed_ms
+                     for one in (*slots.planned_at(place, 'drop'), *slots.aims_at(place))),
+                    default=state.time_ms + 1)
+    for other in map(state.live.__getitem__, sorted(slots.planned_at(place, 'pick'))):
+        if load.since_ms <= other.placed_ms < refill_ms and not (
+                other.legs or other.named_load or means_next_load(other, order.order_id)):
+            other.meant_load = load_id
+            state.index_order(other)
 
 
 def put_down(state: BaseFleet, order: OrderRecord, place: Optional[str], effects: Effects) -> None:

@@ -70,7 +70,7 @@ def _may_have_come(ledger: Ledger, order: OrderRecord, load_id: str, place: str)
         return True
     # A return to a slot can be recorded with `occupy`; a return to a station cannot.
     return place not in ledger.slots and (
-        not is_older or _means_next_load(order, dict(load.trail)[place]))
+        not is_older or means_next_load(order, dict(load.trail)[place]))
 
 
 def _whereabouts(load_id: str, load: Load, place: str) -> str:
@@ -91,11 +91,11 @@ def _why_empty(ledger: Ledger, order: OrderRecord, slot: str) -> Optional[str]:
         return None
     if vacancy.order_id is None:
         return OrderReason.PLACE_EMPTY(place=slot)
-    return None if _means_next_load(order, vacancy.order_id) else OrderReason.LOAD_TAKEN(
+    return None if means_next_load(order, vacancy.order_id) else OrderReason.LOAD_TAKEN(
         place=slot, order=vacancy.order_id)
 
 
-def _means_next_load(order: OrderRecord, taken_by: Optional[str]) -> bool:
+def means_next_load(order: OrderRecord, taken_by: Optional[str]) -> bool:
     """Return whether an order was meant for a later time, when its place is filled again."""
     return bool(order.after or order.not_before_s or order.appointment_s
                 or taken_by == order.order_id)

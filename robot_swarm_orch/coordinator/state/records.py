@@ -91,7 +91,8 @@ class OrderRecord(FlatOrder):
     Only with an open ledger: wrong_load: the load on its robot, if that is not the one it names.
     waited_ms: how long it waited for the present confirmation before a detour. drop_failure: the
     robot's reason for the last of its `misses`. left_places: the drop places that it gave up after
-    failures, each with the log time since which it could not be used.
+    failures, each with the log time since which it could not be used. meant_load: the load that
+    was in its pick slot when it was placed without a load id, once another order has taken that.
     """
 
     spec: OrderSpec
@@ -131,6 +132,7 @@ class OrderRecord(FlatOrder):
     waited_ms: int = 0
     drop_failure: Optional[str] = None
     left_places: Tuple[Tuple[str, int], ...] = ()
+    meant_load: Optional[str] = None
 
     @property
     def present(self) -> Leg:
@@ -145,7 +147,7 @@ class OrderRecord(FlatOrder):
     @property
     def load_of_leg(self) -> str:
         """Return the id of the load of the leg that is under way."""
-        return self.wrong_load or self._as_leg.load_id or self.found_load
+        return self.wrong_load or self._as_leg.load_id or self.meant_load or self.found_load
 
     @property
     def leg_kind(self) -> int:
@@ -161,7 +163,8 @@ class OrderRecord(FlatOrder):
     @property
     def named_load(self) -> Optional[str]:
         """Return the load that this leg must pick, None if it takes whichever is there."""
-        return self._as_leg.load_id or (self.found_load or self.order_id if self.source else None)
+        return self._as_leg.load_id or self.meant_load or (
+            self.found_load or self.order_id if self.source else None)
 
     def named_moves(self) -> List[Tuple[str, Tuple[str, str]]]:
         """Return (load, (pick, drop)) of each transport that is not done and names its load."""

@@ -127,9 +127,9 @@ class Slots:
         """Return the orders under way that have picked, or will pick, at a place."""
         return self._kept.get(place, ())
 
-    def fillers(self, place):
-        """Return the orders with a leg that has not begun and drops at a slot."""
-        return self._named['drop'].get(place, ()) if place in self.places else ()
+    def planned_at(self, place, step):
+        """Return the orders with a leg that has not begun and has a slot as 'pick' or 'drop'."""
+        return self._named[step].get(place, ()) if place in self.places else ()
 
     def affected_orders(self) -> list:
         """Return the orders that aim at a slot whose use has changed since the last call."""
