@@ -30,7 +30,7 @@ DEMO_COMMANDS = frozenset("""
 # Options of `swarm demo` and `swarm chaos` for which DEMO is enough.
 DEMO_OPTIONS = frozenset("""
     --backlog --coordinators --domain --duration --faults --handling --help --log-format
-    --metrics-port --no-gateway --no-open --out --real-time --retries --robots
+    --metrics-port --no-gateway --no-open --out --quick --real-time --retries --robots
     --robots-per-process --scenario --seed --signed --site-file --speed --start-timeout --trip
     --waves -h
 """.split())

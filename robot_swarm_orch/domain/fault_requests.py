@@ -5,6 +5,7 @@ Fault injection requests, passed from the gateway to a demo through a folder.
 
 The demo offers faults in one file, as kind -> words for people. A wish is an empty file that bears
 a kind's name, so that it is there whole or not at all, and once however often it is wished.
+Another file holds the narration of a quick demo.
 """
 
 import json
@@ -13,6 +14,7 @@ from pathlib import Path
 from typing import Dict, List, Mapping, Optional, Union
 
 _OFFERED, _WISH = 'offered.json', '.wish'
+_NARRATION = 'narration.txt'
 
 
 class FaultRequests:
@@ -28,10 +30,24 @@ class FaultRequests:
         if faults == self._said:
             return
         self._said = dict(faults)
+        self._write(_OFFERED, json.dumps(self._said))
+
+    def narrate(self, text: str) -> None:
+        """Publish what is happening in the demo."""
+        self._write(_NARRATION, text)
+
+    def narration(self) -> Optional[str]:
+        """Return what is happening in the demo, if it is narrated."""
+        try:
+            return (self._folder / _NARRATION).read_text(encoding='utf-8')
+        except FileNotFoundError:
+            return None
+
+    def _write(self, name: str, text: str) -> None:
         self._folder.mkdir(parents=True, exist_ok=True)
-        written = self._folder / f'{_OFFERED}.new'
-        written.write_text(json.dumps(self._said), encoding='utf-8')
-        os.replace(written, self._folder / _OFFERED)
+        written = self._folder / f'{name}.new'
+        written.write_text(text, encoding='utf-8')
+        os.replace(written, self._folder / name)
 
     def offered(self) -> Dict[str, str]:
         """Return what can be done now; nothing before the demo has begun and after it."""

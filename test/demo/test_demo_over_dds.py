@@ -70,7 +70,7 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
 def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_path):
     domain = free_domain()
     process = demo(tmp_path, '--robots', '3', '--duration', '20', '--speed', 'max', '--no-gateway',
-                   '--faults', 'replace@2+2', domain=domain)
+                   '--faults', 'replace@2+2', '--quick', domain=domain)
     try:
         assert any('started coordinator_c4' in line for line in process.stdout)
         subprocess.run([sys.executable, '-m', 'robot_swarm_orch.cli', 'sim', 'reset', '--timeout',
@@ -79,6 +79,8 @@ def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_
     finally:
         process.kill()
     assert 'the demo restarts' in text and process.returncode == 0, text
+    assert '>> The leader is assigning' in text and '3 robots ran for' in text
+    assert 'timings' not in text and 'timings' in (tmp_path / 'report.txt').read_text()
     report = json.loads((tmp_path / 'report.json').read_text())
     assert report['tick_overrun_ratio'] == 0.0 and report['orders_in_history'] >= 10
     assert fleet_processes(tmp_path) == []

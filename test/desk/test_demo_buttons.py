@@ -19,6 +19,9 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
         page.get_by_role('button', name='Kill the leader').click()
         expect(page.locator('#note')).to_contain_text('Kill the leader')
         assert wishes.take() == ['leader']
+        expect(page.locator('#narration')).to_be_hidden()
+        wishes.narrate('The leader was killed.')
+        expect(page.get_by_text('The leader was killed.')).to_be_visible()
         wishes.offer({})
         expect(page.locator('#faults')).to_be_hidden()
         assert page.complaints == []

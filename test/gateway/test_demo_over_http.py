@@ -28,9 +28,14 @@ def rig(tmp_path):
 def test_a_wish_reaches_the_demo(rig, wishes):
     assert rig.call('GET', '/me').json()['demo'] is True
     assert rig.call('GET', PATH, 'admin').json() == {
-        'faults': [{'fault': 'leader', 'text': 'Kill the leader'}]}
+        'faults': [{'fault': 'leader', 'text': 'Kill the leader'}], 'narration': None}
     assert rig.call('POST', PATH, 'admin', json={'fault': 'leader'}).json()['done'] is True
     assert wishes.take() == ['leader']
+
+
+def test_the_narration_of_a_quick_demo_is_served(rig, wishes):
+    wishes.narrate('Watch the robots stop.')
+    assert rig.call('GET', PATH, 'viewer').json()['narration'] == 'Watch the robots stop.'
 
 
 def test_what_the_demo_does_not_offer_is_refused(rig, wishes, tmp_path):

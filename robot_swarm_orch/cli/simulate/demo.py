@@ -12,7 +12,7 @@ from robot_swarm_orch.cli.arguments import (
 from robot_swarm_orch.cli.common import add_command, add_domain, on_fleet
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.chaos import needs_network, scenario_faults, SCENARIOS
-from robot_swarm_orch.evaluation.demo.options import DemoOptions
+from robot_swarm_orch.evaluation.demo.options import DemoOptions, QUICK_DURATION_S, QUICK_FAULTS
 from robot_swarm_orch.evaluation.demo.page import free_port, has_display
 from robot_swarm_orch.evaluation.demo.staging import STAGED
 from robot_swarm_orch.evaluation.demo.timeline import KINDS, NETWORK_KINDS
@@ -46,6 +46,9 @@ def add_demo(verbs) -> None:
     command = add_command(verbs, 'demo', _demo, _DEMO_HELP, raw=True)
     command.set_defaults(**asdict(DemoOptions()))
     add = command.add_argument
+    add('--quick', action='store_true',
+        help=f'a narrated run of {QUICK_DURATION_S:g} s, with a leader failover and a loss of '
+        'quorum; it prints a summary instead of the full report')
     add('--robots', type=a_count, default=None, metavar='N',
         help=f'number of robots (default: {DemoOptions.robots}; on your own site, at most one '
         'per parking place and charger)')
@@ -57,9 +60,9 @@ def add_demo(verbs) -> None:
                       'has late ticks')
     add('--robots-per-process', type=a_count, metavar='N',
         help='maximum number of robots per process; 1 matches real robots (default: %(default)s)')
-    add('--duration', type=a_positive, dest='duration_s', metavar='SECONDS',
+    add('--duration', type=a_positive, dest='duration_s', default=None, metavar='SECONDS',
         help='simulated seconds from the first order to the last; measuring throughput needs 180 '
-        's without faults (default: %(default)g)')
+        f's without faults (default: {DemoOptions.duration_s:g})')
     add('--seed', type=int, metavar='N',
         help='random seed for orders and the simulation (default: %(default)s)')
     add('--faults', metavar='LIST',
@@ -144,6 +147,10 @@ def _demo(options) -> int:
     robots = options.robots or _usual_robots(options.site_file)
     if options.real_time:
         _warn_if_too_many(robots)
+    if options.duration_s is None:
+        options.duration_s = QUICK_DURATION_S if options.quick else DemoOptions.duration_s
+        if options.quick and options.faults == DemoOptions.faults:
+            options.faults = QUICK_FAULTS
     return _run(_chosen(options, robots=robots, simulation_time=not options.real_time,
                         gateway_port=0 if options.no_gateway else _gateway_port(),
                         opens_browser=not options.no_open and has_display(os.environ)))

@@ -16,9 +16,9 @@ from robot_swarm_orch.evaluation.demo.history import read_history
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
 from robot_swarm_orch.evaluation.demo.page import url
 from robot_swarm_orch.evaluation.demo.plot import draw
-from robot_swarm_orch.evaluation.demo.report import build_report
+from robot_swarm_orch.evaluation.demo.report import build_report, orders_per_hour
 from robot_swarm_orch.evaluation.demo.run import Demo, Stopped
-from robot_swarm_orch.evaluation.demo.text import report_text
+from robot_swarm_orch.evaluation.demo.text import report_text, summary_text
 from robot_swarm_orch.evaluation.demo.truth import read_truth, Truth
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.sim.world import WorldOptions
@@ -58,7 +58,8 @@ def judge(demo: Demo, evidence: Evidence) -> int:
     truth = load_truth(demo.truth_path, evidence)
     load_history(demo.data_dir, evidence, demo.run_number)
     ghost, options = None, demo.options
-    if evidence.timeline.steady and not evidence.trouble and not options.no_orders:
+    wants_bound = not options.quick or orders_per_hour(evidence, truth) is not None
+    if wants_bound and evidence.timeline.steady and not evidence.trouble and not options.no_orders:
         print('computing the congestion-free upper bound on throughput', flush=True)
         ghost = orders_per_hour_ghost(
             demo.site, options.robots, options.seed, world=_world(options),
@@ -103,13 +104,14 @@ def write_report(report: dict, evidence: Evidence, truth: Truth, demo: Demo) -> 
     text = report_text(report)
     (folder / 'report.json').write_text(json.dumps(report, indent=2) + '\n', encoding='utf-8')
     (folder / 'report.txt').write_text(text + '\n', encoding='utf-8')
-    print(f'\n{text}\n')
+    print(f'\n{summary_text(report) if demo.options.quick else text}\n', flush=True)
     written = [str(folder / 'report.json'), str(folder / 'report.txt')]
     try:
         written += draw(evidence, truth, demo.site, folder)
     except ImportError as error:
         print(f'no plots: {error}', file=sys.stderr)
-    print('written: ' + ', '.join(written), flush=True)
+    print(f'The full report is in {folder / "report.txt"}' if demo.options.quick
+          else 'written: ' + ', '.join(written), flush=True)
 
 
 def reserved_domain(domain: int):

@@ -36,3 +36,9 @@ class DemoOptions:
     signed: bool = False  # whether all words are signed, with keys made for this run
     simulation_time: bool = False  # whether the fleet follows the simulator's clock
     speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible
+    quick: bool = False  # whether the run is narrated, and ends with a summary
+
+
+# The first orders are done before the leader dies, and a slow restart still fits before the end.
+QUICK_DURATION_S = 90.0
+QUICK_FAULTS = 'leader@35+5,majority@52+8'

@@ -32,6 +32,7 @@ from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
 from robot_swarm_orch.evaluation.demo.faults import Injector
 from robot_swarm_orch.evaluation.demo.keys import with_keys
+from robot_swarm_orch.evaluation.demo.narration import narration
 from robot_swarm_orch.evaluation.demo.observation import Observation
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
@@ -111,6 +112,7 @@ class Demo:
         self._stop_asked = False
         self._opens_browser = options.opens_browser and bool(options.gateway_port)
         self._wishes = FaultRequests(self._work / WISHES)
+        self._narrated: Optional[str] = None
         self._viewers: Optional[Viewers] = None
         self._sampled_s = self._turned_s = self._paused_s = 0.0
 
@@ -249,6 +251,7 @@ class Demo:
                 self._paused_s += real_s - self._turned_s
         self._turned_s = real_s
         self._injector.look(now_s)
+        self._narrate()
         if real_s - self._sampled_s >= 1.0:
             self._sampled_s = real_s
             self._supervisor.sample()
@@ -256,6 +259,13 @@ class Demo:
             self._hear_wishes(now_s)
             self._progress.show(now_s, real_s, simulation)
         return now_s
+
+    def _narrate(self) -> None:
+        """Tell the terminal and the web UI when a quick demo enters a new stage."""
+        if self.options.quick and (text := narration(self.evidence)) != self._narrated:
+            self._narrated = text
+            self._progress.tell(f'>> {text}')
+            self._wishes.narrate(text)
 
     def _is_calm(self) -> bool:
         """Return whether orders are under way, and no fault is due, going on or just over."""

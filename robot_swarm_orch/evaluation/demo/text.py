@@ -6,6 +6,7 @@ from typing import List, Optional
 
 from robot_swarm_orch.evaluation.demo.descriptions import FAULTS, HEALTH, INVARIANTS, ORDERS
 from robot_swarm_orch.evaluation.demo.report import OF_CAMERAS, OF_SIMULATION_TIME, TIMINGS
+from robot_swarm_orch.util.wording import counted
 
 _MIB = 1024 * 1024
 # What viewers of the page might change, and where it stands in a half of the run.
@@ -14,6 +15,18 @@ _VIEWED = {'tick_overrun_ratio': lambda half: half['tick_overrun_ratio'],
            'failover_s': lambda half: half['failover_s']}
 # From here on it is worth telling that the host took the cores away.
 STOLEN_RATIO_TOLD = 0.01
+# The lines of the summary: a title, the figure without which the line is left out, and the text.
+_SUMMARY = (
+    ('Orders', 'orders_done', '{orders_done} done, {orders_open} still open, {orders_failed} '
+     'failed, {orders_lost} lost, {orders_duplicated} executed twice'),
+    ('Collisions', 'overlaps', '{overlaps}'),
+    ('Failover', 'failover_s', 'a new leader after {failover_s:.2f} s; '
+     '{robots_stopped_in_failover} of the robots had to stop'),
+    ('Quorum lost', 'safe_stop_s_max', 'all robots stopped within {safe_stop_s_max:.2f} s '
+     '(limit {safe_stop_bound_s:.2f} s)'),
+    ('Quorum back', 'resume_s_max', 'robots with a reserved route moved again within '
+     '{resume_s_max:.2f} s'),
+    ('Speed', 'real_time_factor', '{real_time_factor:.2f} times real time on this machine'))
 
 
 def report_text(report: dict) -> str:
@@ -33,6 +46,15 @@ def report_text(report: dict) -> str:
         *_table('network', report['network'], dict.fromkeys(report['network'], '')),
         *_processes(report['processes']),
         *_verdict(report)])
+
+
+def summary_text(report: dict) -> str:
+    """Return the main results in about ten lines, the verdict last."""
+    lines = [
+        f'{counted(report["robots"], "robot")} ran for {report["duration_s"]:.0f} s.',
+        *(f'  {title:14}{text.format(**report)}' for title, needed, text in _SUMMARY
+          if report[needed] is not None)]
+    return '\n'.join([*lines, *_verdict(report)])
 
 
 def _table(title: str, values: dict, descriptions) -> List[str]:

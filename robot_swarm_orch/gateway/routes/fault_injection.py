@@ -27,8 +27,8 @@ def add_demo_routes(app: Api, folder: str) -> None:
     @app.serve(f'GET {PATH}', 'viewer', 'demo', conflicts=True)
     async def list_faults() -> ToldFaults:
         """List the faults that can be injected now; none before the demo's first order."""
-        return ToldFaults(faults=[
-            ToldFault(fault=kind, text=text) for kind, text in offered().items()])
+        faults = [ToldFault(fault=kind, text=text) for kind, text in offered().items()]
+        return ToldFaults(faults=faults, narration=wishes.narration())
 
     @app.serve(f'POST {PATH}', 'admin', 'demo', conflicts=True, summary='Inject a fault')
     async def cause_fault(given: GivenFault) -> ToldAct:

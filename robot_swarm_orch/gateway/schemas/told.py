@@ -278,6 +278,8 @@ class ToldFaults(BaseModel):
     """The faults that can be injected now."""
 
     faults: List[ToldFault]
+    narration: Optional[str] = Field(
+        None, description='what is happening and what to watch, in `swarm demo --quick`')
 
 
 class ToldWait(BaseModel):

@@ -1,0 +1,65 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The options, the narration and the summary of `swarm demo --quick`."""
+
+from bootstrap.packages import DEMO, needed_set
+import demo_evidence as made
+import pytest
+from robot_swarm_orch.cli import parser
+from robot_swarm_orch.evaluation.demo.narration import narration
+from robot_swarm_orch.evaluation.demo.options import QUICK_DURATION_S, QUICK_FAULTS
+from robot_swarm_orch.evaluation.demo.report import build_report
+from robot_swarm_orch.evaluation.demo.text import summary_text
+from robot_swarm_orch.types import Lease
+
+
+@pytest.mark.parametrize('flags, duration_s, faults', [
+    ([], 90.0, QUICK_FAULTS), (['--duration', '600'], 600.0, 'default'),
+    (['--faults', 'none'], 90.0, 'none')])
+def test_other_flags_override_the_quick_schedule(flags, duration_s, faults, monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.cli.simulate.demo._run', lambda chosen: chosen)
+    arguments = ['demo', '--no-gateway', *flags, '--quick']
+    options = parser('demo').parse_args(arguments)
+    chosen = options.verb(options)
+    assert (chosen.robots, chosen.duration_s, chosen.faults) == (100, duration_s, faults)
+    assert chosen.quick and needed_set(arguments) == DEMO
+
+
+def test_the_narration_announces_nothing_before_it_was_observed():
+    evidence = made.evidence(QUICK_FAULTS, QUICK_DURATION_S)
+    evidence.start_s = evidence.end_s = 0.0
+    assert 'Starting 2 robots and 3 coordinators' in narration(evidence)
+    evidence.start_s = made.START_S
+    assert 'assigning orders' in narration(evidence)
+    made.done(evidence, made.handed_in(evidence)[0], made.START_S + 25.0)
+    assert 'first loads are delivered' in narration(evidence)
+
+    killed_s = made.killed(evidence, 0)
+    assert 'election' in narration(evidence)
+    evidence.observation.hear_lease(killed_s + 0.3, Lease(2, 'c3', 1, 1.0, ()))
+    assert 'c3 has taken over' in narration(evidence)
+
+    killed_s = made.killed(evidence, 1)
+    evidence.faults[-1].ended_s = None
+    assert 'stop by itself within 3.0 s' in narration(evidence)
+    evidence.faults[-1].ended_s = killed_s + 8.0
+    assert 'restarting' in narration(evidence)
+    evidence.observation.hear_lease(killed_s + 10.0, Lease(3, 'c2', 1, 1.0, ()))
+    assert 'Quorum is back and c2 leads' in narration(evidence)
+
+
+def test_any_other_fault_is_narrated_by_its_kind_and_victims():
+    evidence = made.evidence('freeze:c1@10')
+    evidence.end_s = 0.0
+    made.killed(evidence)
+    assert '"freeze" on coordinator_c1 is over' in narration(evidence)
+
+
+def test_the_summary_gives_only_measured_figures_and_hides_no_failure():
+    evidence = made.evidence('leader@10')
+    killed_s = made.killed(evidence)
+    text = summary_text(build_report(evidence, made.truth(), None, made.SITE))
+    assert 'FAILED:\n  no leader after leader@10' in text and 'Failover' not in text
+    evidence.observation.hear_lease(killed_s + 0.25, Lease(2, 'c2', 1, 1.0, ()))
+    text = summary_text(build_report(evidence, made.truth(), None, made.SITE))
+    assert 'a new leader after 0.25 s' in text and 'PASSED' in text and 'Quorum' not in text
