@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""How the threads of a node's process share the cores."""
+"""How the threads of a node's process share the cores, and how the process ends."""
 
 import os
 import subprocess
@@ -41,3 +41,40 @@ def test_a_node_that_was_started_with_a_higher_niceness_keeps_it():
                'os.nice(19); step_back(2); print(os.nice(0))')
     ran = subprocess.run([sys.executable, '-c', program], capture_output=True, text=True)
     assert ran.stdout == '19\n', ran.stderr
+
+
+HANGING = """
+import ctypes, signal, threading
+from robot_swarm_orch.nodes.process.lifecycle import Host
+from robot_swarm_orch.nodes.process.running import entry_point
+from robot_swarm_orch.util import exit_deadline
+
+def hang_in_cleanup(node):
+    exit_deadline.CLEANUP_S = 1
+    node.resources.callback(threading.Event().wait)
+
+def hang_in_destructor(node):
+    exit_deadline.DESTRUCTORS_S = 1
+    libc = ctypes.CDLL(None)
+    libc.on_exit(libc.pause, None)
+
+class Hanging(Host):
+    def build(self):
+        {hang}(self)
+        {end}
+
+entry_point(lambda: Hanging('viz'))()
+"""
+SIGTERM = 'signal.raise_signal(signal.SIGTERM)'
+
+
+@pytest.mark.dds
+@pytest.mark.parametrize('hang, end, status, printed', [
+    ('hang_in_destructor', SIGTERM, 0, ''),
+    ('hang_in_destructor', 'raise OSError("disk full")', 3, 'disk full'),
+    ('hang_in_cleanup', SIGTERM, 1, 'most recent call first')])
+def test_a_node_ends_although_its_shutdown_hangs(hang, end, status, printed, tmp_path):
+    ran = subprocess.run([sys.executable, '-c', HANGING.format(hang=hang, end=end)], timeout=120.0,
+                         env={**os.environ, 'ROS_HOME': str(tmp_path)}, capture_output=True,
+                         text=True)
+    assert ran.returncode == status and printed in ran.stderr, ran.stderr

@@ -24,6 +24,7 @@ from robot_swarm_orch.nodes.process.clock import FollowerClock
 from robot_swarm_orch.nodes.process.crash_reports import CrashReports
 from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
 from robot_swarm_orch.util.clock_skew import NO_SIMULATOR
+from robot_swarm_orch.util.exit_deadline import limit_cleanup, limit_destructors
 
 EXIT_CONFIG, EXIT_STORAGE, EXIT_FAILED = 2, 3, 4
 GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
@@ -58,6 +59,7 @@ class _Stop:
         now_s = time.monotonic()
         if not self.asked:
             self.asked, self._asked_s = True, now_s
+            limit_cleanup()
         elif now_s - self._asked_s > SECOND_SIGNAL_S:
             signal.signal(number, signal.SIG_DFL)
             os.kill(os.getpid(), number)
@@ -68,8 +70,14 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
     Run the node that `make()` returns until SIGINT, SIGTERM or a failure; return an exit code.
 
     Errors that a person can mend are one line on stderr; only a fault of the program shows its
-    traceback.
+    traceback. The process is expected to exit with that code; see `util/exit_deadline.py`.
     """
+    code = _run(make, args)
+    limit_destructors(code)
+    return code
+
+
+def _run(make: Callable[[], Any], args: Optional[List[str]]) -> int:
     stop = _Stop()
     host = None
     try:
