@@ -11,6 +11,7 @@ in pyproject.toml (PEP 517): that of setuptools, with its own build requirements
 
 import os
 from pathlib import Path
+import platform
 import runpy
 from typing import Dict, List
 
@@ -56,6 +57,10 @@ def ros_to_run() -> List[str]:
 
 def get_requires_for_build_wheel(config_settings=None) -> List[str]:
     """Return what generates and compiles the messages."""
+    if platform.machine() != 'x86_64':
+        raise SystemExit(
+            'error: pip builds with the ROS 2 wheels, which exist only for x86-64, and this '
+            f'machine is {platform.machine()}: build with colcon (docs/installation.md#arm)')
     ros = f'ros-{ros_distro()}.txt'
     python = pinned('python.txt', 'Used to build')
     return [*pinned(ros, 'Used by the package'), *pinned(ros, 'Used to build'),

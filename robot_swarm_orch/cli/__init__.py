@@ -18,6 +18,7 @@ from robot_swarm_orch.cli.commands import (
     adder, COMMANDS, commands_in, GROUPS, help_of, Subcommands)
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
+from robot_swarm_orch.util.missing_packages import advice_for
 from robot_swarm_orch.util.ros_environment import how_to_get_ros
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -49,8 +50,9 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
         print(f'swarm: {where}{error.strerror or error}', file=sys.stderr)
         return USAGE_ERROR
     except ImportError as error:
-        print(f"swarm: {error}: ROS 2 or this package's messages were not found: "
-              f'{how_to_get_ros()}', file=sys.stderr)
+        advice = advice_for(error) or (
+            f"ROS 2 or this package's messages were not found: {how_to_get_ros()}")
+        print(f'swarm: {error}: {advice}', file=sys.stderr)
         return USAGE_ERROR
     except KeyboardInterrupt:
         return EXIT_INTERRUPTED

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 import sys
 import sysconfig
-from typing import Iterator
+from typing import Iterator, Optional
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.dependencies import DEPENDENCIES, needed_for
@@ -32,6 +32,15 @@ def importing(advice: str) -> Iterator[None]:
         yield
     except ImportError as error:
         raise ConfigError(f'{advice} ({error})') from error
+
+
+def advice_for(error: ImportError) -> Optional[str]:
+    """Return how to install the dependency whose import failed; None for any other module."""
+    module = (error.name or '').partition('.')[0]
+    for one in DEPENDENCIES:
+        if one.module == module:
+            return f'this needs {one.project}: {pip_install(one.name)}'
+    return None
 
 
 def pip_install(packages: str, replacing_in: str = '') -> str:

@@ -40,10 +40,23 @@ def test_every_verb_has_help(verb, capsys):
     assert '--' in text
 
 
-def test_the_demo_runs_for_ten_minutes_unless_told_otherwise():
-    options = parser().parse_args(['demo'])
-    assert (options.robots, options.duration_s, options.seed, options.faults, options.out) == (
-        None, 600.0, 1, 'default', 'swarm-report')
+def test_the_demo_runs_for_ten_minutes_unless_told_otherwise(monkeypatch):
+    options = parser().parse_args(['demo', '--no-gateway'])
+    monkeypatch.setattr('robot_swarm_orch.cli.simulate.demo._run', lambda chosen: chosen)
+    chosen = options.verb(options)
+    assert (chosen.robots, chosen.duration_s, chosen.seed, chosen.faults, chosen.out) == (
+        100, 600.0, 1, 'default', 'swarm-report')
+    assert not chosen.quick
+
+
+@pytest.mark.parametrize('module, advice', [
+    ('cv2', 'pip install "opencv-python-headless>='), ('rclpy', 'ROS 2 or')])
+def test_a_missing_package_is_not_taken_for_missing_ros(module, advice, monkeypatch, capsys):
+    monkeypatch.setitem(sys.modules, module, None)
+    monkeypatch.setattr('robot_swarm_orch.cli.simulate.demo._run', lambda _: __import__(module))
+    assert main(['demo', '--no-gateway']) == 2
+    error = capsys.readouterr().err
+    assert advice in error and ('ROS' in error) == (module == 'rclpy')
 
 
 @pytest.mark.parametrize('arguments', [

@@ -173,6 +173,7 @@ def test_missing_compiler_headers_and_disk_are_named_with_their_package(
     """One line says what to install."""
     place = swarm.Workplace('jazzy-py3.12')
     place.folder.mkdir(parents=True)
+    monkeypatch.setattr(swarm.platform, 'machine', lambda: 'x86_64')
     monkeypatch.setattr(swarm.sysconfig, 'get_path', lambda name: str(tmp_path))
     with pytest.raises(swarm.SetupError, match='apt install python3.*-dev'):
         swarm.check_machine(place)
@@ -184,6 +185,19 @@ def test_missing_compiler_headers_and_disk_are_named_with_their_package(
     monkeypatch.setattr(swarm, 'DISK_NEEDED_GB', 1e9)
     with pytest.raises(swarm.SetupError, match='GB of free disk'):
         swarm.check_machine(place)
+
+
+def test_on_arm_without_ros_nothing_is_installed_and_the_way_out_is_named(
+        swarm, monkeypatch, capsys):
+    monkeypatch.setattr(swarm.platform, 'machine', lambda: 'aarch64')
+    for name in ('choose_python', 'ros_is_sourced'):
+        monkeypatch.setattr(swarm, name, lambda: None)
+    monkeypatch.setattr(swarm, 'requirement_files', lambda *_: [])
+    monkeypatch.setattr(swarm, 'run_steps', lambda *_: pytest.fail('the set-up began'))
+    assert swarm.main(['demo']) == 1
+    assert 'this machine is aarch64: install ROS 2' in capsys.readouterr().err
+    with pytest.raises(SystemExit, match='aarch64: build with colcon'):
+        pytest.importorskip('setup_requirements').get_requires_for_build_wheel()
 
 
 def test_one_set_up_at_a_time(swarm, tmp_path):

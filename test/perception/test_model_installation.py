@@ -164,6 +164,13 @@ def test_a_published_model_is_resized_and_installed_with_its_license(publisher, 
 
 
 @pytest.mark.parametrize('source', [(), ('--from', '.')])
+def test_a_truncated_file_is_called_incomplete(publisher, folder, capsys, source):
+    (folder / 'red.onnx').write_bytes(red_finder()[:100])
+    assert main(['model', 'get', 'fastestdet', *source]) == 2
+    assert f'is incomplete: got 100 of {len(red_finder()):,} bytes' in capsys.readouterr().err
+
+
+@pytest.mark.parametrize('source', [(), ('--from', '.')])
 def test_another_file_or_none_is_refused(publisher, folder, capsys, source):
     (folder / 'red.onnx').write_bytes(red_finder() + b'\0')
     assert main(['model', 'get', 'fastestdet', *source]) == 2

@@ -37,6 +37,10 @@ def obtain(file: Download, folder: Optional[Path], progress: Progress) -> bytes:
             raise ConfigError(f'cannot download {where}: {error}. Without internet, copy the file '
                               'into a folder, and name that with --from') from error
     found = sha256(data).hexdigest()
+    check(found == file.sha256 or len(data) >= file.size,
+          f'{where} is incomplete: got {len(data):,} of {file.size:,} bytes. '
+          + ('Check the connection, and run the command again' if folder is None
+             else f'Download {file.url} again'))
     check(found == file.sha256,
           f'{where} is not the published file: its SHA-256 is {found}, not {file.sha256}. '
           f'Download {file.url} again, or install another file with `swarm model add`')
