@@ -29,13 +29,19 @@ jobs:
       - uses: actions/checkout@v4
         with:
           path: workspace/src/robot_swarm_orch
+          fetch-depth: 0  # some tests run earlier releases
       - name: Install the dependencies
         run: |
           apt-get update
           apt-get install -qy --no-install-recommends python3-pip prometheus
           rosdep update --rosdistro "$ROS_DISTRO"
           rosdep install --from-paths src --ignore-src --default-yes
-          python3 -m pip install --break-system-packages "numpy<2" onnxruntime
+          git config --global --add safe.directory "$PWD/src/robot_swarm_orch"
+          # The packages of docs/installation.md, "On Ubuntu 24.04".
+          python3 -m pip install --user --break-system-packages "numpy<2" onnxruntime onnx \
+            "fastapi>=0.115.0" "pydantic>=2.9.0" "starlette>=0.37.2" "uvicorn>=0.36.0" \
+            "httptools>=0.6.1" "uvloop>=0.19.0" "websockets>=13.0" "PyJWT[crypto]>=2.7.0" \
+            "paho-mqtt>=2.0" "pymodbus>=3.10" "aio-pika>=9.4" "nats-py>=2.9"
       - name: Build
         run: |
           # shellcheck source=/dev/null
@@ -70,6 +76,8 @@ jobs:
       SWARM_ROS_DISTRO: ${{ matrix.distro }}
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0  # some tests run earlier releases
       - uses: actions/setup-python@v5
         with:
           python-version: ${{ matrix.python }}

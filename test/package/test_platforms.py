@@ -32,6 +32,13 @@ def test_the_manual_and_the_workflow_list_the_tested_platforms(platforms):
         {'platform': name, 'python': python} for name, _, python in tested]
 
 
+def test_the_jobs_that_run_the_suite_have_the_history_and_the_packages_of_the_manual(platforms):
+    jobs = yaml.safe_load((ROOT / '.github' / 'workflows' / 'ci.yml').read_text())['jobs']
+    assert [jobs[name]['steps'][0]['with']['fetch-depth'] for name in ('ros', 'no_ros')] == [0, 0]
+    installed = jobs['ros']['steps'][1]['run'].replace('"', '').split()
+    assert {name for names in platforms.ubuntu_libraries()[1:] for name in names} <= set(installed)
+
+
 def test_each_distribution_and_the_oldest_and_newest_python_have_a_platform(platforms):
     assert {f'ros-{one.distro}.txt' for one in platforms.PLATFORMS} == {
         path.name for path in (ROOT / 'requirements').glob('ros-*.txt')}
