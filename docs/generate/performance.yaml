@@ -4,7 +4,7 @@
 # text:   Markdown. {NAME.key.key} is a value of that command's JSON report, where a number selects an item of a list.
 #         Times get their unit; a format may follow a colon, as in {NAME.key:.1%}.
 # shared: the figures are of virtual time or CPU time, so two such sections run at once.
-# long:   measured only when it is named.
+# long:   measured only when it is named. After its first run, take it out of the page's table "Not measured".
 
 leader:
   run: {a: swarm bench leader --robots 300 --duration 16}
@@ -27,7 +27,7 @@ demo:
     {a.orders_lost} orders and duplicated {a.orders_duplicated}; {a.overlaps} robots collided, and the failover stopped
     {a.robots_stopped_in_failover}.
 
-    | | Measured | Limit |
+    | | Measured | The demo fails above |
     |---|--:|--:|
     | Real-time factor | {a.real_time_factor} | |
     | CPU seconds per simulated second | {a.cpu_s_per_simulated_s} | |
@@ -41,7 +41,7 @@ demo-throughput:
   run: {a: swarm demo --robots 100}
   text: |
     Over 600 s the fleet completes {a.orders_per_hour} orders per simulated hour, {a.ghost_ratio:.2f} of the
-    congestion-free upper bound (limit 0.70).
+    congestion-free upper bound.
 
 consensus:
   run: {a: swarm bench consensus --trials 6 --writes 500}
@@ -69,13 +69,13 @@ gateway-stop:
     An idle gateway answers a stop for one robot in {a.phases.idle.time_s.one robot.p50} (median). While it processes
     its costliest inputs all at once, the slowest of {a.phases.everything.time_s.published.count} stops was published
     after {a.worst_s.published}. The slowest response took {a.worst_s.one robot} for one robot and {a.worst_s.fleet} for
-    the fleet (limit 200 ms), and the gateway used {a.memory_mb} MB (limit 500 MB).
+    the fleet, and the gateway used {a.memory_mb} MB.
 
 gateway-site:
   run: {a: swarm bench gateway-site}
   text: |
-    During {a.changes} live changes of the demo site, the slowest of {a.stops} stops was answered in {a.slowest_s}
-    (limit 200 ms). {a.unanswered} got no answer, and {a.unconfirmed} were not confirmed by the robots.
+    During {a.changes} live changes of the demo site, the slowest of {a.stops} stops was answered in {a.slowest_s}.
+    {a.unanswered} got no answer, and {a.unconfirmed} were not confirmed by the robots.
 
 start:
   run: {a: swarm bench start --runs 3}
@@ -213,6 +213,9 @@ dispatch:
   long: true
   run: {a: swarm bench dispatch}
   text: |
+    Transports into and out of storage are compared with a baseline, over five seeds. Loads are shares of the baseline's
+    saturated rate, with random arrivals. Runs at 60 % last only 10 to 20 simulated minutes.
+
     | Site, robots | Saturated: orders per hour | 90 %: order time | Empty travel | 60 %: order time | Empty travel |
     |---|--:|--:|--:|--:|--:|
     | `small`, 4 | {a.small.saturated.change.per_hour:+.0%} | {a.small.90 %.change.order:+.0%} | {a.small.90 %.change.empty:+.0%} | {a.small.60 %.change.order:+.0%} | {a.small.60 %.change.empty:+.0%} |
@@ -226,7 +229,7 @@ planning:
   run: {a: swarm bench batch, b: swarm bench charging}
   text: |
     A batch of 200 orders takes {a.more_robot_time:.1%} more robot time, and {a.more_empty:.0%} more empty travel, than
-    PyVRP's offline plan. Opportunity charging gives {b.more_orders:.1%} more orders in the peaks of a day (target 10 %).
+    PyVRP's offline plan. Opportunity charging gives {b.more_orders:.1%} more orders in the peaks of a day.
 
 camera:
   long: true

@@ -100,7 +100,7 @@ def measure(command: str, folder: Path, version: str, shared: bool, reuse: bool)
 
 
 def render(section: Document, reports: Dict[str, Document]) -> str:
-    """Return a section's text with its figures, the limits that were missed, and its commands."""
+    """Return a section's text with its figures and commands; print the criteria missed."""
     def figure(match: 're.Match[str]') -> str:
         path, value = tuple(' '.join(match[1].split()).split('.')), reports
         try:
@@ -111,10 +111,10 @@ def render(section: Document, reports: Dict[str, Document]) -> str:
         if match[2] and value is not None:
             return format(value, match[2]).replace('%', ' %')
         return cell_text(path[1:], value)
-    missed = [line for report in reports.values()
-              for line in report.get('broken') or report.get('failures', ())]
+    for key, report in reports.items():
+        for line in report.get('broken') or report.get('failures', ()):
+            tell(f'  `{section["run"][key]}` missed a criterion: {line}')
     parts = _FIGURE.sub(figure, section['text']).strip().split('\n\n')
-    parts += [f'**Limits missed:** {"; ".join(missed)}.'] * bool(missed)
     parts = [part if part.startswith('|') else textwrap.fill(part, 120, break_on_hyphens=False)
              for part in parts]
     commands = [textwrap.fill(f'* `{command}` ({reports[key]["measured"]})', 120,

@@ -44,11 +44,11 @@ def test_a_section_that_fails_or_is_unknown_leaves_the_page_as_it_was(checkout, 
     assert PAGE.read_text() == OLD
 
 
-def test_figures_get_units_and_missed_limits_are_named():
+def test_figures_get_units_and_missed_limits_are_named(capsys):
     report = {'took_s': [{'p 50': 0.0012}], 'share': 0.25, 'broken': ['slow'], 'measured': 'here'}
     section = {'run': {'x': 'swarm'}, 'text': '{x.took_s.0.p\n50}, {x.share:.0%}'}
-    assert render(section, {'x': report}) == (
-        '1.2 ms, 25 %\n\n**Limits missed:** slow.\n\n* `swarm` (here)')
+    assert render(section, {'x': report}) == '1.2 ms, 25 %\n\n* `swarm` (here)'
+    assert '`swarm` missed a criterion: slow' in capsys.readouterr().err
     with pytest.raises(BenchFailed, match='no x.none'):
         render({**section, 'text': '{x.none}'}, {'x': report})
 
