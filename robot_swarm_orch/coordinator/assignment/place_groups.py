@@ -231,7 +231,7 @@ class PlaceGroups:
         members = self._members(group)
         ledger = self._loads.ledger
         last = ledger.loads[load_id].place if load_id in ledger.loads else None
-        if ledger.slot_of(load_id) or last in members:
+        if ledger.slot_of(load_id) or last and last in members:
             return [place for place in members if place == last]
         return [place for place in members if place not in slots or place in loads and not load_id]
 

@@ -168,7 +168,8 @@ class OrderRecord(FlatOrder):
 
     def named_moves(self) -> List[Tuple[str, Tuple[str, str]]]:
         """Return (load, (pick, drop)) of each transport that is not done and names its load."""
-        legs = legs_of(self.spec)[self.leg:] if self.spec.legs else (self.spec,)
+        legs: Tuple[Union[OrderSpec, Leg], ...] = (
+            legs_of(self.spec)[self.leg:] if self.spec.legs else (self.spec,))
         return [(load_id, (leg.pick if number else self.source or leg.pick, leg.drop))
                 for number, leg in enumerate(legs) if leg.kind == OrderKind.MOVE
                 and (load_id := leg.load_id if number else self.named_load)]
