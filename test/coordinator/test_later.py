@@ -144,3 +144,16 @@ def test_a_repeated_order_waits_for_its_first_moment_and_its_deadline_with_it(
     placed = first_of(asked, 100.0)
     assert (placed.not_before_s, placed.deadline_s) == (1020.0, becomes_s)
     assert first_of(placed, 200.0) == placed
+
+
+def test_ended_and_amended_orders_do_not_pile_up_until_their_moment(clock):
+    floor = Floor()
+    floor.place('o', not_before_s=1060.0)
+    orders = later(floor, clock)
+    for order_id in map(str, range(50)):
+        floor.place(order_id, not_before_s=1060.0)
+        assert orders.holds(floor.order(order_id)) and orders.holds(floor.order())
+        orders.forget(order_id)
+    clock[0] = 1060.0
+    due = orders.due()
+    assert 'o' in due and len(due) <= 2

@@ -46,6 +46,7 @@ class ScheduledOrders:
         self._state, self._routes, self._pace = state, routes, pace
         self._ros_time, self._nodes_of = ros_time, nodes_of
         self._next: List[Tuple[float, str]] = []  # when orders may begin, a heap
+        self._wake_s: Dict[str, float] = {}  # order -> its newest entry there
         self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
         self._paused_s: Dict[str, float] = {}  # order of a paused series -> its moment
         self._for_others_s: Dict[str, float] = {}  # order -> when those after it need its begin
@@ -63,14 +64,23 @@ class ScheduledOrders:
             if order.repeat:
                 self._to_repeat[order.order_id] = None
             return bool(order.repeat)
+        self._wake_s[order.order_id] = begin_s
         heappush(self._next, (begin_s, order.order_id))
+        self._drop_stale()
         return True
+
+    def _drop_stale(self) -> None:
+        """Rebuild the heap once most of its entries are of ended or amended orders."""
+        if len(self._next) > 2 * len(self._wake_s):
+            self._next = sorted((at_s, order_id) for order_id, at_s in self._wake_s.items())
 
     def due(self) -> List[str]:
         """Return the ids of orders whose moment has come since the last call."""
         due = []
         while self._next and self._next[0][0] <= self._ros_time():
             due.append(heappop(self._next)[1])
+            if self._wake_s.get(due[-1], inf) <= self._ros_time():
+                del self._wake_s[due[-1]]
         return due
 
     def must_begin_s(self, order: OrderRecord) -> float:
@@ -99,6 +109,8 @@ class ScheduledOrders:
         """Forget an order that has ended."""
         self._for_others_s.pop(order_id, None)
         self._paused_s.pop(order_id, None)
+        self._wake_s.pop(order_id, None)
+        self._drop_stale()
 
     def next_ones(self) -> List[Tuple[OrderRecord, OrderPlaced]]:
         """Return the repeated orders whose moment has come, each with what places its next one."""
