@@ -10,7 +10,8 @@ from robot_swarm_orch.benchmarks.catalog import OrdersOptions
 from robot_swarm_orch.benchmarks.driving import allocation
 from robot_swarm_orch.benchmarks.figures import summary
 from robot_swarm_orch.benchmarks.harness import timed
-from robot_swarm_orch.benchmarks.services import orders_memory, report_storage, snapshot_pause
+from robot_swarm_orch.benchmarks.services import (
+    orders_memory, report_storage, snapshot_pause, state_growth)
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.sheets.orders import read_orders
 from robot_swarm_orch.sheets.writing import write_table
@@ -22,6 +23,8 @@ _COLUMNS = ('Order', 'From', 'To', 'Priority', 'Deadline', 'Pallet', 'Weight', '
 
 def build_report(options: OrdersOptions) -> Json:
     """Return the report of the measurement that was asked for."""
+    if options.growth:
+        return state_growth.measure(options.growth, options.seed)
     with TemporaryDirectory(prefix='swarm-bench-orders-') as name:
         folder = Path(name)
         if options.memory:
