@@ -11,7 +11,7 @@ that. `ReasonTable.read` is the only place where such a text becomes a reason ag
 """
 
 from enum import Enum
-from functools import cache, lru_cache
+from functools import lru_cache
 from math import isfinite
 import re
 from string import Formatter
@@ -183,7 +183,7 @@ class ReasonTable:
         return _read(cls, str(text))
 
 
-@cache
+@lru_cache(maxsize=4096)
 def _templates(table: Any, among: Tuple[Code, ...]) -> Tuple[Tuple[str, str, Code], ...]:
     """Return each template with its longest literal, which rules out most texts quickly."""
     return tuple((max((part[0] for part in Formatter().parse(template)), key=len, default=''),
@@ -191,7 +191,7 @@ def _templates(table: Any, among: Tuple[Code, ...]) -> Tuple[Tuple[str, str, Cod
                  for code in among or table.codes() for template in code.templates)
 
 
-@cache
+@lru_cache(maxsize=4096)
 def _compiled(code: Code, template: str) -> 're.Pattern[str]':
     return re.compile(code.expression(template), re.DOTALL)
 
