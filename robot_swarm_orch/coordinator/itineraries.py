@@ -5,6 +5,7 @@
 from math import inf
 from typing import Callable, Collection, Dict, Optional, Tuple, TypeVar
 
+from robot_swarm_orch.coordinator.assignment.arrivals import stops_of
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
@@ -23,7 +24,7 @@ def itinerary_of(view: Availability, plan: ChargingPlan, number: int) -> Itinera
     """Return what the schedule needs to know of a robot."""
     state, name = view.state, view.state.keeper.names[number]
     order = state.live.get(state.robots[name].order_id)
-    return Itinerary(() if order is None else _stops_of(view, order), view.consumption(name).pace,
+    return Itinerary(() if order is None else stops_of(view, order), view.consumption(name).pace,
                      plan.is_urgent or view.is_crowded and bool(view.site.chargers))
 
 
@@ -44,11 +45,11 @@ class ExpectedWaits:
 
     def delay(self, robot: str, order: OrderRecord) -> Delay:
         """Return how traffic would hold up an idle robot that began an order now."""
-        return self._delay(robot, _stops_of(self._view, order))
+        return self._delay(robot, stops_of(self._view, order))
 
     def announce(self, robot: str, order: OrderRecord) -> None:
         """Count on an order that a robot is about to begin."""
-        self._ask(Schedule.announce, robot, _stops_of(self._view, order))
+        self._ask(Schedule.announce, robot, stops_of(self._view, order))
         self._delays.clear()
 
     def is_in_the_way(self, robot: str) -> bool:
@@ -79,9 +80,3 @@ class ExpectedWaits:
         schedule = self._scheduling.schedule_of(number)
         return None if schedule is None else self._view.parts.containment.run(
             SCHEDULE, self._scheduling.reset, method, schedule, number, *arguments)
-
-
-def _stops_of(view: Availability, order: OrderRecord) -> Tuple[Stop, ...]:
-    places = view.site.places
-    return tuple(Stop(places[name].node, stay_s)
-                 for name, stay_s in view.stays.ahead(order, view.now_ms) if name in places)

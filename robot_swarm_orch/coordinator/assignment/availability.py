@@ -98,7 +98,7 @@ class Waits(Protocol):
 
 class Availability(RobotFacts):
     """
-    The floor as of the last `update`. The robot '' stands for any working robot.
+    The floor as of the last `update`. The robot None stands for any working robot.
 
     out_of_order: places whose conveyor or dispenser has failed, and how. may_interrupt: whether
     all coordinators can read the events that take a robot off its order or its drive.
@@ -163,7 +163,7 @@ class Availability(RobotFacts):
         return not (self._has_types or self._nodes or self._shut or self._sighted
                     or self._robot_at or self._alarms)
 
-    def lanes(self, robot: str, sightings: bool = True, robots: bool = True,
+    def lanes(self, robot: Optional[str], sightings: bool = True, robots: bool = True,
               alarms: bool = True, loaded: bool = False) -> TypeLanes:
         """
         Return the lanes that are open to a robot, optionally ignoring some kinds of obstacle.
@@ -172,7 +172,7 @@ class Availability(RobotFacts):
         """
         kind = self.kind(robot) if robot and self._has_types else None
         narrow = frozenset() if kind is None else self.site.driving_of_kind(kind).empty_only
-        if narrow and not (loaded or (report := self.report(robot)) and report.may_carry):
+        if robot and narrow and not (loaded or (last := self.report(robot)) and last.may_carry):
             narrow = frozenset()
         key = (kind, sightings and bool(self._sighted), robots and bool(self._robot_at), alarms,
                bool(narrow))
@@ -180,7 +180,7 @@ class Availability(RobotFacts):
             parts, closed = self.parts, self._shut.union(self._sighted if sightings else ())
             if not alarms:
                 closed -= self.state.alarms.lanes
-            if kind is None:
+            if robot is None or kind is None:
                 planner = parts.planner.for_estimates()
             else:
                 planner = parts.planner.for_robot(robot)
@@ -202,7 +202,7 @@ class Availability(RobotFacts):
                 frozenset().union(*(part.nodes for part in parts)), lanes.reach.closed_ways)
         return not self._unpaused[lanes, areas].leads(self.node(robot), goal)
 
-    def routes(self, robot: str) -> RouteCosts:
+    def routes(self, robot: Optional[str]) -> RouteCosts:
         """Return the route costs that hold for a robot now."""
         return self.lanes(robot).routes
 
@@ -222,13 +222,14 @@ class Availability(RobotFacts):
 
     # Reasons
 
-    def has_route(self, robot: str, place: str, after: str = '', sightings: bool = True) -> bool:
+    def has_route(self, robot: str, place: str, after: Optional[str] = None,
+                  sightings: bool = True) -> bool:
         """Return whether open lanes lead to a place; to find out why not takes much longer."""
         start = self.site.places[after].node if after else self.node(robot)
         lanes = self.lanes(robot, sightings, loaded=bool(after))
         return bool(lanes.usable_from(start)[self.site.places[place].node])
 
-    def why_unreachable(self, robot: str, place: str, after: str = '',
+    def why_unreachable(self, robot: Optional[str], place: str, after: Optional[str] = None,
                         sightings: bool = True) -> str:
         """
         Return why a robot cannot drive to a place, from where it is or `after` another place.
@@ -296,7 +297,7 @@ class Availability(RobotFacts):
         if len(found) == 1:
             yield from sorted(set(self._robot_at.values()))
 
-    def why_closed(self, robot: str, place: str, after: str = '') -> str:
+    def why_closed(self, robot: Optional[str], place: str, after: Optional[str] = None) -> str:
         """Return why a robot can handle no load at a place."""
         return self.why_unreachable(robot, place, after) or self.out_of_order.get(place, '')
 

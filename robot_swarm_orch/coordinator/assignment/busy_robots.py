@@ -11,11 +11,11 @@ from operator import itemgetter
 from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.arrivals import stops_of, visits
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
-from robot_swarm_orch.coordinator.assignment.route_costs import along_s
-from robot_swarm_orch.coordinator.assignment.stays import HANDLING, places_left
+from robot_swarm_orch.coordinator.assignment.stays import HANDLING
 from robot_swarm_orch.coordinator.state import commands
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -102,19 +102,14 @@ class BusyRobots:
 
     def _rest_of(self, order: OrderRecord) -> Tuple[float, int]:
         """Return how long an order will still take [s] and where it ends; inf if unknown."""
-        name, view, places = order.robot, self._view, self._view.site.places
-        node, stops = view.node(name), places_left(order)
-        if (order.confirm or order.leg + 1 < leg_count(order) or order.held_ms or node < 0
+        name, view = order.robot, self._view
+        if (order.confirm or order.leg + 1 < leg_count(order) or order.held_ms
                 or order.is_cancelled or not order.place('drop') or open_choices(order)
-                or name in self._state.pauses.drained or commands.is_diverted(self._state, name)):
-            return inf, node
-        nodes = [node, *(places[stop].node for stop in stops)]
-        way_s, is_exact = along_s(view.routes(name), nodes)
-        stops_s = view.stays.stop_s * len(stops) * (order.leg_kind == OrderKind.MOVE)
-        if order.state in HANDLING:
-            stops_s -= min(view.stays.stop_s, 1e-3 * (view.now_ms - order.changed_ms))
-        left_s = (view.to_node_s(name) + way_s) * view.consumption(name).pace + stops_s
-        return left_s if is_exact else inf, nodes[-1]
+                or name in self._state.pauses.drained or commands.is_diverted(self._state, name)
+                or not (ahead := visits(view, name, stops_of(view, order)))):
+            return inf, view.node(name)
+        last = ahead[-1]
+        return last.leave_s if order.leg_kind == OrderKind.MOVE else last.arrive_s, last.node
 
     def _then(self, name: str, node: int, free_in_s: float) -> Optional[Candidate]:
         """Return a robot at the end of its order, None if it will go to charge."""

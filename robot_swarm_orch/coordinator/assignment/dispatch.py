@@ -109,7 +109,6 @@ class Dispatch:
             for order_id in tuple(self._containment.newly_set_aside):
                 self.fleet.queue.update(order_id)
         proposals = self._containment.run(_part(name), rebuild, phase.propose, round_) or []
-        round_.claims.places.clear()
         round_.claims.orders.update(filter(None, (
             getattr(event, 'order_id', None) for event in proposals)))
         return proposals

@@ -11,6 +11,7 @@ from typing import Collection, Dict, NamedTuple, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Problem
+from robot_swarm_orch.coordinator.assignment.arrivals import TO_WAIT
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, Lane
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -74,7 +75,7 @@ class LookAhead:
                     if lane in column_of]
         if pressing:  # they get the earliest arrival, and wait only where that is clearly sooner
             arrivals_s = problem.able_s[:, pressing] + problem.free_in_s[:, None]
-            is_later = arrivals_s[idle:] + KEEP_S >= arrivals_s[:idle].min(axis=0)
+            is_later = arrivals_s[idle:] >= TO_WAIT.limit_s(arrivals_s[:idle].min(axis=0))
             arrivals_s[idle:][is_later] = np.inf
             costs_s[:, pressing] = arrivals_s
         costs_s[idle:, [column_of[lane] for since_s, lane in self._since.values()

@@ -49,7 +49,8 @@ class OrderPlaces:
             return Destination()
         self._view.parts.show_life()
         with WorkingOn(order):
-            robots = not self._view.is_uniform and self._rules.equipped(order) or ['']
+            robots: Sequence[Optional[str]] = (
+                not self._view.is_uniform and self._rules.equipped(order) or (None,))
             reasons = []
             for place in [None] if order.place_group('drop') else self.options(order):
                 for robot in robots:
@@ -92,13 +93,13 @@ class OrderPlaces:
         leg = order.spec if order.kind == OrderKind.MOVE else order.present
         return leg.drop, *leg.alternates
 
-    def why_cut_off(self, order: OrderRecord, robot: str) -> Optional[str]:
+    def why_cut_off(self, order: OrderRecord, robot: Optional[str]) -> Optional[str]:
         """Return what keeps a robot from finishing the leg of an order until somebody acts."""
         view, group = self._view, order.place_group('drop')
         if view.is_uniform:
             return None
         is_loaded = order.state in saga.CARRYING
-        pick = '' if is_loaded else order.place('pick')
+        pick = None if is_loaded else order.place('pick')
         drops = (places_left(order) if is_loaded
                  else places_for(view.site, group, order.leg_kind) if group
                  else self.options(order) if order.leg_kind == OrderKind.MOVE
@@ -119,7 +120,7 @@ class OrderPlaces:
                 return [events.OrderGivenUp(order.order_id, why_not)]
         return [] if order.reason == reason else [held]
 
-    def _why_not_with(self, order: OrderRecord, robot: str, drop: Optional[str],
+    def _why_not_with(self, order: OrderRecord, robot: Optional[str], drop: Optional[str],
                       claims: Claims) -> Optional[str]:
         """Return why a robot cannot begin an order that ends at a place, or in its place group."""
         view, pick = self._view, order.place('pick')
@@ -130,7 +131,8 @@ class OrderPlaces:
                 or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
                 or self._state.why_not_ready(order, drop or '')
                 or drop and view.why_closed(robot, drop, pick)
-                or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places else None))
+                or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places
+                    and drop in self._state.slots.places else None))
         if drop is None:
             return self._groups.why_not_begin(order, robot, claims.groups)
         return view.why_unreachable(robot, drop) or (

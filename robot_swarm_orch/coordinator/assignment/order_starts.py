@@ -82,7 +82,7 @@ class OrderStarts:
         """Return the nodes of some legs; of each stop, its first place that can be reached."""
         return [self._site.places[next((
             name for name in names[:_TRIED] if len(names) > 1
-            and not self._view.why_unreachable('', name)), names[0])].node
+            and not self._view.why_unreachable(None, name)), names[0])].node
             for leg in legs for names in self._stops(leg) if names]
 
     def _stops(self, leg: Leg) -> Iterator[List[str]]:

@@ -69,7 +69,7 @@ class PlaceGroups:
 
     # Orders that wait for a robot
 
-    def why_not_begin(self, order: OrderRecord, robot: str, promises: Promises) -> str:
+    def why_not_begin(self, order: OrderRecord, robot: Optional[str], promises: Promises) -> str:
         """Return why a place group has no place for an order; promises: of this decision."""
         for step, group in open_choices(order):
             count = len(set(self._suitable(order, robot, step)) - set(_own(order)))
@@ -88,7 +88,7 @@ class PlaceGroups:
         """
         if self._index != self._state.index:
             self.refresh()
-        if slot := self._loads.ledger.slot_of(pick.load_id):
+        if (slot := self._loads.ledger.slot_of(pick.load_id)) and slot in self._site.places:
             return (self._site.places[slot].node,)
         # Any load that is in no slot is at a station.
         rough, is_pick = (pick.group, bool(pick.load_id), pick.kind), pick.kind == OrderKind.MOVE
@@ -102,13 +102,13 @@ class PlaceGroups:
                 places = places[::1 + len(places) // (_SAMPLE + 1)]
             if key is pick or pick.load_id:
                 places = [place for place in places if not (
-                    self._view.why_closed('', place) or self._why_no_pick(pick, place)
+                    self._view.why_closed(None, place) or self._why_no_pick(pick, place)
                     or self._why_claimed('pick', place) if is_pick
                     else self._why_claimed('visit', place))] or places
             self._nodes[key] = tuple(self._site.places[place].node for place in places)
         return self._nodes[key]
 
-    def _suitable(self, order: OrderRecord, robot: str, step: str) -> Tuple[str, ...]:
+    def _suitable(self, order: OrderRecord, robot: Optional[str], step: str) -> Tuple[str, ...]:
         """Return places that suit a step of a leg now: at most two more than there are robots."""
         if self._index != self._state.index:
             self.refresh()
@@ -122,7 +122,8 @@ class PlaceGroups:
                         or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
 
-    def _why_none(self, order: OrderRecord, robot: str, step: str, is_promised: bool) -> str:
+    def _why_none(self, order: OrderRecord, robot: Optional[str], step: str,
+                  is_promised: bool) -> str:
         """Return why an order finds no place in its group."""
         group, leg = order.place_group(step), order.present
         if group not in self._site.place_groups:
@@ -137,7 +138,7 @@ class PlaceGroups:
                 else self.why_unusable(order, robot, step, place)
                 or ('' if self._state.slots.why_reserved(place, order.order_id) else
                     self._why_claimed(step, place, order.order_id)
-                    or OrderReason.PLACE_UNUSABLE(robot=robot, place=place))
+                    or OrderReason.PLACE_UNUSABLE(robot=robot or 'the fleet', place=place))
                 for place in places)
         reasons = ('',) if is_promised else self._found[key]
         if not all(reasons):
@@ -185,7 +186,7 @@ class PlaceGroups:
         return any(self._view.now_s - at_s < _WANTED_S and place in self._site.place_groups[group]
                    for group, at_s in self._scarce_s.items())
 
-    def why_unusable(self, order: OrderRecord, robot: str, step: str, place: str) -> str:
+    def why_unusable(self, order: OrderRecord, robot: Optional[str], step: str, place: str) -> str:
         """Return why a robot cannot use a place for an order; '' if it can."""
         if step == 'visit':
             return self._view.why_unreachable(robot, place)

@@ -14,27 +14,25 @@ urgent or more, and there are finitely many of those. Waiting for a busy robot d
 urgency, since it is not expected to delay the order.
 """
 
-from math import inf
 from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
+from robot_swarm_orch.coordinator.assignment.arrivals import (
+    stops_of, TO_SPARE_TRAFFIC, Visit, visits)
 from robot_swarm_orch.coordinator.assignment.availability import Availability, Waits
 from robot_swarm_orch.coordinator.assignment.dead_ends import is_advancing
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.routing.schedule.errands import Stop
 from robot_swarm_orch.routing.schedule.schedule import Delay
 from robot_swarm_orch.types import OrderKind
 
 _Passage = Dict[Tuple[int, int], Tuple[float, float]]
 """When a robot enters and leaves each lane of one single lane, in driving order [s from now]."""
 
-_STOP_S = 4.0
-"""Assumed time at a place; a stop that has already taken longer is assumed to last as long [s]."""
-
 _MARGIN_S = 4.0
-"""Robots that miss each other by less are taken to meet, or to arrive at the same time [s]."""
+"""Robots that miss each other by less are taken to meet [s]."""
 
 _WAIT_S, _WAIT_SHARE = 8.0, 0.4
 """An expected wait is long if it exceeds both this time [s] and this share of the trip."""
@@ -47,12 +45,12 @@ _ORDERS_MAX = 32
 
 
 class _Trip(NamedTuple):
-    """A way along some stops; first_s: arrival at the first, end_s: departure from the last."""
+    """A way along some stops; first_s: arrival at the first, last: the visit to the last."""
 
-    stops: Sequence[int]
+    stops: Sequence[Stop]
     passages: List[_Passage]
     first_s: float
-    end_s: float
+    last: Visit
 
     @property
     def has_long_passage(self) -> bool:
@@ -91,7 +89,7 @@ class TripSchedule:
         if own is None or not (self._is_spare(robot, waits) if waits else own.has_long_passage):
             return False
         delay = waits.delay(robot, order) if waits else Delay()
-        is_long = delay.wait_s > max(_WAIT_S, _WAIT_SHARE * own.end_s)
+        is_long = delay.wait_s > max(_WAIT_S, _WAIT_SHARE * own.last.leave_s)
         floor_s = self._urgency_s(order) - self._parts.travel.routes.longest_s
         for name, (other, trip) in self._under_way().items():
             may_yield = self._urgency_s(other) >= floor_s
@@ -141,12 +139,12 @@ class TripSchedule:
             return True
         if self._lanes.dead_ends.get(node, (-1,))[-1] != node:
             return False
-        own = self._trip(robot, node, 0.0, [goal], leaves=False)
+        own = self._trip(robot, [Stop(goal)], leaves=False)
         if own is None or not (is_needed or own.has_long_passage):
             return False
         trips = [trip for _, trip in self._under_way().values()]
-        return bool(trips) and all(node not in trip.stops for trip in trips) and (
-            is_needed or any(map(own.meets, trips)))
+        return bool(trips) and (is_needed or any(map(own.meets, trips))) and all(
+            stop.node != node for trip in trips for stop in trip.stops)
 
     def _under_way(self) -> Dict[str, Tuple[OrderRecord, _Trip]]:
         """Return the order and the trip of each robot that is expected to get on."""
@@ -166,11 +164,10 @@ class TripSchedule:
                 or current.leg + 1 < leg_count(current)
                 or current.leg_kind not in (OrderKind.MOVE, OrderKind.GO)):
             return False
-        last, use = self._next.get(robot, trip), view.consumption(robot)
-        following = self._trip(robot, last.stops[-1], last.end_s, rival.stops)
-        if (following is None or following.first_s >= rival.first_s + _MARGIN_S
-                or view.battery(robot) - last.end_s * use.drive
-                < self._parts.config.charge_below
+        last, use = self._next.get(robot, trip).last, view.consumption(robot)
+        following = self._trip(robot, rival.stops, last)
+        if (following is None or following.first_s >= TO_SPARE_TRAFFIC.limit_s(rival.first_s)
+                or view.battery(robot) - last.leave_s * use.drive < view.config.charge_below
                 or not self._rules.could_do(robot, order, following.first_s / use.pace)):
             return False
         self._next[robot] = following
@@ -178,32 +175,24 @@ class TripSchedule:
 
     def _trip_for(self, robot: str, order: OrderRecord) -> Optional[_Trip]:
         """Return the trip of a robot for the rest of an order's leg."""
-        node, places = self._view.node(robot), self._parts.site.places
-        if node < 0 or len(self._state.engaged) > _ORDERS_MAX:
-            return None
-        start_s = self._view.to_node_s(robot) * self._view.consumption(robot).pace
-        if order.robot and order.state not in DRIVING:
-            start_s += max(0.0, 1e-3 * (self._view.now_ms - order.changed_ms) - _STOP_S)
-        return self._trip(robot, node, start_s, [places[name].node for name in places_left(order)])
+        is_too_many = len(self._state.engaged) > _ORDERS_MAX
+        return None if is_too_many else self._trip(robot, stops_of(self._view, order))
 
-    def _trip(self, robot: str, node: int, start_s: float, stops: Sequence[int],
+    def _trip(self, robot: str, stops: Sequence[Stop], after: Optional[Visit] = None,
               leaves: bool = True) -> Optional[_Trip]:
         """Return a trip, None if unknown; leaves: whether it drives out of a final dead end."""
         if not stops:
             return None
+        way_out = self._lanes.dead_ends.get(stops[-1].node, ())[:1] if leaves else ()
+        ahead = visits(self._view, robot, (*stops, *map(Stop, way_out)), after)
+        if ahead is None:
+            return None
         routes, pace = self._view.routes(robot), self._view.consumption(robot).pace
-        way_out = self._lanes.dead_ends.get(stops[-1], ())[:1] if leaves else ()
         passages: List[_Passage] = []
-        arrivals_s = [start_s]
-        for goal in (*stops, *way_out):
-            table = routes.within_budget(goal)
-            if table is None or table.item(node) == inf:
-                return None
-            end_s = arrivals_s[-1] + _STOP_S * (len(arrivals_s) > 1) + pace * table.item(node)
-            for lane in self._lanes.between(node, goal):
-                times_s = [arrivals_s[-1] if one == node else end_s - pace * table.item(one)
-                           for one in lane]
+        for start, end in zip(ahead, ahead[1:]):
+            for lane in self._lanes.between(start.node, end.node):
+                left_s = routes.to(end.node)
+                times_s = [start.arrive_s if one == start.node
+                           else end.arrive_s - pace * left_s.item(one) for one in lane]
                 passages.append(dict(zip(zip(lane, lane[1:]), zip(times_s, times_s[1:]))))
-            node = goal
-            arrivals_s.append(end_s)
-        return _Trip(stops, passages, arrivals_s[1], arrivals_s[len(stops)] + _STOP_S)
+        return _Trip(stops, passages, ahead[1].arrive_s, ahead[len(stops)])

@@ -119,7 +119,7 @@ class Forecast:
     def in_service(self) -> Sequence[str]:
         """Return the chargers that work and can be reached; without any, the best hope."""
         return self.health.usable([name for name in self.chargers
-                                   if not self.view.why_unreachable('', name)] or self.chargers)
+                                   if not self.view.why_unreachable(None, name)] or self.chargers)
 
     def chargers_of(self, robot: str) -> Sequence[str]:
         """

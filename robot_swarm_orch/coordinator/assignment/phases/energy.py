@@ -48,7 +48,7 @@ class Estimate(Phase):
         if view.now_s >= self._adapt_s and self.state.robots:
             self._adapt_s = view.now_s + _ADAPT_S
             most = max(view.consumption(name).route for name in self.state.robots)
-            if starts.energy.adapt(fleet.forecast.in_service(), 1.0 / most, view.routes('')):
+            if starts.energy.adapt(fleet.forecast.in_service(), 1.0 / most, view.routes(None)):
                 queue.outdated.update(dict.fromkeys(queue.backlog.order_ids()))
             queue.outdated.update(dict.fromkeys(starts.unable))
         for order_id in fleet.time.within(list(islice(queue.outdated, _ESTIMATES))):

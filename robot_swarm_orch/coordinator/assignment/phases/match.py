@@ -167,7 +167,8 @@ class _Offers:
 
         def way_s(robot: str, order: OrderRecord) -> Optional[float]:
             with WorkingOn(order):
-                is_able = robot not in unable(order.order_id)
+                is_able = (robot not in unable(order.order_id)
+                           and view.state.robots[robot].order_id not in self._claims.orders)
                 return self._fleet.rules.way_s(robot, order) if is_able else None
         gap = view.config.preempt_priority_gap
         least = gap + min((order.priority for order in (*view.running(), *self.given.values())),
@@ -222,7 +223,7 @@ class Match(Phase):
             proposals += offers.preempt([name for name in available if name not in offers.given])
         if offers.without_place and not self.view.is_uniform:  # a closure seldom cuts off only one
             for one in fleet.time.within(queue.top(_URGENT, offers.asked | offers.without_place)):
-                if fleet.places.why_cut_off(one, ''):
+                if fleet.places.why_cut_off(one, None):
                     offers.hold_if_unusable(one)
         proposals += _outcome(self, round_, offers)
         round_.charge_targets = self._charge_targets(

@@ -12,7 +12,7 @@ from typing import List, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
 from robot_swarm_orch.coordinator.assignment.claims import Claims
-from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.order_book import MISSES
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -23,15 +23,10 @@ from robot_swarm_orch.domain.order_reasons import OrderReason
 class Places(Phase):
     """Claims the places that it chooses, and the loaded robots that must wait."""
 
-    def __init__(self, fleet: Fleet):
-        """Share the fleet's place groups."""
-        super().__init__(fleet)
-        self._groups = fleet.groups
-
     def propose(self, round_: Round) -> Proposals:
         """Return events about the orders whose place is unusable, or still open."""
         if self.view.site.place_groups:
-            self._groups.refresh()
+            self.fleet.groups.refresh()
         return self.each(self.view.running(), lambda order: self._check(order, round_.claims))
 
     def _check(self, order: OrderRecord, claims: Claims) -> Proposals:
@@ -66,7 +61,7 @@ class Places(Phase):
     def _give_back(self, order: OrderRecord) -> Proposals:
         """Free a group's place that a failed robot keeps from others."""
         is_due = (order.robot in self.view.out_of_service and order.state == State.TO_DROP
-                  and order.place_group('drop') and self._groups.is_wanted(order.target))
+                  and order.place_group('drop') and self.fleet.groups.is_wanted(order.target))
         return [events.OrderRedirected(order.order_id, '', '')] if is_due else []
 
     def _first_place(self, order: OrderRecord, step: str, chosen: Set[str]) -> Proposals:
@@ -76,10 +71,10 @@ class Places(Phase):
             why_not = order.leg and self.view.may_interrupt and self.fleet.loads.why_not(
                 order, {}) or None
         else:
-            why_not = place and self._groups.why_unusable(order, order.robot, step, place)
+            why_not = place and self.fleet.groups.why_unusable(order, order.robot, step, place)
             if place and not why_not:
                 return self._avoid_wait(order, step, chosen)
-            choice, why_not = self._groups.choose(order, step, chosen, why_not)
+            choice, why_not = self.fleet.groups.choose(order, step, chosen, why_not)
         return [choice] if choice else (
             [events.OrderReleased(order.order_id, order.robot, why_not)] if why_not else [])
 
@@ -89,7 +84,7 @@ class Places(Phase):
         if not view.awaits_person(place, order.robot):
             return []
         why = OrderReason.PLACE_BUSY(place=place)
-        choice, _ = self._groups.choose(order, step, set(chosen), why)
+        choice, _ = self.fleet.groups.choose(order, step, set(chosen), why)
         if (not choice or view.soonest(order.robot, [place, choice.place])[0] == place
                 or view.awaits_person(choice.place, order.robot)):
             return []
@@ -105,7 +100,7 @@ class Places(Phase):
                 self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
         choice: events.PlaceChosen | events.OrderRedirected | None
         if order.place_group('drop'):
-            choice, why_no_other = self._groups.choose(order, 'drop', chosen, why_not)
+            choice, why_no_other = self.fleet.groups.choose(order, 'drop', chosen, why_not)
         else:
             others = {other: view.why_no_drop(order, other)
                       for other in self.fleet.places.options(order)

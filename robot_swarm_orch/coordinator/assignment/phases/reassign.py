@@ -5,6 +5,7 @@
 from math import inf
 from typing import Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
+from robot_swarm_orch.coordinator.assignment.arrivals import arrival_s, TO_TAKE_OVER
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.stays import DRIVING, places_left
 from robot_swarm_orch.coordinator.state import events, saga
@@ -20,9 +21,6 @@ _TRY_AGAIN_S = 120.0     # a robot that gave an order up may get it again after 
 _OUT_OF_SERVICE = (Bar.STOPPED, Bar.NOT_READY, Bar.ALARM)
 _BY_OPERATOR = (OrderReason.PLACE_BLOCKED, OrderReason.PLACE_CUT_OFF, *BY_ALARM)
 
-_SHARE, _GAIN_S = 0.5, 8.0
-"""The spare robot needs less than this share of the time, and saves more than this time [s]."""
-
 _WAIT_MAX_S = 4.0
 """A spare robot that would wait longer is in the same jam, where estimates are unreliable [s]."""
 
@@ -34,6 +32,16 @@ class _Transfer(Phase):
     """A phase that takes orders from their robots, and runs only now and then."""
 
     _due_s = -inf
+
+    def _soonest(self, round_: Round, order: OrderRecord, idle: Set[str],
+                 limit_s: float = inf) -> Tuple[float, Optional[str]]:
+        """Return how soon an unclaimed robot that can do an order gets to it, and which one."""
+        goals = [self.view.site.places[place].node for place in places_left(order)[:1]]
+        times = sorted((arrival_s(self.view, name, goals[0]) if goals else 0.0, name)
+                       for name in sorted(idle.difference(round_.claims.robots)))
+        return next(((time_s, name) for time_s, name in times
+                     if time_s <= limit_s and self.fleet.rules.way_s(name, order) is not None
+                     and not self.fleet.places.why_cut_off(order, name)), (inf, None))
 
     def _transfer(self, round_: Round, order: OrderRecord, why: str,
                   robot: Optional[str] = None) -> Proposals:
@@ -70,7 +78,7 @@ class Reassign(_Transfer):
         before, self._since_s, idle = self._since_s, {}, self.available(round_)
         orders = [order for order in map(self.state.live.__getitem__, sorted(self.state.engaged))
                   if saga.Event.RELEASED in saga.TRANSITIONS[order.state]
-                  and order.state != State.WORKING]
+                  and order.state != State.WORKING and order.order_id not in round_.claims.orders]
         return self.each(orders, lambda order: self._check(
             round_, order, idle, before.get((order.order_id, order.robot), now_s)))
 
@@ -89,7 +97,8 @@ class Reassign(_Transfer):
         is_in_vain = cut_off and self._drives_on(order)
         if waited_s < _NO_ROUTE_S and view.is_working(robot) and not is_in_vain:
             return []
-        other = self._nearest(order, set(idle).difference(round_.claims.robots))
+        _, other = self._soonest(round_, order, {
+            name for name in idle if (order.order_id, name) not in self._gave_up_s})
         if other or is_in_vain or cut_off and (
                 waited_s >= _OUTAGE_S or self._is_by_operator(cut_off)
                 or self._has_other_work(robot, idle)):
@@ -127,13 +136,6 @@ class Reassign(_Transfer):
         return any(way_s(robot, order) is not None and not fleet.places.why_not(order)
                    and all(way_s(other, order) is None for other in idle)
                    for order in fleet.queue.top(_ORDERS_MAX, fleet.queue.held))
-
-    def _nearest(self, order: OrderRecord, idle: Set[str]) -> Optional[str]:
-        ways = [(way_s, name) for name in sorted(idle)
-                if (order.order_id, name) not in self._gave_up_s
-                and not self.fleet.places.why_cut_off(order, name)
-                and (way_s := self.fleet.rules.way_s(name, order)) is not None]
-        return min(ways)[1] if ways else None
 
 
 class Improve(_Transfer):
@@ -185,28 +187,15 @@ class Improve(_Transfer):
     def _check(self, round_: Round, order: OrderRecord) -> Proposals:
         view, goal = self.view, self.view.site.places[places_left(order)[0]].node
         waits = view.waits if view.is_scheduled else None
-        left_s = max(self._time_s(order.robot, goal),
+        left_s = max(arrival_s(view, order.robot, goal),
                      waits.arrives_in_s(order.robot, goal) if waits else 0.0)
-        limit_s = min(_SHARE * left_s, left_s - _GAIN_S)
+        limit_s = TO_TAKE_OVER.limit_s(left_s)
         if not 0.0 < limit_s < inf:
             return []
-        time_s, name = next((
-            (time_s, name) for time_s, name in sorted(
-                (self._time_s(name, goal), name)
-                for name in sorted(self._spare.difference(round_.claims.robots)))
-            if time_s < limit_s and self.fleet.rules.way_s(name, order) is not None
-            and not self.fleet.places.why_cut_off(order, name)), (inf, None))
+        time_s, name = self._soonest(round_, order, self._spare, limit_s)
         wait_s = waits.delay_to(name, goal).wait_s if name and waits else 0.0
         if time_s + wait_s >= limit_s or wait_s > _WAIT_MAX_S:
             return []
         self._moved.add(order.order_id)
         return self._transfer(round_, order, OrderReason.IDLE_IS_SOONER(
             robot=name, away_s=time_s + wait_s, other=order.robot, other_s=left_s), name)
-
-    def _time_s(self, robot: str, goal: int) -> float:
-        """Return a robot's travel time to a node without traffic; inf if it is not known."""
-        view, node = self.view, self.view.node(robot)
-        table = view.routes(robot).within_budget(goal)
-        if table is None or node < 0:
-            return inf
-        return view.consumption(robot).pace * float(view.to_node_s(robot) + table.item(node))
