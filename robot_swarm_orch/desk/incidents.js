@@ -47,7 +47,10 @@ export class Incidents {
    * @param {{order_id: string | null, robot: string | null}} order */
   ofOrder({ order_id: id, robot }) {
     const incident = this.of(robot);
-    return id && incident?.order_id === id ? incident : undefined;
+    if (id && incident?.order_id === id) return incident;
+    // An order that has a robot again is not held up by the load that it missed.
+    return id && !robot ? this.of([...this.byRobot.values()].find(
+      (one) => one.kind === 'stock_difference' && one.order_id === id)?.robot) : undefined;
   }
 
   /** The incident that a reason blames, or one nested in it. @param {any} reason @returns {Incident | undefined} */

@@ -16,6 +16,7 @@ from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.coordinator.state.saga import IN_DOUBT
 from robot_swarm_orch.insight.stalls import stalls_in
+from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.types import LoadReading, LoadStatus, Mode, Reason
 
 DEAD, DOUBTFUL, LADEN, EMPTY, OTHER = ROBOTS = tuple(f'r{number:03}' for number in range(1, 6))
@@ -134,6 +135,21 @@ def test_an_order_whose_drop_place_is_taken_gets_it_when_it_is_empty(desk, serve
     reads(desk, f'{shelf} holds a load')
     press(desk, f'Mark {shelf} empty')
     served.until(lambda: shelf not in served.state().slots.loads)
+
+
+def test_a_load_that_a_robot_did_not_find_is_recorded_where_it_is(page, fresh, monkeypatch):
+    shelf, other = HALL.storage[:2]
+    monkeypatch.setattr(PayloadDevice, '_obstacle',
+                        lambda _, request: 'no_load' * (request.place == shelf))
+    open_desk(page, fresh)
+    wanted = order(page, kind='move', pick=shelf, drop=HALL.stations[0], load_id='P')
+    fresh.until(lambda: fresh.state().ledger.differences)
+    page.locator('#tab-now').click()
+    expect(page.locator('#list')).to_contain_text(f'found no load at {shelf}')
+    choose(page, wanted)
+    recover(page, 'Resolve difference_1', 'At another place', other)
+    fresh.until(lambda: fresh.state().order(wanted).source == other)
+    assert not page.complaints
 
 
 def test_a_full_queue_says_so_and_what_holds_the_orders_back(desk, served):

@@ -105,7 +105,7 @@ def test_after_an_unreported_move_guided_recovery_gets_the_right_pallet_shipped(
                                                                                 vda5050):
     result, pallets, ledger = run(events, [SHIP], reader, vda5050)
     assert result.passed, result.summary()
-    assert any(event.text.startswith('recover stock-1: moved') for event in result.events)
+    assert any(event.text.startswith('recover difference_1: moved') for event in result.events)
     assert pallets.labeled('P').spot == Spot('dock_1')
     assert ledger.stock == pallets.stock and not ledger.differences
 

@@ -146,9 +146,9 @@ def test_an_order_that_spoils_a_feasible_chain_is_found(hall, chain, is_found):
 
 
 @pytest.mark.parametrize('loads, differences, findings', [
-    ({**STOCK, 'c': None}, {'stock-1': 'c'}, []),
+    ({**STOCK, 'c': None}, {'difference_1': 'c'}, []),
     ({**STOCK, 'c': None}, {}, ['reports no difference']),
-    (STOCK, {'stock-1': 'c'}, ['records the opposite'])])
+    (STOCK, {'difference_1': 'c'}, ['records the opposite'])])
 def test_what_a_robot_meets_must_be_reported_and_recorded(hall, loads, differences, findings):
     hall.move('X', 'c')
     hall.record(loads, differences=differences, cause=Met('r', 'c', True))

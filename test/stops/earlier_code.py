@@ -13,13 +13,18 @@ import pytest
 PACKAGE = 'robot_swarm_orch'
 
 
-def release_of(commit, folder, **modules):
-    """Return modules of an earlier commit; they share only the generated messages with ours."""
+def check_out(commit, folder):
+    """Write the package of an earlier commit into a folder."""
     archive = subprocess.run(['git', 'archive', commit, PACKAGE], capture_output=True,
                              cwd=Path(__file__).resolve().parents[2])
     if archive.returncode:
         pytest.skip(f'the Git history lacks {commit}')
     subprocess.run(['tar', '-x', '-C', str(folder)], input=archive.stdout, check=True)
+
+
+def release_of(commit, folder, **modules):
+    """Return modules of an earlier commit; they share only the generated messages with ours."""
+    check_out(commit, folder)
 
     def take_out():
         return {name: sys.modules.pop(name) for name in list(sys.modules)

@@ -17,7 +17,8 @@ def add_recover(verbs: Subcommands) -> None:
         'switch it off.')
     add = command.add_argument
     add('robot', metavar='ROBOT', nargs='?', default='',
-        help='robot ID, or a stock difference such as stock-1 (default: list what needs recovery)')
+        help='robot ID, or a stock difference such as difference_1 (default: list what '
+        'needs recovery)')
     add('--robot-is', choices=ROBOT_ANSWERS, default='',
         help='where the robot is: moved (to --robot-at), removed (off the lanes) or unmoved '
         '(where it stopped)')

@@ -260,7 +260,7 @@ _WORDS = {
         f'occupancy is tracked for {counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
     events.LedgerOpened: lambda e: 'the load ledger is opened',
-    events.DifferenceResolved: lambda e: f'the difference {e.difference} is resolved' + (
+    events.DifferenceResolved: lambda e: f'{e.difference} of the stock is resolved' + (
         f': its load is at {e.place}' if e.place else ''),
     events.OrderRedirected: lambda e: (
         f'order {e.order_id} is redirected to {e.place}{_because(e.reason)}' if e.place

@@ -190,8 +190,8 @@ class Ledger:
             if (one.place, one.expected) != (difference.place, difference.expected)}
         if difference.robot and len(self.differences) >= DIFFERENCES_KEPT:
             del self.differences[next(iter(self.differences))]
-        self._reported += 1
-        self.differences[f'stock-{self._reported}'] = difference
+        self._reported += 1  # recovery takes the id in place of a robot's, so it has that form
+        self.differences[f'difference_{self._reported}'] = difference
 
     def differences_of(self, load_id: str) -> Dict[str, Difference]:
         """Return the open differences that ask where a load is."""

@@ -56,6 +56,7 @@ export function priorityLabel(priority) {
 /** @param {Desk} desk @param {Order} order */
 export function stateLabel(desk, order) {
   const incident = !ENDED.has(order.state) && order.state !== 'in_doubt' && desk.incidents.ofOrder(order);
+  if (incident && incident.kind === 'stock_difference') return 'Load not found';
   if (incident) return ['offline', 'awaited'].includes(incident.kind) ? 'Robot offline' : 'Robot needs recovery';
   return order.wait ? 'To confirm' : STATES[order.state] ?? order.state;
 }
