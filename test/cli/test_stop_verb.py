@@ -3,6 +3,7 @@
 """`swarm estop` with robots that obey, or do not, and names as people type them in a hurry."""
 
 import asyncio
+from contextlib import nullcontext
 from types import SimpleNamespace
 
 import pytest
@@ -149,3 +150,14 @@ def test_another_site_is_only_suggested_if_it_may_not_be_the_right_one(words, si
         context=SimpleNamespace(get_domain_id=int))
     with pytest.raises(NoAnswer, match='ring/emergency_stop .* nothing was .* --site north'):
         send_stop(client, parser().parse_args(['estop', '--timeout', '0.05', *words.split()]))
+
+
+def test_a_short_timeout_does_not_end_before_the_only_site_is_found(monkeypatch):
+    async def unanswered(*_):
+        return {}
+    client, other, verbs = Client(), Client(), 'robot_swarm_orch.cli.verbs.stop_verbs'
+    client.stop = unanswered
+    monkeypatch.setattr(f'{verbs}._DISCOVERY_S', 0.3)
+    monkeypatch.setattr(f'{verbs}.sites_on', lambda node: ['north'])
+    monkeypatch.setattr(f'{verbs}.FleetClient', lambda site, timeout: nullcontext(other))
+    assert send_stop(client, parser().parse_args(['estop', 'r001', '--timeout', '0.2'])) == 0

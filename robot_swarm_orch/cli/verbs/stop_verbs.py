@@ -81,6 +81,8 @@ def _stop(client: FleetClient, options: Namespace, act: EmergencyStop, names: Li
     confirmed: Confirmed = {}
     while not (confirmed and all(confirmed.values())):
         left_s = end_s - client.clock.timeout_s()
+        if left_s <= 0.0 and may_search and all(does is None for does in confirmed.values()):
+            left_s += search_s + ROUND_S - end_s  # a short time-out must not cut the search off
         if left_s <= 0.0:
             break
         latest = client.run(_or_other_site(client, search_s, _publish(
