@@ -9,12 +9,13 @@ its work can be dropped. The part that failed is then suspended, the order or ro
 working on is set aside, and both are tried again at doubling intervals.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 from math import inf
 from pathlib import Path
 from traceback import walk_tb
-from typing import Any, Callable, Dict, Iterable, List, Mapping, Optional, TypeVar, Union
+from typing import (
+    Any, Callable, Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple, TypeVar, Union)
 
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 
@@ -56,7 +57,11 @@ class WorkingOn:
     def __exit__(self, kind: object, error: Optional[BaseException], trace: object) -> None:
         """Mark an exception, and let it pass."""
         if error is not None:
-            vars(error).setdefault('working_on', self._subject)
+            self.mark(error)
+
+    def mark(self, error: BaseException) -> None:
+        """Mark an exception, unless it has a subject already."""
+        vars(error).setdefault('working_on', self._subject)
 
 
 @dataclass(frozen=True)
@@ -68,6 +73,7 @@ class Failure:
     subject: Optional[str]
     at_s: float
     pause_s: float
+    parts: FrozenSet[str] = frozenset()  # all that have failed on this subject
 
     @property
     def text(self) -> str:
@@ -96,26 +102,34 @@ class Containment:
         """Start without failures."""
         self.on_failure, self.now_s = on_failure, -inf
         self._parts: Dict[str, Failure] = {}
-        self._orders: Dict[str, Failure] = {}
+        self._orders: Dict[Tuple[str, bool], Failure] = {}  # a cancellation gets a new try
+        self._running: Optional[str] = None  # the part that `run` has called
         self._robots: Dict[str, Failure] = {}
         self.newly_set_aside: List[str] = []  # order ids, until `take_set_aside`
 
-    def contain(self, part: str, error: Exception) -> Failure:
+    def contain(self, part: str, error: Exception, sets_aside: bool = True) -> Failure:
         """Record an exception that a part has raised; raise it again if it must not pass."""
         subject = vars(error).get('working_on')
         if self.on_failure is None or isinstance(subject, Kernel):
             raise error
+        subject = subject if sets_aside else None
         frame, line = list(walk_tb(error.__traceback__))[-1]
         cause = f'{type(error).__name__} at {Path(frame.f_code.co_filename).name}:{line}'
         name = f'order {subject.order_id}' if isinstance(subject, OrderRecord) else subject
 
-        def record(table: Dict[str, Failure], key: str, least_s: float, most_s: float) -> Failure:
+        def record(table: Dict[_T, Failure], key: _T, least_s: float, most_s: float) -> Failure:
             last = self._recent(table.get(key))
-            pause_s = min(2.0 * last.pause_s, most_s) if last else least_s
-            table[key] = Failure(part, cause, name, self.now_s, pause_s)
-            return table[key]
+            new = Failure(part, cause, name, self.now_s, least_s,
+                          frozenset([part]).union(last.parts if last else ()))
+            if last and self._is_in_force(last):  # only a new try doubles the pause
+                new = replace(new, at_s=last.at_s, pause_s=last.pause_s)
+            elif last:
+                new = replace(new, pause_s=min(2.0 * last.pause_s, most_s))
+            table[key] = new
+            return new
         if isinstance(subject, OrderRecord):
-            record(self._orders, subject.order_id, _SUBJECT_S, _SUBJECT_MAX_S)
+            record(self._orders, (subject.order_id, subject.is_cancelled), _SUBJECT_S,
+                   _SUBJECT_MAX_S)
             self.newly_set_aside.append(subject.order_id)
         elif subject is not None:
             record(self._robots, subject, _SUBJECT_S, _SUBJECT_MAX_S)
@@ -136,34 +150,38 @@ class Containment:
     def run(self, part: str, rebuild: Callable[[], object], work: Callable[..., _T],
             *arguments: Any) -> Optional[_T]:
         """Do the periodic work of a part unless that is suspended; rebuild it if it fails."""
-        if self.is_suspended(part):
+        if self.suspension(part):
             return None
+        outer, self._running = self._running, part
         try:
             return work(*arguments)
         except Exception as error:
             self.contain(part, error)
+        finally:
+            self._running = outer
         self.call(part, None, rebuild)
         return None
 
     def each(self, subjects: Iterable[_S], work: Callable[[_S], Iterable[_T]]) -> List[_T]:
-        """Return all results of some work on each order or robot that is not set aside."""
+        """Return the results of work on each order or robot that this part has not failed on."""
         results: List[_T] = []
         for subject in subjects:
-            if not self.set_aside(subject):
+            if not ((failure := self.set_aside(subject)) and self._running in failure.parts):
                 with WorkingOn(subject):
                     results += work(subject)
         return results
 
-    def is_suspended(self, part: str) -> bool:
-        """Return whether a part has failed, and is not to be tried again yet."""
-        return part in self._parts and self._is_in_force(self._parts[part])
+    def suspension(self, part: str) -> Optional[Failure]:
+        """Return the failure for which a part is not to be tried again yet."""
+        failure = self._parts.get(part)
+        return failure if failure and self._is_in_force(failure) else None
 
     def set_aside(self, subject: Union[OrderRecord, str]) -> Optional[Failure]:
         """Return the failure for which an order or robot is set aside now."""
         if not (self._orders or self._robots):
             return None
         failure = (self._robots.get(subject) if isinstance(subject, str)
-                   else self._orders.get(subject.order_id))
+                   else self._orders.get((subject.order_id, subject.is_cancelled)))
         return failure if failure and self._is_in_force(failure) else None
 
     def take_set_aside(self, live: Mapping[str, OrderRecord]) -> List[OrderRecord]:
@@ -171,7 +189,7 @@ class Containment:
         if not self.newly_set_aside:
             return []
         order_ids, self.newly_set_aside = self.newly_set_aside, []
-        self._orders = {key: failure for key, failure in self._orders.items() if key in live}
+        self._orders = {key: failure for key, failure in self._orders.items() if key[0] in live}
         return [live[order_id] for order_id in order_ids if order_id in live]
 
     @property

@@ -182,7 +182,7 @@ class Leader:
         if number is None:
             return
         self.changing.hear(report)
-        self._mileage.hear(now_s, report)
+        self._containment.call('statistics', None, self._mileage.hear, now_s, report)
         self._containment.call('battery monitoring', None, self.batteries.receive, now_s, report)
         if report.mode == Mode.AUTOMATIC:
             record = self.state.robots[report.robot]
@@ -303,7 +303,7 @@ class Leader:
         if self._in_flight > self.state.index:
             return proposed
         decided = self.requests.due(now_s)
-        missed = self._tally.missed()
+        missed = self._containment.call('statistics', (), self._tally.missed)
         if missed:
             decided.append(events.DeadlinesMissed(missed))
         decided += self._containment.run('repetition', self._drop_dispatch, self._repeat) or ()
@@ -399,6 +399,8 @@ class Leader:
             self._allocation_s = _next_due(
                 self._allocation_s, self._config.allocation_period_s, now_s)
             allocation_started = parts.perf()
+            if self._needs_new_dispatch:
+                self._containment.run('dispatch', self._drop_dispatch, self._begin_dispatch)
             self._containment.run('dispatch', self._drop_dispatch, self._look, now_s)
             decided += self.decide_tasks(now_s)
             parts.observe('allocation_s', parts.perf() - allocation_started)
@@ -419,12 +421,11 @@ class Leader:
         if not self.state.alarms.is_site_wide and self.handovers.are_known(now_s):
             decided += self._containment.run('dispatch', self._drop_dispatch, lambda: (
                 self.dispatch.is_due() and self.dispatch.decide(set(lost)))) or ()
-        return decided + self._timeouts.due(now_ms) + self.housekeeping(now_ms)
+        decided += self._containment.call('confirmations', [], self._timeouts.due, now_ms)
+        return decided + self.housekeeping(now_ms)
 
     def _look(self, now_s):
         """Bring the view of what is usable up to date."""
-        if self._needs_new_dispatch:
-            self._begin_dispatch()
         self.availability.update(now_s, self.log_time_ms(now_s), self.devices.closed,
                                  self.handovers.out_of_order(now_s), self.is_upgraded)
 
@@ -442,7 +443,7 @@ class Leader:
         """Return events that keep the state small and compared."""
         decided = []
         if self.has_group_id:  # else some member could not read it
-            decided += self._mileage.due(now_ms)
+            decided += self._containment.call('statistics', [], self._mileage.due, now_ms)
         if self._digest_due and self.requests.earlier_members and affected_orders(self.state):
             self._digest_due = 0  # those members may differ about such orders, and would exit
         if self._digest_due:
@@ -456,7 +457,7 @@ class Leader:
     def applied(self, now_s, effects):
         """Speak about an entry of this term that was just applied."""
         state = self.state
-        self._tally.applied(effects)
+        self._containment.call('statistics', None, self._tally.applied, effects)
         try:
             self.dispatch.applied(effects)
         except Exception as error:  # it has missed a change
@@ -525,14 +526,15 @@ class Leader:
             self._tell_zones(now_s)
         if now_s >= self._view_s:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
-            outbox.view = replace(self.view(), street_loads=self.traffic.loads.word(now_s))
+            outbox.view = self._containment.call('the fleet status', None, lambda: replace(
+                self.view(), street_loads=self.traffic.loads.word(now_s)))
 
     def _status_of(self, order, now=False):
         """Return an order's status, with the explanation of dispatch unless that fails."""
         try:
             return self.dispatch.status_of(order, now)
         except Exception as error:
-            failure = self._containment.contain('an explanation', error)
+            failure = self._containment.contain('an explanation', error, sets_aside=False)
         status = self.state.status_of(order, self.term)
         return replace(status, reason=status.reason or OrderReason.UNEXPLAINED(
             cause=failure.cause)) if order.state == saga.State.WAITING else status

@@ -223,7 +223,7 @@ class Replica:
         """Take in a robot's bid; nobody waits for one."""
         self._wake(now_s)
         if self._leader is not None:
-            self._leader.dispatch.fleet.bids.hear(now_s, bid)
+            self.containment.call('a bid', None, self._leader.dispatch.fleet.bids.hear, now_s, bid)
 
     def submit(self, now_s, order):
         """Take in an order. Only the leader answers, with a status; clients repeat."""
@@ -252,7 +252,8 @@ class Replica:
         """Take in an operator's act (see `types`); answered in `answers`, once it is decided."""
         self._wake(now_s)
         if isinstance(act, GroupAct):
-            self._answers += self._group.begin(self.raft, act, request_id)
+            with WorkingOn(Kernel.RAFT):
+                self._answers += self._group.begin(self.raft, act, request_id)
         elif self._leader is not None:
             self._leader.operate(now_s, act, request_id)
         else:
@@ -305,10 +306,11 @@ class Replica:
         elif now_s <= self._awake_s:
             return
         elif now_s - self._awake_s > self.config.election_max_s:
-            self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s, and waited '
-                                f'{self._saving_s:.3f} s of that for the disk')
-            self._tick_at_s = now_s
-            self._follow_role(now_s)
+            with WorkingOn(Kernel.RAFT):
+                self.raft.step_down(f'stalled for {now_s - self._awake_s:.3f} s, and waited '
+                                    f'{self._saving_s:.3f} s of that for the disk')
+                self._tick_at_s = now_s
+                self._follow_role(now_s)
         self._awake_s, self._saving_s, self.containment.now_s = now_s, 0.0, now_s
 
     # The flow

@@ -111,8 +111,9 @@ class Requests:
             return
         event, why_not = event_of(act, self._parts.site)
         if isinstance(act, Alarm):
-            event = self._in_known_area(
-                replace(event, raised_s=self._parts.ros_time(), area=composed(act.area)))
+            event = replace(event, raised_s=self._parts.ros_time(), area=composed(act.area))
+            event = self._parts.containment.call(
+                'an alarm', None, self._in_known_area, event) or widened(event, 'internal error')
         elif isinstance(act, AlarmEnd):
             site, area = self._parts.site, composed(act.area)
             panels = {panel: counts for panel, counts in site.panels.items()
@@ -253,7 +254,7 @@ class Requests:
         self._take_repair()
         if self._proposals:
             self._take_proposals()
-        self._acts += self._group_acts.due()
+        self._acts += self._parts.containment.call('a group command', [], self._group_acts.due)
         if self.may_open_ledger and not self._state.ledger.is_open:
             self.add(LedgerOpened())
         return [event for event, _ in self._acts] if self._acts else []

@@ -100,7 +100,8 @@ def test_an_order_that_raises_is_set_aside_says_why_and_can_be_cancelled(monkeyp
 @pytest.mark.parametrize('owner, name', [
     *((phase, 'propose') for phase in PHASES.values()), (Matching, 'match'),
     (Scheduling, 'advance'), (Scheduling, 'refusal'), (Schedule, 'expected_delay'),
-    (Advisor, 'advise'), (StallMonitor, 'step'), (Eligibility, 'who_could')])
+    (Advisor, 'advise'), (StallMonitor, 'step'), (Eligibility, 'who_could'),
+    (leader, 'view_of')])
 def test_orders_finish_while_a_whole_part_keeps_failing(monkeypatch, owner, name):
     trial = Trial(coordinator={'schedule_robots_max': 0 if owner is Advisor else 20})
     plant(monkeypatch, owner, name)
@@ -122,6 +123,22 @@ def test_a_robot_that_raises_is_set_aside_and_its_order_says_so(monkeypatch):
     trial.until_done('one')
     trial.fleet.ask_about('own')
     trial.until(lambda: 'r1 has caused an internal error' in trial.fleet.statuses['own'].reason)
+
+
+@pytest.mark.parametrize('name', ['why_not_idle', 'to_goal_s'])
+def test_a_robot_that_raises_holds_up_no_order_of_the_others(monkeypatch, name):
+    trial = Trial()
+    plant(monkeypatch, Eligibility, name, 'r1')
+    trial.until_done('bad', 'one', 'two')
+
+
+def test_low_robots_take_turns_to_charge_while_the_energy_phase_fails(monkeypatch):
+    trial = Trial(orders=[move('one', 'rack_a', 'rack_b', at_s=6)], world={'charge_hours': 0.01},
+                  robots={'r1': {'at': 'park_1'}, 'r2': {'at': 'park_2'}})
+    plant(monkeypatch, PHASES['energy'], 'propose')
+    trial.fleet.world.battery[:] = 0.15
+    trial.until(lambda: min(trial.fleet.world.battery) > 0.5)
+    trial.until_done('one')
 
 
 @pytest.mark.parametrize('name', ['why_refused', 'order_placed'])
@@ -189,7 +206,9 @@ def test_a_failing_part_is_tried_at_doubling_intervals_reported_once_and_forgott
     contained = Containment(lambda failure, error: reports.append(failure))
     for contained.now_s in range(1200):
         contained.run('a part', lambda: rebuilt_s.append(contained.now_s), lambda: 1 / 0)
+        contained.call('another', None, lambda: 1 / max(0, contained.now_s - 3))
+        assert bool(contained.suspension('another')) == (contained.now_s < 6)
     assert rebuilt_s == [0, 2, 6, 14, 30, 62, 126, 254, 510, 810, 1110]
-    assert len(reports) == len(contained.failures) == 1
+    assert (len(reports), len(contained.failures)) == (2, 1)
     contained.now_s += containment.REMEMBERED_S
     assert not contained.failures

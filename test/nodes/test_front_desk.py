@@ -5,7 +5,8 @@
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.msg import TaskOrder  # noqa: E402,I100
+from robot_swarm_orch.coordinator.containment import Containment  # noqa: E402,I100
+from robot_swarm_orch.msg import TaskOrder  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.front_desk import AGAIN, FrontDesk  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.srv import Operate, SubmitOrder  # noqa: E402
@@ -32,7 +33,7 @@ class Calls:
 class Leader:
     """A replica that leads and notes what it is given."""
 
-    leads = True
+    leads, containment = True, Containment()
 
     def __init__(self):
         """Note nothing yet."""

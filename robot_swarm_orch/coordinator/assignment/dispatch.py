@@ -15,7 +15,7 @@ from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.order_starts import Command
 from robot_swarm_orch.coordinator.assignment.pacing import Pacing
-from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, Estimate
+from robot_swarm_orch.coordinator.assignment.phases.energy import Charge, ChargeNearest, Estimate
 from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
 from robot_swarm_orch.coordinator.assignment.phases.match import Match, MatchNearest
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
@@ -37,7 +37,8 @@ PHASES: Dict[str, Type[Phase]] = {
     'rest': Rest,           # send the other robots to charge, park or wait
     'estimate': Estimate,   # update the cost of waiting orders
 }
-_FALLBACK = 'fallback match'
+FALLBACKS: Dict[str, Type[Phase]] = {'energy': ChargeNearest, 'match': MatchNearest}
+"""Simple stand-ins for the phases that a fleet cannot do without."""
 
 
 def _part(phase: str) -> str:
@@ -54,7 +55,8 @@ class Dispatch:
         self.fleet = Fleet(view, command, term)
         self.round = Round(self.fleet)
         self._phases = {name: phase(self.fleet) for name, phase in PHASES.items()}
-        self._phases[_FALLBACK] = MatchNearest(self.fleet)
+        self._phases.update((f'fallback {name}', phase(self.fleet))
+                            for name, phase in FALLBACKS.items())
 
     def applied(self, effects: Effects) -> None:
         """Follow an entry of the log."""
@@ -75,17 +77,15 @@ class Dispatch:
         queue.release_due()
         if queue.outdated or self.round.claims.early:
             self._pacing.wake()
-        return self._pacing.is_due(view.now_s, (queue.backlog.version, view.is_scheduled, [
-            self.fleet.rules.why_not_idle(name) or view.has_idled(name)
-            for name in self._state.keeper.names]))
+        robots = self._containment.each(self._state.keeper.names, lambda name: [
+            self.fleet.rules.why_not_idle(name) or view.has_idled(name)])
+        return self._pacing.is_due(view.now_s, (queue.backlog.version, view.is_scheduled, robots))
 
     def idle(self, excluded: Collection[str]) -> List[Candidate]:
         """Return the robots that could start on something new now."""
         rules = self.fleet.rules
-        return self._containment.each(
-            (name for name in self._state.keeper.names
-             if name not in excluded and rules.why_not_idle(name) is None),
-            lambda name: [rules.candidate(name)])
+        return self._containment.each(self._state.keeper.names, lambda name: (
+            () if name in excluded or rules.why_not_idle(name) else [rules.candidate(name)]))
 
     def decide(self, excluded: Collection[str] = ()) -> Proposals:
         """Make a round, without some robots; return the proposals of all phases."""
@@ -97,8 +97,8 @@ class Dispatch:
         proposals = []
         for name in PHASES:
             proposals += self._run(name)
-            if name == 'match' and self._containment.is_suspended(_part(name)):
-                proposals += self._run(_FALLBACK)
+            if name in FALLBACKS and self._containment.suspension(_part(name)):
+                proposals += self._run(f'fallback {name}')
         return proposals
 
     def _run(self, name: str) -> Proposals:
@@ -118,8 +118,9 @@ class Dispatch:
     def status_of(self, order: OrderRecord, now: bool = False) -> OrderStatus:
         """Return the status of an order with why it waits; `now` adds what takes time to find."""
         status = self._state.status_of(order, self._term)
-        if order.state not in saga.ENDED and not order.wait_ms and (
-                failure := self._containment.set_aside(order)):
+        failure = self._containment.set_aside(order) or (
+            order.state == saga.State.WAITING and self._containment.suspension('dispatch'))
+        if failure and order.state not in saga.ENDED and not order.wait_ms:
             return replace(status, reason=OrderReason.SET_ASIDE(part=failure.part,
                                                                 cause=failure.cause))
         if order.state != saga.State.WAITING or order.held_ms:

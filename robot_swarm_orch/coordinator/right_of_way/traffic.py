@@ -185,7 +185,7 @@ class Traffic:
         run(SCHEDULE, self.scheduling.reset, self._making_way.schedule, now_s,
             not self.waits.is_new or 0 < len(self._wishes) == sum(self.keeper.enrolled))
         planner = SCHEDULE if self.scheduling.is_in_force else ADVICE
-        if self._containment.is_suspended(planner):
+        if self._containment.suspension(planner):
             self._drop_plans()
             return self._rows(now_s)  # by the rules alone, whose exceptions are not contained
         rows = run(planner, self._drop_plans, self._rows, now_s) or ()

@@ -39,10 +39,11 @@ class FrontDesk:
         """Take new calls in, so many orders at most; followers leave them be."""
         orders, acts = self._orders.requests(orders_at_once), self._acts.requests()
         if self._replica.leads:
+            contained = self._replica.containment.call
             for ticket, request in orders:
-                self._submit(now_s, ticket, request)
+                contained('order intake', None, self._submit, now_s, ticket, request)
             for ticket, request in acts:
-                self._operate(now_s, ticket, request)
+                contained('an operator command', None, self._operate, now_s, ticket, request)
         if self._waiting_orders or self._waiting_acts:
             self._give_up(now_s)
 

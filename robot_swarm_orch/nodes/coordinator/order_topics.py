@@ -96,14 +96,13 @@ class OrderTopics:
         if batch is None:
             return 1
         self._number = end = min(start + most, len(batch.orders))
-        orders = []
+        orders, self._batch = [], None  # after an exception, no rest of it is accepted
         for number in range(start, end):
             order = self._wire.hear(self._wire.read_batched, batch, number)
             if order is not None:
                 orders.append(order)
             elif batch.all_or_none:
                 self._refuse(batch.orders)
-                self._batch = None
                 return end - start
             else:
                 self._refuse((batch.orders[number],))
@@ -111,10 +110,10 @@ class OrderTopics:
             self._replica.submit_each(now_s, orders)
         else:
             self._together += orders
-        if end == len(batch.orders):
-            self._batch = None
-            if batch.all_or_none:
-                self._replica.submit_together(now_s, self._together)
+        if end < len(batch.orders):
+            self._batch = batch
+        elif batch.all_or_none:
+            self._replica.submit_together(now_s, self._together)
         return max(1, end - start)
 
     def _refuse(self, msgs: Iterable[Any]) -> None:

@@ -5,6 +5,7 @@
 from itertools import islice
 from math import inf
 
+from robot_swarm_orch.coordinator.assignment.batteries.charging import ChargingPlan
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.containment import WorkingOn
@@ -34,6 +35,32 @@ class Charge(Phase):
         needed = fleet.starts.energy.charge_for(queue.backlog.least_tail_s())
         return fleet.charging.decide(idle, round_.charge_targets, needed, wanted, may_top_up,
                                      claims.detained.keys() - claims.early)
+
+
+class ChargeNearest(Phase):
+    """Stands in while `Charge` is suspended: a low idle robot takes the nearest free charger."""
+
+    def propose(self, round_: Round) -> Proposals:
+        """Make a plan that takes no robot off its order."""
+        view, charging, config = self.view, self.fleet.charging, self.view.config
+        charger_of = {name: record.parking for name, record in self.state.robots.items()
+                      if record.parking in view.site.chargers}
+        plan = charging.plan = ChargingPlan(
+            busy={name for name in charger_of if view.battery(name) < config.charge_enough})
+        charging.loaded = dict.fromkeys(plan.busy, config.charge_enough)
+        idle = [one.name for one in round_.idle if one.name not in self.state.pauses.newcomers]
+        for name in sorted(idle, key=view.battery) if view.site.chargers else ():
+            if name not in charger_of and view.battery(name) < config.charge_below:
+                free = [one for one in view.site.chargers
+                        if one not in charger_of.values() and view.has_route(name, one)]
+                plan.busy.add(name)
+                if free:
+                    charger_of[name] = plan.to_charge[name] = view.soonest(name, free)[0]
+                else:
+                    plan.waiting.append(name)
+        plan.leaving = dict(zip(
+            (name for name in idle if name in charger_of and name not in plan.busy), plan.waiting))
+        return []
 
 
 class Estimate(Phase):

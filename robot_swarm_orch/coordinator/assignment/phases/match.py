@@ -31,6 +31,7 @@ _URGENT = 32    # orders that may preempt others in one round
 _DEMANDING = 8  # the most urgent lanes, for which robots charge more than usual or stay near
 _OFFERS = 3     # allocations in one round
 _FALLBACK_ORDERS = 256
+_ONE_ORDER = 'the start of an order'  # a part that is contained for each order by itself
 
 _Pairs = Mapping[str, Tuple[str, str]]
 """An idle robot, and why that one, by order id."""
@@ -129,10 +130,21 @@ class _Offers:
 
     def offer_to_nearest(self, order: OrderRecord, idle: Collection[str]) -> None:
         """Give an order to the nearest of some robots, whatever traffic it will meet."""
+        containment, ways = self._fleet.view.parts.containment, []
         with WorkingOn(order):
             robots = set(idle).difference(self.given, self._places.unable(order, self._claims))
-            ways = [(way_s, name) for name in sorted(robots)
-                    if (way_s := self._fleet.rules.way_s(name, order)) is not None]
+            errors: Dict[str, Exception] = {}
+            for name in sorted(robots):
+                try:
+                    if (way_s := self._fleet.rules.way_s(name, order)) is not None:
+                        ways.append((way_s, name))
+                except Exception as error:
+                    errors[name] = error
+            for name, raised in errors.items():
+                if len(errors) == len(robots):  # so it is the order's fault
+                    raise raised
+                WorkingOn(name).mark(raised)
+                containment.contain(_ONE_ORDER, raised)
             if ways and self.claim_places(order):
                 way_s, robot = min(ways)
                 self.given[robot] = order
@@ -272,11 +284,11 @@ class MatchNearest(Phase):
     def propose(self, round_: Round) -> Proposals:
         """Return the events that start and hold orders; an exception costs only its order."""
         fleet, offers, idle = self.fleet, _Offers(self.fleet, round_), self.available(round_)
-        proposals = offers.check_held()
+        contained = self.view.parts.containment.call
+        proposals: Proposals = contained(_ONE_ORDER, [], offers.check_held)
         orders = fleet.queue.top(_FALLBACK_ORDERS if idle else 0, offers.asked)
         for order in fleet.time.within(sorted(orders, key=lambda order: -order.priority)):
-            self.view.parts.containment.call(
-                'the fallback match phase', None, offers.offer_to_nearest, order, idle)
+            contained(_ONE_ORDER, None, offers.offer_to_nearest, order, idle)
         return proposals + _outcome(self, round_, offers)
 
 
@@ -285,7 +297,9 @@ def _outcome(phase: Phase, round_: Round, offers: _Offers) -> Proposals:
     proposals = list(offers.holds)
     for robot, order in offers.given.items():
         why = OrderReason.NAMED_ROBOT() if order.only_robot else offers.whys[order.order_id]
-        proposals += phase.assign(round_, robot, order, why, offers.drops.get(order.order_id))
+        proposals += phase.view.parts.containment.call(
+            _ONE_ORDER, [], phase.assign, round_, robot, order, why,
+            offers.drops.get(order.order_id))
     # No time-out runs against orders that now wait only for a robot.
     decided = offers.without_place.union(round_.claims.robots.values())
     return proposals + [events.OrderHeld(one, '') for one in offers.unheld if one not in decided]
