@@ -256,7 +256,10 @@ class Requests:
             self._take_proposals()
         self._acts += self._parts.containment.call('a group command', [], self._group_acts.due)
         if self.may_open_ledger and not self._state.ledger.is_open:
-            self.add(LedgerOpened())
+            # It follows recoveries that were planned without it; in a new fleet there are none.
+            asked = (position for position, (_, request_id) in enumerate(self._acts)
+                     if request_id is not None and not self._state.keeper.site_hash)
+            self._acts.insert(next(asked, len(self._acts)), (LedgerOpened(), None))
         return [event for event, _ in self._acts] if self._acts else []
 
     def proposed(self, index: int) -> None:

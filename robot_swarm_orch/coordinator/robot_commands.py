@@ -209,7 +209,7 @@ class RobotCommands:
         if order is not None and command.kind == CommandKind.PICK and (
                 load_id := order.named_load) and self._state.ledger.is_open and (
                 not self._state.ledger.is_provisional(load_id)):
-            parameters = with_expected_load(parameters, load_id)
+            parameters = with_expected_load(parameters, order.load_label or load_id)
         return Command(
             robot, keeper.boots[number], command.command_id, trace_id, self._term, command.seq,
             reports.heard_seq(number), self._config.command_ttl_s, CommandKind(command.kind),

@@ -235,7 +235,8 @@ class TaskRunner:
         if command is None:
             return LoadRequest(started.action_id, action, self.order_id)
         parameters = tuple(pair for pair in command.parameters
-                           if self.config.check_load_id or pair[0] != EXPECTED_LOAD)
+                           if self.config.check_load_id or action != LoadAction.PICK
+                           or pair[0] != EXPECTED_LOAD)
         return LoadRequest(started.action_id, action, self.order_id, command.place,
                            command.action_name, parameters)
 

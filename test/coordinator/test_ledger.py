@@ -184,6 +184,95 @@ def test_the_unnamed_loads_of_a_sequence_and_of_an_unloading_get_ids_of_their_ow
     assert log.stock == {'a': 'o', 'b': 'o.2', 'c': 'r0.r1'}
 
 
+def test_a_sequence_that_duplicates_an_order_without_a_load_id_takes_no_later_load():
+    log = Log(a='P')
+    log.move('first', 'a', 'x')
+    log.sequence('second', 'ay')
+    log.run('first')
+    log.apply(ev.SlotSet('a', True, 'Q'))
+    assert has_reason(log.why_not('second'), OrderReason.LOAD_TAKEN)
+
+
+def test_a_shipped_load_that_was_stored_again_without_its_id_can_be_ordered():
+    log = Log(a='P')
+    for move, load in (('ax', 'P'), ('xb', ''), ('bc', 'P')):
+        log.move(move, *move, load)
+        log.run(move)
+    assert log.stock == {'c': 'P'}
+
+
+def test_a_repeating_order_may_use_one_id_for_each_load_that_it_ships():
+    log = Log(a='P')
+    for order_id in ('daily', 'daily.20270102T0600', 'other'):
+        log.move(order_id, 'a', 'x', 'P', not_before_s=1.0)
+    log.run('daily')
+    log.run('daily.20270102T0600')
+    assert log.why_not('other')
+
+
+def test_no_order_waits_for_a_paused_schedule_without_a_time_limit():
+    log = Log(a='P')
+    log.move('daily', 'a', 'b', 'P', repeat='every 1h')
+    log.move('ship', 'b', 'x', 'P')
+    log.apply(ev.SchedulePaused('daily'))
+    assert has_reason(log.why_not('ship'), OrderReason.LOAD_ELSEWHERE)
+
+
+def test_a_long_chain_is_followed_without_comparing_all_its_orders(without_twin, monkeypatch):
+    monkeypatch.delattr(LoadSequence, '_moves_of')
+    log = Log()
+    log.apply(ev.SlotsLaid(tuple(map(str, range(101)))), ev.SlotSet('0', True, 'P'))
+    for number in range(100):
+        log.move(f'o{number}', str(number), str(number + 1), 'P')
+    assert not log.why_not('o0')
+    assert has_reason(log.why_not('o99'), OrderReason.LOAD_AWAITED, order='o98')
+
+
+# Ids that devices read
+
+def read(log, order_id, load_id):
+    log.run(order_id, State.PICKING)
+    log.step(reason=f'load_read:{load_id}')
+    return log.at(order_id)
+
+
+def test_an_order_for_a_provisional_id_puts_back_a_load_that_another_order_names():
+    log = Log()
+    log.move('s', 'x', 'a')
+    log.run('s')
+    log.move('other', 'x', 'c', 'Q')
+    log.move('o', 'a', 'y', 's')
+    assert read(log, 'o', 'Q') == State.TO_SET_DOWN
+
+
+def test_a_difference_is_answered_only_when_the_wrong_load_is_back():
+    log, answer = under_way(State.PICKING), ev.DifferenceResolved('difference_1', 'd')
+    read(log, 'o', 'R')
+    assert 'still putting R back' in log.apply(answer)
+    log.run('o', State.WAITING)
+    log.apply(answer)
+    log.run('o')
+    assert log.stock == {'a': 'R', 'b': 'Q', 'c': 'P'}
+
+
+def test_a_rescue_expects_the_label_that_the_client_has_set():
+    log = Log(a='P')
+    log.move('o', 'a', 'x', 'P', work=Work(pick_parameters=(('loadId', 'TAG'),)))
+    read(log, 'o', 'TAG')
+    log.apply(ev.LoadStranded('r0', 'c'))
+    assert read(log, 'o.r1', 'TAG') == State.TO_DROP
+
+
+@pytest.mark.parametrize('is_open', [False, True])
+def test_another_id_is_no_difference_if_the_recorded_one_is_from_before_the_ledger(is_open):
+    log = Log(is_open, a='order7')
+    log.apply(ev.LedgerOpened())
+    log.move('o', 'a', 'b')
+    read(log, 'o', 'P')
+    log.run('o')
+    assert log.stock == {'b': 'P'} and bool(log.state.ledger.differences) == is_open
+
+
 # Operator commands
 
 def under_way(state, load='P'):
@@ -199,7 +288,8 @@ def under_way(state, load='P'):
 def test_strand_neither_erases_nor_doubles_a_load(state, place, load):
     log = under_way(state, load)
     log.move('other', 'x', 'd')
-    log.apply(ev.TaskAssigned('other', 'r1'), ev.Cleared('r0'))
+    log.run('other', State.DROPPING, 'r1')
+    log.apply(ev.Cleared('r0'))
     assert 'holds the load Q' in log.apply(ev.LoadStranded('r0', 'b'))
     assert 'order other' in log.apply(ev.LoadStranded('r0', 'd'))
     assert not log.apply(ev.LoadStranded('r0', place))
@@ -225,6 +315,26 @@ def test_occupy_is_rejected_while_a_robot_handles_the_load_or_the_slot(state, sl
     assert 'r0' in log.apply(ev.SlotSet(slot, True, load))
     log.run('o')
     assert log.stock == {'b': 'Q', 'c': 'P'}
+
+
+def test_a_load_may_be_stranded_where_another_order_has_yet_to_drop():
+    log = under_way(State.TO_DROP)
+    log.move('other', 'x', 'd')
+    log.run('other', State.TO_PICK, 'r1')
+    log.apply(ev.LoadStranded('r0', 'd'))
+    log.run('o.r1')
+    log.run('other', robot='r1')
+    assert log.stock == {'b': 'Q', 'c': 'P', 'd': 'other'}
+
+
+def test_vacating_the_second_of_two_loads_with_one_id_frees_the_orders_for_it():
+    log = Log(False, a='P', b='P')
+    sequence = LoadSequence(log.state, SITE)
+    derived = sequence.ledger
+    log.move('o', 'a', 'x', 'P')
+    assert sequence.ledger is derived and log.why_not('o')
+    log.apply(ev.LedgerOpened(), ev.SlotSet('b', False))
+    log.run('o')
 
 
 def test_a_drop_in_doubt_is_not_settled_onto_another_load():

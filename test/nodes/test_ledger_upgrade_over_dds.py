@@ -9,7 +9,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import LANE, VOTERS  # noqa: E402
+from fleet_rig import LANE, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
@@ -31,7 +31,9 @@ def test_after_a_rolling_upgrade_a_load_that_was_recorded_twice_is_recovered(new
         fleet.run_python(spec.name, '-m', f'robot_swarm_orch.nodes.{spec.executable}',
                          *spec.arguments(bringup.write_parameters(spec, fleet.folder)),
                          cwd=old, env={**fleet.environment, 'PYTHONPATH': path})
-    fleet.watcher.until_joined()
+    watcher = fleet.watcher  # a fresh copy of the code compiles its kernels first
+    watcher.until(lambda: any(report.held for report in watcher.reports.values()),
+                  'the robot has joined', patience_s=600.0)
     for slot in ('left', 'right'):
         assert fleet.swarm('occupy', slot, '--load', 'P')[0] == 0
     for spec in (one for one in specs if one.executable == 'coordinator_node'):

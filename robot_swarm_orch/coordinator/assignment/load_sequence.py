@@ -15,7 +15,7 @@ from typing import Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tupl
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.ledger import Ledger
-from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger
+from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger, LOADED
 from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_claimed
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
@@ -30,6 +30,7 @@ Moves = Dict[Tuple[str, str], List[OrderRecord]]
 """The open orders for one load by (pick, drop), oldest first; a place may be a group."""
 
 _BRANCHES = 16  # orders that the search follows from each order
+_PLANNED = 32  # orders for one load, beyond which each only waits for those that fill its slot
 _UNNAMED_SEARCHED = 16  # orders that it visits for one without a load id, in a large backlog
 
 
@@ -43,6 +44,8 @@ class LoadSequence:
         self._index = -1
         self._ledger = state.ledger
         self._moves: Dict[str, Moves] = {}
+        self._starts: Dict[str, str] = {}
+        self._derived_from: Optional[tuple] = None
         self._ranks: Dict[str, int] = {}
 
     @property
@@ -50,9 +53,17 @@ class LoadSequence:
         """Return the ledger; during a rolling upgrade, the one that would be opened now."""
         state = self._state
         if self._index != state.index:
-            self._index, self._moves = state.index, {}
-            self._ledger = state.ledger if state.ledger.is_open else derived_ledger(state)
+            self._index, self._moves, self._starts = state.index, {}, {}
+            self._ledger = state.ledger if state.ledger.is_open else self._derived()
         return self._ledger
+
+    def _derived(self) -> Ledger:
+        state = self._state
+        basis = (state.ledger.slots, dict(state.ledger.stock), state.done,
+                 {(one, state.live[one].robot) for one in state.engaged
+                  if state.live[one].state in LOADED})
+        is_current, self._derived_from = basis == self._derived_from, basis
+        return self._ledger if is_current else derived_ledger(state)
 
     def claims_of(self, order: OrderRecord) -> Set[Claim]:
         """Return what a waiting order claims if it begins."""
@@ -80,7 +91,7 @@ class LoadSequence:
         queue = deque((other.order_id, other) for other in self._awaited(order))
         while queue and (order.named_load or len(seen) <= _UNNAMED_SEARCHED):
             first, other = queue.popleft()
-            if other.order_id in seen:
+            if other.order_id in seen or other.is_paused:
                 continue
             seen.add(other.order_id)
             if other.state not in (State.WAITING, State.SPLIT):
@@ -106,7 +117,12 @@ class LoadSequence:
     def _awaited(self, order: OrderRecord) -> List[OrderRecord]:
         """Return orders of which one should run before a transport."""
         load_id, found = order.named_load, []
-        if load_id and len(self.ledger.named_by.get(load_id, ())) > 1:
+        rivals = self.ledger.named_by.get(load_id, set()) if load_id else set()
+        if len(rivals) > _PLANNED:
+            fillers = rivals.intersection(self._state.slots.planned_at(_pick(order), 'drop'))
+            if fillers and not self._can_pick(order):
+                found = _some(map(self._state.live.__getitem__, sorted(fillers)), order)
+        elif load_id and len(rivals) > 1:
             found = _some(self._preferred(order, load_id) if self._can_pick(order)
                           else self._bringers(order, load_id), order)
         return found or _some(self._fillers(order), order)
@@ -133,7 +149,9 @@ class LoadSequence:
 
     def _preferred(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
         """Yield the orders for a load that could no longer run after one that may pick now."""
-        moves, start = self._moves_of(load_id), self._start_of(load_id)
+        if load_id not in self._starts:
+            self._starts[load_id] = self._start_of(load_id)
+        moves, start = self._moves_of(load_id), self._starts[load_id]
         is_at_start = self._meet(_pick(order), start)
         if is_at_start and self._leads_to(moves, order.present.drop, start):
             return

@@ -13,6 +13,7 @@ from typing import Optional, Tuple
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.load_reports import with_expected_load
 from robot_swarm_orch.domain.orders import content_digest, Leg, MOMENTS, OrderKind
 from robot_swarm_orch.domain.recurrence import next_s
 
@@ -31,6 +32,16 @@ def rescue_of(order: OrderRecord, place: str, order_id: str,
     if len(legs) == 1 and legs[0].kind == OrderKind.MOVE:
         spec = replace(spec, **vars(legs[0]), legs=())
     return OrderRecord(spec, time_ms, place_groups=order.place_groups, is_rescue=True)
+
+
+def keep_label(order: OrderRecord, rescue: OrderRecord) -> None:
+    """Pass the `loadId` parameter on to a rescue that fetches the load; it holds at any place."""
+    spec, leg = rescue.spec, rescue.present
+    if order.load_label and leg.load_id == order.load:
+        work = replace(leg.work, pick_parameters=with_expected_load(leg.work.pick_parameters,
+                                                                    order.load_label))
+        rescue.spec = (replace(spec, legs=(replace(leg, work=work), *spec.legs[1:])) if spec.legs
+                       else replace(spec, work=work))
 
 
 def _later_legs(order: OrderRecord) -> Tuple[Leg, ...]:

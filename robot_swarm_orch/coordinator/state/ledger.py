@@ -25,6 +25,9 @@ from robot_swarm_orch.util.codec import stored
 DEPARTED_KEPT = 1000
 """Records of loads that are not in stock; those that open orders name are kept beyond it."""
 
+INHERITED_MS = -1
+"""`since_ms` of a load from before the ledger, whose id may be that of a forgotten order."""
+
 DIFFERENCES_KEPT = 200
 _TRAIL_LENGTH = 4
 
@@ -114,6 +117,11 @@ class Ledger:
         """Return whether an id is one that the fleet has made up."""
         return load_id in self.loads and self.loads[load_id].is_provisional
 
+    def is_on_label(self, load_id: str) -> bool:
+        """Return whether a device can be expected to read an id, so that another is a surprise."""
+        load = self.loads.get(load_id, Load())
+        return not load.is_provisional and load.since_ms != INHERITED_MS
+
     def provisional_id(self, order_id: str) -> str:
         """Return an unused id for a load that an order picks without knowing it."""
         ids = chain((order_id,), (f'{order_id}.{number}' for number in count(2)))
@@ -185,11 +193,12 @@ class Ledger:
 
     def report(self, difference: Difference) -> None:
         """Open a difference, in place of an earlier one about the same place and load."""
-        self.differences = {
-            key: one for key, one in self.differences.items()
-            if (one.place, one.expected) != (difference.place, difference.expected)}
-        if difference.robot and len(self.differences) >= DIFFERENCES_KEPT:
-            del self.differences[next(iter(self.differences))]
+        if difference.robot:  # robots can meet a difference any number of times
+            self.differences = {
+                key: one for key, one in self.differences.items()
+                if (one.place, one.expected) != (difference.place, difference.expected)}
+            if len(self.differences) >= DIFFERENCES_KEPT:
+                del self.differences[next(iter(self.differences))]
         self._reported += 1  # recovery takes the id in place of a robot's, so it has that form
         self.differences[f'difference_{self._reported}'] = difference
 

@@ -12,7 +12,7 @@ from typing import Optional
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.ledger import (
-    Difference, DifferenceKind, Ledger, Load, Vacancy)
+    Difference, DifferenceKind, INHERITED_MS, Ledger, Load, Vacancy)
 from robot_swarm_orch.coordinator.state.load_moves import PICKING
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
@@ -41,12 +41,15 @@ def derived_ledger(state: BaseFleet) -> Ledger:
         ledger.loads[load_id] = _picked(order, None, order.robot)._replace(
             is_provisional=load_id != order.load_of_leg)
     for slot, load_id in sorted(before.stock.items()):
-        if ledger.is_in_stock(load_id):
+        known = ledger.loads.get(load_id)
+        if known and ledger.is_in_stock(load_id):
             ledger.report(Difference(DifferenceKind.DUPLICATE, slot, load_id))
-        if load_id and not ledger.is_in_stock(load_id):
-            ledger.move(load_id, 0, place=slot)
-        else:
             ledger.fill(slot)
+            continue
+        ledger.stock[slot] = load_id
+        if load_id:
+            ledger.loads[load_id] = (known._replace(place=slot) if known
+                                     else Load(slot, None, INHERITED_MS))
     awaited = {order.place('pick') for order in state.live.values()
                if order.held_ms and order.state == State.WAITING}
     for order in (*done, *loaded):

@@ -14,7 +14,7 @@ from robot_swarm_orch.coordinator.state.ledger import Difference, DifferenceKind
 from robot_swarm_orch.coordinator.state.load_rules import means_next_load, why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
-from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, Finding, LoadReport
+from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 from robot_swarm_orch.domain.loads import load_key, LoadPlace, LoadState
 from robot_swarm_orch.domain.order_reasons import OrderReason
 
@@ -63,13 +63,13 @@ def pick_up(state: BaseFleet, order: OrderRecord, read: Optional[str],
     """Move the load at an order's pick place onto its robot; return any difference in words."""
     ledger, place, named = state.ledger, order.place('pick'), order.named_load
     load_id, is_provisional, reason = order.load, None, None
-    label = dict(order.present.work.pick_parameters).get(EXPECTED_LOAD) if named else None
-    if read and (read == label or load_key(read) == load_key(load_id)):
+    if read and (named and read == order.load_label or load_key(read) == load_key(load_id)):
         is_provisional = False
-    elif read and not (named and ledger.is_provisional(named) and not ledger.is_in_stock(read)):
+    elif read and not (named and ledger.is_provisional(named)
+                       and not ledger.is_in_stock(read) and read not in ledger.named_by):
         load_id, is_provisional = read, False
         expected = _expected(state, order)
-        if ledger.is_in_stock(read) or expected and not ledger.is_provisional(expected):
+        if named or ledger.is_in_stock(read) or expected and ledger.is_on_label(expected):
             reason = _correct_pick_place(state, order, DifferenceKind.OTHER_LOAD, read, effects)
     elif not named and load_id not in ledger.loads:
         is_provisional = True
@@ -111,8 +111,9 @@ def _bind_duplicates(state: BaseFleet, order: OrderRecord, load_id: str) -> None
                      for one in (*slots.planned_at(place, 'drop'), *slots.aims_at(place))),
                     default=state.time_ms + 1)
     for other in map(state.live.__getitem__, sorted(slots.planned_at(place, 'pick'))):
-        if load.since_ms <= other.placed_ms < refill_ms and not (
-                other.legs or other.named_load or means_next_load(other, order.order_id)):
+        is_next = other.state == State.WAITING and other.place('pick') == place
+        if is_next and load.since_ms <= other.placed_ms < refill_ms and not (
+                other.named_load or means_next_load(other, order.order_id)):
             other.meant_load = load_id
             state.index_order(other)
 

@@ -14,6 +14,7 @@ from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.ledger import Ledger, Load
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.recurrence import series_of
 
 
 def why_not_pick(state: BaseFleet, order: OrderRecord) -> Optional[str]:
@@ -61,16 +62,17 @@ def _may_have_come(ledger: Ledger, order: OrderRecord, load_id: str, place: str)
     load = ledger.loads[load_id]
     if load.place == place:
         return True
-    if ledger.is_in_stock(load_id) or place in ledger.stock:
+    is_older, trail = order.placed_ms <= load.since_ms, dict(load.trail)
+    if ledger.is_in_stock(load_id) or load.place is None and is_older:
         return False
-    is_older = order.placed_ms <= load.since_ms
-    if load.place is None and is_older:
-        return False
-    if place not in dict(load.trail):
-        return True
-    # A return to a slot can be recorded with `occupy`; a return to a station cannot.
-    return place not in ledger.slots and (
-        not is_older or means_next_load(order, dict(load.trail)[place]))
+    if place not in trail:
+        return not (is_older and place in ledger.stock)
+    if place not in ledger.slots:
+        return not is_older or means_next_load(order, trail[place])
+    # A return to a slot needs `occupy`, unless a repeating order uses one id for all its loads.
+    taken_by = trail[place]
+    return bool(taken_by and (order.not_before_s or order.appointment_s)
+                and series_of(taken_by) == series_of(order.order_id))
 
 
 def _whereabouts(load_id: str, load: Load, place: str) -> str:

@@ -316,6 +316,8 @@ def strand(state, event, effects) -> str:
         state.slots.put(event.place, load)
     note_word(effects, load, LoadState.STRANDED, event, order.order_id)
     if rescue is not None:
+        if state.ledger.is_open:
+            derived_orders.keep_label(order, rescue)
         state.accept(rescue, effects)
     for follower in followers if event.rules == RULES else ():
         for one in (follower, *state.parts_of(follower)):

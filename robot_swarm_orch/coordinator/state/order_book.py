@@ -147,7 +147,7 @@ class OrderBook:
                       done(why=order.why) if order.is_cancelled else found)
             return
         order.leg += 1
-        order.wrong_load = None
+        order.wrong_load = order.meant_load = None
         order.source = order.target = order.origin = order.found_load = ''
         order.attempts = order.misses = order.step = order.held_ms = 0
         why_not = self.why_not_ready(order)

@@ -10,6 +10,7 @@ from robot_swarm_orch.coordinator.state.legs import leg_under_way, legs_of
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm
+from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
 from robot_swarm_orch.domain.loads import LoadPlace
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
@@ -165,6 +166,12 @@ class OrderRecord(FlatOrder):
         """Return the load that this leg must pick, None if it takes whichever is there."""
         return self._as_leg.load_id or self.meant_load or (
             self.found_load or self.order_id if self.source else None)
+
+    @property
+    def load_label(self) -> Optional[str]:
+        """Return the id by which devices know the load of this leg, if the client has set one."""
+        label = dict(self._as_leg.work.pick_parameters).get(EXPECTED_LOAD)
+        return None if label is None else str(label)
 
     def named_moves(self) -> List[Tuple[str, Tuple[str, str]]]:
         """Return (load, (pick, drop)) of each transport that is not done and names its load."""

@@ -21,10 +21,11 @@ from robot_swarm_orch.domain.order_reasons import OrderReason, UNKNOWN_PLACE
 _REMEDY = 'Name another place, or correct the stock first'
 
 
-def why_in_use(state: BaseFleet, place: Optional[str], load_id: Optional[str]) -> Optional[str]:
-    """Return which robot keeps a person from recording a load at a place."""
+def why_in_use(state: BaseFleet, place: Optional[str], load_id: Optional[str],
+               own: Optional[str] = None) -> Optional[str]:
+    """Return which robot is in the way of recording a load at a place, but for order `own`."""
     slot = place if place in state.ledger.slots else None
-    for order in map(state.live.__getitem__, sorted(state.engaged)):
+    for order in map(state.live.__getitem__, sorted(state.engaged - {own})):
         pick, drop = order.place('pick'), order.refuge or order.place('drop')
         if load_id and state.ledger.robot_of(load_id) == order.robot:
             doing = f'carries {load_id}'
@@ -51,7 +52,9 @@ def set_slot(state: BaseFleet, event: events.SlotSet, effects: Effects) -> Optio
     else:
         ledger.fill(slot)
     for key, one in list(ledger.differences.items()):
-        if one.place == slot and one.expected is None:
+        is_disproved = one.kind == DifferenceKind.DUPLICATE and (
+            not event.is_occupied or event.load_id)
+        if one.place == slot and (one.expected is None or is_disproved):
             del ledger.differences[key]
     return None
 
@@ -93,8 +96,11 @@ def why_not_settle(state: BaseFleet, order: OrderRecord) -> Optional[str]:
 def strand(state: BaseFleet, order: OrderRecord, place: str, effects: Effects) -> Optional[str]:
     """Move the load of an order to where a person has left it; return why not."""
     is_unpicked = order.state in PICKING and place == order.place('pick')
-    if not is_unpicked and (why_not := state.slots.why_taken(place, order.order_id)):
+    if not is_unpicked and (why_not := state.ledger.why_full(place, order.load)):
         return f'{why_not}. {_REMEDY}'
+    if not is_unpicked and place in state.ledger.slots and (
+            why_not := why_in_use(state, place, order.load, order.order_id)):
+        return why_not
     if order.state in PICKING:
         load_moves.pick_up(state, order, None, effects)
     load_moves.put_down(state, order, None if place == UNKNOWN_PLACE else place, effects)
@@ -111,6 +117,10 @@ def why_not_resolve(state: BaseFleet, event: events.DifferenceResolved) -> Optio
         return f'{event.difference} is not an open stock difference'
     if difference.expected is None:
         return None
+    order = state.live.get(difference.order_id) if difference.order_id else None
+    if order and order.wrong_load:
+        return (f'{order.robot} is still putting {order.wrong_load} back: wait until it has '
+                'finished, or recover the robot')
     held = ledger.stock.get(place) if place else None
     if held and held != difference.expected and place != difference.place:
         return f'{OrderReason.PLACE_HOLDS_LOAD(place=place, load=held)}. {_REMEDY}'
