@@ -23,6 +23,16 @@ def answer_differences(leader: Replica, pallets: Pallets) -> List[Correction]:
     return []
 
 
+def answer_vanished_loads(leader: Replica, pallets: Pallets) -> Iterator[Correction]:
+    """Yield where each load is that a waiting robot should have, but has not."""
+    for incident in leader.plan_recovery(PlanRecovery()).incidents:
+        if (incident.kind == recovery.IN_DOUBT and pallets.on(incident.robot) is None
+                and leader.state.ledger.robot_of(incident.load_id)
+                and (asked := _answer(incident, None, leader, pallets))
+                and not (plan := leader.plan_recovery(asked)).problem):
+            yield asked.confirmed(plan.confirmation, WORDS_ONLY)
+
+
 def _commands(incident: Incident, leader: Replica, pallets: Pallets) -> Iterator[Correction]:
     """Yield the answer, and corrections for any other pallet that the person comes across."""
     ledger = leader.state.ledger
@@ -45,10 +55,10 @@ def _commands(incident: Incident, leader: Replica, pallets: Pallets) -> Iterator
             yield SlotWord(asked.load_at, False, '', WORDS_ONLY)
 
 
-def _answer(incident: Incident, place: str, leader: Replica,
+def _answer(incident: Incident, place: Optional[str], leader: Replica,
             pallets: Pallets) -> Optional[PlanRecovery]:
     """Return what the person sees; None while a robot has the missing pallet."""
-    if not incident.load_id:
+    if place is not None and not incident.load_id:
         is_right = (pallets.at(place) is not None) == (place in leader.state.ledger.stock)
         return PlanRecovery(incident.robot,
                             load_is=recovery.DONE if is_right else recovery.NOT_DONE)

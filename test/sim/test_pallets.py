@@ -117,6 +117,14 @@ def test_a_pallet_that_is_in_the_way_of_a_drop_gets_its_true_record():
     assert ledger.stock == pallets.stock == {'rack_b': 'P', 'rack_c': 'Q'}
 
 
+def test_a_pallet_that_was_taken_off_its_robot_is_found_and_shipped():
+    result, pallets, ledger = run([{'at_s': 5, 'move_pallet': {'from': 'r1', 'to': 'rack_c'}}],
+                                  [SHIP])
+    assert result.passed, result.summary()
+    assert result.events[-1].text == 'recover r1: moved rack_c'
+    assert pallets.labeled('P').spot == Spot('dock_1') and ledger.stock == pallets.stock
+
+
 def test_a_removed_slot_takes_an_unrecorded_pallet_with_it():
     result, pallets, ledger = run([{'move_pallet': {'to': 'rack_c', 'load_id': 'X'}},
                                    {'at_s': 1, 'change_site': hall(without=['rack_c'])}],

@@ -64,9 +64,11 @@ class FleetStock:
             if step in (Step.CARRY, Step.DROP):
                 loads[Spot(robot, True)] = self._name(order.load)
                 which = 'set_down' if order.state in saga.SETTING_DOWN else 'drop'
+            # A rescue names the load that it fetches; else it begins with the next leg.
+            rescues = order.is_rescue and not order.leg and order.present.load_id
             jobs[robot] = Job(order.order_id, step, order.place(which) or None,
                               self._name(order.named_load),
-                              bool(order.source) or order.is_rescue and not order.leg)
+                              bool(order.source or rescues))
         return Records(loads, jobs,
                        {key: one.place for key, one in state.ledger.differences.items()})
 

@@ -22,7 +22,7 @@ from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
-from robot_swarm_orch.sim.stock_clerk import answer_differences
+from robot_swarm_orch.sim.stock_clerk import answer_differences, answer_vanished_loads
 
 _ROUNDING_S = 1e-6
 
@@ -82,12 +82,13 @@ class Director:
         fleet.serve_client()
 
     def _recover(self) -> None:
-        """Let a person answer a stock difference, once the leader has answered all commands."""
+        """Let a person answer guided recovery, once the leader has answered all commands."""
         fleet, leader = self._fleet, self._fleet.leader()
         if leader is None or fleet.world.pallets is None or fleet.has_open_commands:
             return
         self._recover_s = fleet.now_s + fleet.script.recover_every_s
-        for command in answer_differences(fleet.replicas[leader], fleet.world.pallets):
+        seen = fleet.replicas[leader], fleet.world.pallets
+        for command in (*answer_differences(*seen), *answer_vanished_loads(*seen)):
             if isinstance(command, SlotWord):
                 action, target = 'occupy' if command.is_occupied else 'vacate', command.place
             else:
