@@ -189,6 +189,17 @@ storage:
     orders per hour takes {b.store_mib} MiB, without quarter hours and audit trail. That year is one aggregated day,
     copied to the others.
 
+growth:
+  long: true
+  run: {a: swarm bench orders --growth 100000}
+  text: |
+    A leader's replicated state takes {a.rows.0.snapshot_bytes} bytes after {a.rows.0.orders} orders, and
+    {a.rows.14.snapshot_bytes} after {a.rows.14.orders}. All of its objects take {a.rows.0.objects_mib} and
+    {a.rows.14.objects_mib} MiB, and vary as caches fill and are emptied.
+    Of the orders, {a.totals.orders_cancelled} were cancelled; {a.totals.orders_refused} more
+    were rejected. The command names every table that keeps growing. Its robots answer without moving, and
+    `orders_remembered` is {a.remembered}: with the default, the ids of ended orders accumulate up to one million.
+
 physics:
   shared: true
   run: {a: swarm bench physics --robots 100 --physics kinematic mujoco}
