@@ -68,7 +68,7 @@
     resend_max_s: 3.0  # maximum delay between retries of an unacknowledged command [s]; 0.1 to 600.0
     park_after_s: 3.0  # idle time after which a robot is sent to park [s]; 0.0 to 3600.0
     park_near_demand: true  # park idle robots near recent pick places instead of at the nearest parking place
-    drop_wait_s: 600.0  # time that an order waits while its drop place and all alternates are occupied or blocked; it then fails, and a picked load is returned [s]; 0.0 to 1000000.0
+    drop_wait_s: 600.0  # time that an order waits while its drop place and all alternates are occupied or blocked, or while its load is missing from its pick place; it then fails, and a picked load is returned [s]; 0.0 to 1000000.0
     preempt_priority_gap: 100  # preemption threshold: a waiting order takes the robot of an order whose priority is at least this much lower, before the pick; 0: no preemption; 0 to 255
     inspect_places_max: 25  # maximum number of places of an INSPECT order that one robot visits; larger orders are split; 1 to 1000
     queue_bound: 20000  # capacity of the order queue; further orders are rejected; 1 to 10000000

@@ -276,7 +276,8 @@ class CoordinatorConfig:
         True, 'park idle robots near recent pick places instead of at the nearest parking place')
     drop_wait_s: float = param(
         600.0, 'time that an order waits while its drop place and all alternates are occupied or '
-        'blocked; it then fails, and a picked load is returned [s]', 0.0, 1e6)
+        'blocked, or while its load is missing from its pick place; it then fails, and a picked '
+        'load is returned [s]', 0.0, 1e6)
     preempt_priority_gap: int = param(
         100, 'preemption threshold: a waiting order takes the robot of an order whose priority is '
         'at least this much lower, before the pick; 0: no preemption', 0, 255)

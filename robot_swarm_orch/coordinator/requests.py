@@ -196,7 +196,11 @@ class Requests:
         plan, commands = self.plan(now_s, PlanRecovery(
             act.robot, act.robot_is, act.robot_at, act.load_is, act.load_at))
         if plan.problem or plan.confirmation != act.confirmation:
-            self._take(None, request_id, OrderReason.RECOVERY_OUTDATED(robot=act.robot))
+            # Only a preview without a problem gives a confirmation, so a problem now is a change.
+            is_recovered = act.robot in self._state.robots and not plan.incidents
+            is_mistake = plan.problem and not act.confirmation and not is_recovered
+            self._take(None, request_id, plan.problem if is_mistake
+                       else OrderReason.RECOVERY_OUTDATED(robot=act.robot))
             return
         events: List[object] = []
         for command in (given_by(one, act.operator_id) for one in commands):

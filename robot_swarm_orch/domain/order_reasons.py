@@ -85,8 +85,9 @@ _OPEN_IT = 'open it with {command} when it is clear', 'reopen the route when it 
 _END_IT = 'when all is safe, end it with {command}', 'when all is safe, end the alarm'
 _RECOVER_IT = ('see {swarm:why {robot}}; if it has failed, run {swarm:recover {robot}}',
                'get {robot} moving, or recover it')
-_CORRECT_IT = ('cancel the order, or correct the stock with {swarm:occupy PLACE --load NAME}',
-               'cancel the order, or correct the stock')
+_CORRECT_IT = ('cancel the order if it still waits and order the load from where it is, or '
+               'correct the stock with {swarm:occupy PLACE --load NAME}',
+               'cancel the order if it still waits, or correct the stock')
 _CHECK_IT = ('check the place; {swarm:recover} lists the open stock differences',
              'check the place, and correct the stock')
 _EMPTY_IT = ('empty the place, or mark it as empty with {swarm:vacate PLACE}',
@@ -267,7 +268,8 @@ class OrderReason(Bar):
     PLACE_UNUSABLE = Code(WARNING, '{robot} cannot use {place}')
     LOAD_CLAIMED = Code(INFO, 'order {order:s} picks up the load at {place}')
     LOAD_TAKEN = Code(ERROR, 'order {order:s} has already taken the load from {place}', '',
-                      'cancel this order, and submit a new one if another load is there')
+                      'cancel this order if it still waits, and submit a new one only if another '
+                      'load is there')
     LOAD_AWAITED = Code(INFO, 'order {order:s} moves the load first')
     LOAD_ELSEWHERE = Code(ERROR, 'the load {load} is recorded at {other}, not at {place}', '',
                           *_CORRECT_IT)

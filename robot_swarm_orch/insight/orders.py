@@ -21,6 +21,9 @@ from robot_swarm_orch.util.spelling import did_you_mean
 _AFTER = (OrderReason.COMES_AFTER, OrderReason.AFTER_RUNNING, OrderReason.AFTER_WAITING,
           OrderReason.AFTER_UNDONE)
 _WITH_ADVICE = (*STRANDED, OrderReason.LOAD_MISSING)
+_LOAD_ABSENT = (OrderReason.LOAD_TAKEN, OrderReason.LOAD_ELSEWHERE, OrderReason.LOAD_NOT_FOUND,
+                OrderReason.LOAD_AMBIGUOUS, OrderReason.OTHER_LOAD_THERE, OrderReason.FOUND_EMPTY,
+                OrderReason.FOUND_OTHER_LOAD)
 _INTERNAL_ERRORS = (OrderReason.SET_ASIDE, OrderReason.UNEXPLAINED)
 _UNDER_WAY = {
     OrderState.ASSIGNED: 'is assigned to', OrderState.PICKING: 'is being picked up by',
@@ -115,8 +118,8 @@ def _failed(picture, name, reason):
     if reason.code in (OrderReason.LOAD_RESCUED, OrderReason.LOAD_ARRIVED):
         return Why.RESOLVING.of(picture, name, why=reason, hint=remedy_for(picture, reason),
                                 operator_hint=reason.remedy(True))
-    return Why.FAILED.of(picture, name, why=_reason(Part.COLON, reason),
-                         advice=reason if reason.code in _WITH_ADVICE else None)
+    advice = reason if reason.code in _WITH_ADVICE else reason.part(*_LOAD_ABSENT)
+    return Why.FAILED.of(picture, name, why=_reason(Part.COLON, reason), advice=advice)
 
 
 def _under_way(picture, status):

@@ -140,7 +140,61 @@ def test_a_fleet_that_ignores_its_stock_fails_the_scenario(monkeypatch):
     assert 'told to pick Q for ship at rack_a, where the fleet records P' in result.violations[0]
 
 
+def test_a_wrong_delivery_that_nobody_could_notice_passes_and_is_listed():
+    result, _, _ = run(SWAP, [SHIP], expect=[{'pallet': 'Q', 'at': 'dock_1'}])
+    summary, document = result.summary(), result.to_dict()
+    assert result.passed, summary
+    assert document['excused'] == [
+        'ship is reported as delivered, but r1 has brought Q to dock_1 instead of P',
+        'rack_b holds P, but the fleet records Q']
+    assert document['pallets'] == [{'load_id': 'P', 'place': 'rack_b', 'robot': None},
+                                   {'load_id': 'Q', 'place': 'dock_1', 'robot': None}]
+    for text in ('excused differences: 2', 'Q is at dock_1', *document['excused']):
+        assert text in summary
+
+
+def test_a_pallet_that_is_not_where_it_is_expected_fails_the_scenario():
+    result, _, _ = run([], [SHIP], expect=[{'pallet': 'P', 'at': 'dock_1', 'by_s': 5}])
+    assert not result.passed and not result.excused
+    assert 'expected that P is at dock_1 by 5 s, but it is on r1' in result.summary()
+
+
+def test_one_kind_of_reader_applies_to_all_robots():
+    one = start(1, robots={'r1': {'at': 'rack_a'}, 'r2': {'at': 'rack_b'}},
+                pallets={'readers': 'before_pick'})
+    assert one.fleet.options.pallets.readers == dict.fromkeys(('r1', 'r2'), Reader.BEFORE_PICK)
+
+
+def test_a_mistyped_recovery_is_told_its_problem_and_an_outdated_one_that_it_is_outdated():
+    moved = {'robot_is': 'moved', 'robot_at': 'rack_x'}
+    sent = [(1, moved, 'recovered already'),
+            (12, {'robot_is': 'remove'}, 'Say where the robot is'),
+            (13, moved, "no point 'rack_x'"),
+            (14, {**moved, 'confirmation': '0' * 16}, 'recovered already')]
+    result, _, _ = run([{'at_s': 2, 'kill': 'r1'}, *(
+        {'at_s': at_s, 'send': {'recover': {'robot': 'r1', **answers}}}
+        for at_s, answers, _ in sent)], duration_s=15)
+    rejections = [event.rejection for event in result.events if event.rejection]
+    for rejection, (_, _, expected) in zip(rejections, sent, strict=True):
+        assert expected in rejection
+
+
+@pytest.mark.parametrize('orders, remedy', [
+    ([SHIP, {**SHIP, 'order_id': 'again', 'at_s': 2}], 'only if another load is there'),
+    ([{**SHIP, 'pick': 'rack_c'}], 'swarm occupy PLACE')])
+def test_an_order_that_failed_for_want_of_its_load_is_not_told_to_try_again(orders, remedy):
+    result, _, _ = run([], orders, coordinator={'drop_wait_s': 1})
+    order = result.orders[-1]
+    assert order.state == 'FAILED' and remedy in order.why and 'new id' not in order.why
+
+
 @pytest.mark.parametrize('keys, message', [
+    ({'pallets': {'readers': 'before_pik'}}, 'before_pick'),
+    ({'pallets': {}, 'events': [{**SWAP[0], 'report': True}]}, 'belongs inside move_pallet'),
+    ({'expect': [{'pallet': 'P', 'at': 'dock_1'}]}, 'needs simulated pallets'),
+    ({'pallets': {}, 'orders': [SHIP], 'expect': [{'pallet': 'X', 'at': 'dock_1'}]},
+     "unknown pallet 'X'.*P"),
+    ({'pallets': {}, 'expect': [{'pallet': 'P', 'state': 'done'}]}, 'does not apply to pallets'),
     ({'pallets': {'stock': {'dock_1': 'P'}}}, 'storage place'),
     ({'pallets': {'stock': {'rack_a': 'P', 'rack_b': 'P'}}}, 'P is at both'),
     ({'pallets': {'readers': {'r1': 'yes'}}}, 'reader'),

@@ -3,7 +3,7 @@
 """Compares the stock records of a fleet, and each delivery that it reports, with the pallets."""
 
 from collections import Counter
-from typing import Callable, Dict, Optional, Sequence, Set, Union
+from typing import Callable, Dict, List, Optional, Sequence, Set, Union
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.stock_excuses import Excuses
@@ -34,12 +34,18 @@ class StockChecker(Checker):
         self._misled: Set[str] = set()         # robots that cannot know that their pallet is wrong
         self._fenced: Set[str] = set()
         self._unreported: Counter[str] = Counter()
+        self._excused_deliveries: List[str] = []
         pallets.listeners.append(self._moved)
         pallets.on_failure = self._failed
 
     def pallet_of(self, job: Job) -> Optional[Pallet]:
         """Return the pallet that was picked for a transport, also before it was interrupted."""
         return self._handled.get(original_of(job.order))
+
+    def excused(self) -> List[str]:
+        """Return the wrong deliveries so far and the wrong records now that are no violations."""
+        return [*self._excused_deliveries, *(self._difference(spot) for spot in self._wrong_spots()
+                                             if self.excuses.covers(self.records, spot))]
 
     def _find(self, text: str) -> None:
         self.report(self._clock(), text, once=text)
@@ -100,17 +106,23 @@ class StockChecker(Checker):
     def compare(self) -> None:
         """Compare all slots and robots with their records, after the last event of an entry."""
         records, excuses = self.records, self.excuses
-        spots = {*records.loads, *map(Spot, self._floor.stock),
-                 *(Spot(robot, True) for robot in records.jobs)}
-        for spot in sorted(spots - records.in_transfer):
-            if excuses.is_right(records, spot):
-                continue
+        for spot in self._wrong_spots():
             if excuses.covers(records, spot):
                 excuses.add(records, spot)
             else:
-                self._find(f'{spot.name} holds {self._floor.held(spot) or "nothing"}, but the '
-                           f'fleet records {records.loads.get(spot, "nothing") or "a load"}')
+                self._find(self._difference(spot))
         excuses.expire(records)
+
+    def _wrong_spots(self) -> List[Spot]:
+        records = self.records
+        spots = {*records.loads, *map(Spot, self._floor.stock),
+                 *(Spot(robot, True) for robot in records.jobs)}
+        return [spot for spot in sorted(spots - records.in_transfer)
+                if not self.excuses.is_right(records, spot)]
+
+    def _difference(self, spot: Spot) -> str:
+        return (f'{spot.name} holds {self._floor.held(spot) or "nothing"}, but the fleet records '
+                f'{self.records.loads.get(spot, "nothing") or "a load"}')
 
     def _weigh(self, cause: Cause, before: Records) -> None:
         """Excuse what a false statement touches."""
@@ -199,12 +211,18 @@ class StockChecker(Checker):
     def _check_delivery(self, robot: str, job: Job) -> None:
         move = self._unloaded.pop(robot, None)
         if move is None or move.target is None or move.target.name != job.place:
-            if Spot(robot, True) not in self.excuses.spots:
-                self._find(f'{job.order} is reported as delivered, but {robot} has set nothing '
-                           f'down at {job.place}')
-        elif job.named not in (None, move.pallet.label) and robot not in self._misled:
-            self._find(f'{job.order} is reported as delivered, but {robot} has brought '
-                       f'{move.pallet} to {job.place} instead of {job.named}')
+            is_excused = Spot(robot, True) in self.excuses.spots
+            instead = f'set nothing down at {job.place}'
+        elif job.named not in (None, move.pallet.label):
+            is_excused = robot in self._misled
+            instead = f'brought {move.pallet} to {job.place} instead of {job.named}'
+        else:
+            return
+        text = f'{job.order} is reported as delivered, but {robot} has {instead}'
+        if is_excused:
+            self._excused_deliveries.append(text)
+        else:
+            self._find(text)
 
     def _check_step(self, robot: str, job: Job, before: Records, chain: Sequence[Link]) -> None:
         """Check a step that the fleet has just commanded against its own records."""

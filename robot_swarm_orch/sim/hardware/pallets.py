@@ -107,6 +107,11 @@ class Pallets:
         """Return the label of the pallet in each full slot."""
         return {spot.name: one.label for spot, one in self._inside.items() if not spot.is_robot}
 
+    def on_site(self) -> List[Pallet]:
+        """Return the pallets in slots and on robots, and the labeled ones at stations."""
+        return [*self._inside.values(), *(one for one in self._by_label.values()
+                                          if one.spot is not None and not self.is_inside(one))]
+
     def held(self, spot: Spot) -> Optional[Pallet]:
         """Return the pallet in a slot or on a robot."""
         return self._inside.get(spot)

@@ -16,8 +16,8 @@ from robot_swarm_orch.sim.scenarios.drawing import draw_result
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.model import Scenario
 from robot_swarm_orch.sim.scenarios.result import (
-    Check, EventResult, OrderResult, Result, RobotResult, Sample)
+    Check, EventResult, OrderResult, PalletResult, Result, RobotResult, Sample)
 from robot_swarm_orch.sim.scenarios.running import run_scenario
 
-__all__ = ['Check', 'draw_result', 'EventResult', 'load_scenario', 'OrderResult', 'Result',
-           'RobotResult', 'run_scenario', 'Sample', 'Scenario']
+__all__ = ['Check', 'draw_result', 'EventResult', 'load_scenario', 'OrderResult', 'PalletResult',
+           'Result', 'RobotResult', 'run_scenario', 'Sample', 'Scenario']

@@ -3,9 +3,10 @@
 """Decides the expectations of a scenario while it runs."""
 
 from math import dist, inf
-from typing import Dict, List, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Condition, Expectation, FINAL_STATES
 from robot_swarm_orch.sim.scenarios.parse_expectations import EMPTY
@@ -99,6 +100,8 @@ class Checker:
         if one.condition == Condition.WHY_CONTAINS:
             fleet.ask_about(one.subject)
             return one.text.casefold() in fleet.why(one.subject).casefold()
+        if one.is_pallet:
+            return self._spot(one) == Spot(one.text)
         world, index = fleet.world, fleet.world.index_of[one.subject]
         node = world.site.node_named(one.text)
         if node is None:  # a site change has yet to add it
@@ -116,6 +119,10 @@ class Checker:
                 break
         return states
 
+    def _spot(self, one: Expectation) -> Optional[Spot]:
+        pallets = self._fleet.world.pallets
+        return None if pallets is None else pallets.labeled(one.subject).spot
+
     def _battery(self, one: Expectation) -> float:
         world = self._fleet.world
         return float(world.battery[world.index_of[one.subject]])
@@ -125,6 +132,10 @@ class Checker:
         if one.condition == Condition.STATE:
             states = self._states(one)
             return f'it is {states[0].name if states else "not accepted"}'
+        if one.is_pallet:
+            spot = self._spot(one)
+            return ('it is not on the site' if spot is None
+                    else f'it is {"on" if spot.is_robot else "at"} {spot.name}')
         if one.condition == Condition.AT:
             return f'it is near {self._fleet.nearest_place(one.subject)}'
         if one.condition == Condition.WHY_CONTAINS:

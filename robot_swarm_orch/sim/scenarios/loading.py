@@ -43,7 +43,7 @@ _FORM = {
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
     'events': [EVENT_FORM],
-    'expect': [dict.fromkeys(('order', 'robot', 'state', 'at', 'why_contains'), str)]}
+    'expect': [dict.fromkeys(('order', 'robot', 'pallet', 'state', 'at', 'why_contains'), str)]}
 
 
 def load_scenario(source: Union[str, PathLike, Mapping[str, object]]) -> Scenario:

@@ -96,7 +96,7 @@ class Condition(Enum):
 @dataclass(frozen=True)
 class Expectation:
     """
-    A condition on one robot or order between `from_s` and `by_s`; None: the end of the run.
+    A condition on a robot, order or pallet from `from_s` to `by_s`; None: the end of the run.
 
     BATTERY_NEVER_BELOW must hold throughout, every other condition at least once. Of `states`,
     `level` and `text` (a place, or part of an explanation) each condition uses one.
@@ -109,6 +109,7 @@ class Expectation:
     states: FrozenSet[OrderState] = frozenset()
     level: float = 0.0
     text: str = ''
+    is_pallet: bool = False  # the subject of AT is the label of a pallet
 
 
 @dataclass(frozen=True)

@@ -34,7 +34,7 @@ UNDONE_BY: Dict[str, str] = {
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
                                *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
                                'change_site', 'message_loss', 'move_pallet', *REQUESTS)))
-EVENT_KEYS = ('at_s', 'for_s', 'words_only', *ACTIONS)
+EVENT_KEYS = ('at_s', 'for_s', 'words_only', 'report', *ACTIONS)
 _NO_TEXT = (Kind.NUMBER, Kind.FLAG, Kind.PRIORITY, Kind.DEADLINE)
 
 
@@ -93,6 +93,9 @@ def _is_under(action: str, event: Event, earlier: Tuple[Event, ...]) -> bool:
 
 def parse_event(section: Section, names: Names, duration_s: float) -> Event:
     """Return one event."""
+    if 'report' in section:
+        raise section.error('report belongs inside move_pallet: write `move_pallet: {from: ..., '
+                            'to: ..., report: true}`')
     action = section.one_of(ACTIONS)
     at_s, until_s = section.moment('at_s', duration_s), None
     if 'for_s' in section:

@@ -3,11 +3,12 @@
 """Parses the expectations of a scenario, and adds the default ones."""
 
 from dataclasses import replace
-from typing import FrozenSet, Iterable, List, Set, Tuple
+from typing import Collection, FrozenSet, Iterable, List, Optional, Set, Tuple
 
 from robot_swarm_orch.sim.scenarios.model import Condition, Event, Expectation
 from robot_swarm_orch.sim.scenarios.parse_events import Names
 from robot_swarm_orch.sim.scenarios.parse_fleet import place_or_node
+from robot_swarm_orch.sim.scenarios.parse_pallets import labels_in
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.sections import Section
 
@@ -15,6 +16,7 @@ EMPTY = 1e-9
 """A battery with a lower state of charge is empty."""
 
 _ANY = 'any'
+_SUBJECTS = ('order', 'robot', 'pallet')
 _CONDITIONS = [condition.value for condition in Condition]
 _STATES = {state.name.lower(): state for state in OrderState if state != OrderState.UNKNOWN}
 _EXPECTATIONS_MAX = 100_000
@@ -24,11 +26,13 @@ def parse_expectations(top: Section, names: Names, events: Iterable[Event],
                        duration_s: float) -> Tuple[Expectation, ...]:
     """Return one expectation for each condition and subject."""
     given: List[Expectation] = []
-    for section in top.items('expect', ('order', 'robot', 'from_s', 'by_s', *_CONDITIONS)):
+    labels = labels_in(top)
+    for section in top.items('expect', (*_SUBJECTS, 'from_s', 'by_s', *_CONDITIONS)):
         condition = Condition(section.one_of(_CONDITIONS))
         expectation = _expectation(section, condition, names, duration_s)
-        given += [replace(expectation, subject=name)
-                  for name in _subjects(section, condition, names)]
+        subjects = ([_pallet(section, condition, labels)] if 'pallet' in section
+                    else _subjects(section, condition, names))
+        given += [replace(expectation, subject=name) for name in subjects]
         if len(given) > _EXPECTATIONS_MAX:
             raise section.error(f'there are more than {_EXPECTATIONS_MAX} checks: name the order '
                                 'or robot in each item')
@@ -48,6 +52,15 @@ def _defaults(given: List[Expectation], names: Names, cancelled: Set[str]) -> Li
     defaults += [Expectation(Condition.BATTERY_NEVER_BELOW, name, level=EMPTY)
                  for name in names.robots]
     return [one for one in defaults if (one.condition, one.subject) not in covered]
+
+
+def _pallet(section: Section, condition: Condition, labels: Optional[Collection[str]]) -> str:
+    """Return the label of the pallet that an item names."""
+    if labels is None:
+        raise section.error('pallet needs simulated pallets: add `pallets: {}`')
+    if condition != Condition.AT:
+        raise section.error(f'{condition.value} does not apply to pallets: use `at`')
+    return section.name(section.one_of(_SUBJECTS), labels, 'pallet')
 
 
 def _subjects(section: Section, condition: Condition, names: Names) -> Iterable[str]:
@@ -75,7 +88,11 @@ def _expectation(section: Section, condition: Condition, names: Names,
     if condition == Condition.STATE:
         return replace(bare, states=_states(section))
     if condition == Condition.AT:
-        place_or_node(section, key, names.sites.at(duration_s if by_s is None else by_s))
+        site = names.sites.at(duration_s if by_s is None else by_s)
+        if 'pallet' in section:
+            return replace(bare, is_pallet=True, text=section.name(
+                key, [*site.storage, *site.stations], 'storage place or station'))
+        place_or_node(section, key, site)
     if condition in (Condition.AT, Condition.WHY_CONTAINS):
         return replace(bare, text=section.text(key))
     return replace(bare, level=section.number(key, 0.0, 0.0, 1.0))

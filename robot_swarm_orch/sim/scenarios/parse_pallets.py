@@ -3,12 +3,14 @@
 """Parses the pallets of a scenario, and the event in which a person moves one."""
 
 from itertools import cycle
-from typing import Dict, Optional, Sequence, Tuple
+from typing import Dict, Iterator, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.sim.hardware.pallets import PalletOptions, Reader, Spot
 from robot_swarm_orch.sim.scenarios.model import PalletMove
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.sections import Section
+from robot_swarm_orch.util.spelling import composed
 
 PALLETS_FORM = {'stock': {...: str}}
 MOVE_FORM = dict.fromkeys(('from', 'to', 'load_id'), str)
@@ -31,10 +33,31 @@ def parse_pallets(top: Section, site: Site,
             section.number('recover_every_s', 0.0))
 
 
-def _readers(section: Section, robots: Sequence[str]) -> Dict[str, Reader]:
-    value = section.values.get('readers', False)
+def labels_in(top: Section) -> Optional[List[str]]:
+    """Return the labels that a scenario mentions; None if pallets are not simulated."""
+    if 'pallets' not in top:
+        return None
+    stock = top.section('pallets', None).section('stock', None)
+    return sorted({*map(stock.text, stock.values), *_load_ids(top.values)})
+
+
+def _load_ids(value: Json) -> Iterator[str]:
     if isinstance(value, dict):
-        given, kinds = section.section('readers', None), [kind.value for kind in Reader]
+        if isinstance(value.get('load_id'), str):
+            yield composed(value['load_id'])
+        value = list(value.values())
+    if isinstance(value, list):
+        for item in value:
+            yield from _load_ids(item)
+
+
+def _readers(section: Section, robots: Sequence[str]) -> Dict[str, Reader]:
+    value, kinds = section.values.get('readers', False), [kind.value for kind in Reader]
+    if isinstance(value, str) and value not in robots:
+        return dict.fromkeys(robots, Reader(
+            section.known(value, [*kinds, *robots], 'reader or robot')))
+    if isinstance(value, dict):
+        given = section.section('readers', None)
         return {given.known(name, robots, 'robot'): Reader(given.name(name, kinds, 'reader'))
                 for name in value}
     names = list(robots) * value if isinstance(value, bool) else [

@@ -56,6 +56,15 @@ class RobotResult:
 
 
 @dataclass(frozen=True)
+class PalletResult:
+    """Where a pallet really is at the end of a run: at a place or on a robot."""
+
+    load_id: Optional[str]  # None without a label
+    place: Optional[str]
+    robot: Optional[str]
+
+
+@dataclass(frozen=True)
 class EventResult:
     """An event that took place."""
 
@@ -112,6 +121,8 @@ class Result:
     samples: Tuple[Sample, ...] = field(repr=False)
     plugin_failures: Tuple[str, ...] = ()  # the default decided instead
     encounters: Optional[Encounters] = None  # None without people
+    pallets: Optional[Tuple[PalletResult, ...]] = None  # None unless they are simulated
+    excused: Tuple[str, ...] = ()  # wrong deliveries and records that the fleet could not notice
 
     @property
     def passed(self) -> bool:
@@ -132,6 +143,9 @@ class Result:
                 **({} if self.encounters is None else {'encounters': {
                     'gap_min_m': self.encounters.gap_min_m,
                     'events': [asdict(event) for event in self.encounters.events]}}),
+                **({} if self.pallets is None else {
+                    'pallets': [asdict(pallet) for pallet in self.pallets],
+                    'excused': list(self.excused)}),
                 **{key: [asdict(item) for item in getattr(self, key)]
                    for key in ('checks', 'orders', 'robots', 'events')}}
 
@@ -140,10 +154,11 @@ def headline(result: Result) -> str:
     """Return the verdict in one line."""
     done = sum(order.state == 'DONE' for order in result.orders)
     orders = f'{done} of {len(result.orders)} orders done, ' if result.orders else ''
+    excused = f', excused differences: {len(result.excused)}' if result.excused else ''
     outcomes = Counter(check.outcome for check in result.checks)
     return (f'{"PASS" if result.passed else "FAIL"} {result.scenario.name} (seed {result.seed}) '
             f'after {result.time_s:.1f} s: {orders}{outcomes[MET]} of {len(result.checks)} checks '
-            f'met, invariants {"violated" if result.violations else "held"}')
+            f'met, invariants {"violated" if result.violations else "held"}{excused}')
 
 
 def _summary(result: Result) -> Iterator[str]:
@@ -161,6 +176,10 @@ def _summary(result: Result) -> Iterator[str]:
                                            for event in result.events if event.rejection])
     yield from _part('Plugin failures', list(result.plugin_failures))
     yield from _part('Orders not done', [order.why for order in result.orders if order.why])
+    yield from _part('Excused differences (the fleet could not know)', list(result.excused))
+    yield from _part('Pallets', [
+        f'{one.load_id or "a pallet without a label"} is '
+        + (f'on {one.robot}' if one.robot else f'at {one.place}') for one in result.pallets or ()])
     if not result.passed:
         yield from _part('Robots', [
             f'{robot.why} [near {robot.near}, battery {100.0 * robot.battery:.0f} %]'

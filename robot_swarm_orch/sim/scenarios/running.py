@@ -5,7 +5,7 @@
 from contextlib import contextmanager
 from pathlib import Path
 from traceback import extract_tb
-from typing import Callable, Iterator, Optional
+from typing import Callable, Iterator, Optional, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sim.scenarios.actions import Director
@@ -16,7 +16,7 @@ from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker, ScenarioC
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
 from robot_swarm_orch.sim.scenarios.recording import Recorder
-from robot_swarm_orch.sim.scenarios.result import OrderResult, Result, RobotResult
+from robot_swarm_orch.sim.scenarios.result import OrderResult, PalletResult, Result, RobotResult
 from robot_swarm_orch.types import OrderState
 
 Progress = Callable[[float, int], None]
@@ -127,7 +127,15 @@ class Run:
             tuple(self._director.log), self._director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
             tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures),
-            self._encounters.result())
+            self._encounters.result(), self._pallets(),
+            () if fleet.judges.stock is None else tuple(fleet.judges.stock.excused()))
+
+    def _pallets(self) -> Optional[Tuple[PalletResult, ...]]:
+        pallets = self.fleet.world.pallets
+        return None if pallets is None else tuple(
+            PalletResult(one.label, None, spot.name) if spot.is_robot
+            else PalletResult(one.label, spot.name, None)
+            for one in sorted(pallets.on_site(), key=str) if (spot := one.spot) is not None)
 
     def _state(self, timed: TimedOrder) -> OrderState:
         history = self.fleet.history.get(timed.order.order_id)
