@@ -97,6 +97,11 @@ def test_the_saved_scenario_replays_a_run_exactly(tmp_path):
     assert len(result.events) > 30 and result.driven_m > 0.0
 
 
+@pytest.mark.parametrize('seed', range(1, 13))
+def test_a_seed_has_no_exception_and_violates_no_invariant(seed):
+    assert record(seed).result.violations == ()
+
+
 @pytest.mark.parametrize('path', FINDINGS, ids=lambda path: path.stem)
 def test_a_scenario_that_once_failed_passes(path):
     result = run_scenario(load_scenario(path), full=True)

@@ -142,6 +142,7 @@ class OwnerJudge(Checker):
         self._in_force = set()  # versions of the site, one of which robots drive by; empty: any
         self._coming = set()    # those that were proposed since; robots may drive by one told
         self._is_told = False
+        self._gone = ()     # nodes that the last proposal removes, with any blocks of theirs
         self._taken = {}    # robot -> its boot that keeps to the one that comes
         self._holders = {}  # node -> robot that believes to hold it
         self._held = {}     # robot -> nodes that it believes to hold
@@ -216,6 +217,7 @@ class OwnerJudge(Checker):
 
     def _SiteProposed(self, event):  # noqa: N802
         self._coming.add(event.hash)
+        self._gone = event.gone
 
     def _SiteTold(self, event):  # noqa: N802
         if not self._is_told:
@@ -229,6 +231,7 @@ class OwnerJudge(Checker):
         if self._is_told and all(self._taken.get(self.names[number]) == boot_id
                                  for number, boot_id in self._boots.items() if boot_id):
             self._in_force, self._coming, self._is_told = self._coming, set(), False
+            self._shut.difference_update(self._gone)
 
     def _AuthorityChanged(self, event):  # noqa: N802
         valid = []

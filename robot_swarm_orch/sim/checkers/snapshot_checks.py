@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that a state restored from a snapshot behaves like one that applied the whole log."""
 
-from typing import Dict, Optional, Tuple
+from typing import Collection, Dict, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.events import AuthorityChanged, Batch
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -25,11 +25,12 @@ class SnapshotChecker(Checker):
     def __init__(self) -> None:
         """Start with an empty log."""
         self._reference = FleetState()
+        self.rejected: Collection[int] = ()  # positions in the last entry, if it had a twin
         self._compared: Dict[str, FleetState] = {}
 
     def feed(self, index: int, batch: Optional[Batch]) -> None:
         """Check the next committed entry; None: one without events."""
-        reference = self._reference
+        reference, self.rejected = self._reference, ()
         if batch is None:
             reference.skip(index)
             return
@@ -38,6 +39,7 @@ class SnapshotChecker(Checker):
             return
         twin = FleetState.restore(reference.snapshot())
         outcomes = [_outcome(state, state.apply(index, batch)) for state in (reference, twin)]
+        self.rejected = outcomes[0][0].refused
         if outcomes[0] != outcomes[1]:
             kinds = ', '.join(sorted({type(event).__name__ for event in batch.events}))
             self.violations.append(f'entry {index} ({kinds}) has another result on a state that '
@@ -54,5 +56,5 @@ class SnapshotChecker(Checker):
                                    'from one that applied the whole log')
 
 
-def _outcome(state: FleetState, effects: Effects) -> Tuple[object, ...]:
+def _outcome(state: FleetState, effects: Effects) -> Tuple[Effects, object, object]:
     return effects, state.due, state.digest()

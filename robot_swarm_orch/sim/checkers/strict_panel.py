@@ -101,6 +101,7 @@ class StrictJudges(Judges):
             self.transport.committed(kind, getattr(event, 'order_id', ''))
         if self.snapshots is not None:
             self.snapshots.feed(entry.index, batch)
+        events = self._effective(events)
         self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner)
         self.owner.feed(entry.index, events)
         self.features.feed(events, self.cluster.site.chargers)
@@ -117,6 +118,10 @@ class StrictJudges(Judges):
             self.stock.feed(update)
         if update is not None:
             self.stock.compare()
+
+    def _effective(self, events):
+        """Return the events of an entry by which reservations and restrictions are judged."""
+        return events
 
     def spoke(self, name, outputs):
         """Look at what leaves a coordinator."""

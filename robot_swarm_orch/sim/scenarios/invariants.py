@@ -3,7 +3,7 @@
 """The invariant checkers of `swarm verify`, extended to orders of every kind."""
 
 from dataclasses import replace
-from typing import Callable, Collection, Dict, Iterable, List, Mapping, Set, Tuple
+from typing import Callable, Collection, Dict, Iterable, List, Mapping, Sequence, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
@@ -26,6 +26,12 @@ class ScenarioCheckers(VehicleCheckers):
         self.ack = _SubmissionChecker({order.order_id for order in orders})
         if fleet.script.check_log:
             self.snapshots = SnapshotChecker()
+
+    def _effective(self, events: Sequence[Tuple[str, object]]) -> Sequence[Tuple[str, object]]:
+        """Leave out rejected commands: the checkers know only the rules for sensible ones."""
+        rejected = self.snapshots.rejected if self.snapshots else ()
+        return [(kind, event) for position, (kind, event) in enumerate(events)
+                if position not in rejected or not hasattr(event, 'operator_id')]
 
 
 class DeliveryChecker(OrderJudge):

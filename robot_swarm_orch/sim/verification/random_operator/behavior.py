@@ -22,18 +22,21 @@ from robot_swarm_orch.sim.scenarios.queries import QUERIES
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.verification.random_operator.requests import (
     draw_answers, draw_arguments, draw_question, Orders)
-from robot_swarm_orch.sim.verification.random_operator.values import PLACE_FOCUS, Values
+from robot_swarm_orch.sim.verification.random_operator.values import Values
 from robot_swarm_orch.util.documents import Document
 
 PERIOD_S = 0.1
-_START_S = 1.0
+_START_S, _WORK_S = 1.0, 1.5
 _WEIGHTS = (0, 0, 0, 1, 1, 5)
 # These change the most, or are the only way into some states of robots and orders.
 _EMPHASIS = {'kill': 3, 'cancel': 3, 'change_site': 3, 'occupy': 3, 'block': 2, 'failover': 2}
 # What gets in the way of an order, and in which share of the interruptions.
-_INTERRUPTIONS = {'cancel': 0.6, 'occupy': 0.6, 'block': 0.5, 'change_site': 0.4, 'vacate': 0.2,
-                  'move_pallet': 0.5, 'failover': 0.2}
-_OUT_OF_SERVICE = ('kill', 'kill', 'kill', 'disconnect', 'pause', 'manual', 'stop', 'drain')
+_INTERRUPTIONS = {'occupy': 0.9, 'block': 0.25, 'vacate': 0.1, 'move_pallet': 0.5, 'cancel': 0.7,
+                  'strand': 0.2, 'change_site': 0.2, 'failover': 0.2}
+# The states in which orders are interrupted, and in which share of the runs.
+_WATCHED = {OrderState.ASSIGNED: 0.1, OrderState.PICKING: 0.4, OrderState.CARRYING: 0.75,
+            OrderState.DROPPING: 0.3, OrderState.WORKING: 0.3, OrderState.SETTING_DOWN: 0.2}
+_OUT_OF_SERVICE = (*['kill'] * 8, 'disconnect', 'pause', 'manual', 'stop', 'drain')
 _UNDO_AFTER_S = (0.1, 1, 2, 4, 6, 12)
 _UNDONE_SHARE = 0.95
 
@@ -53,16 +56,13 @@ class RandomOperator:
         self._weights = [rng.choice(_WEIGHTS) * _EMPHASIS.get(name, 1) for name in self._actions]
         self._action_hz, self._recovery_hz = rng.choice((0.05, 0.2, 0.6)), rng.choice((0.3, 1, 2))
         self._reaction_share = rng.choice((0.0, 0.1, 0.3))
-        self._watched = rng.choice((OrderState.PICKING, OrderState.CARRYING, rng.choice((
-            OrderState.ASSIGNED, OrderState.DROPPING, OrderState.WORKING,
-            OrderState.SETTING_DOWN))))
+        self._watched = [state for state, share in _WATCHED.items() if rng.random() < share]
         self._guided = rng.choice((0.15, 0.7))  # share of recoveries that use guided recovery
         self._order_hz = rng.choice((0.4, 2.0, 2.0))
         self._backlog = len(self._fleet.robots) + rng.choice((0, 2, 5))
         self._order_states: Dict[str, int] = {}
         self._planned: List[Tuple[float, Document]] = []
         self._forgotten: Optional[str] = None
-        self._plan_conditions()
 
     @property
     def features(self) -> Tuple[str, ...]:
@@ -72,7 +72,12 @@ class RandomOperator:
     def events(self) -> List[Document]:
         """Return the events that are due; call it every `PERIOD_S`."""
         now_s = round(self._fleet.now_s, 1)
-        if now_s >= _START_S:
+        if now_s == _START_S:
+            self._plan_conditions()
+        if now_s == _WORK_S:
+            for robot in self._fleet.robots:
+                self._plan_transport(robot)
+        if now_s > _WORK_S:
             self._react()
             self._work()
         due = [{'at_s': now_s, **event} for at_s, event in self._planned if at_s <= now_s]
@@ -85,12 +90,18 @@ class RandomOperator:
     def _plan_conditions(self) -> None:
         """Begin some runs with a robot that stays out of service, and some with a site change."""
         rng, robots = self._rng, list(self._fleet.robots)
-        if rng.random() < 0.3 * (len(robots) - 1):
+        if rng.random() < 0.5 and len(robots) > 1:
             self._forgotten = robots[0]
-            self._plan({rng.choice(_OUT_OF_SERVICE): self._forgotten}, _START_S)
-        if rng.random() < 0.4:
+            self._plan({rng.choice(_OUT_OF_SERVICE): self._forgotten})
+        if rng.random() < (0.8 if self._forgotten else 0.2):  # such a robot keeps it pending
             self._plan({'send': {'change_site': draw_arguments(
-                self._values, DESCRIPTORS['change_site'])}}, _START_S)
+                self._values, DESCRIPTORS['change_site'])}})
+
+    def _plan_transport(self, robot: str) -> None:
+        """Order the load moved at which a robot starts, so that short runs have loaded robots."""
+        place = self._fleet.nearest_place(robot)
+        if place in self._values.state.slots.loads:
+            self._plan({'submit': self._orders.draw_from(place)})
 
     def _happens(self, rate_hz: float) -> bool:
         return self._rng.random() < rate_hz * PERIOD_S
@@ -102,10 +113,12 @@ class RandomOperator:
         for name, order in values.state.live.items():
             if order.robot and before.get(name) != order.state:
                 values.focus = order.robot
-                if PUBLIC[order.state] == self._watched and self._rng.random() < 0.6:
+                if PUBLIC[order.state] in self._watched and self._rng.random() < 0.8:
                     self._interrupt()
                 elif self._rng.random() < self._reaction_share:
                     self._act()
+                if self._rng.random() < 0.3:
+                    self._move_pallet()
         plan = self._client.answers.pop('recovery', None)
         for incident in plan.incidents if plan else ():
             if incident.robot == self._forgotten:
@@ -125,8 +138,9 @@ class RandomOperator:
         if self._happens(self._order_hz * (0.15 if is_full else 1.0)):
             self._plan({'submit': self._orders.draw() if rng.random() < 0.9
                         else values.several(self._orders.draw, 2)})
-        if self._happens(0.15):
-            self._plan({'submit': self._orders.draw_for(values.robot())})
+        for robot in (values.robot(), self._forgotten):
+            if robot and self._happens(0.15):
+                self._plan({'submit': self._orders.draw_for(robot)})
         waiting = [name for name, order in values.state.live.items() if not order.robot]
         if is_full and waiting and self._happens(0.3):  # or impossible orders fill the backlog
             self._plan({'send': {'cancel': {'order_id': waiting[0]}}})
@@ -146,14 +160,14 @@ class RandomOperator:
 
     def _interrupt(self) -> None:
         """Let the robot in focus fail, or interfere with its order in several ways at once."""
-        if self._rng.random() < 0.4:
+        if self._forgotten is None and self._rng.random() < 0.5:
             self._plan({'kill': self._values.focus, 'for_s': 15}, self._rng.choice((0.0, 0.5)))
             return
-        self._values.place_focus = 1.0
+        self._values.step = self._rng.choice(('pick', 'pick', 'drop'))
         for name, share in _INTERRUPTIONS.items():
             if self._rng.random() < share:
                 self._actions[name]()
-        self._values.place_focus = PLACE_FOCUS
+        self._values.step = None
 
     def _move_pallet(self) -> None:
         """Let a person bring, move or remove a pallet, mostly without reporting it."""
@@ -200,6 +214,8 @@ class RandomOperator:
     def _inject(self, action: str, targets: list) -> None:
         focus = self._values.focus
         event = {action: focus if focus in targets else self._rng.choice(targets)}
+        if event[action] == self._forgotten:
+            return
         if event[action] == LEADER:
             event['for_s'] = self._rng.choice((0.1, 0.5, 2))
         elif action in (*UNDONE_BY, 'message_loss'):

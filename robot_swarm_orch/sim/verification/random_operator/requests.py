@@ -55,6 +55,12 @@ class Orders:
         return self._with_id({**self._part(self._fields, list(OrderKind)), 'robot': robot,
                               'priority': self._values.field('priority', 0)})
 
+    def draw_from(self, slot: str) -> Document:
+        """Return an order that ships the load in a slot."""
+        return self._with_id({
+            'kind': 'move', 'pick': slot, 'drop': self._values.name(self._values.site.stations),
+            'load_id': self._rng.choice(('', *[self._values.state.slots.loads[slot]] * 3))})
+
     def _with_id(self, order: Document) -> Document:
         values = self._values
         self._earlier.append(order)
@@ -117,7 +123,11 @@ class Orders:
                                                   OrderKind.CHARGE: site.chargers}.get(kind, ()))
         slots = [name for name in site.storage
                  if (name in values.state.slots.loads) == (step == 'pick')]
-        return values.name([values.load_place()], [*slots * 2, *site.stations])
+        places = [*slots * 2, *site.stations]
+        if step == 'pick':  # where a robot is, so that less of the run is empty driving
+            places += 4 * [name for name in map(values.fleet.nearest_place, values.fleet.robots)
+                           if name in places]
+        return values.name([values.load_place()], places)
 
 
 def draw_arguments(values: Values, descriptor: Descriptor) -> Document:

@@ -17,7 +17,8 @@ STORAGE = 'storage'
 LOADS = ('P', 'Q', 'R', 'S')
 TOOLS = ('fork', 'scan')
 
-_DURATION_S = 45
+_DURATION_S = 30
+_LONG_SHARE, _LONG_S = 0.03, 130  # long enough for stalls and for repetitions of orders
 # Far quicker than real robots, so that little CPU time goes into driving.
 _AGILE = {'speed_mps': 3.0, 'acceleration_mps2': 5.0, 'brake_mps2': 5.0, 'jerk_mps3': 50.0,
           'yaw_rate_radps': 5.0, 'yaw_acceleration_radps2': 20.0}
@@ -35,7 +36,7 @@ def draw_setup(seed: int) -> Document:
     """Return the scenario of a seed, as yet without events."""
     for attempt in range(ATTEMPTS_MAX):
         rng = Random(f'operator setup {seed} {attempt}')
-        robots = [f'{SMALL}1', 'r2', 'r3'][:rng.choice((1, 2, 2, 2, 3, 3, 3))]
+        robots = [f'{SMALL}1', 'r2', 'r3'][:rng.choice((1, 2, 2, 3, 3, 3, 3))]
         site = _draw_site(rng, family_of(seed), robots)
         if site is None:
             continue
@@ -59,7 +60,7 @@ def _some(rng: Random, options: Document) -> Document:
 
 
 def _draw_site(rng: Random, family: str, robots: List[str]) -> Optional[Document]:
-    kinds = ([STATION] * 2 + [STORAGE] * rng.randint(3, 5) + [CHARGER] * rng.choice((1, 1, 2))
+    kinds = ([STATION] * 2 + [STORAGE] * rng.randint(4, 5) + [CHARGER] * rng.choice((1, 1, 2))
              + [PARKING] * (len(robots) - rng.randint(0, 1)))
     layout = FAMILIES[family](rng, len(kinds) - 2)
     if not add_places(rng, layout, kinds):
@@ -86,15 +87,17 @@ def _draw_site(rng: Random, family: str, robots: List[str]) -> Optional[Document
 
 def _draw_fleet(rng: Random, site: Document, robots: List[str]) -> Document:
     is_replicated = rng.random() < _REPLICATED_SHARE
+    duration_s = _LONG_S if rng.random() < _LONG_SHARE else _DURATION_S
     full = rng.sample(_places(site, STORAGE), rng.randint(1, 3))
+    starts = {name: {'at': slot} for name, slot in zip(robots[1:] or robots, full)}
     return {
-        'duration_s': _REPLICATED_S if is_replicated else _DURATION_S,
+        'duration_s': _REPLICATED_S if is_replicated else duration_s,
         'coordinators': 3 if is_replicated else 1, 'step_s': 0.01 if is_replicated else 0.1,
         'coordinator': {**PERIODS, 'robot_silent_s': 3, **{
             key: rng.choice(values) for key, values in _some(rng, _COORDINATOR).items()}},
-        'robot': {**_AGILE, 'tools': list(TOOLS), **_some(rng, {'battery_drive_h': 0.05})},
+        'robot': {**_AGILE, 'tools': list(TOOLS), **_some(rng, {'battery_drive_h': 0.02})},
         'world': {'pick_s': 1, 'drop_s': 1, 'dock_s': 1, 'inspect_s': 1, 'charge_hours': 0.01},
-        'robots': {name: _some(rng, {
+        'robots': {name: starts.get(name, {}) | _some(rng, {
             'battery': rng.choice((0.02, 0.15, 0.31, 0.5)), 'tools': [TOOLS[0]],
             'payload_max_kg': 400, 'vda5050': rng.random() < 0.4}) for name in robots},
         'pallets': {'stock': dict(zip(full, LOADS)),

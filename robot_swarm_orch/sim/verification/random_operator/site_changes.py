@@ -2,58 +2,68 @@
 # SPDX-License-Identifier: Apache-2.0
 """Draws changes of a site file, valid or not, as patches of the file."""
 
+from contextlib import suppress
 from copy import deepcopy
 from random import Random
+from typing import Collection
 
-from robot_swarm_orch.sim.verification.random_operator.setups import STORAGE
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.sim.verification.site_edits import SiteEdits
-from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.site import load_site, PlaceKind
 from robot_swarm_orch.util.documents import Document
-from robot_swarm_orch.util.merge_patch import patch_between
+from robot_swarm_orch.util.merge_patch import apply_patch, patch_between
+
+_TRIES = 5
 
 
-def draw_patch(rng: Random, site: Document) -> Document:
+def draw_valid_patch(rng: Random, site: Document, empty_slots: Collection[str]) -> Document:
+    """Return a patch that gives a valid site, if a few tries find one."""
+    for _ in range(_TRIES):
+        patch = draw_patch(rng, site, empty_slots)
+        with suppress(SiteError):
+            load_site(apply_patch(site, patch))
+            break
+    return patch
+
+
+def draw_patch(rng: Random, site: Document, empty_slots: Collection[str]) -> Document:
     """Return one or two edits of the first site; so each change also takes the last one back."""
     changed, lanes = deepcopy(site), SiteEdits(site, rng)
     if rng.random() < 0.3:
         rng.choice((lanes.add_place, lanes.remove_place, lanes.move_node,
                     lanes.turn_street))(changed)
     if changed == site or rng.random() < 0.3:
-        rng.choice((_remove_place, _remove_place, _rename_place, _change_kind, _swap_places,
-                    _change_group, _remove_entry))(rng, changed)
+        places = list(changed['places'])  # the fleet rejects the change of a full slot
+        place, = rng.choices(places, [6 if name in empty_slots else 1 for name in places])
+        rng.choice((*[_remove_place] * 4, _rename_place, _change_kind, _swap_places,
+                    _change_group, _remove_entry))(rng, changed, place)
     return patch_between(site, changed)
 
 
-def _any_place(rng: Random, site: Document) -> str:
-    """Return a place; more often a storage place, since the fleet keeps state for those."""
-    places = site['places']
-    return rng.choices(list(places), [1 + (kind == STORAGE) for kind, _ in places.values()])[0]
+def _remove_place(rng: Random, site: Document, place: str) -> None:
+    del site['places'][place]
 
 
-def _remove_place(rng: Random, site: Document) -> None:
-    del site['places'][_any_place(rng, site)]
+def _rename_place(rng: Random, site: Document, place: str) -> None:
+    site['places'][f'{place}b'] = site['places'].pop(place)
 
 
-def _rename_place(rng: Random, site: Document) -> None:
-    name = _any_place(rng, site)
-    site['places'][f'{name}b'] = site['places'].pop(name)
+def _change_kind(rng: Random, site: Document, place: str) -> None:
+    site['places'][place][0] = rng.choice(list(PlaceKind)).name.lower()
 
 
-def _change_kind(rng: Random, site: Document) -> None:
-    site['places'][_any_place(rng, site)][0] = rng.choice(list(PlaceKind)).name.lower()
-
-
-def _swap_places(rng: Random, site: Document) -> None:
-    one, other = rng.sample(list(site['places'].values()), 2)
+def _swap_places(rng: Random, site: Document, place: str) -> None:
+    one, other = site['places'][place], rng.choice(list(site['places'].values()))
     one[1], other[1] = other[1], one[1]
 
 
-def _change_group(rng: Random, site: Document) -> None:
+def _change_group(rng: Random, site: Document, place: str) -> None:
     groups = site['place_groups']
-    groups[rng.choice(list(groups))] = rng.sample(list(site['places']), rng.randint(1, 3))
+    others = rng.sample(list(site['places']), rng.randint(0, 2))
+    groups[rng.choice(list(groups))] = [place, *others]
 
 
-def _remove_entry(rng: Random, site: Document) -> None:
+def _remove_entry(rng: Random, site: Document, place: str) -> None:
     """Remove an entry of any section, such as a place group, an area or a device."""
     section = rng.choice([one for one in site.values() if one and isinstance(one, dict)])
     del section[rng.choice(list(section))]

@@ -16,7 +16,8 @@ from robot_swarm_orch.domain.command_descriptor import Argument, Descriptor, Kin
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.parse_requests import STATES
 from robot_swarm_orch.sim.verification.random_operator.setups import LOADS, TOOLS
-from robot_swarm_orch.sim.verification.random_operator.site_changes import draw_patch
+from robot_swarm_orch.sim.verification.random_operator.site_changes import (
+    draw_patch, draw_valid_patch)
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import part_names
 from robot_swarm_orch.util.documents import Document, Json
@@ -24,7 +25,6 @@ from robot_swarm_orch.util.documents import Document, Json
 UNKNOWN = 'unknown'
 _TEXTS = ('a', 'b', "it's {0} %s; ä: x")
 _FOCUS_SHARE = 0.8
-PLACE_FOCUS = 0.4
 _POOLS: Dict[str, Sequence[Json]] = {
     'action': (*TOOLS, confirmations.TRIGGER), 'at': confirmations.STEPS,
     'button': ('call', 'done'), 'group': ('wave', 'wave', *report_fields.GROUPS),
@@ -38,7 +38,7 @@ class Values:
     The pools of one run.
 
     focus: the robot that the operator is looking at; its name, order, load and places are
-    preferred, the places in the share `place_focus` of all draws.
+    preferred. step: if set, its order and that place of the order are always chosen.
     order_ids: those that were submitted.
     """
 
@@ -46,7 +46,7 @@ class Values:
         """Draw for a fleet, whose replicated state is read but never changed."""
         self.rng, self.fleet, self.state = rng, fleet, state
         self.focus: Optional[str] = None
-        self.place_focus = PLACE_FOCUS
+        self.step: Optional[str] = None
         self.order_ids: List[str] = []
         self._mistake_share = rng.choice((0.0, 0.02, 0.1))
         self._by_kind: Dict[Kind, Callable[[], Json]] = {
@@ -58,8 +58,7 @@ class Values:
             Kind.GROUP: lambda: self.name(_POOLS['group']),
             Kind.COORDINATOR: lambda: self.name(fleet.hosts), Kind.DEADLINE: self.moment,
             Kind.PRIORITY: lambda: rng.choice((0, 101, 200, 255)),
-            Kind.SITE_FILE: lambda: (rng.choice(_TEXTS) if self.makes_mistake()
-                                     else draw_patch(rng, site_file))}
+            Kind.SITE_FILE: lambda: self._site_change(site_file)}
         self._by_name: Dict[str, Callable[[], Json]] = {
             'robot': self.robot, 'order_id': self.order_id, 'load_id': self.load,
             'area': self._by_kind[Kind.AREA], 'priority': self._by_kind[Kind.PRIORITY],
@@ -82,7 +81,7 @@ class Values:
     def name(self, pool: Iterable[str], preferred: Iterable[Optional[str]] = ()) -> str:
         """Return one of some names, or by mistake one that nothing has."""
         names, favorites = list(pool), list(filter(None, preferred))
-        if favorites and self.rng.random() < _FOCUS_SHARE:
+        if favorites and (self.step or self.rng.random() < _FOCUS_SHARE):
             return self.rng.choice(favorites)
         return UNKNOWN if not names or self.makes_mistake() else self.rng.choice(names)
 
@@ -95,7 +94,7 @@ class Values:
 
     def _focused_places(self) -> List[str]:
         return [order.place(step) for order in self._focused_orders() for step in ('pick', 'drop')
-                if self.rng.random() < self.place_focus]
+                if (step == self.step if self.step else self.rng.random() < 0.3)]
 
     def robot(self) -> str:
         """Return the name of a robot."""
@@ -130,6 +129,12 @@ class Values:
         site = self.site
         return self.name(f'{site.node_names[start]}-{site.node_names[end]}'
                          for start in site.points for end in site.successors[start])
+
+    def _site_change(self, site_file: Document) -> Json:
+        empty = set(self.site.storage) - set(self.state.slots.loads)
+        if self.makes_mistake():
+            return self.rng.choice((self.name(_TEXTS), draw_patch(self.rng, site_file, empty)))
+        return draw_valid_patch(self.rng, site_file, empty)
 
     def moment(self) -> float:
         """Return a time in the past, the near future or the far future [s]."""
