@@ -51,9 +51,14 @@ def any_load_in_the_slot_picked(monkeypatch):
 
 
 def moves_of_one_load_run_in_any_sequence(monkeypatch):
-    monkeypatch.setattr(load_sequence.LoadSequence, '_runs_first', lambda self, order: None)
+    runs_first, early = load_sequence.LoadSequence._runs_first, set()
+
+    def wait_for_none(self, order):
+        if runs_first(self, order):
+            early.add((order.content, order.placed_ms))
+    monkeypatch.setattr(load_sequence.LoadSequence, '_runs_first', wait_for_none)
     trust_orders(monkeypatch, lambda ledger, order, place: (
-        place not in ledger.stock and len(ledger.named_by.get(order.named_load, ())) > 1))
+        place not in ledger.stock and (order.content, order.placed_ms) in early))
 
 
 def strand_overwrites_a_slot(monkeypatch):
@@ -80,12 +85,12 @@ def strand_leaves_a_load_in_doubt_at_its_pick(monkeypatch):
 
 # Each bug, a pattern for the finding that it must cause, and the seeds to try first.
 BUGS = {
-    missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", ()),
-    slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", ()),
-    any_load_in_the_slot_picked: ('where the fleet records', ()),
-    moves_of_one_load_run_in_any_sequence: ('an impossible sequence', ()),
-    strand_overwrites_a_slot: ('is erased without a report', ()),
-    strand_leaves_a_load_in_doubt_at_its_pick: ('recorded twice|holds nothing, but', ()),
+    missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", (4, 16)),
+    slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", (62, 36)),
+    any_load_in_the_slot_picked: ('where the fleet records', (2,)),
+    moves_of_one_load_run_in_any_sequence: ('impossible sequence|records it at', (116, 130)),
+    strand_overwrites_a_slot: ('is erased without a report', (39, 62, 90)),
+    strand_leaves_a_load_in_doubt_at_its_pick: ('recorded twice|holds nothing, but', (14, 23)),
 }
 
 

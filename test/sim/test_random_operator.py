@@ -5,6 +5,7 @@
 from dataclasses import dataclass, fields
 from pathlib import Path
 from random import Random
+from unittest.mock import patch
 
 import pytest
 from ring_hall import hall, move, ROBOTS, start
@@ -19,6 +20,7 @@ from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, ROBOT
 from robot_swarm_orch.domain.orders import ADDED_FIELDS, Leg, Order, OrderKind, OrderSpec
 from robot_swarm_orch.sim.scenarios import load_scenario, parse_orders, run_scenario
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
+from robot_swarm_orch.sim.verification.random_operator import site_changes
 from robot_swarm_orch.sim.verification.random_operator.behavior import PERIOD_S, RandomOperator
 from robot_swarm_orch.sim.verification.random_operator.trial import kind_of, record
 from robot_swarm_orch.sim.verification.random_operator.values import Values
@@ -29,6 +31,7 @@ FINDINGS = sorted((Path(__file__).parent / 'operator_findings').glob('*.yaml'))
 SITE = hall(place_groups={'racks': 'rack_*'})
 
 
+@patch.object(site_changes, 'load_site', lambda site: None)  # which would take most of the time
 def drawn(action, seeds):
     """Return what the operators of some seeds draw, for a fleet that does not run."""
     run, found = start(1, site=SITE, check_log=True), []

@@ -68,7 +68,7 @@ class FleetStock:
             rescues = order.is_rescue and not order.leg and order.present.load_id
             jobs[robot] = Job(order.order_id, step, order.place(which) or None,
                               self._name(order.named_load),
-                              bool(order.source or rescues))
+                              bool(order.source or rescues), order.is_unloading)
         return Records(loads, jobs,
                        {key: one.place for key, one in state.ledger.differences.items()})
 

@@ -231,6 +231,8 @@ class StockChecker(Checker):
             return
         if earlier is not None and (earlier.step, job.step) == (Step.PICK, Step.CARRY):
             self._check_reading(robot)
+            if job.is_unloading and self._floor.on(robot) is None:  # the operator was wrong
+                self.excuses.add(self.records, Spot(robot, True))
         spot = Spot(job.place)
         recorded = before.loads.get(spot)
         if job.step is Step.DROP and spot in before.loads:

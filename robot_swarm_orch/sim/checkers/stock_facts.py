@@ -23,7 +23,8 @@ class Job(NamedTuple):
     The transport of a robot.
 
     place: of its next pick or drop. named: the load that the order asks for. resumes: the load was
-    set down on its way, by a robot or a person.
+    set down on its way, by a robot or a person. is_unloading: an operator has said that the
+    robot carries a load already.
     """
 
     order: str
@@ -31,6 +32,7 @@ class Job(NamedTuple):
     place: Optional[str]
     named: Optional[str] = None
     resumes: bool = False
+    is_unloading: bool = False
 
 
 class Link(NamedTuple):
