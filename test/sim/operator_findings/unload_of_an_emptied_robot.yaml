@@ -11,5 +11,6 @@ pallets: {}
 events:
   - {at_s: 1, load: r1}
   - {at_s: 3, kill: r1}
-  - {at_s: 3.1, move_pallet: {from: r1, to: rack_1, report: true}}
+  - {at_s: 3.1, move_pallet: {from: r1}}
+  - {at_s: 3.2, send: {vacate: {place: rack_1}}}
   - {at_s: 3.4, send: {unload: {robot: r1, place: rack_2}}}
