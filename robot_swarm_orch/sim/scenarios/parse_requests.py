@@ -22,6 +22,7 @@ from robot_swarm_orch.util.sections import parameter_names, Section
 
 REQUESTS = ('submit', 'send', 'ask')
 STATES = {state.name.lower(): state for state in OrderState}
+_ORDER_KEYS = (*FIELD_KEYS, 'client', 'trace_id')  # over HTTP, the gateway sets those two
 
 
 @dataclass(frozen=True)
@@ -53,8 +54,8 @@ Request = Union[Submit, Send, Ask]
 def parse_request(event: Section, action: str, first_site: Site) -> Tuple[str, Request]:
     """Return a short description of a request, and the request."""
     if action == 'submit':
-        sections = (event.items(action, FIELD_KEYS) if isinstance(event.values[action], list)
-                    else [event.section(action, FIELD_KEYS)])
+        sections = (event.items(action, _ORDER_KEYS) if isinstance(event.values[action], list)
+                    else [event.section(action, _ORDER_KEYS)])
         orders = tuple(parse_order(one, one.text('order_id')) for one in sections)
         return ', '.join(order.order_id for order in orders), Submit(orders)
     names = DESCRIPTORS if action == 'send' else QUERIES
