@@ -13,6 +13,7 @@ visible next to symlinked sources.
 """
 
 import collections
+import contextlib
 import hashlib
 from importlib.metadata import distribution, PackageNotFoundError
 import os
@@ -20,6 +21,7 @@ from pathlib import Path
 import shutil
 import subprocess
 import sys
+import tempfile
 
 from setuptools import Command, Distribution
 from setuptools.command.build import build
@@ -72,10 +74,10 @@ class BuildInterfaces(Command):
     def run(self):
         """Build if needed, then announce the files to install."""
         stamp = self.build_folder / 'built_from'
-        inputs = inputs_digest()
+        inputs = inputs_digest(os.environ.get('AMENT_PREFIX_PATH'))
         installed = self.build_folder / 'install'
         if not stamp.is_file() or stamp.read_text() != inputs:
-            build_with_cmake(self.build_folder, installed)
+            build_or_copy(self.build_folder, installed)
             stamp.write_text(inputs)
         if self.distribution.makes_wheel():
             files = data_files(installed, PYTHON_FOLDER)
@@ -138,8 +140,24 @@ class DevelopWithInterfaces(develop):
                     target.touch()
 
 
-def inputs_digest():
-    """Return a digest of everything that decides what the build makes."""
+def build_or_copy(build_folder, installed):
+    """Build, unless the cache that ./swarm names for its ROS wheels has the same build."""
+    cache = os.environ.get('_SWARM_MESSAGE_CACHE')
+    entry = Path(cache, inputs_digest()) if cache else None
+    if entry and entry.is_dir():
+        shutil.copytree(entry, installed, dirs_exist_ok=True)
+        return
+    build_with_cmake(build_folder, installed)
+    if entry:
+        # A build that cannot be cached is still good. An entry appears whole or not at all.
+        with contextlib.suppress(OSError):
+            entry.parent.mkdir(parents=True, exist_ok=True)
+            with tempfile.TemporaryDirectory(dir=cache) as folder:
+                shutil.copytree(installed, Path(folder, 'entry')).rename(entry)
+
+
+def inputs_digest(ros=None):
+    """Return a digest of everything that decides what the build makes; ros: where that is."""
     digest = hashlib.sha256()
     sources = [ROOT / 'CMakeLists.txt', ROOT / 'package.xml', Path(__file__),
                ROOT / 'bootstrap' / 'idl_cache.py']
@@ -148,7 +166,7 @@ def inputs_digest():
     for source in sources:
         digest.update(f'{source.name} {source.stat().st_size}\n'.encode())
         digest.update(source.read_bytes())
-    digest.update(f'{sys.version} {os.environ.get("AMENT_PREFIX_PATH")}'.encode())
+    digest.update(f'{sys.version} {ros}'.encode())
     return digest.hexdigest()
 
 

@@ -31,7 +31,7 @@ def leave_docstrings_to_pep257(monkeypatch):
 
 
 class Sources:
-    """The Python files to check. pytest's cache remembers the contents that have passed."""
+    """The Python files to check. A cache remembers the contents that have passed."""
 
     def __init__(self, request):
         """Find the files that have not passed this test with these rules and tools."""
@@ -44,19 +44,21 @@ class Sources:
         tools = sorted({f'{tool.name} {tool.version}' for tool in distributions()
                         if any(word in tool.name.lower() for word in LINTERS)})
         rules = f'{tools}{(ROOT / "setup.cfg").read_text()}{Path(__file__).read_text()}'.encode()
-        self._digests = {str(file): sha256(rules + file.read_bytes()).hexdigest()
-                         for file in files}
-        self._cache = getattr(request.config, 'cache', None)
-        self._key = f'style/{request.node.name}'
-        self._passed = self._cache.get(self._key, {}) if self._cache else {}
+        self._digests = {str(file): sha256(
+            rules + bytes(file.relative_to(ROOT)) + file.read_bytes()).hexdigest()
+            for file in files}
+        self._record = Path(os.environ.get('SWARM_CACHE') or ROOT / '.swarm', 'style',
+                            request.node.name)
+        self._passed = set(self._record.read_text().split() if self._record.exists() else ())
         # This file is always there, because the tools search the current folder if given nothing.
         self.paths = sorted({__file__} | {file for file, digest in self._digests.items()
-                                          if self._passed.get(file) != digest})
+                                          if digest not in self._passed})
 
     def remember(self):
         """Note that all files have passed."""
-        if self._cache:
-            self._cache.set(self._key, {**self._passed, **self._digests})
+        with contextlib.suppress(OSError):
+            self._record.parent.mkdir(parents=True, exist_ok=True)
+            self._record.write_text('\n'.join(self._passed.union(self._digests.values())))
 
 
 @pytest.fixture
