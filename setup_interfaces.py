@@ -74,7 +74,7 @@ class BuildInterfaces(Command):
     def run(self):
         """Build if needed, then announce the files to install."""
         stamp = self.build_folder / 'built_from'
-        inputs = inputs_digest(os.environ.get('AMENT_PREFIX_PATH'))
+        inputs = inputs_digest()
         installed = self.build_folder / 'install'
         if not stamp.is_file() or stamp.read_text() != inputs:
             build_or_copy(self.build_folder, installed)
@@ -143,7 +143,7 @@ class DevelopWithInterfaces(develop):
 def build_or_copy(build_folder, installed):
     """Build, unless the cache that ./swarm names for its ROS wheels has the same build."""
     cache = os.environ.get('_SWARM_MESSAGE_CACHE')
-    entry = Path(cache, inputs_digest()) if cache else None
+    entry = Path(cache, inputs_digest(with_ros_path=False)) if cache else None
     if entry and entry.is_dir():
         shutil.copytree(entry, installed, dirs_exist_ok=True)
         return
@@ -156,8 +156,8 @@ def build_or_copy(build_folder, installed):
                 shutil.copytree(installed, Path(folder, 'entry')).rename(entry)
 
 
-def inputs_digest(ros=None):
-    """Return a digest of everything that decides what the build makes; ros: where that is."""
+def inputs_digest(with_ros_path=True):
+    """Return a digest of everything that decides what the build makes."""
     digest = hashlib.sha256()
     sources = [ROOT / 'CMakeLists.txt', ROOT / 'package.xml', Path(__file__),
                ROOT / 'bootstrap' / 'idl_cache.py']
@@ -166,6 +166,7 @@ def inputs_digest(ros=None):
     for source in sources:
         digest.update(f'{source.name} {source.stat().st_size}\n'.encode())
         digest.update(source.read_bytes())
+    ros = os.environ.get('AMENT_PREFIX_PATH') if with_ros_path else None
     digest.update(f'{sys.version} {ros}'.encode())
     return digest.hexdigest()
 
