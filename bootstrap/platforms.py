@@ -5,11 +5,13 @@
 Run a small fleet on each platform that docs/installation.md names as tested.
 
 ./swarm builds the messages for the platform's ROS 2 and Python. The tests then run in a second
-virtual environment, which has the platform's library versions. Both are kept below .swarm/.
+virtual environment, which has the platform's library versions. Both are kept below .swarm/, or the
+second in SWARM_CACHE.
 """
 
 import argparse
 from dataclasses import dataclass
+import os
 from pathlib import Path
 import re
 import shlex
@@ -27,6 +29,7 @@ from bootstrap.pythons import find_or_install, Version
 from bootstrap.steps import run_steps, SetupError, Step
 
 ROOT = Path(__file__).resolve().parents[1]
+CACHE = Path(os.environ.get('SWARM_CACHE') or ROOT / '.swarm').resolve()
 REQUIREMENTS = ROOT / 'requirements'
 TESTS = ('test/platforms/small_fleet.py', 'test/package/test_old_pyjwt.py')
 _table = util_module('dependencies')
@@ -73,7 +76,7 @@ class Platform:
     def folders(self) -> Folders:
         """Return the folders of ./swarm's build, with the platform's virtual environment."""
         place = Folders(ROOT / '.swarm' / ('%s-py%d.%d' % (self.distro, *self.python)))
-        place.venv = ROOT / '.swarm' / 'platforms' / self.name
+        place.venv = CACHE / 'platforms' / self.name
         return place
 
     def installs(self) -> Installs:
@@ -93,9 +96,9 @@ PLATFORMS = (
 def install_steps(platform: Platform, python: str, environment: Environment) -> Iterator[Step]:
     """Yield the steps that create a platform's virtual environment, unless it is up to date."""
     venv, installs = platform.folders().venv, platform.installs()
-    wanted = repr([python, str(venv), installs, *(
-        Path(word).read_text(encoding='utf-8') for arguments in installs
-        for word in arguments if word.endswith('.txt'))])
+    wanted = repr([python, str(venv), *(
+        [Path(word).read_text(encoding='utf-8') if word.endswith('.txt') else word
+         for word in arguments] for arguments in installs)])
     stamp, log = venv / 'made_from', venv.with_suffix('.log')
     if stamp.is_file() and stamp.read_text(encoding='utf-8') == wanted:
         return
@@ -113,7 +116,7 @@ def install_steps(platform: Platform, python: str, environment: Environment) -> 
 
 def set_up(platform: Platform) -> None:
     """Build the messages and install the libraries, side by side; raise SetupError."""
-    python = find_or_install(platform.python, ROOT / '.swarm' / 'pythons')
+    python = find_or_install(platform.python, CACHE / 'pythons')
     place = platform.folders()
     place.folder.mkdir(parents=True, exist_ok=True)
     environment = install_environment()
