@@ -46,7 +46,7 @@ def record(site: Site, robots: int, duration_s: float, seed: int = 1) -> List[Mo
     def overhear(name: str, outputs: Any) -> None:
         heard['statuses'] += outputs.statuses
         heard['view'] = outputs.view or heard['view']
-    cluster.overhear = overhear  # type: ignore[assignment]
+    cluster.overhear = overhear
     cluster.run(SETTLE_S)
     moments: List[Moment] = []
     while len(moments) * REPORT_S < duration_s:
