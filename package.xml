@@ -46,6 +46,7 @@
   <exec_depend version_gte="4.6.0">python3-opencv</exec_depend>
   <exec_depend version_gte="10.2.0">python3-pil</exec_depend>
   <exec_depend version_gte="3.1.2">python3-openpyxl</exec_depend>
+  <exec_depend version_gte="23.2.0">python3-openssl</exec_depend>
   <exec_depend version_gte="0.19.0">python3-prometheus-client</exec_depend>
   <exec_depend version_gte="5.9.8">python3-psutil</exec_depend>
   <exec_depend version_gte="1.11.4">python3-scipy</exec_depend>

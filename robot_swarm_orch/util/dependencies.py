@@ -41,6 +41,7 @@ DEPENDENCIES = (
     Dependency('pyyaml', 'yaml', '6.0.1', 'core', 'python3-yaml'),
     Dependency('scipy', 'scipy', '1.11.4', 'core', 'python3-scipy'),
     Dependency('cryptography', 'cryptography', '41.0.7', 'robot', 'python3-cryptography'),
+    Dependency('pyopenssl', 'OpenSSL', '23.2.0', 'robot', 'python3-openssl'),
     Dependency('prometheus_client', 'prometheus_client', '0.19.0', 'robot',
                'python3-prometheus-client'),
     Dependency('defusedxml', 'defusedxml', '0.7.1', 'tools', 'python3-defusedxml'),

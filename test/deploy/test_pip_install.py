@@ -12,7 +12,7 @@ from setup_requirements import to_run
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / 'docs' / 'installation.md'
-ROSDEP_KEYS = {'pyyaml': 'yaml', 'prometheus_client': 'prometheus-client'}
+ROSDEP_KEYS = {'pyyaml': 'yaml', 'prometheus_client': 'prometheus-client', 'pyopenssl': 'openssl'}
 LEFT_OUT = ('PIL', 'cv2', 'defusedxml', 'fastapi', 'httptools', 'httpx', 'jwt', 'matplotlib',
             'numba', 'onnxruntime', 'openpyxl', 'pydantic', 'starlette', 'uvicorn', 'uvloop',
             'websockets')
