@@ -3,10 +3,13 @@
 """How the threads of a node's process share the cores, and how the process ends."""
 
 import os
+from pathlib import Path
+import re
 import subprocess
 import sys
 
 import pytest
+from robot_swarm_orch.util.exit_deadline import SHUTDOWN_S
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
@@ -50,8 +53,16 @@ from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.util import exit_deadline
 
 def hang_in_cleanup(node):
-    exit_deadline.CLEANUP_S = 1
+    exit_deadline.SHUTDOWN_S = 1
     node.resources.callback(threading.Event().wait)
+
+def hang_in_stop(node):
+    exit_deadline.SHUTDOWN_S = 1
+    node.close_telemetry = threading.Event().wait
+
+def hang_in_thread(node):
+    exit_deadline.SHUTDOWN_S = 1
+    threading.Thread(target=threading.Event().wait).start()
 
 def hang_in_destructor(node):
     exit_deadline.DESTRUCTORS_S = 1
@@ -72,9 +83,20 @@ SIGTERM = 'signal.raise_signal(signal.SIGTERM)'
 @pytest.mark.parametrize('hang, end, status, printed', [
     ('hang_in_destructor', SIGTERM, 0, ''),
     ('hang_in_destructor', 'raise OSError("disk full")', 3, 'disk full'),
+    ('hang_in_stop', 'raise OSError("disk full")', 3, 'most recent call first'),
+    ('hang_in_thread', 'raise KeyError', 4, 'most recent call first'),
     ('hang_in_cleanup', SIGTERM, 1, 'most recent call first')])
 def test_a_node_ends_although_its_shutdown_hangs(hang, end, status, printed, tmp_path):
     ran = subprocess.run([sys.executable, '-c', HANGING.format(hang=hang, end=end)], timeout=120.0,
                          env={**os.environ, 'ROS_HOME': str(tmp_path)}, capture_output=True,
                          text=True)
     assert ran.returncode == status and printed in ran.stderr, ran.stderr
+
+
+@pytest.mark.parametrize('files, setting', [
+    ('systemd/*.service', 'TimeoutStopSec='), ('compose.yaml', 'stop_grace_period: '),
+    ('kubernetes/*.yaml', 'terminationGracePeriodSeconds: ')])
+def test_a_node_ends_before_a_shipped_deployment_kills_it(files, setting):
+    deploy = Path(__file__).resolve().parents[2] / 'deploy'
+    assert SHUTDOWN_S < min(int(seconds) for file in deploy.glob(files)
+                            for seconds in re.findall(rf'{setting}(\d+)', file.read_text()))

@@ -24,7 +24,7 @@ from robot_swarm_orch.nodes.process.clock import FollowerClock
 from robot_swarm_orch.nodes.process.crash_reports import CrashReports
 from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
 from robot_swarm_orch.util.clock_skew import NO_SIMULATOR
-from robot_swarm_orch.util.exit_deadline import limit_cleanup, limit_destructors
+from robot_swarm_orch.util.exit_deadline import ExitDeadline
 
 EXIT_CONFIG, EXIT_STORAGE, EXIT_FAILED = 2, 3, 4
 GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
@@ -49,7 +49,8 @@ class _Stop:
     A terminal and `ros2 launch` may both pass one Ctrl-C on: the second must come a while later.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, deadline: ExitDeadline) -> None:
+        self._deadline = deadline
         self.asked = False
         self._asked_s = 0.0
         for number in (signal.SIGINT, signal.SIGTERM):
@@ -59,7 +60,7 @@ class _Stop:
         now_s = time.monotonic()
         if not self.asked:
             self.asked, self._asked_s = True, now_s
-            limit_cleanup()
+            self._deadline.start()
         elif now_s - self._asked_s > SECOND_SIGNAL_S:
             signal.signal(number, signal.SIG_DFL)
             os.kill(os.getpid(), number)
@@ -70,36 +71,43 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
     Run the node that `make()` returns until SIGINT, SIGTERM or a failure; return an exit code.
 
     Errors that a person can mend are one line on stderr; only a fault of the program shows its
-    traceback. The process is expected to exit with that code; see `util/exit_deadline.py`.
+    traceback. The process must then exit with that code: `util/exit_deadline.py` enforces it.
     """
-    code = _run(make, args)
-    limit_destructors(code)
+    deadline = ExitDeadline()
+    code = _run(make, args, deadline)
+    deadline.limit_destructors(code)
     return code
 
 
-def _run(make: Callable[[], Any], args: Optional[List[str]]) -> int:
-    stop = _Stop()
+def _run(make: Callable[[], Any], args: Optional[List[str]], deadline: ExitDeadline) -> int:
+    stop = _Stop(deadline)
     host = None
+
+    def fail(text: str, code: int) -> int:
+        deadline.start(code)
+        return _complain(host, text, code)
     try:
         _init(args)
         host = make()
         check_given(host, host.site_id)
         host.aftermath = CrashReports(host)
         _spin(host, stop)
+        deadline.start()
         return _end(host)
     except GivesWay as error:
-        return _complain(host, f'configuration: {error}',
-                         int(os.environ.get(GIVES_WAY, EXIT_CONFIG)))
+        return fail(f'configuration: {error}', int(os.environ.get(GIVES_WAY, EXIT_CONFIG)))
     except ConfigError as error:
-        return _complain(host, f'configuration: {error}', EXIT_CONFIG)
+        return fail(f'configuration: {error}', EXIT_CONFIG)
     except (StorageError, OSError) as error:
-        return _complain(host, f'storage: {error}', EXIT_STORAGE)
+        return fail(f'storage: {error}', EXIT_STORAGE)
     except ExternalShutdownException:
+        deadline.start()
         return 0
     except Exception as error:
+        deadline.start(EXIT_FAILED)  # stderr may block
         with contextlib.suppress(OSError):
             traceback.print_exc()
-        code = _complain(host, 'stopped by an internal error, see above', EXIT_FAILED)
+        code = fail('stopped by an internal error, see above', EXIT_FAILED)
         if host is not None and host.aftermath is not None:
             host.event_log.close()  # its last lines belong to the report
             host.aftermath.crashed(error)
