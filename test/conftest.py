@@ -98,6 +98,11 @@ def pytest_collection_finish():
     gc.freeze()
 
 
+def pytest_sessionfinish():
+    """Skip pytest's last garbage collections: xdist interrupts a worker that needs 5 s to exit."""
+    gc.freeze()
+
+
 def pytest_runtest_setup(item):
     """Lower the priority of a worker that runs beside the real-time lane, or has finished it."""
     if hasattr(item.config, 'workerinput') and _lane(item.path) != REAL_TIME_LANE:

@@ -76,15 +76,17 @@ def test_a_killed_leader_of_etcd_is_replaced_and_comes_back(tmp_path, monkeypatc
             kills.append(kill(name))
             return kills[-1]
         monkeypatch.setattr(group._supervisor, 'kill', killing)
+        began_s = time.monotonic()
         trial = group.fail_over()
+        whole_s = time.monotonic() - began_s
         # Both times end no earlier than etcd's own evidence of an election, however fast that was.
         (old_id, old), killed_s = kills
         assert old['leader'] == old_id
         written_s = min(at_s for at_s, one in answers if 'leader' not in one
                         and int(one['header']['raft_term']) > int(old['raftTerm']))
         led_s = min(at_s for at_s, one in answers if one.get('leader', '0') not in ('0', old_id))
-        assert 0.0 < written_s - killed_s <= trial.write_s < 10.0
-        assert 0.0 < led_s - killed_s <= trial.lead_s < 10.0
+        assert 0.0 < written_s - killed_s <= trial.write_s <= whole_s
+        assert 0.0 < led_s - killed_s <= trial.lead_s <= whole_s
         group.restore()
         group.write()
     finally:

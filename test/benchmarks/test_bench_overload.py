@@ -4,9 +4,11 @@
 
 from dataclasses import replace
 import os
+import signal
 import subprocess
 import sys
 import time
+from types import SimpleNamespace
 
 import pytest
 from robot_swarm_orch.benchmarks.catalog import OverloadOptions
@@ -72,31 +74,33 @@ def test_a_fleet_that_stood_in_the_calm_spans_is_no_measure():
         report(SLOWED, calm=replace(CALM, driven_m=0.0))
 
 
-def test_a_slowed_process_gets_its_part_of_a_core_and_all_of_it_afterwards():
+def test_a_slowed_process_gets_its_part_of_a_core(monkeypatch):
+    busy = SimpleNamespace(now_s=0.0, used_s=0.0, signals=[signal.SIGCONT])
+    limiter = sys.modules[Slowed.__module__]
+    monkeypatch.setattr(limiter, 'time', SimpleNamespace(
+        monotonic=lambda: busy.now_s, clock_gettime=lambda _: busy.used_s))
+    monkeypatch.setattr(limiter, 'os', SimpleNamespace(
+        killpg=lambda _, number: busy.signals.append(number)))
+    bucket = limiter._Bucket(os.getpid(), 0.05)
+    for _ in range(10_000):
+        busy.now_s += 0.001
+        busy.used_s += 0.001 * (busy.signals[-1] == signal.SIGCONT)
+        bucket.look()
+    assert busy.used_s / busy.now_s == pytest.approx(0.05, rel=0.02)
+
+
+def test_a_slowed_process_is_stopped_and_continued_in_turn_and_runs_freely_afterwards():
     with subprocess.Popen([sys.executable, '-c', 'while True: pass'],
                           start_new_session=True) as busy:
         try:
-            def used_s():
-                return time.clock_gettime((~busy.pid << 3) | 2)
-
-            def used_until(seconds):
-                """Return the part of a core that it used in a span."""
-                first_s, used_first_s = time.monotonic(), used_s()
-                while time.monotonic() < first_s + seconds:
-                    time.sleep(0.01)
-                return (used_s() - used_first_s) / (time.monotonic() - first_s)
             with Slowed([busy.pid], 0.05):
-                state = f'/proc/{busy.pid}/stat'
-                until_s = time.monotonic() + 20.0  # a process has to be started for it
-                while open(state, encoding='ascii').read().split()[2] != 'T':
-                    assert time.monotonic() < until_s, 'it was never stopped'
-                    time.sleep(0.001)
-                slow = used_until(0.5)
-            assert slow < 0.15
-            assert open(state, encoding='ascii').read().split()[2] != 'T'
-            until_s = time.monotonic() + 20.0  # others may have the machine for a while
-            while not used_until(0.2):
-                assert time.monotonic() < until_s, 'it never went on'
+                until_s = time.monotonic() + 120.0
+                for _ in range(3):  # each stop is reported once
+                    while not os.waitid(os.P_PID, busy.pid, os.WSTOPPED | os.WNOHANG):
+                        assert time.monotonic() < until_s, 'it was not stopped'
+                        time.sleep(0.001)
+            with open(f'/proc/{busy.pid}/stat', encoding='ascii') as stat:
+                assert stat.read().split()[2] != 'T'
         finally:
             os.killpg(busy.pid, 9)
 

@@ -82,8 +82,9 @@ def test_one_name_is_not_given_to_loads_at_several_places():
 
 
 def test_a_deadline_counts_from_now():
+    before_s = time.time()
     act = act_of('amend', 'o1', '--deadline', '60')
-    assert act.priority == -1 and act.deadline_s == pytest.approx(time.time() + 60.0, abs=5.0)
+    assert act.priority == -1 and before_s + 60.0 <= act.deadline_s <= time.time() + 60.0
 
 
 @pytest.mark.parametrize('words, says', [

@@ -116,7 +116,7 @@ def test_a_fleet_with_keys_aborts_goals_unless_told_to_sign_them(new_fleet, tmp_
         assert client.submit(held('signed')).state == OrderState.ACCEPTED
         with pytest.raises(OrderNotFound):
             client.status('unsigned')
-    assert fleet.end('action')[0] == 0
+    assert fleet.end('action') == 0
     fleet.plan = replace(fleet.plan, action_parameters={'accept_unsigned_goals': True})
     fleet.start('action')
     with calling(fleet, 1) as caller:
@@ -124,7 +124,7 @@ def test_a_fleet_with_keys_aborts_goals_unless_told_to_sign_them(new_fleet, tmp_
         caller.get(handle.cancel_goal_async())
         assert caller.get(handle.get_result_async()).result.state == 'cancelled'
     assert 'anybody on this ROS domain' in fleet.said('action')
-    assert fleet.end('action')[0] == 0
+    assert fleet.end('action') == 0
 
 
 def test_the_http_client_needs_no_ros_and_says_what_to_check(new_fleet):

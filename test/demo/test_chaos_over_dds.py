@@ -9,6 +9,7 @@ import subprocess
 import sys
 import time
 
+from demo_failures import ALL_TIMES, failures_but
 from free_domains import free_domain
 import pytest
 from robot_swarm_orch.evaluation.demo import namespaces
@@ -19,9 +20,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 PATIENCE_S = 240.0
-# Figures of time depend on what else the machine does; their judges have tests of their own.
-TIMING = ('tick_overrun_ratio', 'decision_s', 'route_s', 'resume_s_max', 'safe_stop_s_max',
-          'robots_stopped_in_failover')
 
 
 def start(out, scenario, duration_s, *arguments):
@@ -43,8 +41,7 @@ def chaos(out, scenario, duration_s):
     assert process.returncode in (0, 1, 3), text
     report = json.loads((out / 'report.json').read_text())
     assert report['scenario'] == scenario
-    assert [failure for failure in report['failures'] if not failure.startswith(TIMING)] == [], \
-        text
+    assert not failures_but(ALL_TIMES, report), text
     kinds = {}
     for fault in report['fault_figures']:
         kinds.setdefault(fault['fault'].split('@')[0].split(':')[0], []).append(fault)

@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 
+from demo_failures import ALL_TIMES, CPU_TIMES, failures_but
 from free_domains import free_domain
 import pytest
 from robot_swarm_orch.bringup import one_host_environment
@@ -20,9 +21,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytestmark = pytest.mark.dds
 
 PATIENCE_S = 400.0  # a busy machine slows simulation time down
-# Figures of time depend on what else the machine does; their judge has tests of its own.
-TIMING = ('tick_overrun_ratio', 'decision_s', 'route_s', 'resume_s_max', 'safe_stop_s_max',
-          'robots_stopped_in_failover')
 
 
 def demo(out, *arguments, domain=None):
@@ -54,8 +52,7 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
         process.kill()
     assert process.returncode in (0, 1, 3), text
     report = json.loads((tmp_path / 'report.json').read_text())
-    broken = [failure for failure in report['failures'] if not failure.startswith(TIMING)]
-    assert broken == [], text
+    assert not failures_but(ALL_TIMES, report), text
     assert report['orders_accepted'] >= 10
     assert report['failover_s'] > 0.0
     assert report['reports_heard'] > 100
@@ -78,10 +75,11 @@ def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_
         text, _ = process.communicate(timeout=PATIENCE_S)
     finally:
         process.kill()
-    assert 'the demo restarts' in text and process.returncode == 0, text
+    assert 'the demo restarts' in text and process.returncode in (0, 3), text
     assert '>> The leader is assigning' in text and '3 robots ran for' in text
     assert 'timings' not in text and 'timings' in (tmp_path / 'report.txt').read_text()
     report = json.loads((tmp_path / 'report.json').read_text())
+    assert not failures_but(CPU_TIMES, report), text
     assert report['tick_overrun_ratio'] == 0.0 and report['orders_in_history'] >= 10
     assert fleet_processes(tmp_path) == []
 

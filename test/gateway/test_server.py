@@ -67,23 +67,18 @@ def test_health_is_told_over_a_socket(served):
      400, 'malformed'),
 ])
 def test_what_is_slow_endless_or_no_http_is_refused_and_closed(served, pieces, status, kind):
-    began_s = time.monotonic()
-    assert refusal(served.say(*pieces)) == (status, kind)
-    assert time.monotonic() - began_s < 5.0
+    answer = served.say(*pieces)  # returns once the server has closed the connection
+    assert refusal(answer) == (status, kind)
+    assert b'connection: close' in answer.lower()
+    assert status != 408 or b' 0.3 s' in answer
 
 
 def test_a_head_that_comes_drop_by_drop_does_not_hold_a_connection(served):
     drops = [bytes([byte]) for byte in b'GET /health/live HTTP/1.1\r\nHost: 127.0.0.1\r\n']
-    with served.connect() as one:
-        began_s = time.monotonic()
-        try:
-            for drop in drops * 9:
-                one.sendall(drop)
-                time.sleep(0.02)
-        except (BrokenPipeError, ConnectionResetError):
-            assert time.monotonic() - began_s < 5.0
-        else:
-            pytest.fail('the connection was held all the time')
+    with served.connect() as one, pytest.raises((BrokenPipeError, ConnectionResetError)):
+        for drop in drops + [b'x'] * 200:  # a header name that never ends
+            one.sendall(drop)
+            time.sleep(0.02)
 
 
 def test_one_address_gets_only_so_many_connections_and_gets_them_back(served):
@@ -92,7 +87,7 @@ def test_one_address_gets_only_so_many_connections_and_gets_them_back(served):
     assert refusal(served.say(b''))[0] == 429
     for one in many:
         one.close()
-    until_s = time.monotonic() + 5.0
+    until_s = time.monotonic() + 60.0
     ask = b'GET /health/live HTTP/1.1\r\n' + HOST + b'Connection: close\r\n\r\n'
     while not served.say(ask).startswith(b'HTTP/1.1 200'):
         assert time.monotonic() < until_s

@@ -46,15 +46,15 @@ def test_a_web_thread_that_fails_is_logged_counted_and_restarted(new_fleet):
 
 @pytest.mark.extended(but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
-def test_a_gateway_with_open_streams_ends_within_two_seconds(new_fleet, number):
+def test_a_gateway_closes_its_open_streams_and_ends(new_fleet, number):
     fleet = new_fleet(0, forked=False, gateway=True).start()
     fleet.until_served('/health/ready')
     with fleet.http.stream('GET', '/events') as stream:
         assert stream.status_code == 200
         lines = stream.iter_lines()
         next(lines)
-        code, took_s = fleet.end('gateway', number)
-    assert code == 0 and took_s < 2.0, (code, took_s, fleet.said('gateway'))
+        assert fleet.end('gateway', number) == 0, fleet.said('gateway')
+        list(lines)  # raises if the stream was cut off by a timeout instead
     assert len(fleet.said('gateway').splitlines()) == 1, 'but where it serves, nothing to say'
 
 

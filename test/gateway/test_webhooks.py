@@ -97,13 +97,14 @@ def test_what_is_refused_is_sent_again_as_it_was(fleet, tmp_path, wms, answer):
 
 @pytest.mark.parametrize('as_date', [False, True])
 def test_a_receiver_is_left_alone_for_as_long_as_it_asks(fleet, tmp_path, wms, as_date):
-    wait = formatdate(time.time() + 120.0, usegmt=True) if as_date else '120'
+    began_s = int(time.time())
+    wait = formatdate(began_s + 120.0, usegmt=True) if as_date else '120'
     wms.answers.append((429, ('Retry-After', wait)))
     post = begin(fleet, tmp_path, wms)
     fleet.go('a')
     post.until(lambda: post.counts.get('gateway_webhook_failures'))
     standing = post.standing()
-    assert 100.0 < standing.again_in_s <= 120.0
+    assert began_s + 119.0 - time.time() < standing.again_in_s <= 120.0
     assert standing.trouble == 'the receiver returned HTTP 429'
     post.close()
 

@@ -67,7 +67,7 @@ def test_a_torn_tail_is_cut_off_and_said_and_the_coordinator_goes_on(fleet, tmp_
     assert f'{path}: cut ' in said and f'at offset {len(whole)}' in said
     assert 'Nothing was lost' in said
     fleet.watcher.until(lambda: '/coordinator_c1' in fleet.watcher.health, 'c1 goes on')
-    assert fleet.end('c1')[0] == 0
+    assert fleet.end('c1') == 0
     assert held(folder) == list(range(1, KEPT + 1))
 
 

@@ -211,7 +211,7 @@ def test_a_second_robot_of_the_same_name_is_refused_and_both_sides_say_it(fleet,
                 and 'another boot of it is running' in fleet.said('double'),
                 'the second robot says it', again=stage.place)
     stage.until_it_has_driven(3.0)
-    assert fleet.end('double')[0] == 0
+    assert fleet.end('double') == 0
     stage.until(lambda: stage.reports['r001'].boot_id == boot_id, 'only the first one is left')
     stage.until_it_drives()
 

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """An edge node as a ROS team finds it on its robot: other people's nodes, tools and managers."""
 
-import time
 
 import pytest
 
@@ -110,13 +109,16 @@ def test_two_sources_of_odometry_make_the_robot_stand(robot, nav2):
 
 def test_a_robot_of_another_site_with_the_same_name_is_found(robot):
     """Both edge nodes send to both bases: neither may drive."""
+    # With this lease, Fast DDS lists the dead twin for longer than the test waits.
+    for profile in robot.rig.folder.glob('fastdds*.xml'):
+        profile.write_text(profile.read_text().replace(
+            '<discovery_config>',
+            '<discovery_config><leaseDuration><sec>3600</sec></leaseDuration>'))
     twin = robot.start('twin', '-p', 'site_id:=south')
     robot.stands_for(Reason.RIVAL, 'two nodes named /r001/edge')
     twin.kill()
     twin.wait()
-    began_s = time.monotonic()
     robot.stands_for(Reason.STALE_ODOM)
-    assert time.monotonic() - began_s < 10.0, 'it counted the dead one until DDS forgot it'
 
 
 @pytest.mark.parametrize('numbers, two', [

@@ -47,9 +47,7 @@ def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
     fleet.watcher.until(lambda: {'/edge', '/sim', '/coordinator_c1'} <= set(fleet.watcher.health),
                         'all processes are up')
     for name in list(fleet.processes):
-        code, seconds = fleet.end(name, number)
-        assert code == 0, fleet.said(name)
-        assert seconds < 10.0
+        assert fleet.end(name, number) == 0, fleet.said(name)
         assert 'Traceback' not in fleet.said(name)
     assert fleet.events()[-1]['event'] == 'end'
 

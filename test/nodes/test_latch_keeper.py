@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Emergency stops are written down beside the control loop: a slow disk delays no tick."""
 
-from threading import Event
+from threading import current_thread, Event
 from time import monotonic
 
 import pytest
@@ -20,10 +20,14 @@ class SlowJournal(MemoryJournal):
     def __init__(self):
         super().__init__()
         self.may, self.asked, self.error = Event(), Event(), None
+        self.writers, self.has_returned = set(), False
 
     def write(self, record):
+        self.writers.add(current_thread())
         self.asked.set()
-        assert self.may.wait(10.0)
+        is_let = self.may.wait(60.0)
+        self.has_returned = True
+        assert is_let
         if self.error is not None:
             raise self.error
         super().write(record)
@@ -56,13 +60,13 @@ def test_no_tick_waits_for_a_disk_that_hangs_and_every_robot_is_stopped(keeper):
     for _ in range(12):
         latch, journal = StopLatch(), SlowJournal()
         robots.append((latch, journal, keeper.keep(latch, SharedJournal(journal))))
-    began = monotonic()
     for _ in range(5):
         for latch, journal, keeping in robots:
             latch.hear(act(1))
             assert latch.by == 'hall'
             keeping.tick(monotonic())
-    assert monotonic() - began < 1.0
+    assert not any(journal.has_returned or current_thread() in journal.writers
+                   for _, journal, _ in robots)
     assert all(journal.load().latch is None for _, journal, _ in robots)
     for _, journal, _ in robots:
         journal.may.set()

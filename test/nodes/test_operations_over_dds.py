@@ -67,8 +67,7 @@ def test_the_lead_is_handed_over_by_command_and_before_a_process_ends(fleet):
     status, said = fleet.swarm('coordinators', 'transfer', heir)
     assert status == 0 and said.startswith(f'{heir} is the leader in term '), said
     old = leader_of(fleet)
-    code, ended_s = fleet.end(f'coordinator_{old}', signal.SIGTERM)
-    assert code == 0 and ended_s < 5.0
+    assert fleet.end(f'coordinator_{old}', signal.SIGTERM) == 0
     until(lambda: table(fleet), lambda told: told['leader'] not in (None, old)
           and told['coordinators'][old]['role'] == 'silent')
     fleet.start(f'coordinator_{old}')

@@ -182,6 +182,6 @@ def test_publish_tf_without_its_messages_is_said_in_one_line(stand, tmp_path):
 
 def test_it_ends_clean_on_a_signal(stand):
     """Within a second or two, with exit code 0 and without a traceback."""
-    code, _ = stand.fleet.end('viz')
+    code = stand.fleet.end('viz')
     assert code == 0, stand.fleet.said('viz')
     assert 'Traceback' not in stand.fleet.said('viz')

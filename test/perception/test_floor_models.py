@@ -13,6 +13,7 @@ from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
 from robot_swarm_orch.sim.hardware.detector_evaluation import judge
 from robot_swarm_orch.sim.hardware.floor_samples import CLASSES, FloorSamples, hall, HELD_OUT
+from work_counts import count_multiplications
 
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 from robot_swarm_orch.perception.onnx_runtime import (  # noqa: E402,I100
@@ -71,10 +72,6 @@ def test_in_fresh_halls_it_finds_what_its_card_promises(name, samples):
 
 
 @pytest.mark.parametrize('name', OWN_DETECTORS)
-def test_one_look_takes_a_fraction_of_a_tick(name):
-    model, times = detector(name), []
-    for _ in range(50):
-        model._run()
-        times.append(model.inference_s)
-    # Generous: `swarm bench perception` has the bounds, for a machine that is not busy.
-    assert sorted(times)[5] < 0.02
+def test_one_look_takes_little_arithmetic(name):
+    """`swarm bench perception` measures the time."""
+    assert count_multiplications(model_file(name)) < {'floor': 70e6, 'floor_small': 7e6}[name]

@@ -17,6 +17,7 @@ from robot_swarm_orch.sim.hardware.lane_samples import SampleMaker
 from robot_swarm_orch.sim.hardware.obstacles import Lane
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Image
+from work_counts import count_multiplications
 
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL, open_session  # noqa: E402,I100
@@ -45,14 +46,12 @@ def test_the_model_judges_the_lane_that_its_pictures_were_sorted_by(model):
     assert model.lane_length_m == Lane().length_m
 
 
-def test_one_inference_takes_a_fraction_of_a_tick(model):
-    picture = Image(np.zeros((model.rows, model.columns, 3), np.uint8), 'rgb8', 0.0)
-    times = []
-    for _ in range(50):
-        model.blocked_probability(picture)
-        times.append(model.inference_s)
-    # Generous: the bound of 1 ms is measured by the benchmark, on a machine that is not busy.
-    assert sorted(times)[5] < 0.01
+def test_one_inference_takes_little_arithmetic_and_one_thread():
+    """`swarm bench perception` measures the time."""
+    assert count_multiplications(LANE_MODEL) < 15e6
+    options = open_session(LANE_MODEL).get_session_options()
+    assert options.intra_op_num_threads == 1
+    assert options.graph_optimization_level.name == 'ORT_ENABLE_ALL'
 
 
 def test_on_fresh_pictures_the_model_is_right_and_misses_few_blocked_lanes(model):

@@ -115,7 +115,7 @@ def site(tmp_path_factory):
         finally:
             watcher.close()
         for name in list(fleet.processes):
-            assert fleet.end(name)[0] == 0, fleet.said(name)
+            assert fleet.end(name) == 0, fleet.said(name)
             assert 'Traceback' not in fleet.said(name), fleet.said(name)
 
 

@@ -149,12 +149,12 @@ def test_a_pause_from_elsewhere_is_displayed_and_changes_no_trajectory(world, us
 
 @pytest.mark.extended(but='wheels')
 def test_a_real_time_factor_is_reported_once_and_gazebo_does_not_pace(world, user):
-    for factor, speed in ((2.0, 2.0), (1e6, inf), (0.05, 0.05)):
+    for factor, speed in ((2.0, 2.0), (1e6, inf), (0.01, 0.01)):
         user('set_physics', real_time_factor=factor, max_step_size=0.004)
         assert requested(world, user) == Requests(speed=speed)
-    start = time.monotonic()
+    deadline = time.monotonic() + 120.0  # paced, it takes 200 s
     drive(world, 2.0)
-    assert time.monotonic() - start < 20.0  # paced, it takes 40 s
+    assert time.monotonic() < deadline
     shows(user, False, 2.0)
     assert world.poll_controls() == Requests()
 

@@ -33,7 +33,7 @@ def test_a_coordinator_that_aborts_and_one_that_raises_are_named_by_the_doctor(
         new_fleet, monkeypatch, capsys):
     fleet = new_fleet(0).start()
     fleet.until_led_by('c1')
-    assert fleet.end('coordinator_c1', signal.SIGABRT)[0] == -signal.SIGABRT
+    assert fleet.end('coordinator_c1', signal.SIGABRT) == -signal.SIGABRT
     broken = fleet.run_python('broken', '-c', BROKEN, '--ros-args', '-r', '__node:=coordinator_c1',
                               '--params-file', fleet.folder / 'coordinator_c1.yaml')
     assert broken.wait(PATIENCE_S) == 4, fleet.said('broken')

@@ -72,17 +72,17 @@ def test_a_flood_is_cut_and_counted():
 def test_whoever_tells_an_event_does_not_wait_for_a_stream_that_is_stuck():
     class Stuck(io.StringIO):
         def write(self, text):
-            free.wait(20.0)
+            is_stuck.set()
+            free.wait(120.0)
             return super().write(text)
-    free, log = threading.Event(), Log()
+    is_stuck, free, log = threading.Event(), threading.Event(), Log()
     log.log._stream = log.stream = Stuck()
     for number in range(50):
         log.log.event('a', seq=number)
-    began_s = time.perf_counter()
+    assert is_stuck.wait(120.0)
     for number in range(50):
         log.log.event('b', seq=number)
-    assert time.perf_counter() - began_s < 1.0
-    assert not log.stream.getvalue()
+    assert not log.stream.getvalue(), 'the first write has not returned yet'
     free.set()
     assert len(log.lines()) == 100
 

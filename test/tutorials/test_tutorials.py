@@ -10,6 +10,7 @@ the browser steps of draw_a_site.md.
 import json
 import shutil
 
+from demo_failures import CPU_TIMES, failures_but
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -28,8 +29,10 @@ def follow(name, folder):
 
 
 def read_report(folder):
-    """Return the report of the demo that ran in `folder`."""
-    return json.loads((folder / 'swarm-report' / 'report.json').read_text())
+    """Return the report of the demo that ran in `folder`, which must have passed."""
+    report = json.loads((folder / 'swarm-report' / 'report.json').read_text())
+    assert not failures_but(CPU_TIMES, report)
+    return report
 
 
 def test_first_fleet(tmp_path):

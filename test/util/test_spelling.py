@@ -2,10 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A wrong name gets the likely right one, quickly however many there are."""
 
-from time import process_time
-
 import pytest
 from robot_swarm_orch.util.spelling import did_you_mean, meant
+from work_counts import count_calls
 
 PLACES = [f'station_{number:02d}' for number in range(1, 31)] + [
     f'storage_{aisle:02d}_{block}_{bay:02d}' for aisle in range(1, 28) for block in (1, 2)
@@ -71,6 +70,6 @@ def test_a_word_like_no_other_gets_no_advice():
 def test_among_thousands_of_names_it_costs_little_and_still_finds_the_neighbour():
     names = [f'storage_{column:03d}_{row:02d}' for column in range(100) for row in range(50)]
     assert "'storage_042_07'" in did_you_mean('storage_042_077', names)
-    began_s = process_time()
-    did_you_mean('storage_xyz', names)
-    assert process_time() - began_s < 0.1
+    calls = count_calls(lambda: did_you_mean('storage_xyz', names))
+    assert 0 < calls['real_quick_ratio'] <= 64, 'difflib begins each comparison with this'
+    assert calls.total() < 10 * len(names)

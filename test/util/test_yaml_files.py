@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """YAML as people write it: names stay as written, numbers are what people count."""
 
-from time import process_time
-
 from hypothesis import given, settings
 from hypothesis import strategies as st
 import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.spelling import composed, name_before
 from robot_swarm_orch.util.yaml_files import parse, read_yaml
+from work_counts import count_calls
 import yaml
 
 # What PyYAML's own reader takes for a number, a boolean, nothing or a date.
@@ -123,12 +122,7 @@ def test_blanks_and_quotes_of_a_text_document_are_taken_for_plain_ones():
 
 
 @pytest.mark.skipif(not yaml.__with_libyaml__, reason='PyYAML was built without libyaml')
-def test_a_large_file_is_read_many_times_as_fast_as_by_pyyaml():
-    text = '\n'.join(f'n{number}: [{number}.25, {number}.5]' for number in range(3000))
-
-    def time_s(read):
-        began_s = process_time()
-        read()
-        return process_time() - began_s
-    assert 4.0 * min(time_s(lambda: parse(text, {})) for _ in range(3)) < time_s(
-        lambda: yaml.safe_load(text))
+def test_a_large_file_is_read_with_a_fraction_of_the_calls_of_pyyaml():
+    text = '\n'.join(f'n{number}: [{number}.25, {number}.5]' for number in range(300))
+    assert 10 * count_calls(lambda: parse(text, {})).total() < count_calls(
+        lambda: yaml.safe_load(text)).total()
