@@ -36,7 +36,7 @@ def is_ours(headers, body):
 class Receiver(BaseHTTPRequestHandler):
     """Responds with 204 once an event is stored. Until then the gateway resends it."""
 
-    def do_POST(self):  # noqa: N802: the name that http.server requires
+    def do_POST(self):  # noqa: N802 - the name that http.server requires
         """Handle one event."""
         body = self.rfile.read(int(self.headers.get('Content-Length', 0)))
         if not is_ours(self.headers, body):

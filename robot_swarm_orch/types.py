@@ -19,11 +19,11 @@ from typing import Any, NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.confirmations import Confirm
-from robot_swarm_orch.domain.operator_commands import (  # noqa: F401: values like the others
+from robot_swarm_orch.domain.operator_commands import (  # noqa: F401 - values like the others
     Alarm, AlarmEnd, Amendment, AuditNote, Blockage, ButtonPress, Cancellation, Clearance,
     Confirmation, Drain, Enrolment, GroupAct, GroupAmendment, GroupCancellation, GroupVerb, Nodes,
     Pause, Settlement, SiteChange, SlotWord, Stranding, Takeover, Together, Unloading)
-from robot_swarm_orch.domain.orders import (  # noqa: F401: and so are orders
+from robot_swarm_orch.domain.orders import (  # noqa: F401 - and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
 from robot_swarm_orch.domain.robot_states import Mode, Reason
 from robot_swarm_orch.util.fast_dataclass import quick

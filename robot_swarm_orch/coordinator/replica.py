@@ -27,7 +27,7 @@ from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.containment import Kernel, WorkingOn
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.leader import Leader
-from robot_swarm_orch.coordinator.outputs import (  # noqa: F401: released as names of this module
+from robot_swarm_orch.coordinator.outputs import (  # noqa: F401 - released as names of this module
     gathered, NOTHING, Outputs, STATUSES_AT_ONCE)
 from robot_swarm_orch.coordinator.overview import alarm_in_words, status_of, why_few_refuges
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch

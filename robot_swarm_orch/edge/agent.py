@@ -46,9 +46,9 @@ from robot_swarm_orch.edge.site_fit import config_on, forbids_curves, why_not_on
 from robot_swarm_orch.edge.site_versions import VersionCache
 from robot_swarm_orch.edge.steering import Steering
 from robot_swarm_orch.edge.task_runner import Phase, TaskRunner
-from robot_swarm_orch.edge.track.nearest_node import locate  # noqa: F401: released
-from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of  # noqa: F401: released
-from robot_swarm_orch.edge.track.track_geometry import (  # noqa: F401: released
+from robot_swarm_orch.edge.track.nearest_node import locate  # noqa: F401 - released
+from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of  # noqa: F401 - released
+from robot_swarm_orch.edge.track.track_geometry import (  # noqa: F401 - released
     Base, Track, until_return)
 from robot_swarm_orch.edge.words import errors_of, explained
 from robot_swarm_orch.errors import ConfigError, InvariantError

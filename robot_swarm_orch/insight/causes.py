@@ -17,7 +17,7 @@ from robot_swarm_orch.insight.locations import location, location_named
 from robot_swarm_orch.insight.picture import Picture, some, Wait
 from robot_swarm_orch.insight.remedies import (
     alarm_at, closed_part, ending_alarm, resuming, unblocking)
-from robot_swarm_orch.insight.robot_causes import (  # noqa: F401: no_lease, released
+from robot_swarm_orch.insight.robot_causes import (  # noqa: F401 - no_lease, released
     link_fault, no_lease, no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.insight.route_causes import at_device, authority, drive, ride
 from robot_swarm_orch.insight.subject import Subject

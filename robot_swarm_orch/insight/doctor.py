@@ -12,11 +12,11 @@ from dataclasses import asdict, dataclass
 from typing import Callable, Dict, List, Mapping, Sequence
 
 from robot_swarm_orch.insight.findings import Facts, Finding, Level
-from robot_swarm_orch.insight.fleet_checks import (  # noqa: F401: the numbers are released
+from robot_swarm_orch.insight.fleet_checks import (  # noqa: F401 - the numbers are released
     cameras, CLOCK_ERROR_S, CLOCK_WARN_S, clocks, consensus, fleet_heard, floor, one_fleet,
     one_name_each, processes, queue, QUEUE_BOUND, QUEUE_SHARE, robots, signatures)
 from robot_swarm_orch.insight.link_checks import address, links, relays
-from robot_swarm_orch.insight.machine_checks import (  # noqa: F401: the numbers are released
+from robot_swarm_orch.insight.machine_checks import (  # noqa: F401 - the numbers are released
     crashes, disk, domain, DOMAIN_MAX, LOCALHOST_MAX, multicast, participants, PARTICIPANTS_MANY,
     PARTICIPANTS_MAX, shared_memory, SHM_FREE_BYTES, SYNC_ERROR_S, SYNC_WARN_S)
 from robot_swarm_orch.util.wording import counted

@@ -32,7 +32,7 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.picture import waits_to_json
 from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401: released name
+from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401 - released name
     Cadence, TICKS_AT_ONCE)
 from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
 from robot_swarm_orch.nodes.coordinator.internal_errors import InternalErrors
@@ -41,7 +41,7 @@ from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
 from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService
-from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401: released names
+from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401 - released names
     READING_S, ROBOTS_MAX, RobotTopics, STRANGERS_MAX)
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.coordinator.settings import CoordinatorParams

@@ -50,7 +50,7 @@ def call(function: Callable[..., object], arguments: tuple) -> Dict[str, object]
             answer = dict(answer)
         elif not isinstance(answer, str):
             return {'invalid': repr(answer)[:_TEXT_MAX]}
-    except BaseException as error:  # noqa: B036: sys.exit() in a plugin is a failure like others
+    except BaseException as error:  # noqa: B036 - sys.exit() in a plugin is a failure like others
         return {'error': _describe(error)}
     # CPU time does not depend on other programs, but misses a sleep or a wait for I/O.
     has_waited = getrusage(RUSAGE_THREAD).ru_nvcsw > before

@@ -50,7 +50,8 @@ def test_no_leader_can_make_a_robot_lose_its_lease_by_asking_for_too_little():
 
 
 def test_while_the_lease_runs_short_the_leader_hears_every_tick_again():
-    deaf = (lambda now_s: not 5.0 < now_s < 5.9)
+    def deaf(now_s):
+        return not 5.0 < now_s < 5.9
     _, told = reports(1.0, 0.25, heard=deaf)
     short = [now_s for now_s in told if 5.5 <= now_s < 5.9]
     assert len(short) >= 3

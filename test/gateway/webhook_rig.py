@@ -92,7 +92,7 @@ class Receiver:
         class Handler(BaseHTTPRequestHandler):
             protocol_version = 'HTTP/1.1'
 
-            def do_POST(self):  # noqa: N802: so http.server calls it
+            def do_POST(self):  # noqa: N802 - so http.server calls it
                 body = self.rfile.read(int(self.headers['Content-Length']))
                 receiver.tried.append((dict(self.headers), body))
                 if receiver.holds is not None:

@@ -50,7 +50,7 @@ class Receiver(ThreadingHTTPServer):
         self.bodies = bodies = []
 
         class Handler(BaseHTTPRequestHandler):
-            def do_POST(self):  # noqa: N802: named by http.server
+            def do_POST(self):  # noqa: N802 - named by http.server
                 bodies.append(json.loads(self.rfile.read(int(self.headers['Content-Length']))))
                 self.send_response(204)
                 self.end_headers()

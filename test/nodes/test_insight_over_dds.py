@@ -27,7 +27,7 @@ from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
 # How long the verbs listen for what does not come.
-LISTEN = {verb: ('--timeout', '2') for verb in ('why', 'doctor', 'top')}
+LISTEN = dict.fromkeys(('why', 'doctor', 'top'), ('--timeout', '2'))
 
 
 @pytest.fixture(scope='module')

@@ -23,7 +23,7 @@ ROSDEP_KEYS = {
     'numpy': 'python3-numpy', 'prometheus_client': 'python3-prometheus-client',
     'psutil': 'python3-psutil', 'scipy': 'python3-scipy',
     'yaml': 'python3-yaml', 'defusedxml': 'python3-defusedxml', 'httpx': 'python3-httpx',
-    'openpyxl': 'python3-openpyxl', 'PIL': 'python3-pil',
+    'openpyxl': 'python3-openpyxl',
 }
 # Used where they exist: mcap, numba, onnxruntime, shtab and what the gateway is made of
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a

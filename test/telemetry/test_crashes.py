@@ -108,7 +108,7 @@ class Sentry:
         self.events, self.status, service = [], 200, self
 
         class Handler(BaseHTTPRequestHandler):
-            def do_POST(self):  # noqa: N802: so http.server calls it
+            def do_POST(self):  # noqa: N802 - so http.server calls it
                 body = self.rfile.read(int(self.headers['Content-Length']))
                 head, item, rest = body.split(b'\n', 2)
                 event = json.loads(rest[:json.loads(item)['length']])

@@ -50,7 +50,7 @@ def _take(pipe: Connection) -> None:
     class Handler(BaseHTTPRequestHandler):
         protocol_version = 'HTTP/1.1'
 
-        def do_POST(self) -> None:  # noqa: N802: so http.server calls it
+        def do_POST(self) -> None:  # noqa: N802 - so http.server calls it
             self.rfile.read(int(self.headers['Content-Length']))
             taken[self.path] = taken.get(self.path, 0) + 1  # one connection for each receiver
             self.send_response(204)

@@ -5,7 +5,7 @@
 from contextlib import suppress
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401: released name
+from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401 - released name
 from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.domain.alarm_text import areas_of

@@ -86,7 +86,7 @@ def _stop(client: FleetClient, options: Namespace, act: EmergencyStop, names: Li
         if left_s <= 0.0:
             break
         latest = client.run(_or_other_site(client, search_s, _publish(
-            port, {name: act for name in names or ['']},
+            port, dict.fromkeys(names or [''], act),
             min(ROUND_S, left_s) if names else left_s)))
         if isinstance(latest, str):
             print(f'site {client.site_id} was not found, so the stop goes to {latest}, the only '

@@ -20,7 +20,7 @@ from typing import NamedTuple, Tuple
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.market import IMPOSSIBLE, Market
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
-from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401: also here
+from robot_swarm_orch.coordinator.assignment.strategies import (  # noqa: F401 - also here
     ALLOCATORS, warm_up)
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from scipy.spatial.distance import cdist

@@ -19,9 +19,9 @@ from typing import Any, Container, FrozenSet, Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.track.nearest_node import (  # noqa: F401: locate, released
+from robot_swarm_orch.edge.track.nearest_node import (  # noqa: F401 - locate, released
     locate, STRAY_M, STRAY_MPS)
-from robot_swarm_orch.edge.track.roadmap import (  # noqa: F401: roadmap_of, released
+from robot_swarm_orch.edge.track.roadmap import (  # noqa: F401 - roadmap_of, released
     Edge, Roadmap, roadmap_of)
 from robot_swarm_orch.routing.corner_curves import OVERSHOOT_SHARE
 from robot_swarm_orch.types import Nodes, Odometry

@@ -48,7 +48,7 @@ class TrustedKey(NamedTuple):
 def pyjwt():
     """Return PyJWT; raises ConfigError when it, or what it signs with, is not there."""
     try:
-        import cryptography  # noqa: F401: PyJWT signs with it
+        import cryptography  # noqa: F401 - PyJWT signs with it
         import jwt
     except ImportError as error:
         raise ConfigError('tokens need PyJWT and cryptography: '

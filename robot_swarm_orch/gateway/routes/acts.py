@@ -15,7 +15,7 @@ from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.gateway.routes.commands import (  # noqa: F401: Area is a released name
+from robot_swarm_orch.gateway.routes.commands import (  # noqa: F401 - Area is a released name
     add_command_routes, Area, operate, Place, Robot, route, who)
 from robot_swarm_orch.gateway.schemas.given import (
     GivenClearance, GivenOutcome, GivenPlace, GivenSlot, GivenWays)

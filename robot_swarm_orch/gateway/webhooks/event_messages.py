@@ -12,7 +12,7 @@ from hashlib import blake2b
 import json
 from typing import Dict, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.client.log_pages import (  # noqa: F401: released as names of this module
+from robot_swarm_orch.client.log_pages import (  # noqa: F401 - released as names of this module
     changes_in, content_of, missing_in)
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.domain.error_codes import cut

@@ -21,7 +21,7 @@ from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.client.simulation import age_scale, is_paused, PAUSED
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.connection import (  # noqa: F401: released names
+from robot_swarm_orch.nodes.client.connection import (  # noqa: F401 - released names
     Connection, on_domain, sites_on, where_else)
 from robot_swarm_orch.nodes.client.probing import key_problem
 from robot_swarm_orch.nodes.messages.earlier_release import read_message

@@ -20,7 +20,7 @@ from typing import Any, Callable, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.edge.monitors.laser_faults import beams_within, FrozenScanMonitor
-from robot_swarm_orch.nodes.messages.laser_mounting import (  # noqa: F401: released
+from robot_swarm_orch.nodes.messages.laser_mounting import (  # noqa: F401 - released
     LaserMounting, LaserPose, TF_COMES_S, TILT_RAD)
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.wire_checks import refuse, seconds_of, within

@@ -15,10 +15,10 @@ from typing import Any, Callable, Dict, List, Mapping, Optional, Protocol, Tuple
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.nodes.process.latched_inbox import heard_from_all
-from robot_swarm_orch.nodes.process.polled_endpoints import (  # noqa: F401: SAMPLE_MASK, released
+from robot_swarm_orch.nodes.process.polled_endpoints import (  # noqa: F401 - SAMPLE_MASK, released
     Inbox, Outlet, SAMPLE_MASK, Traffic)
 from robot_swarm_orch.nodes.process.qos import overridden_qos, profile
-from robot_swarm_orch.nodes.process.quiet_node import (  # noqa: F401: released
+from robot_swarm_orch.nodes.process.quiet_node import (  # noqa: F401 - released
     quiet_node, remappings)
 from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox

@@ -35,7 +35,7 @@ from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings
 from robot_swarm_orch.nodes.process.refusals import Troubles
-from robot_swarm_orch.nodes.process.running import (  # noqa: F401: released as names of it
+from robot_swarm_orch.nodes.process.running import (  # noqa: F401 - released as names of it
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
 from robot_swarm_orch.nodes.process.signed_endpoints import guarded

@@ -67,7 +67,7 @@ class VirtualFleet:
             yaw_rad = site.driving_of(entry.robot).fixed_yaws.get(node, 0.0)
             pose = own.transform.to_vehicle(Pose(x_m, y_m, yaw_rad))
             self.pairs.append((vehicle, VirtualBody(mind, pose)))
-            self._by_topic.update({topic: vehicle for topic in _heard(entry)})
+            self._by_topic.update(dict.fromkeys(_heard(entry), vehicle))
         self._broker = MqttClient(config, map(_heard, entries))
 
     def run(self) -> None:

@@ -25,7 +25,7 @@ from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.perception.onboard.frozen_images import FrozenImages
-from robot_swarm_orch.perception.onboard.letterbox import (  # noqa: F401: released
+from robot_swarm_orch.perception.onboard.letterbox import (  # noqa: F401 - released
     ENCODINGS, Letterbox)
 from robot_swarm_orch.types import Image, Odometry, Pose, Sight
 
