@@ -10,10 +10,12 @@ from typing import Iterable, Sequence
 EXCLUDING = ('--deselect', '--ignore', '--ignore-glob')
 # These run no tests, or an unknown part of them.
 NARROWING = ('-k', '-m', '-h', '--help', '--co', '--collect-only', '--lf', '--last-failed')
+# These ask for more than the quick tier.
+WIDENING = ('--all', '--extended', '--planted-bugs', '--slow', '--strict-skips', '--record-costs')
 
 
 class Selection:
-    """The paths among pytest's arguments. Without any, the whole suite is meant."""
+    """The paths among pytest's arguments. Without any, a whole tier is meant."""
 
     def __init__(self, root: Path, arguments: Sequence[str]) -> None:
         """Read the arguments; paths are absolute or relative to the checkout `root`."""
@@ -24,6 +26,9 @@ class Selection:
         # False for `-k WORD` without a path: installing every tool for that would be wasteful.
         self.is_known = bool(self._paths) or not any(
             word in NARROWING or word[:2] in ('-k', '-m') for word in arguments)
+        # The quick tier needs no tools. A misspelt path installs none either.
+        self.is_quick = not set(arguments) & set(WIDENING) and (
+            '--quick' in arguments or self.is_known and not self._paths)
 
     def includes(self, prefixes: Iterable[str]) -> bool:
         """Return whether a selected test may have a path that begins with one of the prefixes."""

@@ -23,6 +23,8 @@ sys.path += sorted(str(folder) for folder in Path(__file__).resolve().parent.ite
                    if any(folder.glob('*.py')))
 from bootstrap.costs import read_costs  # noqa: E402,I100
 from suite_durations import Durations  # noqa: E402
+from suite_progress import Progress  # noqa: E402
+from suite_quick import QuickTier  # noqa: E402
 from suite_retries import Retries  # noqa: E402
 from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
 
@@ -39,9 +41,14 @@ OTHERS_NICE = 5
 
 def pytest_addoption(parser):
     """Add the options of this suite."""
+    parser.addoption('--quick', action='store_true',
+                     help='leave out the files of test/suite/not_quick.yaml')
+    parser.addoption('--all', action='store_true',
+                     help='run all that CI runs: --extended and --planted-bugs')
+    parser.addoption('--progress', action='store_true', help='print lines instead of dots')
     parser.addoption('--slow', action='store_true', help='run the slow tests too (an hour)')
     parser.addoption('--extended', action='store_true',
-                     help='run the longer tests, seeds and sizes too, as CI does')
+                     help='run the longer tests, seeds and sizes too')
     parser.addoption('--planted-bugs', action='store_true',
                      help='run a sample of the slow tests that plant bugs in the product')
     parser.addoption('--strict-skips', action='store_true',
@@ -69,8 +76,14 @@ def pytest_configure(config):
     config.pluginmanager.import_plugin('fleet_fixtures')
     config.pluginmanager.register(Retries())
     config.pluginmanager.register(Durations())
+    if config.getoption('--all'):
+        config.option.extended = config.option.planted_bugs = True
+    elif config.getoption('--quick'):
+        config.pluginmanager.register(QuickTier())
     if hasattr(config, 'workerinput'):
         return  # a worker of pytest-xdist; the controller gets all reports
+    if config.getoption('--progress') and config.getoption('verbose') <= 0:
+        config.pluginmanager.register(Progress(config))
     if config.getoption('--strict-skips'):
         config.pluginmanager.register(StrictSkips(read_expected_skips(), conditions_here()))
 
@@ -83,9 +96,10 @@ def pytest_collection_modifyitems(config, items):
                                  -costs_s[item.nodeid.partition('::')[0]]))
     if config.getoption('--slow') or any('::' in arg for arg in config.args):
         return
+    if config.getoption('--quick') and not config.getoption('--planted-bugs'):
+        _deselect(config, items, lambda item: item.get_closest_marker('slow'))
     if not config.getoption('--extended'):
-        config.hook.pytest_deselected(items=[item for item in items if _is_extended(item)])
-        items[:] = [item for item in items if not _is_extended(item)]
+        _deselect(config, items, _is_extended)
     for item in items:
         is_sampled = config.getoption('--planted-bugs') and item.get_closest_marker('planted_bugs')
         if item.get_closest_marker('slow') and not is_sampled:
@@ -129,6 +143,11 @@ def _lane(file):
     """Return the lane of a test file. Whoever schedules knows no marks, so its text is read."""
     is_real_time = 'pytest.mark.real_time' in file.read_text(encoding='utf-8')
     return REAL_TIME_LANE if is_real_time else str(file)
+
+
+def _deselect(config, items, is_unwanted):
+    config.hook.pytest_deselected(items=list(filter(is_unwanted, items)))
+    items[:] = [item for item in items if not is_unwanted(item)]
 
 
 def _is_extended(item):

@@ -54,11 +54,17 @@ def test_a_tool_is_installed_once_and_again_when_changed_or_deleted(swarm, tmp_p
 
 
 def test_the_whole_suite_gets_every_tool_and_the_rest_is_named_in_one_line(swarm):
-    notice, runs = prepare(swarm, '-n', '0', '--ignore', 'test/edge')
+    notice, runs = prepare(swarm, '--all', '-n', '0', '--ignore', 'test/edge')
     assert runs == ['desk', 'clients', 'vda5050', 'docs', 'mermaid']
     assert 'sudo apt install --no-install-recommends ' in notice and ' mosquitto ' in notice
     assert notice.endswith('; ./swarm setup deploy gazebo (needs micromamba)')
     assert '\n' not in notice
+
+
+@pytest.mark.parametrize('arguments', [(), ('-n', '0', '-x'), ('--quick', 'test/deploy')])
+def test_the_quick_tier_installs_nothing_and_names_the_flag_for_the_rest(swarm, arguments):
+    notice, runs = prepare(swarm, *arguments)
+    assert runs == [] and './swarm test --all' in notice
 
 
 def test_tests_that_need_no_tool_start_without_installation_or_notice(swarm):
@@ -72,20 +78,20 @@ def test_a_selection_by_keyword_installs_nothing_but_names_the_command(swarm):
 
 def test_tools_can_be_left_out(swarm, monkeypatch):
     monkeypatch.setenv('SWARM_SKIP_TOOLS', 'desk,clients')
-    assert prepare(swarm)[1] == ['vda5050', 'docs', 'mermaid']
+    assert prepare(swarm, '--all')[1] == ['vda5050', 'docs', 'mermaid']
     monkeypatch.setenv('SWARM_SKIP_TOOLS', 'gazeebo')
     with pytest.raises(swarm.SetupError, match="no test tool 'gazeebo'.*gazebo"):
-        prepare(swarm)
+        prepare(swarm, '--all')
 
 
 def test_a_failed_installation_stops_nothing_and_is_tried_again(swarm, tmp_path, capfd):
     (tmp_path / '.ci' / 'desk').write_text(f'{INSTALLS}echo network unreachable; exit 1\n')
-    notice, runs = prepare(swarm)
+    notice, runs = prepare(swarm, '--all')
     assert runs == ['desk', 'clients', 'vda5050', 'docs', 'mermaid']
     assert './swarm setup desk;' in notice
     assert 'network unreachable' in capfd.readouterr().err
     assert not (tmp_path / '.swarm' / 'desk').exists()
-    assert prepare(swarm)[1] == [*runs, 'desk']
+    assert prepare(swarm, '--all')[1] == [*runs, 'desk']
 
 
 def test_the_manual_is_built_without_ros_and_its_status_is_returned(swarm, tmp_path, monkeypatch):

@@ -13,6 +13,7 @@ import sys
 
 from bootstrap.costs import read_costs
 import pytest
+from suite_quick import QuickTier, read_patterns
 from suite_retries import Retries
 from suite_skips import CONDITIONS, read_expected_skips
 
@@ -131,6 +132,33 @@ def test_costs_are_recorded_from_workers_and_the_most_expensive_file_starts_firs
     status, output = run(*XDIST, '--record-costs', test_a='def test_it(): pass', test_b=busy)
     assert status == 0 and list(read_costs(tmp_path)) == ['test/test_b.py'], output
     assert run('--collect-only')[1].startswith('test/test_b.py::test_it\ntest/test_a.py')
+
+
+def test_the_quick_tier_says_what_it_left_out_and_one_flag_runs_that(run, tmp_path):
+    (tmp_path / 'test' / 'suite' / 'not_quick.yaml').write_text('need a crane: {.: [b]}')
+    status, output = run('--quick', test_a=f'{SKIPS}def test_a(): pass',
+                         test_b='import pytest\n@pytest.mark.extended\ndef test_b(): pass')
+    assert status == 0 and '1 passed, 2 deselected' in output, output
+    assert '1 files that need a crane' in output
+    assert '3 passed, 1 skipped' in run('--all')[1]
+
+
+def test_the_quick_tier_has_tests_of_every_package_and_fleets_over_dds():
+    assert [pattern for patterns in read_patterns().values() for pattern in patterns
+            if not any(TESTS.glob(pattern))] == []
+    files = set(TESTS.glob('*/test_*.py'))
+    quick = files.difference(*QuickTier().left_out.values())
+    assert {file.parent.name for file in files} - {file.parent.name for file in quick} == {
+        'desk', 'tutorials'}
+    assert {'test_smoke.py', 'test_fleet_over_dds.py'} <= {file.name for file in quick}
+
+
+@needs_xdist
+def test_progress_comes_in_whole_lines_and_names_a_failure_before_the_end(run):
+    _, output = run(*XDIST, '--progress', test_a='def test_a(): assert 0\ndef test_b(): pass')
+    assert (output.index('0 of 2 tests, failures: 0  test/test_a.py\n')
+            < output.index('failed: test/test_a.py::test_a\n')
+            < output.index('2 of 2 tests, failures: 1') < output.index('1 failed, 1 passed'))
 
 
 def test_the_names_of_test_modules_are_unique():
