@@ -42,7 +42,7 @@ def ask_python(python: str, arguments: Sequence[str], question: Json, patience_s
 def in_checkout(checkout: str, function: Callable[..., Json], *arguments: Json,
                 **variables: str) -> Json:
     """Call a function of this package in a new process, on a checkout's code; '' is this one."""
-    root = _root(checkout) if checkout else _PACKAGE.parent
+    root = checkout_root(checkout) if checkout else _PACKAGE.parent
     done = subprocess.run(
         [sys.executable, '-c', _CALL, str(_PACKAGE), function.__module__, function.__name__],
         input=json.dumps(arguments).encode(), cwd=root, stdout=subprocess.PIPE,
@@ -58,12 +58,13 @@ def environments(against: Sequence[str]) -> Dict[str, Dict[str, str]]:
         [os.path.dirname(sys.executable), os.environ.get('PATH', '')])}}
     for checkout in against:
         text = subprocess.check_output(['bash', '-c', 'eval "$(./swarm env)" && env -0'],
-                                       cwd=_root(checkout), text=True)
+                                       cwd=checkout_root(checkout), text=True)
         found[checkout] = dict(entry.split('=', 1) for entry in text.split('\0') if entry)
     return found
 
 
-def _root(checkout: str) -> Path:
+def checkout_root(checkout: str) -> Path:
+    """Return the absolute path of a checkout; raises ConfigError for another folder."""
     if not Path(checkout, _PACKAGE.name).is_dir():
         raise ConfigError(f'{checkout} is not a checkout: it has no folder {_PACKAGE.name}')
     return Path(checkout).resolve()

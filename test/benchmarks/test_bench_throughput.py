@@ -44,6 +44,7 @@ def test_more_robots_and_this_version_are_judged_by_their_limits(monkeypatch, ca
                 'longest_order_s': 50.0, 'last_done_s': 10.0 if robots == 2 else duration_s,
                 'problems': ['a contact'] * (robots == 1)}
     monkeypatch.setattr(throughput, 'in_checkout', run)
+    Path('old/robot_swarm_orch').mkdir(parents=True)
     assert main(['bench', 'throughput', TUTORIAL, '--against', 'old', '--json']) == 1
     printed = capsys.readouterr()
     assert json.loads(printed.out)['broken'] == [
@@ -64,7 +65,8 @@ def test_more_robots_and_this_version_are_judged_by_their_limits(monkeypatch, ca
     (['--duration', '60'], '--settle 120 must be less'),
     ([TUTORIAL, '--against', '.'], 'not a checkout'),
     (['--plot', 'none/plot.png'], 'existing folder')])
-def test_what_cannot_be_measured_is_rejected_before_any_run(arguments, text, capsys):
+def test_what_cannot_be_measured_is_rejected_before_any_run(arguments, text, capsys, monkeypatch):
+    monkeypatch.setattr(throughput, 'in_checkout', lambda *job: pytest.fail('a run has started'))
     saved(ring('a', 0, ['parking']))
     assert main(['bench', 'throughput', *arguments]) == 2
     assert text in capsys.readouterr().err

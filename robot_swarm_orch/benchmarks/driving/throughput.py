@@ -16,7 +16,7 @@ from robot_swarm_orch.benchmarks.driving.throughput_run import (
     ACTIVITIES, Group, GroupOrders, measure, robot_on)
 from robot_swarm_orch.benchmarks.figures import above
 from robot_swarm_orch.benchmarks.harness import tell
-from robot_swarm_orch.benchmarks.other_python import in_checkout
+from robot_swarm_orch.benchmarks.other_python import checkout_root, in_checkout
 from robot_swarm_orch.capacity.advice import capacity_lines
 from robot_swarm_orch.capacity.bound import Capacity
 from robot_swarm_orch.capacity.demand import demands_of, fleet_of, TypeDemand
@@ -130,6 +130,8 @@ def _subjects(options: ThroughputOptions) -> Iterator[_Subject]:
 
 def _run_all(subjects: Sequence[_Subject], options: ThroughputOptions) -> Dict[_Run, Document]:
     """Run each fleet in a process of its own, and show the progress."""
+    if options.against:
+        checkout_root(options.against)
     jobs = {_Run(one.name, robots, checkout, seed): (
         one.drawing, list(one.groups(robots, seed).values()), seed, options.settle_s,
         options.duration_s) for one in subjects for robots in one.sizes for seed in options.seeds
