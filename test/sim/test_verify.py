@@ -152,10 +152,14 @@ def test_the_summary_counts_each_fault_and_command():
     assert all(part in text for part in ('strand 4', 'alarm 0', 'Clearance 2/6', 'Pause 0/0'))
 
 
+@pytest.fixture(scope='module')
+def faultless():
+    return run_trial(Trial(1, 4, FaultOptions(profile='none', phase_s=(8.0, 9.0))))
+
+
 @pytest.mark.extended
-def test_without_faults_nothing_is_hit_and_everything_ends():
-    outcome = run_trial(Trial(1, 4, FaultOptions(profile='none', phase_s=(8.0, 9.0))))
-    assert outcome.violations == [] and outcome.faults == 0 and outcome.leader_changes == 0
+def test_without_faults_nothing_is_hit_and_everything_ends(faultless):
+    assert faultless.violations == [] and faultless.faults == 0 and faultless.leader_changes == 0
 
 
 def test_a_failure_says_how_to_replay_it():
@@ -168,11 +172,9 @@ def test_a_failure_says_how_to_replay_it():
 
 
 @pytest.mark.extended
-def test_a_failing_seed_makes_the_exit_status_1(monkeypatch):
-    bad = Outcome(1, 'none', violations=['a thing'])
-    monkeypatch.setattr(
-        'robot_swarm_orch.sim.verification.verify.run_trial',
-        lambda trial: replace(run_trial(replace(trial, robots=2)), violations=bad.violations))
+def test_a_failing_seed_makes_the_exit_status_1(monkeypatch, faultless):
+    monkeypatch.setattr('robot_swarm_orch.sim.verification.verify.run_trial',
+                        lambda trial: replace(faultless, violations=['a thing']))
     out = io.StringIO()
     assert run_verify(VerifyOptions(1, profile='none', workers=1), out) == 1
     assert 'FAILED' in out.getvalue() and 'median' in out.getvalue()
