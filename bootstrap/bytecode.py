@@ -5,11 +5,13 @@
 Write bytecode for the packages of the environment that runs this file: `bytecode.py demo|full`.
 
 pip would compile every file on one core, the packages' own test suites included. For the demo this
-compiles only the modules that it imports, which its processes would otherwise all do at once.
+compiles only the modules that it imports and the Numba functions of coordinators, which its
+processes would otherwise all do at once.
 """
 
 import compileall
 from concurrent.futures import ProcessPoolExecutor
+from contextlib import suppress
 from importlib import import_module
 from pathlib import Path
 import sys
@@ -26,6 +28,17 @@ def compile_file(path: Path) -> None:
     compileall.compile_file(path, quiet=2)
 
 
+def compile_kernels() -> None:
+    """Fill Numba's cache with the route search and the allocator."""
+    sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
+    from robot_swarm_orch.config import RobotConfig
+    from robot_swarm_orch.coordinator.assignment.strategies import warm_up
+    from robot_swarm_orch.routing.planning import Planner
+    from robot_swarm_orch.site import load_site
+    Planner(load_site({'nodes': {'a': [0, 0], 'b': [4, 0]}, 'edges': [['a', 'b']]}), RobotConfig())
+    warm_up()
+
+
 def count(results: Iterable[Any], total: int) -> None:
     """Consume the results and print the progress."""
     for done, _ in enumerate(results, 1):
@@ -38,6 +51,8 @@ def main(package_set: str) -> None:
     sys.dont_write_bytecode = False
     if package_set == 'demo':
         count(map(import_module, DEMO_MODULES), len(DEMO_MODULES))
+        with suppress(Exception):  # in an edited checkout; the command itself will report it
+            compile_kernels()
         return
     folder = Path(sysconfig.get_path('purelib'))
     files = [path for path in folder.rglob('*.py')
