@@ -15,7 +15,7 @@ from robot_swarm_orch.types import Lease
 
 @pytest.mark.parametrize('flags, duration_s, faults', [
     ([], 90.0, QUICK_FAULTS), (['--duration', '600'], 600.0, 'default'),
-    (['--faults', 'none'], 90.0, 'none')])
+    (['--faults', 'none'], 90.0, 'none'), (['--duration', '90'], 90.0, QUICK_FAULTS)])
 def test_other_flags_override_the_quick_schedule(flags, duration_s, faults, monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.cli.simulate.demo._run', lambda chosen: chosen)
     arguments = ['demo', '--no-gateway', *flags, '--quick']

@@ -9,7 +9,7 @@ need large tools, such as a browser, Gazebo or Kubernetes:
   docs: [built_manual]
   gateway: [broker_failures, examples, generated_clients]
   sheets: [real_workbooks]
-  sim: [bodies, gazebo, gazebo_controls, gazebo_models, gazebo_visuals]
+  sim: [bodies, gazebo, gazebo_controls, gazebo_models]
   telemetry: [deploy]
   util: [ray_pool]
   vda5050: [bought_vehicles, broker, foreign_master, library_peers]
@@ -19,16 +19,14 @@ are longer simulations and searches, or start more fleets over DDS:
     bench_traffic]
   coordinator: [charger_swaps, containment, disk_outage, floor_choices, look_ahead, nearer_robots,
     order_laws, stranded_logs, unusual_orders]
-  demo: [demo_over_dds, staging]
   domain: [operator_commands]
   edge: [corners, docking_server, gear, motion_limits]
   event_log: [log_over_dds]
   free_zones: [free_gate, free_zone, orca, same_decision]
-  gateway: [acts_over_http, answers_over_http, at_once_over_http, audit_over_http, behind_a_proxy,
+  gateway: [acts_over_http, answers_over_http, at_once_over_http, audit_over_http,
     event_log_failures, gateway_over_dds, order_tools_over_http, refusals_over_http,
     stops_over_http, web_thread_over_dds]
   insight: [door_causes, stalls]
-  link: [relays_over_dds]
   nodes: [bad_coordinators, bad_disks, bad_robot_input, camera_over_dds, cleanup,
     containment_over_dds, edge_beside_others, fleet_bytes, frames, inputs_that_fail,
     insight_over_dds, interrupted_start, lifts_over_dds, model_rollout_over_dds, offload_over_dds,
@@ -40,12 +38,12 @@ are longer simulations and searches, or start more fleets over DDS:
   security: [signed_fleet]
   sheets: [import_over_dds]
   sim: [cluster, curved_site, generated_sites, live_changes_of_rules, mixed_robots, order_kinds,
-    planted_bugs, random_operator, scenario_operator, tryout, vehicles_in_scenarios]
+    planted_bugs, random_operator, scenario_operator, vehicles_in_scenarios]
   site: [versions]
   stops: [stop_histories, stops_over_dds]
   suite: [suite_rules]
   telemetry: [crashes_over_dds, telemetry_over_dds]
-  tutorials: ['*']
+  tutorials: [tutorials]
   vda5050: [vehicle_quirks]
 
 check the style, types and advice in the source:

@@ -26,9 +26,10 @@ class QuickTier:
                          for reason, patterns in read_patterns().items()}
 
     def pytest_ignore_collect(self, collection_path: Path) -> Optional[bool]:
-        """Leave the decision on other files to pytest."""
-        file = collection_path.resolve()
-        return any(file in files for files in self.left_out.values()) or None
+        """Ignore a folder too if none of its files runs: its conftest.py may need a tool."""
+        path = collection_path.resolve()
+        files = set(path.rglob('test_*.py')) or {path}
+        return not files.difference(*self.left_out.values()) or None
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         """Say what was left out."""

@@ -149,7 +149,7 @@ def test_the_quick_tier_has_tests_of_every_package_and_fleets_over_dds():
     files = set(TESTS.glob('*/test_*.py'))
     quick = files.difference(*QuickTier().left_out.values())
     assert {file.parent.name for file in files} - {file.parent.name for file in quick} == {
-        'desk', 'tutorials'}
+        'desk'}
     assert {'test_smoke.py', 'test_fleet_over_dds.py'} <= {file.name for file in quick}
 
 

@@ -149,8 +149,9 @@ def _demo(options) -> int:
         _warn_if_too_many(robots)
     if options.duration_s is None:
         options.duration_s = QUICK_DURATION_S if options.quick else DemoOptions.duration_s
-        if options.quick and options.faults == DemoOptions.faults:
-            options.faults = QUICK_FAULTS
+    if options.quick and (options.duration_s, options.faults) == (
+            QUICK_DURATION_S, DemoOptions.faults):
+        options.faults = QUICK_FAULTS
     return _run(_chosen(options, robots=robots, simulation_time=not options.real_time,
                         gateway_port=0 if options.no_gateway else _gateway_port(),
                         opens_browser=not options.no_open and has_display(os.environ)))
