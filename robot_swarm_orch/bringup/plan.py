@@ -27,6 +27,8 @@ import yaml
 
 PARTICIPANTS_MAX = 119  # of one domain on one host, see config/fastdds_one_host.xml
 EDGE_NICE, VIZ_NICE, GATEWAY_NICE = (KINDS[kind].nice for kind in ('edge', 'viz', 'gateway'))
+FEW_PROCESSES = 4
+"""So few edge processes starve no coordinator; a low priority would only delay their ticks."""
 BATCH_ROBOTS = 10
 """So many robots tick at a time `in_batches`, as in a process that simulates more."""
 RVIZ_PIXELS, RVIZ_BANNER_M = (1280, 930), 6.0  # released names; viz/overview.py sizes the view
@@ -321,7 +323,7 @@ def edge_process(plan: FleetPlan, robots: Tuple[str, ...], number: int = 1,
     in_batches = len(robots) > BATCH_ROBOTS
     # Simulation time waits for everybody. A process with many robots needs its full share of a
     # core even while a coordinator starts, and there are too few of them to starve one.
-    nice = 0 if plan.simulation_time or in_batches else EDGE_NICE
+    nice = 0 if plan.simulation_time or in_batches or of <= FEW_PROCESSES else EDGE_NICE
     return _process(plan, 'edge', {'in_batches': in_batches, **own}, {
         'robots': list(robots), 'pose_source': 'pose' if on_pose else 'odom',
         'odom_is_map_pose': not on_pose, 'tick_phase': (number - 1) / of, 'nice': nice},

@@ -59,9 +59,9 @@ def test_only_processes_that_simulate_many_robots_work_in_batches(robots, per_pr
     assert [one.name for one in processes(plan) if one.parameters.get('in_batches')] == batched
 
 
-@pytest.mark.parametrize('per_process, nice', [(50, 0), (1, 5)])
-def test_in_real_time_only_small_edge_processes_get_a_low_priority(per_process, nice):
-    plan = simulated_fleet(default_site_file(), 100, data_dir='/data', simulation_time=False,
+@pytest.mark.parametrize('robots, per_process, nice', [(100, 50, 0), (100, 1, 5), (3, 1, 0)])
+def test_in_real_time_only_many_small_edge_processes_get_a_low_priority(robots, per_process, nice):
+    plan = simulated_fleet(default_site_file(), robots, data_dir='/data', simulation_time=False,
                            robots_per_process=per_process)
     assert {one.parameters['nice'] for one in processes(plan)
             if one.executable == 'edge_node'} == {nice}
