@@ -2,16 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Launch arguments and fleet plan shared by the launch files of simulated warehouses."""
 
-import os
-import shutil
 from typing import Any, Dict, Tuple
 
 from launch.actions import ExecuteProcess
 from robot_swarm_orch.bringup import FleetPlan, simulated_fleet
-from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
     count_of, fields_of, fresh_dir, GATEWAY_OPTION, ORDERS, PARAMS_FILES, truth_of, VOTERS)
-from robot_swarm_orch.sim.gazebo.engine import gazebo_environment
+from robot_swarm_orch.sim.gazebo.gui import window_command
 from robot_swarm_orch.simtime.state import parse_speed
 
 ARGUMENTS: Dict[str, Tuple[str, str]] = {
@@ -36,13 +33,8 @@ ARGUMENTS: Dict[str, Tuple[str, str]] = {
 
 def gazebo_window() -> ExecuteProcess:
     """Return the action that opens Gazebo's window; ConfigError where there is none."""
-    check(shutil.which('gz') is not None, "gui:=true needs Gazebo's command gz (apt install "
-          'ros-$ROS_DISTRO-gz-sim-vendor); gui:=false runs without a window')
-    check(bool(os.environ.get('DISPLAY') or os.environ.get('WAYLAND_DISPLAY')),
-          'gui:=true needs a display, but neither DISPLAY nor WAYLAND_DISPLAY is set; gui:=false '
-          'runs without one')
-    return ExecuteProcess(cmd=['gz', 'sim', '-g'], output='log',
-                          additional_env=gazebo_environment())
+    command, variables = window_command('gui:=true', 'gui:=false')
+    return ExecuteProcess(cmd=command, output='log', additional_env=variables)
 
 
 def warehouse_of(given: Dict[str, str], **more: Any) -> FleetPlan:

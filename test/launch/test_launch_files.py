@@ -111,6 +111,7 @@ def test_gazebo_moves_the_robots_of_the_warehouse(monkeypatch, tmp_path):
     with pytest.raises(ConfigError, match='physics_step:=fine must be a number'):
         started('gazebo.launch.py', gui='false', physics_step='fine')
     monkeypatch.setenv('PATH', str(tmp_path))
+    monkeypatch.delenv('SWARM_GAZEBO_PYTHON', raising=False)
     with pytest.raises(ConfigError, match='gui:=false runs without a window'):
         started('gazebo.launch.py')
     (tmp_path / 'gz').write_text('#!/bin/sh\n')

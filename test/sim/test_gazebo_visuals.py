@@ -15,7 +15,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo.visuals.assets import Assets, temporary_assets
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Material, Mesh
 from robot_swarm_orch.sim.gazebo.visuals.racks import rack
-from robot_swarm_orch.sim.gazebo.visuals.window import FIELD_DEG
+from robot_swarm_orch.sim.gazebo.visuals.window import FIELD_DEG, opening_camera
 from robot_swarm_orch.sim.gazebo.world import Hull, world_sdf
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.lock_sets import point_segment_m
@@ -30,6 +30,12 @@ def generated(site, folder, robots=3, **options):
                                             assets=Assets(folder, str(folder)), **options))[0]
 
 
+def count_in_view(robots, pose):
+    ahead, left, up = ((robots - np.array(pose[:3])) @ matrix_of(pose[:3], pose[3:])[:3, :3]).T
+    half = ahead * np.tan(np.radians(0.5 * FIELD_DEG))
+    return ((abs(left) < half) & (abs(up) < 0.6 * half)).sum()
+
+
 def vertices(visual):
     pose = [float(word) for word in (visual.findtext('pose') or '0 0 0 0 0 0').split()]
     where = matrix_of(pose[:3], pose[3:])
@@ -37,7 +43,7 @@ def vertices(visual):
 
 
 @pytest.mark.parametrize('name', ['site', 'two_floors_site', 'free_zone_site', 'camera_site'])
-def test_no_scenery_stands_where_robots_drive_and_the_camera_sees_a_robot(name, tmp_path):
+def test_no_scenery_stands_where_robots_drive_and_the_camera_sees_all_robots(name, tmp_path):
     site = load_site(CONFIG / f'{name}.yaml')
     world = generated(site, tmp_path)
     points = np.vstack([vertices(visual) for model in ('floor', 'racks', 'places')
@@ -52,8 +58,15 @@ def test_no_scenery_stands_where_robots_drive_and_the_camera_sees_a_robot(name, 
                         >= site.footprint_radius_m).all(), site.node_names[a]
     pose = [float(word) for word in world.findtext('gui/plugin/camera_pose').split()]
     robots = [(*site.xy[node], 0.0) for _, node in site.place_robots(3)]
-    ahead, left, up = ((robots - np.array(pose[:3])) @ matrix_of(pose[:3], pose[3:])[:3, :3]).T
-    assert (np.hypot(left, up) < 0.6 * ahead * np.tan(np.radians(0.5 * FIELD_DEG))).any()
+    assert count_in_view(robots, pose) == 3
+
+
+@pytest.mark.parametrize('count, expected', [(1, 1), (10, 10), (20, 20), (100, 20)])
+def test_the_opening_view_has_a_small_fleet_whole_and_part_of_a_large_one(count, expected):
+    site = load_site(CONFIG / 'site.yaml')
+    robots = [(*site.xy[node], 0.0) for _, node in site.place_robots(count)]
+    *eye, pitch, yaw = opening_camera(site, robots)
+    assert count_in_view(robots, (*eye, 0.0, pitch, yaw)) >= expected
 
 
 def test_detail_adds_no_collisions_and_no_entity_per_place(tmp_path):

@@ -84,6 +84,8 @@ def add_demo(verbs) -> None:
     add('--physics', choices=('kinematic', 'mujoco', 'gazebo'),
         help='physics engine: kinematic follows commands exactly; mujoco and gazebo simulate '
         'wheel slip, mass and contacts and must be installed (default: %(default)s)')
+    add('--gazebo-window', action='store_true', help='use --physics gazebo, and open its window '
+        'instead of a browser; ./swarm installs Gazebo if needed')
     add('--signed', action='store_true', help='enable message authentication, with keys generated '
         'for this run (see docs/how_to/authentication.md)')
     add('--no-gateway', action='store_true', help='do not serve the web UI and HTTP API')
@@ -144,6 +146,10 @@ def add_chaos(verbs) -> None:
 
 
 def _demo(options) -> int:
+    if options.gazebo_window:
+        if options.physics == 'mujoco':
+            raise ConfigError('--gazebo-window cannot show --physics mujoco: leave one out')
+        options.physics, options.no_open = 'gazebo', True
     robots = options.robots or _usual_robots(options.site_file)
     if options.real_time:
         _warn_if_too_many(robots)

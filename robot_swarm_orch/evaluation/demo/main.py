@@ -12,6 +12,7 @@ from typing import Callable
 
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.evaluation.demo.evidence import Evidence
+from robot_swarm_orch.evaluation.demo.gazebo_window import gazebo_window
 from robot_swarm_orch.evaluation.demo.history import read_history
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
 from robot_swarm_orch.evaluation.demo.page import url
@@ -46,7 +47,9 @@ def run_demo(options: DemoOptions, make_client: Callable, network=None) -> int:
             print(f'{options.robots} robots on {demo.site.name} for {options.duration_s:g} s, ROS '
                   f'domain {options.domain}; logs in {demo.folder / "run" / "logs"}', flush=True)
             try:
-                evidence = demo.run()
+                with (gazebo_window(demo.folder / 'gazebo_window.log') if options.gazebo_window
+                      else contextlib.nullcontext()):
+                    evidence = demo.run()
             except Stopped:
                 print('stopped; all processes have exited', flush=True)
                 return STOPPED

@@ -37,6 +37,7 @@ class DemoOptions:
     simulation_time: bool = False  # whether the fleet follows the simulator's clock
     speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible
     quick: bool = False  # whether the run is narrated, and ends with a summary
+    gazebo_window: bool = False  # whether Gazebo's window opens; needs the physics gazebo
 
 
 # The first orders are done before the leader dies, and a slow restart still fits before the end.

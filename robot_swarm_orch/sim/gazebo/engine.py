@@ -36,11 +36,22 @@ class NoGazebo(ConfigError):
     """Gazebo is not here; the message says what to install."""
 
 
+def conda_prefix() -> Optional[Path]:
+    """Return the conda environment of SWARM_GAZEBO_PYTHON, if it is in one."""
+    python = os.environ.get('SWARM_GAZEBO_PYTHON')
+    prefix = Path(python).absolute().parent.parent if python else None
+    return prefix if prefix and (prefix / 'conda-meta').is_dir() else None
+
+
 def gazebo_environment() -> Dict[str, str]:
     """Return the variables of Gazebo's programs that look at, or are, the simulation's server."""
     domain = os.environ.get('ROS_DOMAIN_ID', '0')
-    return {'GZ_IP': os.environ.get('GZ_IP', '127.0.0.1'),
-            'GZ_PARTITION': os.environ.get('GZ_PARTITION', f'swarm_{domain}')}
+    variables = {'GZ_IP': os.environ.get('GZ_IP', '127.0.0.1'),
+                 'GZ_PARTITION': os.environ.get('GZ_PARTITION', f'swarm_{domain}')}
+    if prefix := conda_prefix():  # what Gazebo needs of its activation
+        variables['PATH'] = f'{prefix / "bin"}{os.pathsep}{os.environ.get("PATH", os.defpath)}'
+        variables['OGRE2_RESOURCE_PATH'] = str(prefix / 'lib' / 'OGRE-Next')
+    return variables
 
 
 def find_gazebo() -> str:

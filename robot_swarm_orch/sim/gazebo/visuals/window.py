@@ -12,8 +12,11 @@ from scipy.spatial import cKDTree
 
 FIELD_DEG = 60.0
 """The camera's horizontal field of view."""
-_VIEW_M = 14.0  # half the width of the widest view; in wider ones robots are specks
-_PITCH_RAD, _OFF_AISLE_RAD = 0.62, 0.22
+_ASPECT = 0.6  # height over width of the part of the view that a wide window still shows
+_ROBOTS_IN_VIEW = 20  # a larger fleet is seen from closer, where it is densest
+_VIEW_M = 70.0  # radius of the widest view; in wider ones robots are specks
+# By the radius of the view [m]: wide views are steeper, or racks would hide the robots.
+_RADII_M, _PITCHES_RAD, _OFF_AISLE_RAD = (15.0, 45.0), (0.62, 1.15), (0.22, 0.0)
 
 LIGHT = (
     '<scene><ambient>0.75 0.75 0.75 1</ambient><background>0.86 0.89 0.93 1</background>'
@@ -37,21 +40,31 @@ _GRAY = '#777777'
 
 
 def opening_camera(site: Site, robots: Sequence[Sequence[float]]) -> Tuple[float, ...]:
-    """Return x, y, z, pitch and yaw of a view along the aisles, on the most robots."""
-    xy = np.array([pose[:2] for pose in robots]) if robots else site.xy[list(site.points)]
-    if np.ptp(xy, axis=0).max() > 2.0 * _VIEW_M:
-        groups = cKDTree(xy).query_ball_point(xy, 0.7 * _VIEW_M)
-        xy = xy[max(groups, key=len)]
-    x, y = 0.5 * (xy.min(axis=0) + xy.max(axis=0))
-    half_m = float(np.hypot(*(xy - (x, y)).T).max()) + 10.0 * site.footprint_radius_m
+    """Return x, y, z, pitch and yaw of the closest view along the aisles that has the robots."""
+    xy = _densest(np.array([pose[:2] for pose in robots])) if robots else site.xy[
+        list(site.points)]
+    center = 0.5 * (xy.min(axis=0) + xy.max(axis=0))
+    pitch, off_aisle = (float(np.interp(np.hypot(*(xy - center).T).max(), _RADII_M, angles))
+                        for angles in (_PITCHES_RAD, _OFF_AISLE_RAD))
     sizes = (site.racks[:, 2:] - site.racks[:, :2]).sum(axis=0)
     axis = 0 if sizes[0] > sizes[1] else 1
-    inward = 0.5 * (site.bounds[axis] + site.bounds[axis + 2]) - (x, y)[axis]
-    yaw = 0.5 * pi * axis + (pi if inward < 0.0 else 0.0) - _OFF_AISLE_RAD
-    away_m = half_m / tan(radians(0.5 * FIELD_DEG))
-    level_m = away_m * cos(_PITCH_RAD)
-    return (x - level_m * cos(yaw), y - level_m * sin(yaw), away_m * sin(_PITCH_RAD), _PITCH_RAD,
-            yaw)
+    inward = 0.5 * (site.bounds[axis] + site.bounds[axis + 2]) - center[axis]
+    yaw = 0.5 * pi * axis + (pi if inward < 0.0 else 0.0) - off_aisle
+    ahead, left = (xy - center) @ (cos(yaw), sin(yaw)), (xy - center) @ (-sin(yaw), cos(yaw))
+    half_m = np.maximum(abs(left), abs(ahead) * sin(pitch) / _ASPECT) + (
+        6.0 * site.footprint_radius_m)
+    away_m = float((half_m / tan(radians(0.5 * FIELD_DEG)) - ahead * cos(pitch)).max())
+    x, y = center - away_m * cos(pitch) * np.array((cos(yaw), sin(yaw)))
+    return x, y, away_m * sin(pitch), pitch, yaw
+
+
+def _densest(xy: np.ndarray) -> np.ndarray:
+    """Return the largest group of robots that one view can show; of several, the most compact."""
+    if len(xy) <= _ROBOTS_IN_VIEW and np.hypot(*np.ptp(xy, axis=0)) <= 2.0 * _VIEW_M:
+        return xy
+    distances, nearest = cKDTree(xy).query(xy, _ROBOTS_IN_VIEW, distance_upper_bound=_VIEW_M)
+    count = np.isfinite(distances).sum(axis=1).max()
+    return xy[nearest[distances[:, count - 1].argmin(), :count]]
 
 
 def window(camera: Sequence[float]) -> str:
