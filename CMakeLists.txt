@@ -22,6 +22,12 @@ foreach(dependency ${dependencies})
   find_package(${dependency} REQUIRED)
 endforeach()
 
+# Only C++ nodes use the C++ type supports, which take half of the build time.
+option(CPP_MESSAGES "Generate the messages for C++ too" ON)
+if(NOT CPP_MESSAGES)
+  list(FILTER AMENT_EXTENSIONS_rosidl_generate_idl_interfaces EXCLUDE REGEX "_cpp:")
+endif()
+
 # The generators share one cache of parsed IDL files.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set_property(GLOBAL PROPERTY RULE_LAUNCH_CUSTOM
@@ -67,6 +73,12 @@ set(target ${PROJECT_NAME}__rosidl_typesupport_fastrtps_cpp)
 if(TARGET ${target})
   target_compile_options(${target} PRIVATE -Wno-redundant-decls)
 endif()
+# The extension modules only register the types, once.
+get_property(modules DIRECTORY PROPERTY BUILDSYSTEM_TARGETS)
+list(FILTER modules INCLUDE REGEX "_s__rosidl_typesupport_")
+foreach(target ${modules})
+  target_compile_options(${target} PRIVATE -O0)
+endforeach()
 
 # rosidl exports the include folders of Python and NumPy of the machine that it
 # runs on. Those of the message packages (the wheels, for one) may not exist

@@ -18,6 +18,7 @@ import hashlib
 from importlib.metadata import distribution, PackageNotFoundError
 import os
 from pathlib import Path
+import re
 import shutil
 import subprocess
 import sys
@@ -42,6 +43,8 @@ NOT_INSTALLED = (
     'share/ament_index/resource_index/packages/*',
     'share/ament_index/resource_index/parent_prefix_path/*',
 )
+# The lines of package.xml that name test tools and Python libraries.
+NOT_FOR_MESSAGES = re.compile(rb'(?m)^ *<(test_depend|exec_depend[^>]*>python3-).*\n')
 
 
 class DistributionWithInterfaces(Distribution):
@@ -140,14 +143,27 @@ class DevelopWithInterfaces(develop):
                     target.touch()
 
 
+def wants_cpp():
+    """Return whether to build the messages for C++ too."""
+    return os.environ.get('SWARM_CPP_MESSAGES') != '0'
+
+
 def build_or_copy(build_folder, installed):
-    """Build, unless the cache that ./swarm names for its ROS wheels has the same build."""
+    """Build the package's messages, or take them from the cache."""
+    cached_build(inputs_digest(with_ros_path=False), installed,
+                 lambda: build_with_cmake(build_folder, installed))
+
+
+def cached_build(key, installed, build):
+    """Call `build`, unless the cache that ./swarm names for its ROS wheels has its result."""
     cache = os.environ.get('_SWARM_MESSAGE_CACHE')
-    entry = Path(cache, inputs_digest(with_ros_path=False)) if cache else None
+    entry = Path(cache, key) if cache else None
     if entry and entry.is_dir():
-        shutil.copytree(entry, installed, dirs_exist_ok=True)
+        # A running node would crash if its libraries were overwritten in place.
+        shutil.rmtree(installed, ignore_errors=True)
+        shutil.copytree(entry, installed)
         return
-    build_with_cmake(build_folder, installed)
+    build()
     if entry:
         # A build that cannot be cached is still good. An entry appears whole or not at all.
         with contextlib.suppress(OSError):
@@ -164,24 +180,25 @@ def inputs_digest(with_ros_path=True):
     for kind in ('msg', 'srv', 'action'):
         sources += sorted(ROOT.glob(f'{kind}/*.{kind}'))
     for source in sources:
-        digest.update(f'{source.name} {source.stat().st_size}\n'.encode())
-        digest.update(source.read_bytes())
+        text = NOT_FOR_MESSAGES.sub(b'', source.read_bytes())
+        digest.update(f'{source.name} {len(text)}\n'.encode() + text)
     ros = os.environ.get('AMENT_PREFIX_PATH') if with_ros_path else None
-    digest.update(f'{sys.version} {ros}'.encode())
+    digest.update(f'{sys.version} {ros} {wants_cpp()}'.encode())
     return digest.hexdigest()
 
 
-def build_with_cmake(build_folder, installed):
+def build_with_cmake(build_folder, installed, source=ROOT):
     """Configure, compile and install the CMake project, into `installed`."""
     cmake = shutil.which('cmake')
     if cmake is None:
         raise SystemExit('error: cmake is missing (Debian and Ubuntu: apt install cmake)')
     configure = [
-        cmake, '-S', str(ROOT), '-B', str(build_folder),
+        cmake, '-S', str(source), '-B', str(build_folder),
         f'-DCMAKE_INSTALL_PREFIX={installed}',
         f'-DPYTHON_INSTALL_DIR={PYTHON_FOLDER}',
         f'-DPython3_EXECUTABLE={sys.executable}',
         f'-DPYTHON_EXECUTABLE={sys.executable}',
+        f'-DCPP_MESSAGES={wants_cpp()}',
     ]
     if not (build_folder / 'CMakeCache.txt').exists() and shutil.which('ninja'):
         configure += ['-G', 'Ninja']

@@ -7,6 +7,7 @@ from pathlib import Path
 import shutil
 from typing import Iterator, List
 
+from bootstrap import fast_install
 from bootstrap.environment import install_environment
 from bootstrap.packages import BUILD, FULL, groups, requirement_files, requirements
 from bootstrap.steps import counted_progress, pip_progress, Step
@@ -49,8 +50,7 @@ class Installer:
         for folder in self._installed():
             if not (folder / 'INSTALLER').exists():
                 shutil.rmtree(folder)
-        command = [self._python, '-m', 'pip', 'install', '--no-input', '--no-compile',
-                   '--disable-pip-version-check', '--progress-bar', 'off']
+        command = [self._python, fast_install.__file__]
         if name == FULL:
             # With the resolver, which checks the pins and adds what is not pinned for this Python.
             path, _ = requirement_files(self._root, self._distro)
@@ -64,8 +64,7 @@ class Installer:
         # What is not on the registry as a wheel is built, and that with pinned tools too. Older
         # pips take the first of the two, newer ones the second; a URL, as pip splits at spaces.
         tools = (self._root / 'requirements' / 'build.txt').as_uri()
-        environment = dict(self._environment, PIP_USER='0', PIP_CONSTRAINT=tools,
-                           PIP_BUILD_CONSTRAINT=tools)
+        environment = dict(self._environment, PIP_CONSTRAINT=tools, PIP_BUILD_CONSTRAINT=tools)
         before = len(self._installed())
         return Step(TITLES[name], command, self._log, environment,
                     lambda output: pip_progress(output, wanted, len(self._installed()) - before))

@@ -181,7 +181,7 @@ def pip_progress(output: str, wanted: int, installed: int) -> Progress:
         return 'installing', installed, names[1].count(',') + 1
     found = re.findall(r'^(?:Collecting|Processing|Ignoring|Requirement already.* \(from -r) ',
                        output, re.MULTILINE)
-    return 'downloading', len(found), wanted
+    return ('downloading', len(found), wanted) if found else ('', 0, 0)  # uv does not count
 
 
 def build_progress(output: str) -> Progress:

@@ -22,4 +22,8 @@ def test_messages_are_compiled_again_only_after_a_change(tmp_path, monkeypatch):
         message.write_text(text)
         setup_interfaces.build_or_copy(tmp_path, tmp_path / checkout)
         assert (tmp_path / checkout / 'library').read_text() == text
-    assert builds == ['first', 'third']
+    (tmp_path / 'package.xml').write_text('  <exec_depend>python3-openssl</exec_depend>\n')
+    setup_interfaces.build_or_copy(tmp_path, tmp_path / 'new_library')
+    monkeypatch.setenv('SWARM_CPP_MESSAGES', '0' if setup_interfaces.wants_cpp() else '1')
+    setup_interfaces.build_or_copy(tmp_path, tmp_path / 'other_languages')
+    assert builds == ['first', 'third', 'other_languages']

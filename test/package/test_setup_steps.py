@@ -7,6 +7,7 @@ from importlib import import_module
 import io
 import os
 from pathlib import Path
+import subprocess
 import sys
 
 import pytest
@@ -125,3 +126,32 @@ def test_an_idl_file_is_parsed_once_per_text_and_parser(steps, tmp_path):
         entry.write_bytes(entry.read_bytes()[:-3])
     assert cached(parse, tmp_path, b'1')('a') == cached(parse, tmp_path, b'1')('a') == ['a']
     assert parsed == ['a', 'b', 'a', 'a']
+
+
+def test_cached_templates_expand_as_before():
+    if not pytest.importorskip('em').__version__.startswith('3.3.'):
+        pytest.skip('only EmPy 3 gets a cache')
+    script = """if True:
+        import em
+        from bootstrap.idl_cache import cache_templates
+        texts = ['@{k = 2}@[for i in range(n)]@[if i]@( i * k )@[else]-@[end if]@[end for]', 'a@n']
+        expand = lambda: [em.expand(text, n=n) for n in (2, 3) for text in texts]
+        before = expand()
+        cache_templates(em)
+        assert expand() == before == ['-2', 'a2', '-24', 'a3'], before
+        """
+    subprocess.run([sys.executable, '-c', script], cwd=ROOT, check=True)  # EmPy replaces stdout
+
+
+@pytest.mark.parametrize('settings, uv_status, expected', [
+    ('', 0, ['uv']), ('', 1, ['uv', 'pip']), ("global.index-url='file:///mirror'", 0, ['pip'])])
+def test_pip_installs_if_uv_fails_or_would_ignore_the_users_index(
+        steps, tmp_path, monkeypatch, capfd, settings, uv_status, expected):
+    installer, uv = import_module('bootstrap.fast_install'), tmp_path / 'uv'
+    uv.write_text(f'#!/bin/sh\necho uv\nexit {uv_status}\n')
+    uv.chmod(0o755)
+    monkeypatch.setattr(sys, 'executable', str(tmp_path / 'python'))
+    monkeypatch.setattr(installer, 'PIP', ['sh', '-c', 'echo "$0"', settings])
+    monkeypatch.setattr(installer, 'PIP_INSTALL', ['sh', '-c', 'echo pip'])
+    assert installer.main(['six']) == 0
+    assert capfd.readouterr().out.split() == expected

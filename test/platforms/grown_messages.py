@@ -8,6 +8,7 @@ Stops pass in both directions between this release and one whose message has few
 
 import os
 from pathlib import Path
+import shutil
 import subprocess
 import sys
 
@@ -37,6 +38,7 @@ EARLIER_PACKAGE = {
           set_property(TARGET ${package}::${package}__rosidl_generator_py
                        PROPERTY INTERFACE_INCLUDE_DIRECTORIES "")
         endforeach()
+        list(FILTER AMENT_EXTENSIONS_rosidl_generate_idl_interfaces EXCLUDE REGEX "_cpp:")
         rosidl_generate_interfaces(${PROJECT_NAME} msg/EmergencyStop.msg DEPENDENCIES std_msgs)
         ament_package()
         """}
@@ -44,12 +46,13 @@ EARLIER_PACKAGE = {
 
 @pytest.fixture(scope='module')
 def earlier_install():
-    """Build the earlier message beside ./swarm's build, once, and return its prefix."""
+    """Build the earlier message in the platform's environment, once, and return its prefix."""
     place = Folders(Path(get_package_prefix('robot_swarm_orch')).parents[1])
-    folder = place.folder / 'earlier_messages'
+    folder = Path(sys.prefix) / 'earlier_messages'
     stamp = folder / 'made_from'
     if not stamp.exists() or stamp.read_text() != repr(EARLIER_PACKAGE):
-        (folder / 'msg').mkdir(parents=True, exist_ok=True)
+        shutil.rmtree(folder, ignore_errors=True)
+        (folder / 'msg').mkdir(parents=True)
         for name, text in EARLIER_PACKAGE.items():
             (folder / name).write_text(text)
         for arguments in (
