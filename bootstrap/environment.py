@@ -8,6 +8,7 @@ from pathlib import Path
 import shlex
 from typing import Dict, List
 
+from bootstrap.gazebo import Gazebo
 from bootstrap.package_modules import util_module
 from bootstrap.steps import SetupError
 
@@ -76,7 +77,8 @@ def base_environment(place: Folders, sourced: bool) -> Environment:
     return environment
 
 
-def run_environment(place: Folders, environment: Environment) -> Environment:
+def run_environment(place: Folders, environment: Environment,
+                    gazebo_window: bool = False) -> Environment:
     """Return the environment for running: what install/setup.sh would set, without a shell."""
     environment = {**_wheels.usable_with_wheels(os.environ, place.venv), **environment}
     environment.pop('PYTHONDONTWRITEBYTECODE', None)
@@ -89,9 +91,9 @@ def run_environment(place: Folders, environment: Environment) -> Environment:
         # Cyclone DDS finds the demo, which is on loopback, only with the demo's profile.
         environment['CYCLONEDDS_URI'] = str(
             place.prefix / 'share' / PACKAGE / 'config' / 'cyclonedds_one_host.xml')
-    gazebo = place.folder.parent / 'gazebo' / 'bin' / 'python'  # see docs/how_to/simulate.md
-    if gazebo.exists():
-        environment.setdefault('SWARM_GAZEBO_PYTHON', str(gazebo))
+    gazebo = Gazebo(place.folder.parent)
+    if python := gazebo.users_python() or gazebo.python(gazebo_window):
+        environment['SWARM_GAZEBO_PYTHON'] = str(python)
     return environment
 
 

@@ -32,7 +32,7 @@ DEMO_OPTIONS = frozenset("""
     --backlog --coordinators --domain --duration --faults --handling --help --log-format
     --metrics-port --no-gateway --no-open --out --quick --real-time --retries --robots
     --robots-per-process --scenario --seed --signed --site-file --speed --start-timeout --trip
-    --waves -h
+    --waves -h --gazebo-window
 """.split())
 
 

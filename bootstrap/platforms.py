@@ -21,6 +21,7 @@ import sys
 import time
 from typing import Callable, Iterator, List, Sequence
 
+from bootstrap import fast_install
 from bootstrap.environment import (
     base_environment, Environment, Folders, install_environment, run_environment)
 from bootstrap.package_modules import util_module
@@ -73,6 +74,7 @@ class Platform:
     python: Version
     libraries: Callable[[], Installs]
     more_tests: Sequence[str] = ()
+    cpp_messages: bool = False  # they do not depend on Python, and the suite builds Jazzy's
 
     def folders(self) -> Folders:
         """Return the folders of ./swarm's build, with the platform's virtual environment."""
@@ -90,7 +92,8 @@ class Platform:
 PLATFORMS = (
     Platform('oldest', 'jazzy', (3, 10), oldest_libraries),
     Platform('ubuntu', 'jazzy', (3, 12), ubuntu_libraries),
-    Platform('newest', 'kilted', (3, 13), newest_libraries, ['test/platforms/grown_messages.py']),
+    Platform('newest', 'kilted', (3, 14), newest_libraries, ['test/platforms/grown_messages.py'],
+             cpp_messages=True),
 )
 
 
@@ -107,11 +110,12 @@ def install_steps(platform: Platform, python: str, environment: Environment) -> 
     venv.parent.mkdir(parents=True, exist_ok=True)
     yield Step('virtual environment', [python, '-m', 'venv', str(venv)], log, environment)
     # msgpack 1.0.3 has no wheel for Python 3.12, and its C source does not compile there.
-    environment = dict(environment, MSGPACK_PUREPYTHON='1', PIP_USER='0')
+    environment = dict(environment, MSGPACK_PUREPYTHON='1')
     for number, arguments in enumerate(installs, 1):
-        yield Step(f'libraries {number}/{len(installs)}', [
-            str(venv / 'bin' / 'python'), '-m', 'pip', 'install', '--no-input', '--no-compile',
-            '--disable-pip-version-check', '--progress-bar', 'off', *arguments], log, environment)
+        # The later ones are the manual's commands, which must work with pip itself.
+        installer = [fast_install.__file__] if number == 1 else fast_install.PIP_INSTALL[1:]
+        yield Step(f'libraries {number}/{len(installs)}',
+                   [str(venv / 'bin' / 'python'), *installer, *arguments], log, environment)
     stamp.write_text(wanted, encoding='utf-8')
 
 
@@ -123,7 +127,8 @@ def set_up(platform: Platform) -> None:
     environment = install_environment()
     build = Step('./swarm', [python, str(ROOT / 'swarm'), '--version'],
                  place.folder / 'swarm.log',
-                 dict(environment, SWARM_PYTHON=python, SWARM_ROS_DISTRO=platform.distro))
+                 dict(environment, SWARM_PYTHON=python, SWARM_ROS_DISTRO=platform.distro,
+                      SWARM_CPP_MESSAGES=str(int(platform.cpp_messages))))
     run_steps([build], install_steps(platform, python, environment))
 
 

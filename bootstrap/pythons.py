@@ -12,7 +12,8 @@ from typing import Optional, Sequence, Tuple
 from bootstrap.steps import run_steps, SetupError, Step
 
 Version = Tuple[int, int]
-PYTHON_VERSIONS = ((3, 12), (3, 11), (3, 13), (3, 10))  # by preference
+PYTHON_VERSIONS = ((3, 12), (3, 11), (3, 13), (3, 14), (3, 10))  # by preference
+PYTHON_RANGE = 'Python %d.%d to %d.%d' % (*min(PYTHON_VERSIONS), *max(PYTHON_VERSIONS))
 CAN_BUILD = """
 import ensurepip, os, sys, sysconfig, venv
 headers = os.path.join(sysconfig.get_path('include'), 'Python.h')

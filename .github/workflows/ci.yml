@@ -11,11 +11,11 @@ jobs:
   ros:
     name: ROS 2 ${{ matrix.distro }}, ${{ matrix.install }} install
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 180
     strategy:
       fail-fast: false
       matrix:
-        distro: [jazzy, kilted]
+        distro: [jazzy, kilted, lyrical]
         install: [symlink, copy]
     container: ros:${{ matrix.distro }}
     env:
@@ -34,11 +34,12 @@ jobs:
         run: |
           apt-get update
           apt-get install -qy --no-install-recommends python3-pip prometheus
-          rosdep update --rosdistro "$ROS_DISTRO"
+          rosdep update --include-eol-distros --rosdistro "$ROS_DISTRO"
           rosdep install --from-paths src --ignore-src --default-yes
           git config --global --add safe.directory "$PWD/src/robot_swarm_orch"
-          # The packages of docs/installation.md, "On Ubuntu 24.04".
-          python3 -m pip install --user --break-system-packages "numpy<2" onnxruntime onnx \
+          # The packages of docs/installation.md, "On Ubuntu 24.04". Lyrical's Ubuntu has NumPy 2.
+          numpy=$([ "$ROS_DISTRO" = lyrical ] && echo numpy || echo "numpy<2" )
+          python3 -m pip install --user --break-system-packages "$numpy" onnxruntime onnx \
             "fastapi>=0.115.0" "pydantic>=2.9.0" "starlette>=0.37.2" "uvicorn>=0.36.0" \
             "httptools>=0.6.1" "uvloop>=0.19.0" "websockets>=13.0" "PyJWT[crypto]>=2.7.0" \
             "paho-mqtt>=2.0" "pymodbus>=3.10" "aio-pika>=9.4" "nats-py>=2.9"
@@ -63,17 +64,18 @@ jobs:
   no_ros:
     name: no ROS, Python ${{ matrix.python }}, ${{ matrix.distro }} wheels
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:
-        python: ['3.10', '3.11', '3.12', '3.13']
+        python: ['3.10', '3.11', '3.12', '3.13', '3.14']
         distro: [jazzy]
         include:
-          - python: '3.12'
+          - python: '3.13'
             distro: kilted
     env:
       SWARM_ROS_DISTRO: ${{ matrix.distro }}
+      SWARM_PYTHON: python${{ matrix.python }}  # ./swarm would prefer the system's
     steps:
       - uses: actions/checkout@v4
         with:
@@ -97,7 +99,7 @@ jobs:
           - platform: ubuntu
             python: '3.12'
           - platform: newest
-            python: '3.13'
+            python: '3.14'
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-python@v5

@@ -39,6 +39,13 @@ def test_the_jobs_that_run_the_suite_have_the_history_and_the_packages_of_the_ma
     assert {name for names in platforms.ubuntu_libraries()[1:] for name in names} <= set(installed)
 
 
+def test_the_workflow_runs_the_suite_with_each_supported_python(platforms):
+    job = yaml.safe_load((ROOT / '.github' / 'workflows' / 'ci.yml').read_text())['jobs']['no_ros']
+    assert job['strategy']['matrix']['python'] == [
+        '%d.%d' % one for one in sorted(import_module('bootstrap.pythons').PYTHON_VERSIONS)]
+    assert 'matrix.python' in job['env']['SWARM_PYTHON']
+
+
 def test_each_distribution_and_the_oldest_and_newest_python_have_a_platform(platforms):
     assert {f'ros-{one.distro}.txt' for one in platforms.PLATFORMS} == {
         path.name for path in (ROOT / 'requirements').glob('ros-*.txt')}

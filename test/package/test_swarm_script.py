@@ -82,14 +82,20 @@ def set_up(swarm, checkout, monkeypatch):
     def run_steps(*sequences):
         for step in itertools.chain(*sequences):
             titles.append(step.title)
-            for name in ('venv', 'install'):
+            for name in ('venv', 'install', 'env'):
                 (step.log.parent / name).mkdir(exist_ok=True)
+            if step.title == 'messages' and step.environment.get('SWARM_CPP_MESSAGES') != '0':
+                libraries = swarm.wheels_workplace()[0].prefix / 'lib'
+                libraries.mkdir(parents=True, exist_ok=True)
+                (libraries / 'librobot_swarm_orch__rosidl_typesupport_cpp.so').touch()
 
     def run(*arguments):
         titles.clear()
         swarm.main(list(arguments))
         return titles
 
+    for name in ('SWARM_CPP_MESSAGES', 'SWARM_GAZEBO', 'SWARM_GAZEBO_PYTHON', 'WAYLAND_DISPLAY'):
+        monkeypatch.delenv(name, raising=False)
     monkeypatch.setattr(swarm, 'run_steps', run_steps)
     for name in ('choose_python', 'ros_is_sourced', 'check_machine'):
         monkeypatch.setattr(swarm, name, lambda *_: None)
@@ -97,14 +103,56 @@ def set_up(swarm, checkout, monkeypatch):
     return run
 
 
-def test_the_remaining_packages_are_added_once_and_nothing_is_rebuilt(set_up):
+def test_the_remaining_packages_are_added_once_and_only_the_cpp_messages_are_built_later(set_up):
     """The demo installs its own set; the first command that needs more adds to it."""
     assert set_up('demo') == [
         'virtual environment', 'ROS 2 and build tools', 'messages', 'tf2_msgs', 'packages',
         'bytecode']
     assert set_up('top') == []
     assert set_up('demo', '--physics', 'mujoco') == ['remaining packages', 'bytecode']
-    assert set_up('setup') == set_up('demo') == []
+    assert set_up('setup') == ['messages', 'tf2_msgs']
+    assert set_up('demo') == []
+    assert set_up('setup') == []
+
+
+def test_the_message_cache_depends_only_on_the_pins_of_the_build(swarm, set_up, monkeypatch):
+    set_up('demo')
+    monkeypatch.setenv('SWARM_CACHE', 'cache')
+    place, pins = swarm.wheels_workplace()[0], swarm.ROOT / 'requirements' / 'python.txt'
+
+    def cache_with(old, new):
+        pins.write_text(pins.read_text().replace(old, new))
+        step = next(swarm.build_steps(place, 'python3', {'AMENT_PREFIX_PATH': ''}))
+        return step.environment['_SWARM_MESSAGE_CACHE']
+    assert cache_with('', '') == cache_with('mypy==', 'mypy==1') != cache_with('empy==', 'empy==1')
+
+
+def test_gazebo_is_installed_once_for_its_window_or_when_chosen(swarm, set_up, monkeypatch):
+    set_up('setup')
+    monkeypatch.setattr('bootstrap.gazebo.DISK_NEEDED_GB', 0)
+    monkeypatch.setattr(shutil, 'which', lambda name: name)
+    monkeypatch.setenv('DISPLAY', ':0')
+    assert set_up('demo', '--physics', 'gazebo') == []
+    assert set_up('demo', '--gazebo-window') == ['Gazebo Jetty']
+    assert set_up('demo', '--gazebo-window') == []
+    monkeypatch.setenv('SWARM_GAZEBO', 'harmonic')
+    monkeypatch.setenv('SWARM_GAZEBO_PYTHON', '/own/bin/python')
+    assert set_up('demo', '--gazebo-window') == []
+    monkeypatch.setenv('SWARM_GAZEBO_PYTHON', f'{swarm.ROOT}/.swarm/gazebo/bin/python')
+    assert set_up('demo', '--physics=gazebo') == ['Gazebo Harmonic']
+    environment = swarm.run_environment(swarm.wheels_workplace()[0], {})
+    assert 'gazebo-harmonic' in environment['SWARM_GAZEBO_PYTHON']
+
+
+@pytest.mark.parametrize('name, value, reason', [
+    ('DISPLAY', '', 'needs a display'), ('PATH', '', 'needs micromamba'),
+    ('SWARM_GAZEBO', 'garden', 'must be one of jetty')])
+def test_a_window_that_cannot_open_is_reported_before_any_installation(
+        set_up, monkeypatch, capsys, name, value, reason):
+    monkeypatch.setenv('DISPLAY', ':0')
+    monkeypatch.setenv(name, value)
+    assert set_up('demo', '--gazebo-window') == []
+    assert reason in capsys.readouterr().err
 
 
 def test_an_emergency_stop_does_not_wait_for_another_commands_set_up(swarm, set_up):

@@ -7,9 +7,11 @@ import os
 from pathlib import Path
 import signal
 import subprocess
+import sys
 import threading
 from typing import Iterator
 
+from robot_swarm_orch.bringup.supervisor import TETHER
 from robot_swarm_orch.sim.gazebo.gui import window_command
 
 
@@ -19,8 +21,9 @@ def gazebo_window(log: Path) -> Iterator[None]:
     command, variables = window_command('--gazebo-window', '--physics gazebo')
     with open(log, 'wb') as output:
         window = subprocess.Popen(
-            command, env={**os.environ, **variables}, stdin=subprocess.DEVNULL, stdout=output,
-            stderr=subprocess.STDOUT, start_new_session=True)
+            [sys.executable, '-I', '-S', TETHER, str(os.getpid()), *command],
+            env={**os.environ, **variables}, stdin=subprocess.DEVNULL, stdout=output,
+            stderr=subprocess.STDOUT)
     ending = threading.Event()
 
     def report_exit() -> None:
@@ -36,6 +39,7 @@ def gazebo_window(log: Path) -> Iterator[None]:
     finally:
         ending.set()
         if window.returncode is None:
+            window.kill()  # it may not lead its group yet
             with suppress(ProcessLookupError):
                 os.killpg(window.pid, signal.SIGKILL)  # gz runs the window as its child
         watcher.join()
