@@ -3,15 +3,18 @@
 """A real Kubernetes control plane on loopback; tests report pod status in place of kubelets."""
 
 from contextlib import ExitStack
+from functools import cached_property
 import json
 import os
 import secrets
 import socket
+import ssl
 import subprocess
 import time
 
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+import httpx
 
 PATIENCE_S = 180.0
 CONTROLLERS = ('statefulset,disruption,serviceaccount,resourcequota,endpointslice,'
@@ -41,13 +44,15 @@ class ControlPlane(ExitStack):
         """Take the folder of the programs, and an empty one for their files."""
         super().__init__()
         self._tools, self._folder, self._servers = tools, folder, {}
+        self._token, self._ports = secrets.token_hex(16), free_ports(3)
         self.environment = {'PATH': f'{tools}{os.pathsep}{os.defpath}', 'HOME': str(folder),
-                            'KUBECONFIG': str(folder / 'kubeconfig')}
+                            'KUBECONFIG': str(folder / 'kubeconfig'),
+                            'GOGC': '400'}  # Go collects garbage less often
 
     def start(self):
         """Start the servers, and wait until the API is ready."""
-        folder, token = self._folder, secrets.token_hex(16)
-        client, peer, port = free_ports(3)
+        folder, token = self._folder, self._token
+        client, peer, port = self._ports
         (folder / 'tokens.csv').write_text(f'{token},admin,1,system:masters\n')
         (folder / 'accounts.key').write_bytes(ec.generate_private_key(
             ec.SECP256R1()).private_bytes(
@@ -70,7 +75,7 @@ class ControlPlane(ExitStack):
                     '--service-account-issuer=test', '--service-account-key-file=accounts.key',
                     '--service-account-signing-key-file=accounts.key',
                     '--disable-admission-plugins=TaintNodesByCondition')
-        until(lambda: self.run('get', '--raw=/readyz').returncode == 0, 'the API server')
+        until(self._is_ready, 'the API server')
         common = ('--kubeconfig=kubeconfig', '--leader-elect=false', '--secure-port=0')
         self._serve('kube-controller-manager', *common, f'--controllers={CONTROLLERS}')
         self._serve('kube-scheduler', *common)
@@ -83,10 +88,35 @@ class ControlPlane(ExitStack):
         self.callback(server.wait)
         self.callback(server.kill)
 
-    def run(self, *arguments, body=None):
-        """Run kubectl; return the completed process."""
+    def _assert_running(self):
         for program, server in self._servers.items():
             assert server.poll() is None, (self._folder / f'{program}.log').read_text()[-2000:]
+
+    def _is_ready(self):
+        try:
+            return (self._folder / 'apiserver.key').exists() and self.request('GET', '/readyz')
+        except httpx.HTTPError:
+            return False
+        finally:
+            self._assert_running()
+
+    @cached_property
+    def _http(self):
+        return self.enter_context(httpx.Client(
+            base_url=f'https://127.0.0.1:{self._ports[-1]}', timeout=PATIENCE_S, trust_env=False,
+            verify=ssl.create_default_context(cafile=self._folder / 'apiserver.crt'),
+            headers={'Authorization': f'Bearer {self._token}'}))
+
+    def request(self, method, path, **options):
+        """Call the API, which costs a fraction of starting kubectl; return the response."""
+        self._assert_running()
+        response = self._http.request(method, path, **options)
+        response.raise_for_status()
+        return response
+
+    def run(self, *arguments, body=None):
+        """Run kubectl; return the completed process."""
+        self._assert_running()
         return subprocess.run([self._tools / 'kubectl', *arguments], input=json.dumps(body),
                               env=self.environment, capture_output=True, text=True, check=False)
 

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """The manifests and `rollout.py` against a real Kubernetes control plane; no container runs."""
 
-import json
 from pathlib import Path
 import shutil
 import subprocess
@@ -17,7 +16,12 @@ MACHINES = ['machine-1', 'machine-2', 'machine-3']
 COORDINATORS = ['coordinator-1', 'coordinator-2', 'coordinator-3']
 GATEWAYS = ['gateway-1', 'gateway-2']
 PODS = ['action-1', 'action-2', *COORDINATORS, *GATEWAYS, 'relay-1', 'relay-2', 'relay-3']
-IN_SITE = ('--namespace', 'fleet-warehouse')
+APIS = {'statefulsets': 'apis/apps', 'poddisruptionbudgets': 'apis/policy'}
+
+
+def path_of(kind):
+    """Return where the API has the site's objects of a kind."""
+    return f'/{APIS.get(kind, "api")}/v1/namespaces/fleet-warehouse/{kind}'
 
 
 class Site:
@@ -49,7 +53,7 @@ class Site:
 
     def get(self, kind):
         """Return the objects of a kind by name."""
-        found = json.loads(self.plane.kubectl(*IN_SITE, 'get', kind, '--output=json'))
+        found = self.plane.request('GET', path_of(kind)).json()
         return {one['metadata']['name']: one for one in found['items']}
 
     def running(self):
@@ -59,16 +63,16 @@ class Site:
 
     def report(self, name, is_ready):
         """Report the result of a pod's readiness probe."""
-        self.plane.kubectl(*IN_SITE, 'patch', 'pod', name, '--subresource=status', '--patch',
-                           json.dumps({'status': {'phase': 'Running', 'conditions': [
-                               {'type': 'Ready', 'status': str(is_ready)}]}}))
+        self.plane.request('PATCH', f'{path_of("pods")}/{name}/status',
+                           headers={'Content-Type': 'application/strategic-merge-patch+json'},
+                           json={'status': {'phase': 'Running', 'conditions': [
+                               {'type': 'Ready', 'status': str(is_ready)}]}})
 
     def replace(self, name):
         """Wait until a pod is the only one being stopped; end it, and make its successor ready."""
         everyone = set(PODS)
         assert until(lambda: everyone - set(self.running()), f'{name} is stopped') == {name}
-        self.plane.kubectl(*IN_SITE, 'delete', 'pod', name, '--force', '--wait=false',
-                           '--grace-period=0')
+        self.plane.request('DELETE', f'{path_of("pods")}/{name}?gracePeriodSeconds=0')
         assert set(until(lambda: name in (now := self.running()) and now, name)) == everyone
         self.report(name, True)
 
