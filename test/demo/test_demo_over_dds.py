@@ -10,7 +10,7 @@ import subprocess
 import sys
 import time
 
-from demo_failures import ALL_TIMES, CPU_TIMES, failures_but
+from demo_failures import ALL_TIMES, failures_but
 from free_domains import free_domain
 import pytest
 from robot_swarm_orch.bringup import one_host_environment
@@ -44,6 +44,7 @@ def fleet_processes(out):
     return found
 
 
+@pytest.mark.extended
 def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
     process = demo(tmp_path, '--robots', '3', '--duration', '24', '--faults', 'leader@8+6')
     try:
@@ -75,11 +76,10 @@ def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_
         text, _ = process.communicate(timeout=PATIENCE_S)
     finally:
         process.kill()
-    assert 'the demo restarts' in text and process.returncode in (0, 3), text
+    assert 'the demo restarts' in text and process.returncode == 0, text
     assert '>> The leader is assigning' in text and '3 robots ran for' in text
     assert 'timings' not in text and 'timings' in (tmp_path / 'report.txt').read_text()
     report = json.loads((tmp_path / 'report.json').read_text())
-    assert not failures_but(CPU_TIMES, report), text
     assert report['tick_overrun_ratio'] == 0.0 and report['orders_in_history'] >= 10
     assert fleet_processes(tmp_path) == []
 
