@@ -53,15 +53,15 @@ from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.util import exit_deadline
 
 def hang_in_cleanup(node):
-    exit_deadline.SHUTDOWN_S = 1
+    exit_deadline.SHUTDOWN_S, exit_deadline._STACKS_S = 5, 4
     node.resources.callback(threading.Event().wait)
 
 def hang_in_stop(node):
-    exit_deadline.SHUTDOWN_S = 1
+    exit_deadline.SHUTDOWN_S, exit_deadline._STACKS_S = 5, 4
     node.close_telemetry = threading.Event().wait
 
 def hang_in_thread(node):
-    exit_deadline.SHUTDOWN_S = 1
+    exit_deadline.SHUTDOWN_S, exit_deadline._STACKS_S = 5, 4
     threading.Thread(target=threading.Event().wait).start()
 
 def hang_in_destructor(node):
