@@ -19,6 +19,9 @@ export class MapView {
     this.ratio = 1;
     /** What the ground is drawn for. */
     this.groundOf = '';
+    /** What is drawn over the ground. */
+    this.sceneOf = '';
+    for (const one of this.layers) one.addEventListener('contextrestored', () => { this.groundOf = ''; });
   }
 
   /** @param {Palette} colors */
@@ -43,6 +46,13 @@ export class MapView {
     const { camera, groundOf } = this;
     this.groundOf = `${version} ${camera.x} ${camera.y} ${camera.scale} ${camera.width} ${camera.height}`;
     return this.groundOf !== groundOf;
+  }
+
+  /** Whether the map must be drawn anew; it counts as drawn then. @param {unknown} scene all that is over the ground */
+  hasChanged(scene) {
+    const { sceneOf } = this;
+    this.sceneOf = JSON.stringify(scene, (_, one) => (one instanceof Set || one instanceof Map ? [...one] : one));
+    return this.sceneOf !== sceneOf;
   }
 
   /** Copy a layer onto the map; the pen then draws in metres. @param {HTMLCanvasElement} layer */

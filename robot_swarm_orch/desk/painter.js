@@ -11,7 +11,7 @@ import { Stamps } from './stamps.js';
 
 /**
  * Draws the map. What stands still is drawn once for each view, what robots hold once for each frame of
- * the fleet, and robots whenever the browser draws.
+ * the fleet, and robots whenever one has moved or changed.
  *
  * @typedef {import('./fleet.js').Fleet} Fleet
  * @typedef {import('./fleet.js').Robot} Robot
@@ -25,6 +25,7 @@ const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
 const NAMES_APART = 14;     // pixels to a metre from which the names of many robots do not overlap
 const FEW = 40;
 const ALWAYS_NAMED = 12;    // so few robots show their names at any zoom
+const JITTER_PX = 0.75;     // a stopped robot is not drawn anew for so little noise in its pose
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
 
 export class Painter extends MapView {
@@ -38,8 +39,12 @@ export class Painter extends MapView {
     this.stamps = new Stamps();
     /** @type {Map<Robot, {color: string, severity: number}>} */
     this.looks = new Map();
-    /** The frame for which the holds are drawn. */
-    this.holdsOf = '';
+    /** The frame of the fleet that the holds and looks are of, what they were, and how often they have changed. */
+    this.frameOf = '';
+    this.statesOf = '';
+    this.changes = 0;
+    /** @type {number[][]} where the robots are drawn */
+    this.poses = [];
   }
 
   /** @param {Fleet} fleet @param {Scene} scene */
@@ -50,22 +55,45 @@ export class Painter extends MapView {
       this.ground.draw(this.colors, this.ratio);
       if (scene.overlay) drawOverlay(this.ground, scene.overlay, this.ratio);
     }
-    this.copy(this.ground.canvas);
-    if (scene.heat) this.drawHeat(scene.heat);
-    this.drawDraft(scene);
     const seen = this.seen(fleet);
-    const frame = `${fleet.time} ${fleet.frame} ${scene.chosen?.name}`;
-    if (isOutdated || frame !== this.holdsOf) {
-      this.holds.draw(seen, scene.chosen, this.ratio);
-      this.holdsOf = frame;
-      this.looks.clear();
+    const { chosen, place, way, chain, draft, heat } = scene;
+    const frame = `${fleet.time} ${fleet.frame} ${chosen?.name}`;
+    if (isOutdated || frame !== this.frameOf) {
+      this.frameOf = frame;
+      this.takeStates(seen, chosen, isOutdated);
     }
+    const hasChanged = this.hasChanged([this.changes, seen.length, place, way, chain, draft, !heat]);
+    if (!hasChanged && !heat && !this.haveMoved(seen)) return;
+    this.poses = seen.map(({ nowX, nowY, nowYaw }) => [nowX, nowY, nowYaw]);
+    this.copy(this.ground.canvas);
+    if (heat) this.drawHeat(heat);
+    this.drawDraft(scene);
     this.copy(this.holds.canvas);
     if (scene.way.length > 1) this.drawWay(scene);
     this.drawChain(scene.chain);
     this.drawBodies(seen, scene);
     pen.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
     this.drawNames(seen, scene);
+  }
+
+  /** @param {Robot[]} robots as many as are drawn */
+  haveMoved(robots) {
+    return robots.some(({ nowX, nowY, nowYaw, standsSince }, index) => {
+      const [x, y, yaw] = this.poses[index];
+      return Math.hypot(nowX - x, nowY - y, nowYaw - yaw) * this.camera.scale > (standsSince ? JITTER_PX : 0);
+    });
+  }
+
+  /** Find the robots' looks, and draw their holds if anything has changed.
+   * @param {Robot[]} robots @param {Robot | null} chosen @param {boolean} isOutdated the view has changed */
+  takeStates(robots, chosen, isOutdated) {
+    this.looks.clear();
+    const states = JSON.stringify([chosen?.name, robots.map((robot) => (
+      [robot.name, robot.number, this.lookOf(robot), robot.facts.carrying, robot.facts.held, robot.facts.wanted]))]);
+    if (!isOutdated && states === this.statesOf) return;
+    this.statesOf = states;
+    this.changes += 1;
+    this.holds.draw(robots, chosen, this.ratio);
   }
 
   /** @param {Fleet} fleet @returns {Robot[]} */

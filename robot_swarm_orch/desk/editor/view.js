@@ -65,7 +65,9 @@ export class View extends MapView {
   /** @param {Drawing} drawing @param {Rack} hall @param {string} version of the drawing @param {Scene} scene */
   draw(drawing, hall, version, scene) {
     const { pen, camera, ratio } = this;
-    if (this.isOutdated(version)) {
+    const isOutdated = this.isOutdated(version);
+    if (!this.hasChanged([scene, hall]) && !isOutdated) return;
+    if (isOutdated) {
       this.ground.floor = floorOf(drawing, hall);
       this.ground.draw(this.colors, ratio);
       this.marks = marksOf(drawing);
