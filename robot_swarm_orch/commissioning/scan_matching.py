@@ -35,6 +35,7 @@ class Reference:
     def __init__(self, points: np.ndarray):
         """Take rows of (x, y)."""
         self._points, self._tree = points, cKDTree(points)
+        self._known_normals = np.full((len(points), 2), np.nan)
 
     @classmethod
     def of_map(cls, grid: OccupancyMap) -> 'Reference':
@@ -44,6 +45,12 @@ class Reference:
 
     def _normals(self, indices: np.ndarray) -> np.ndarray:
         """Return the normal at some points; zero where they are on no straight surface."""
+        new = indices[np.isnan(self._known_normals[indices, 0])]
+        if len(new):
+            self._known_normals[new] = self._fit_normals(new)
+        return np.asarray(self._known_normals[indices])
+
+    def _fit_normals(self, indices: np.ndarray) -> np.ndarray:
         around = self._points[self._tree.query(self._points[indices], _NEIGHBORS)[1]]
         around = around - around.mean(1, keepdims=True)
         spreads, axes = np.linalg.eigh(around.transpose(0, 2, 1) @ around)

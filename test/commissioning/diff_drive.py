@@ -49,23 +49,30 @@ class Floor:
 
     def __init__(self, occupied, resolution_m, origin):
         self.occupied, self.resolution_m, self.origin = occupied, resolution_m, np.array(origin)
-        self._free_m = resolution_m * distance_transform_edt(~np.pad(occupied, 1))[1:-1, 1:-1]
+        free_m = resolution_m * distance_transform_edt(~np.pad(occupied, 1))[1:-1, 1:-1]
+        # How far a beam may advance from each cell; one that leaves the map is out of range.
+        self._strides_m = np.pad(np.maximum(free_m - resolution_m, 0.5 * resolution_m) * (
+            free_m > 0.0), 1, constant_values=2.0 * RANGE_M)
+        self._latest = None, None
 
     def ranges(self, x, y, angles):
         """Return the distance to the first occupied cell in each direction."""
-        ways, start = np.stack((np.cos(angles), np.sin(angles)), 1), (x, y) - self.origin
-        ranges, going = np.zeros(len(angles)), np.arange(len(angles))
-        while going.size:
-            cells = np.floor((start + ranges[going, None] * ways[going]) / self.resolution_m)
-            is_out = ((cells < 0) | (cells >= self.occupied.shape[::-1])).any(1) | (
-                ranges[going] > RANGE_M)
-            ranges[going[is_out]] = inf
-            going, (columns, rows) = going[~is_out], cells[~is_out].astype(int).T
-            free_m = self._free_m[rows, columns]
-            ranges[going] += np.maximum(free_m - self.resolution_m, 0.5 * self.resolution_m) * (
-                free_m > 0.0)
-            going = going[free_m > 0.0]
-        return ranges
+        view = x, y, angles.tobytes()
+        if view != self._latest[0]:
+            self._latest = view, self._cast(x, y, angles)
+        return self._latest[1].copy()
+
+    def _cast(self, x, y, angles):
+        ways = np.stack((np.sin(angles), np.cos(angles))) / self.resolution_m
+        start = ((x, y) - self.origin)[::-1, None] / self.resolution_m + 1.0
+        ranges = np.zeros(len(angles))
+        while True:
+            cells = (start + ranges * ways).astype(int)
+            strides_m = (ranges <= RANGE_M) * self._strides_m.take(
+                np.ravel_multi_index(cells, self._strides_m.shape, 'clip'))
+            if not np.count_nonzero(strides_m):
+                return np.where(ranges > RANGE_M, inf, ranges)
+            ranges += strides_m
 
     def message(self):
         msg = OccupancyGrid(data=(100 * self.occupied).ravel().tolist())
