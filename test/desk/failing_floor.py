@@ -33,11 +33,7 @@ class FailingFloor:
         specs = bringup.processes(fleet.plan)
         self._edge = next(spec for spec in specs if spec.executable == 'edge_node')
         for spec in specs:
-            if spec.executable == 'sim_node':
-                fleet.run_python(spec.name, _SIM,
-                                 *spec.arguments(bringup.write_parameters(spec, fleet.folder)))
-            else:
-                fleet.run_spec(spec)
+            fleet.run_spec(spec, _SIM.read_text() if spec.executable == 'sim_node' else None)
         fleet.watcher.until(lambda: sum(bool(one.held) for one in fleet.watcher.reports.values())
                             == robots, 'all robots have joined')
         fleet.until_served('/desk/')

@@ -144,20 +144,22 @@ class Fleet:
         return self.run_spec(replace(spec, name=as_name, node=spec.node_name,
                                      parameters={**spec.parameters, **parameters}))
 
-    def run_spec(self, spec):
-        """Start the process that a `bringup.ProcessSpec` describes."""
+    def run_spec(self, spec, source=None):
+        """Start the process that a `bringup.ProcessSpec` describes, or `source` instead."""
         return self.run(spec.name, spec.executable,
-                        spec.arguments(bringup.write_parameters(spec, self.folder)))
+                        spec.arguments(bringup.write_parameters(spec, self.folder)), source)
 
-    def run(self, name, executable, arguments):
+    def run(self, name, executable, arguments, source=None):
         """Start one of this package's executables; its output goes to a file."""
-        return self._fork(name, f'robot_swarm_orch.nodes.{executable}', arguments)
+        return self._fork(name, f'robot_swarm_orch.nodes.{executable}', arguments, source)
 
-    def _fork(self, name, module, arguments):
+    def _fork(self, name, module, arguments, source=None):
         if not self._forked:
-            return self.run_python(name, '-m', module, *arguments)
+            program = ('-m', module) if source is None else ('-c', source)
+            return self.run_python(name, *program, *arguments)
         with open(self.folder / f'{name}.log', 'w') as log:
-            self.processes[name] = ForkedProcess(module, arguments, self.environment, log)
+            self.processes[name] = ForkedProcess(module, arguments, self.environment, log,
+                                                 source=source)
         return self.processes[name]
 
     def run_program(self, name, command, **options):

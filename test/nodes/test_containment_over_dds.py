@@ -31,11 +31,7 @@ def test_a_bug_in_dispatch_or_in_a_query_costs_no_election_no_lease_and_no_other
     fleet = new_fleet(1, LANE, coordinators=VOTERS, gateway=True,
                       gateway_parameters={'record_always': True})
     for spec in bringup.processes(fleet.plan):
-        if spec.kind == 'coordinator':
-            fleet.run_python(spec.name, '-c', FAULTY_COORDINATOR,
-                             *spec.arguments(bringup.write_parameters(spec, fleet.folder)))
-        else:
-            fleet.run_spec(spec)
+        fleet.run_spec(spec, FAULTY_COORDINATOR if spec.kind == 'coordinator' else None)
     watcher, limits = fleet.watcher, set()
     watcher.carry_out(Order('first', '', OrderKind.GO, '', 'shelf'))
 

@@ -43,15 +43,20 @@ class ForkedProcess:
     """CPU time of all forks that have ended; `os.times` misses it, since they are no children."""
 
     def __init__(self, module: str, arguments: Sequence[object], environment: Mapping[str, str],
-                 stdout: IO[str], stderr: Optional[IO[str]] = None) -> None:
-        """Start it; without `stderr`, both streams go to `stdout`."""
+                 stdout: IO[str], stderr: Optional[IO[str]] = None,
+                 source: Optional[str] = None) -> None:
+        """
+        Start it; without `stderr`, both streams go to `stdout`.
+
+        source: a program that runs in place of the module, such as one that plants a bug in it.
+        """
         self.args = [module, *map(str, arguments)]
         self.returncode: Optional[int] = None
         self._link, theirs = socket.socketpair(type=socket.SOCK_SEQPACKET)
         with theirs:
-            socket.send_fds(
-                _server(), [json.dumps([self.args, dict(environment), os.getcwd()]).encode()],
-                [theirs.fileno(), stdout.fileno(), (stderr or stdout).fileno()])
+            request = json.dumps([self.args, dict(environment), os.getcwd(), source])
+            socket.send_fds(_server(), [request.encode()],
+                            [theirs.fileno(), stdout.fileno(), (stderr or stdout).fileno()])
         self.pid = int(self._link.recv(64))
 
     def poll(self, timeout: Optional[float] = 0.0) -> Optional[int]:
@@ -132,7 +137,7 @@ def _serve(requests: socket.socket) -> None:
         request, descriptors, _, _ = socket.recv_fds(requests, _REQUEST_BYTES_MAX, 3)
         if not request:
             os._exit(0)
-        arguments, environment, folder = json.loads(request)
+        arguments, environment, folder, source = json.loads(request)
         _preload(arguments[0])
         if not os.fork():
             break
@@ -157,14 +162,17 @@ def _serve(requests: socket.socket) -> None:
     sys.argv = arguments
     if not hasattr(sys.modules.get(arguments[0]), '__path__'):
         sys.modules.pop(arguments[0], None)  # else runpy warns
-    _run(arguments[0])
+    _run(arguments[0], source)
 
 
-def _run(module: str) -> NoReturn:
+def _run(module: str, source: Optional[str]) -> NoReturn:
     """Run a module, and exit with the code that the interpreter would."""
     code: object = 0
     try:
-        runpy.run_module(module, run_name='__main__', alter_sys=True)
+        if source is None:
+            runpy.run_module(module, run_name='__main__', alter_sys=True)
+        else:
+            exec(source, {'__name__': '__main__'})
     except SystemExit as request:
         code = request.code or 0
     except BaseException:
