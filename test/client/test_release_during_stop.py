@@ -38,6 +38,6 @@ async def stop_and_release(fleet, turns):
 @pytest.mark.parametrize('turns', [3, 6, 9])
 def test_the_release_does_not_overtake_the_last_repeat(turns):
     """A copy that arrives after its release counts as a new stop."""
-    fleet = LiveFleet(4, 1.0)
+    fleet = LiveFleet(4, 1.0, replicated=True)
     asyncio.run(stop_and_release(fleet, turns))
     assert not [name for name, robot in fleet.cluster.robots.items() if robot.agent.latch.by]

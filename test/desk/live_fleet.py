@@ -17,13 +17,14 @@ from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.gateway.app import Gateway
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.sim.cluster import COARSE_STEP_S
 from robot_swarm_orch.site import load_site
 from virtual_fleet import QUESTIONS, read, VirtualFleet
 
 # The hall of `virtual_fleet`, all of which is an area.
 HALL = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}, 'areas': {
     'packing': {'robots_max': 12, 'polygon': [[-2, -2], [30, -2], [30, 38], [-2, 38]]}}})
-TURN_S = 0.02
+TURN_S = 0.05
 REPORT_S = 0.2
 
 
@@ -33,8 +34,15 @@ class LiveFleet(VirtualFleet):
     site = HALL
     options = {'robot': RobotConfig(scan_required=False), 'scans': False}  # half the work
 
-    def __init__(self, robots, speed, **coordinator):
-        """Start; `speed`: seconds that pass in one of the clock's."""
+    def __init__(self, robots, speed, replicated=False, **coordinator):
+        """
+        Start; `speed`: seconds that pass in one of the clock's.
+
+        replicated: three coordinators instead of one, which needs five times as many steps.
+        """
+        if not replicated:
+            self.options = {**self.options, 'step_s': COARSE_STEP_S}
+            coordinator = {'voters': ('c1',), **coordinator}
         self.speed, self.wants, self._told_s = speed, False, 0.0
         self.epoch_s = time.time()
         self.simulator = None  # a FakeSimulator, for a fleet on simulation time
@@ -90,10 +98,13 @@ class LiveFleet(VirtualFleet):
 
     async def run(self):
         """Let time pass."""
+        ahead_s = 0.0  # a turn ends on a whole step
         while True:
             began_s = time.monotonic()
             if not is_paused(self.simulation()):
-                self.cluster.run(TURN_S * self.speed)
+                end_s = self.clock() + TURN_S * self.speed - ahead_s
+                self.cluster.run(end_s - self.clock())
+                ahead_s = self.clock() - end_s
             if self.wants and self.clock() >= self._told_s + REPORT_S:
                 self._told_s = self.clock()
                 super().want_reports(True)

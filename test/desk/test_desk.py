@@ -4,7 +4,7 @@
 
 import time
 
-from live_fleet import ServedFleet
+from live_fleet import LiveFleet, ServedFleet
 from looks import click_place, expect_leader, find, open_desk
 from playwright.sync_api import expect
 import pytest
@@ -14,9 +14,9 @@ from virtual_fleet import SITE
 
 
 @pytest.fixture
-def served():
-    """Return a fleet of four robots behind a gateway."""
-    with ServedFleet() as made:
+def served(request):
+    """Return a fleet of four robots behind a gateway; its parameter: whether it is replicated."""
+    with ServedFleet(fleet=LiveFleet(4, 3.0, getattr(request, 'param', False))) as made:
         yield made
 
 
@@ -50,6 +50,33 @@ def test_an_order_from_one_place_to_another_is_placed_by_two_clicks_and_cancelle
     page.get_by_role('button', name='Cancel …').click()
     page.get_by_role('button', name='Cancel the order').click()
     served.until(lambda: not served.orders())
+
+
+def test_the_map_is_drawn_anew_only_when_something_on_it_changes(page, served):
+    open_desk(page, served)
+    drawn = page.evaluate("""() => {
+      const { painter, fleet } = desk, scene = desk.scene(), [robot] = fleet.robots;
+      const draw = painter.drawBodies.bind(painter);
+      let count = 0;
+      painter.draw(fleet, scene);
+      painter.drawBodies = (...given) => { count += 1; draw(...given); };
+      return [
+        [robot, {}], [robot, { standsSince: 1, nowY: robot.nowY + 0.01 }],
+        [robot, { nowX: robot.nowX + 0.1 }], [robot, { nowYaw: robot.nowYaw + 0.1 }],
+        [robot.facts, { carrying: true }], [robot.facts, { wanted: [0, 1] }],
+        [robot.facts, { is_heard: false }], [scene, { chosen: robot }], [scene, { draft: [0] }],
+        [scene, { place: 1 }], [scene.overlay, { key: 'other' }],
+      ].map(([part, change]) => {
+        count = 0;
+        Object.assign(part, change);
+        for (let frame = 0; frame < 3; frame += 1) {
+          fleet.time += 0.001;
+          painter.draw(fleet, scene);
+        }
+        return count;
+      });
+    }""")
+    assert drawn == [0, 0] + [1] * 9
 
 
 def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
@@ -128,6 +155,7 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
 
 
 @pytest.mark.extended
+@pytest.mark.parametrize('served', [True], ids=['replicated'], indirect=True)
 def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
     leader = served.do(served.fleet.cluster.leader)

@@ -23,11 +23,11 @@ DEAD, DOUBTFUL, LADEN, EMPTY, OTHER = ROBOTS = tuple(f'r{number:03}' for number 
 QUEUE_BOUND = 3
 
 
-def new_fleet():
+def new_fleet(replicated=False):
     """Return a fleet of five robots, few of whose orders may wait, behind a gateway."""
     # Without top-ups, which would send idle robots off in the middle of whichever test runs then.
     return ServedFleet(
-        fleet=LiveFleet(len(ROBOTS), 5.0, queue_bound=QUEUE_BOUND, top_up_below=0.0))
+        fleet=LiveFleet(len(ROBOTS), 5.0, replicated, queue_bound=QUEUE_BOUND, top_up_below=0.0))
 
 
 @pytest.fixture(scope='module')
@@ -41,6 +41,13 @@ def served():
 def fresh():
     """Return a fleet for a test that leaves a device with a load."""
     with new_fleet() as made:
+        yield made
+
+
+@pytest.fixture
+def replicated():
+    """Return a fleet with three coordinators."""
+    with new_fleet(replicated=True) as made:
         yield made
 
 
@@ -335,8 +342,9 @@ def test_two_fleets_under_one_name_are_told_and_stopped(desk, served):
     del served.fleet.cluster.picture
 
 
-def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(desk, served):
-    """The last test: killed coordinators do not come back from a page."""
+def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(page, replicated):
+    desk, served = page, replicated
+    open_desk(desk, served)
     cluster = served.fleet.cluster
     dead = served.do(lambda: [cluster.leader()])
     dead += [name for name in cluster.replicas if name not in dead][:1]

@@ -12,6 +12,7 @@ from robot_swarm_orch.types import Order, OrderKind, OrderState
 
 pytestmark = pytest.mark.dds
 LOAD_AT, ROBOT_AT = 'storage_02_1_02', 'storage_03_1_03'
+LAPTOP, PHONE = ({'width': width, 'height': 768} for width in (1366, 390))
 _TAP_WHEN_THE_PLAN_APPEARS = """(form) => new MutationObserver((_, observer) => {
   if (!form.textContent.includes('What will follow')) return;
   observer.disconnect();
@@ -19,68 +20,82 @@ _TAP_WHEN_THE_PLAN_APPEARS = """(form) => new MutationObserver((_, observer) => 
 }).observe(form, { childList: true, characterData: true, subtree: true })"""
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('width', [390, 1366], ids=['phone', 'laptop'])
-def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet, width, tmp_path):
-    def check(name):
-        page.screenshot(path=tmp_path / f'{name}.png')
-        assert_nothing_clipped(page)
-        assert_plain_words(page)
+def check(page):
+    assert_nothing_clipped(page)
+    assert_plain_words(page)
 
-    def answer(label, place):
-        form.get_by_label(label).check()
-        page.wait_for_function('() => desk.camera.height === desk.map.clientHeight')
-        page.mouse.click(*spot(page, *floor.xy(place)))
-        expect(form.get_by_label('or type its name')).to_have_value(place)
 
-    floor = FailingFloor(new_fleet)
-    fleet, watcher, form = floor.fleet, floor.fleet.watcher, page.locator('#recovery')
+def look_at_the_failure(page):
+    """No page shows the order, the load or the robot as healthy, and each leads to a recovery."""
     recover = page.get_by_role('button', name=f'Recover {DEAD}')
-    page.set_viewport_size({'width': width, 'height': 768})
-    page.goto(f'{fleet.url}/desk/#/orders')
-    page.get_by_label('User name').fill(USER)
-    page.get_by_label('Password').fill(PASSWORD)
-    page.get_by_role('button', name='Sign in', exact=True).click()
-    expect(page.locator('#leader')).to_have_text('Running')
-    floor.fail_loaded_robot()
-
-    # No page shows the order, the load or the robot as healthy, and each leads to the recovery.
     expect(page.get_by_role('link', name='Needs a person 1')).to_be_visible()
     expect(page.locator('tr', has_text=ORDER)).to_contain_text('Robot offline')
-    check('1_orders')
+    check(page)
     page.get_by_role('link', name=ORDER).click()
     expect(page.locator('.order-detail')).to_contain_text(f'It has the load {LOAD}')
     expect(recover).to_be_enabled()
     page.get_by_role('link', name=DEAD, exact=True).click()
     expect(page.locator('.robot')).to_contain_text('% (last known)')
     expect(recover).to_be_enabled()
-    check('2_robot')
+    check(page)
     for name, old in ((LOAD, 'on its way'), (DEAD, 'm/s')):
         choose(page, name)
         expect(page.locator('#card')).to_contain_text(f'{DEAD} is offline')
         expect(page.locator('#card')).not_to_contain_text(old, use_inner_text=True)
 
-    floor.by_hand(load_to=LOAD_AT, xy=floor.xy(ROBOT_AT))
+
+def plan_the_recovery(page, floor):
+    def answer(label, place):
+        form.get_by_label(label).check()
+        page.wait_for_function('() => desk.camera.height === desk.map.clientHeight')
+        page.mouse.click(*spot(page, *floor.xy(place)))
+        expect(form.get_by_label('or type its name')).to_have_value(place)
+
+    form = page.locator('#recovery')
     page.get_by_role('button', name='1 needs a person').click()
     expect(page.locator('#card')).to_be_empty()
-    check('3_list')
-    recover.click()
-    check('4_form')
+    check(page)
+    page.get_by_role('button', name=f'Recover {DEAD}').click()
+    check(page)
     answer('At a point on the map', ROBOT_AT)
-    check('5_robot_picked')
+    check(page)
     assert_accessible(page, '#recovery')
     form.get_by_role('button', name='Next').click()
     answer('Taken off', LOAD_AT)
-    check('6_load_picked')
+    check(page)
     form.evaluate(_TAP_WHEN_THE_PLAN_APPEARS)  # a repeated tap on Next must not confirm
     form.get_by_role('button', name='Next').click()
     expect(form).to_contain_text(f'takes it to {DROP}, as order {ORDER}.r1')
-    check('7_plan')
+    check(page)
+
+
+@pytest.mark.extended
+def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet):
+    """Every step up to the confirmation is done on a laptop, and again on a phone."""
+    floor = FailingFloor(new_fleet)
+    fleet, watcher, form = floor.fleet, floor.fleet.watcher, page.locator('#recovery')
+    page.set_viewport_size(PHONE)
+    page.goto(f'{fleet.url}/desk/#/orders')
+    page.get_by_label('User name').fill(USER)
+    page.get_by_label('Password').fill(PASSWORD)
+    page.get_by_role('button', name='Sign in', exact=True).click()
+    expect(page.locator('#leader')).to_have_text('Running')
+    floor.fail_loaded_robot()
+    expect(page.get_by_role('link', name='Needs a person 1')).to_be_visible()
+    floor.by_hand(load_to=LOAD_AT, xy=floor.xy(ROBOT_AT))
+    for screen in (LAPTOP, PHONE):
+        page.goto('about:blank')
+        page.set_viewport_size(screen)
+        page.goto(f'{fleet.url}/desk/#/orders')
+        look_at_the_failure(page)
+        plan_the_recovery(page, floor)
     form.get_by_role('button', name='Confirm recovery').dblclick()
     expect(form).to_contain_text('Recovery recorded')
     form.get_by_role('button', name='Done').click()
     expect(page.locator('#card')).to_contain_text('switch it on')
-    check('8_done')
+    for screen in (PHONE, LAPTOP):
+        page.set_viewport_size(screen)
+        check(page)
 
     watcher.until(lambda: watcher.reports['r002'].order_id == f'{ORDER}.r1', 'r002 sets out')
     floor.switch_on()

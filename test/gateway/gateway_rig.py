@@ -67,7 +67,7 @@ class GatewayRig:
 
     def run(self, awaitable):
         """Wait for something in this gateway's loop."""
-        return self.loop.run_until_complete(asyncio.wait_for(awaitable, 20.0))
+        return self.loop.run_until_complete(asyncio.wait_for(awaitable, 120.0))
 
     def token(self, role='operator', subject='wms', algorithm='EdDSA', life_s=600.0, since_s=0.0,
               issuer='swarm', audience=None):

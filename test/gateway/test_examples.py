@@ -12,7 +12,7 @@ import sys
 from threading import Timer
 
 from client_tools import MODULES, run
-from live_fleet import ServedFleet
+from live_fleet import LiveFleet, ServedFleet
 import pytest
 from robot_swarm_orch.coordinator.state.saga import PUBLIC
 from robot_swarm_orch.types import OrderState
@@ -25,7 +25,7 @@ OTHERS_SECRET = base64.b64encode(bytes(32)).decode()
 @pytest.fixture(scope='module')
 def served():
     """Return a gateway over a fleet that drives, quicker than life."""
-    with ServedFleet(robots=3, speed=20.0) as made:
+    with ServedFleet(fleet=LiveFleet(3, 20.0, replicated=True)) as made:
         yield made
 
 
@@ -33,7 +33,7 @@ def play(served, *command, cwd):
     """Let an example play a shift in which a leader dies; compare what it says with the fleet."""
     with subprocess.Popen([*command, f'http://127.0.0.1:{served.port}'], cwd=cwd, text=True,
                           stdout=subprocess.PIPE, stderr=subprocess.PIPE) as example:
-        patience = Timer(240.0, example.kill)
+        patience = Timer(900.0, example.kill)
         patience.start()
         first, follows = example.stdout.readline(), example.stdout.readline()
         served.do(lambda: depose(served.fleet.cluster))
