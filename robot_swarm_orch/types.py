@@ -507,8 +507,8 @@ class EmergencyStop:
     ends: the ids of the stops to release; None: the release lists none (`stops/stop_set.py`). The
     receiver sets the remaining fields. is_fleet: it arrived on the fleet-wide topic. sent_ns:
     publication time [Unix time of the publisher]; 0 if unknown. is_replayed: it came from a
-    publisher's history or through a relay. received_ns: arrival time [Unix time of the receiver];
-    0 if unknown.
+    publisher's history or from another's state. received_ns: arrival time [Unix time of the
+    receiver]; 0 if unknown. may_be_late: it came by one of several paths, as over a robot's link.
     """
 
     source: str
@@ -520,6 +520,7 @@ class EmergencyStop:
     sent_ns: int = 0
     is_replayed: bool = False
     received_ns: int = 0
+    may_be_late: bool = False
 
 
 @quick

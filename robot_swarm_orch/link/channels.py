@@ -12,6 +12,7 @@ MESSAGE_MAX = 8 << 20
 """The size limit of a message [bytes]."""
 
 _COMPRESS_FROM = 512
+_UNTIL_ACKNOWLEDGED = 1 << 62
 _HEAD = Struct('<qI?')
 
 
@@ -19,10 +20,10 @@ class Channel(NamedTuple):
     """
     One topic in one direction. Its messages are delivered at most once.
 
-    number: on the wire, so it never changes; lower ones are sent first.
+    number: on the wire, so it never changes; lower ones are sent first, but see `LEASE`.
     topic: the key in `nodes/topics.py`.
     depth: how many messages wait at most; a further one displaces the oldest.
-    copies: a message is put into this many consecutive datagrams.
+    copies: a message is put into this many consecutive datagrams, unless it is acknowledged.
     is_reliable: it is retransmitted until it is acknowledged.
     is_ordered: it is dropped if a later one has arrived, or waits for a reliable earlier one.
     is_urgent: it does not wait for the next periodic datagram.
@@ -41,12 +42,16 @@ class Channel(NamedTuple):
     is_verified: bool = False
 
 
+# A StopState with all stops that a relay knows to be in force for the robot, of both scopes.
+STOPS_IN_FORCE = Channel(0, 'robot_stops', 64, _UNTIL_ACKNOWLEDGED, is_reliable=True,
+                         is_ordered=False, is_verified=True)
 FLEET_STOP = Channel(1, 'emergency_stop', 16, 2, is_reliable=True)
-FLEET_STOP_HISTORY = Channel(2, 'emergency_stop', 16, is_reliable=True, is_history=True)
+FLEET_STOP_HISTORY = Channel(2, 'emergency_stop', 128, is_reliable=True, is_history=True)
 ROBOT_STOP = Channel(3, 'robot_stop', 16, 2, is_reliable=True)
-ROBOT_STOP_HISTORY = Channel(4, 'robot_stop', 128, 2, is_reliable=True, is_history=True)
+ROBOT_STOP_HISTORY = Channel(4, 'robot_stop', 128, 4, is_reliable=True, is_history=True)
 COORDINATOR_STOPS = Channel(5, 'fleet_stops', 16, 2, is_verified=True)
 PEER_STOPS = Channel(6, 'robot_stops', 16, 3, is_verified=True)
+# It travels only in a packet that also has all that is unacknowledged of STOPS_IN_FORCE.
 LEASE = Channel(7, 'lease', 4, is_verified=True)
 AUTHORITY = Channel(8, 'authority', 2, 2)
 COMMAND = Channel(9, 'command', 4, 2)
@@ -62,7 +67,7 @@ SITE = Channel(17, 'site', 1, is_reliable=True, is_urgent=False, is_verified=Tru
 DOWNLINK: Sequence[Channel] = (
     FLEET_STOP, FLEET_STOP_HISTORY, ROBOT_STOP, ROBOT_STOP_HISTORY, COORDINATOR_STOPS, PEER_STOPS,
     LEASE, AUTHORITY, COMMAND, PEER_STATE, LOOK_ANSWER, CALL_FOR_BIDS, VIEW_REQUEST, STATUS,
-    PEER_NEWS, ROLLOUT, SITE)
+    PEER_NEWS, ROLLOUT, SITE, STOPS_IN_FORCE)
 LIVE_STOPS = FLEET_STOP, ROBOT_STOP
 
 STOPS = Channel(1, 'robot_stops', 4, 2)

@@ -4,7 +4,7 @@
 A robot's side of the link: it keeps a session with every relay, and uses the best one.
 
 Each robot ranks the relays in an order of its own, which spreads the fleet over them. It uses the
-first that answers and has a leader. The others are on standby.
+first that answers, has a leader and is not much slower than another. The others are on standby.
 """
 
 from collections import Counter, deque
@@ -38,11 +38,14 @@ _SETTLE_S = 2.0
 _FAULT_S = 4.0
 # All relays have delivered a stop, or given up, within this time [s].
 _COPIES_S = 5.0
+# A relay is slow once its round trip has exceeded the best by this much for that long, and until
+# half of the excess is gone [s]. They are compared this often [s].
+_SLOWER_BY_S, _SLOWER_FOR_S, _COMPARE_S = 0.01, 10.0, 1.0
 _BURST, _GAPS_KEPT, _MESSAGES_KEPT = 32, 16, 1024
 _HELLO_BYTES = 32  # no answer is longer, so a forged sender address amplifies nothing
 _REFUSALS = {state.value.encode(): state
              for state in (LinkState.WRONG_KEY, LinkState.WRONG_SITE, LinkState.FULL)}
-_USABLE = False, False, Service.UNHEARD
+_USABLE = False, False, Service.UNHEARD, True
 _LATCHED = [one for one in channels.UPLINK.values() if one.is_history]
 _VOLATILE = [one for one in channels.UPLINK.values() if not one.is_history]
 
@@ -57,12 +60,13 @@ class _Relay:
         self.fault, self.fault_s = LinkState.SILENT, -inf
         self.heard_s = self.led_s = self.sent_s = self.retry_s = -inf
         self.awaited_s = inf  # since when it owes a datagram
+        self.slow_s = inf  # from when it counts as slow
 
-    def rank(self, now_s: float) -> Tuple[bool, bool, int]:
+    def rank(self, now_s: float) -> Tuple[bool, bool, int, bool]:
         if self.connection is None or now_s - self.heard_s > _LOST_S:
-            return True, True, Service.NO_LEADER
+            return True, True, Service.NO_LEADER, True
         late_s = max(now_s - self.awaited_s, self.connection.overdue_s(now_s) - _ACTIVE_S)
-        return False, late_s > FAILOVER_S, self.service
+        return False, late_s > FAILOVER_S, self.service, now_s >= self.slow_s
 
     def state(self, now_s: float) -> LinkState:
         if self.rank(now_s)[0]:
@@ -89,7 +93,7 @@ class LinkClient:
         self._place: Optional[Tuple[float, float]] = None
         self._heard_at: Optional[Tuple[float, float]] = None
         self._gaps: Deque[Tuple[float, float, float, float]] = deque(maxlen=_GAPS_KEPT)
-        self._gap_count = 0
+        self._gap_count, self._compared_s = 0, now_s
         self._started_s, self._phase_s = now_s, rng.uniform(0.0, _SPREAD_S)
 
     def move(self, places: Sequence[Tuple[float, float]], radius_m: float) -> None:
@@ -116,6 +120,8 @@ class LinkClient:
         for relay in self._relays.values():
             if relay.connection is not None and now_s - relay.heard_s > SESSION_S:
                 self._end_session(relay)
+        if now_s - self._compared_s >= _COMPARE_S:
+            self._compare_delays(now_s)
         best = min(self._relays.values(), key=lambda relay: relay.rank(now_s))
         if best is not self._active:
             if self._active.connection is not None:
@@ -129,6 +135,15 @@ class LinkClient:
             self._home = best.connection
             for channel, encoded in self._latched.items():
                 self._home.send(channel, encoded)
+
+    def _compare_delays(self, now_s: float) -> None:
+        self._compared_s = now_s
+        delays = {relay: relay.connection.path_delay_s for relay in self._relays.values()
+                  if relay.connection is not None and relay.state(now_s) == LinkState.CONNECTED}
+        for relay, delay_s in delays.items():
+            margin_s = _SLOWER_BY_S * (0.5 if now_s >= relay.slow_s else 1.0)
+            is_slower = delay_s > min(delays.values()) + margin_s
+            relay.slow_s = min(relay.slow_s, now_s + _SLOWER_FOR_S) if is_slower else inf
 
     def _is_due(self, relay: _Relay, now_s: float) -> bool:
         connection, pause_s = relay.connection, now_s - relay.sent_s

@@ -15,7 +15,7 @@ from struct import error as StructError, Struct
 from typing import Deque, Dict, Iterable, Iterator, List, Tuple
 
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.link.channels import Channel, MESSAGE_MAX
+from robot_swarm_orch.link.channels import Channel, LEASE, LIVE_STOPS, MESSAGE_MAX, STOPS_IN_FORCE
 
 PACKET_BYTES = 1180
 """With all headers, a datagram then fits the smallest MTU of IPv6."""
@@ -32,6 +32,7 @@ _WINDOW_MASK = (1 << _WINDOW) - 1
 _ACK_DELAY_S = 0.15
 # Loss is averaged over about this many packets. More than `_BURST_MAX` in a row are a gap.
 _LOSS_PACKETS, _BURST_MAX = 300, 8
+_ROUND_TRIPS_KEPT = 8
 
 
 @dataclass(slots=True)
@@ -72,7 +73,8 @@ class _Reassembly:
                 break
             del self.waiting[first]
             self.expected = max(self.expected, first + 1)
-            if is_whole:
+            # A stop that waited behind a canceled one may have been released long ago.
+            if is_whole and not (first < number - behind and self.channel in LIVE_STOPS):
                 ready.append(b''.join(part for _, part in sorted(parts.items())))
         return ready
 
@@ -84,6 +86,7 @@ class Connection:
         """Receive on some channels; others, as of a later release, are skipped."""
         self.is_urgent = self.owes_ack = False
         self.round_trip_s = 0.0
+        self._round_trips: Deque[float] = deque([inf], maxlen=_ROUND_TRIPS_KEPT)
         self.newest = 0  # the highest packet number received
         self._newest_s, self._received_bits = 0.0, 0
         self._expected_packets = self._arrived_packets = 0.0
@@ -100,6 +103,11 @@ class Connection:
         return max(0.0, 1.0 - self._arrived_packets / expected) if expected else 0.0
 
     @property
+    def path_delay_s(self) -> float:
+        """Return the shortest recent round trip, which leaves out queues; inf before the first."""
+        return min(self._round_trips)
+
+    @property
     def has_backlog(self) -> bool:
         """Return whether anything may have to be sent, or sent again."""
         return bool(self._queues)
@@ -107,6 +115,11 @@ class Connection:
     def is_sending(self, channel: Channel) -> bool:
         """Return whether that is so for one channel."""
         return channel in self._queues
+
+    def room(self, channel: Channel) -> int:
+        """Return how many messages a channel takes before it displaces one."""
+        queue = self._queues.get(channel)
+        return channel.depth - (queue[-1].number - queue[0].number + 1 if queue else 0)
 
     def overdue_s(self, now_s: float) -> float:
         """Return for how long, beyond a round trip, none of its packets has been acknowledged."""
@@ -144,6 +157,9 @@ class Connection:
                     break
                 packets.append(self._packet(now_s, parts, carried))
                 parts, carried, size = [], [], _HEAD.size
+            if packets and channel is LEASE and self.is_sending(STOPS_IN_FORCE):
+                one.is_done = True  # it could arrive without the stops
+                continue
             parts += (_FRAGMENT.pack(channel.number, one.number, behind, one.index, one.count,
                                      len(one.data)), one.data)
             carried.append(one)
@@ -155,7 +171,7 @@ class Connection:
     def _due(self, now_s: float) -> Iterator[Tuple[Channel, int, _Fragment]]:
         """Yield the fragments to send, and for how many earlier messages each must wait."""
         lost_before_s = now_s - 1.5 * self.round_trip_s - _ACK_DELAY_S
-        for channel in sorted(self._queues):
+        for channel in sorted(self._queues, key=_priority):
             queue = self._queues[channel]
             while queue and queue[0].is_done:
                 queue.popleft()
@@ -215,8 +231,13 @@ class Connection:
             for fragment in carried:
                 fragment.is_done = True
             if number == acked:
+                self._round_trips.append(answered_s - sent_s)
                 weight = 0.1 if self.round_trip_s else 1.0
                 self.round_trip_s += weight * (max(0.0, answered_s - sent_s) - self.round_trip_s)
+
+
+def _priority(channel: Channel) -> float:
+    return STOPS_IN_FORCE.number + 0.5 if channel is LEASE else channel.number
 
 
 def _fragments(packet: bytes) -> Iterator[Tuple[Tuple[int, ...], bytes]]:

@@ -2,18 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Selects what each robot needs of the fleet's messages."""
 
-from collections import deque
 from dataclasses import replace
 from itertools import accumulate, chain
 from math import inf
-from typing import Deque, Dict, Iterator, List, Mapping, Sequence, Tuple
+from typing import Dict, List, Mapping, Sequence, Set, Tuple
 
 import numpy as np
-from robot_swarm_orch.link.channels import Message, ROBOT_STOP, ROBOT_STOP_HISTORY
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.stops.relay import PERIOD_S, StopState
 from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import FleetView, Ways
-from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 ROUTES_MAX = 32
 """A robot gets the planned routes of this many robots, the nearest ones."""
@@ -27,6 +25,18 @@ def neighbors(areas: Sequence[Sequence[float]],
     boxes, points = np.array(areas)[:, None, :], np.array(places)
     outside = np.maximum(0.0, np.maximum(boxes[..., :2] - points, points - boxes[..., 2:4]))
     return np.argwhere(np.hypot(outside[..., 0], outside[..., 1]) <= boxes[..., 4]).tolist()
+
+
+def zone_members(view: FleetView, site: Site) -> List[Set[str]]:
+    """
+    Return the robots that have a spot in each free zone. They wait for each other's states.
+
+    If the fleet has another version of the site, all its free zones count as one.
+    """
+    if view.site_hash != site.hash:
+        return [{robot for robot, _ in view.in_zones}]
+    return [{robot for robot, spot in view.in_zones if spot in zone.spots}
+            for zone in site.free_zones]
 
 
 class StatusExcerpts:
@@ -58,35 +68,6 @@ class StatusExcerpts:
             ways=Ways(tuple(chain(*routes)), bytes(map(len, routes)),
                       tuple(view.ways.starts_s[index] for index in kept))
             if self._routes else view.ways)
-
-
-class StopHistory:
-    """The stops and releases for one robot that it may have missed, by source."""
-
-    def __init__(self) -> None:
-        """Start empty."""
-        self._messages: Dict[str, Deque[Message]] = BoundedDict(
-            ROBOT_STOP_HISTORY.depth // ROBOT_STOP.depth)
-        self._is_stopped = False
-
-    def __iter__(self) -> Iterator[Message]:
-        """Yield the messages."""
-        return chain(*self._messages.values())
-
-    def add(self, source: str, message: Message) -> bool:
-        """Keep a message, at the expense of its own source's oldest; return whether it is new."""
-        kept = self._messages.pop(source, None) or deque(maxlen=ROBOT_STOP.depth)
-        self._messages[source] = kept
-        is_new = message not in kept
-        kept.extend([message] * is_new)
-        return is_new
-
-    def note_state(self, state: StopState) -> None:
-        """Forget everything once the robot reports that its own stops were released."""
-        is_stopped = not all(stop.is_fleet for stop in state.stops)
-        if self._is_stopped and not is_stopped:
-            self._messages.clear()
-        self._is_stopped = is_stopped
 
 
 class StopFilter:

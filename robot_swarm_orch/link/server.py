@@ -180,7 +180,8 @@ class LinkServer:
                 session.status_count = 0
             session.has_resumed = is_streaming and not session.is_streaming
             session.is_streaming = is_streaming
-            if silent_s > _REACH_S:  # delivered late, a released stop would count as a new one
+            # Delivered late, a released stop without a unique `seq` would count as a new one.
+            if silent_s > _REACH_S or session.connection.overdue_s(now_s) > _REACH_S:
                 session.connection.cancel(channels.LIVE_STOPS)
             if silent_s > SESSION_S:
                 ended.append(session)

@@ -55,7 +55,7 @@ TOPIC_RULES: Mapping[str, Rule] = MappingProxyType({
     'emergency_stop': Rule(Proof.SIGNED, _OPERATORS, _ROBOTS | _COORDINATORS),
     'robot_stops': Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _COORDINATORS, timeless=_always),
     'fleet_stops': Rule(Proof.SIGNED, _COORDINATORS, _ALL, timeless=_always),
-    'robot_stop': Rule(Proof.SIGNED, _OPERATORS, _ROBOTS),
+    'robot_stop': Rule(Proof.SIGNED, _OPERATORS, _ROBOTS | _RELAYS),
     'alarm': Rule(Proof.TAGS, _OPERATORS | _DEVICES, _COORDINATORS, timeless=_always),
     'simulation_time': Rule(Proof.TAGS, _DEVICES, _ALL),
     'simulation_ack': Rule(Proof.TAGS, _ROBOTS | _COORDINATORS | _OPERATORS, _DEVICES),

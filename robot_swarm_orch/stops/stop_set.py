@@ -10,7 +10,8 @@ because a counter starts anew with its sender. The time is only a label: it need
 -   Every message that comes directly from a publisher stops the robot. If its id was released or
     was received directly before, it gets the next free number. Only the copies of a stop with a
     unique `seq` are one stop, until that is released.
--   A stop from a relay or from a publisher's history counts unless its id was released.
+-   A stop from a relay or from a publisher's history counts unless its id was released. So does
+    one with a unique `seq` that crossed a robot's link, where its release may have overtaken it.
 -   A release that names stops ends those, however late it comes.
 -   A release that names none ends the stops that were received before it. It counts once, only if
     its `seq` is above all others of its source, and never when it comes from a publisher's
@@ -121,8 +122,7 @@ class StopRecord:
     A set of stops as it is stored; each member has its oldest item first.
 
     ended: (id, when its release was published [ns]; 0: unknown), also of repeats that later ones
-    stand for; only release eb45212d reads the time. numbers: (is of the fleet, source,
-    highest `seq`).
+    stand for. numbers: (is of the fleet, source, highest `seq`).
     """
 
     stops: Tuple[EmergencyStop, ...] = ()
@@ -164,6 +164,16 @@ class StopSet:
         """Return whether the stop with an id was released, or merged into later repeats."""
         return name in self._ended
 
+    def was_sent_after_end(self, stop: EmergencyStop) -> bool:
+        """Return whether a message of a stop appears to be newer than the end of that stop."""
+        return 0 < self._ended.get(stop_id(stop), 0) < stop.sent_ns
+
+    def forget(self, name: str) -> None:
+        """Drop a stop, which counts again if it is received again."""
+        self.stops.pop(name, None)
+        self._direct.pop(name, None)
+        self._stored.discard(name)
+
     def apply(self, act: EmergencyStop) -> bool:
         """Apply a stop or a release; return whether the set has changed."""
         if act.active:
@@ -192,10 +202,10 @@ class StopSet:
         stop = _numbered(EmergencyStop(
             act.source[:_SOURCE_MAX], act.seq, True, act.reason[:_REASON_MAX],
             is_fleet=act.is_fleet, sent_ns=act.sent_ns))
+        if (act.is_replayed or act.may_be_late and has_unique_seq(stop)) and self._is_over(stop):
+            return False
         if not act.is_replayed:
             stop = self._renumbered(stop)
-        elif self._is_over(stop):
-            return False
         is_highest = self._note_number(act)
         if stop_id(stop) not in self.stops and len(self.stops) >= STOPS_MAX:
             return self._add_overflow(stop, act.is_replayed)
@@ -246,9 +256,7 @@ class StopSet:
     def _end(self, names: Iterable[str], sent_ns: int) -> bool:
         new = [name for name in names if name in self.stops or name not in self._ended]
         for name in new:
-            self.stops.pop(name, None)
-            self._direct.pop(name, None)
-            self._stored.discard(name)
+            self.forget(name)
             _remember(self._ended, name, sent_ns, _ENDED_MAX)
         return bool(new)
 

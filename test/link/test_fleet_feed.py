@@ -23,6 +23,7 @@ from robot_swarm_orch.msg import FloorNews, FloorSighting, RobotState  # noqa: E
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.link.fleet_feed import FleetFeed  # noqa: E402
 from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets  # noqa: E402
+from robot_swarm_orch.nodes.link.wired_side import WiredSide  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import message_of  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
@@ -41,7 +42,7 @@ def relay(new_fleet):
     """Return a feed for r050, which stands at x = 150 m and has received a lease."""
     fleet = new_fleet(0)
     node, endpoints, wire = fleet.watcher.node, fleet.watcher.endpoints, fleet.watcher.wire
-    feed = FleetFeed(node, endpoints, endpoints, Wire('ring'),
+    feed = FleetFeed(WiredSide(node, endpoints, endpoints, Wire('ring'), fleet.site),
                      ZoneTopics(node, endpoints, fleet.site, 0.0))
     session, robot = Session(b'', 'r050', (), b'', 0.0), Connection(channels.DOWNLINK)
     session.interest = Interest(True, area=(150.0, 0.0, 150.0, 0.0, 10.0))

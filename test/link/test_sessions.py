@@ -14,14 +14,11 @@ from robot_swarm_orch.link.channels import Message
 from robot_swarm_orch.link.client import LinkClient
 from robot_swarm_orch.link.datagram import LinkKeys, Service, SESSION_S
 from robot_swarm_orch.link.quality import LinkState, peers_to_json, read_peers, read_robot_link
-from robot_swarm_orch.link.selection import StopHistory
 from robot_swarm_orch.link.server import ADMISSIONS_PER_S, LinkServer
 from robot_swarm_orch.link.settings import LinkParams, split_address
 from robot_swarm_orch.security.keyring import Keyring
 from robot_swarm_orch.security.keys import Secret
 from robot_swarm_orch.security.roster import Member, Roster
-from robot_swarm_orch.stops.relay import StopState
-from robot_swarm_orch.types import EmergencyStop
 
 STEP_S = 0.025
 SECRETS = {label: Secret(label[:2], label.encode().ljust(32))
@@ -137,18 +134,6 @@ def test_a_relay_notices_that_the_leader_misses_its_reports(is_answered):
         session.note_lease(seq * is_answered, air.now_s)
     session.note_lease(99, air.now_s)
     assert session.is_unheard(air.now_s + 30.0) != is_answered
-
-
-def test_a_stop_is_kept_for_its_robot_until_that_reports_the_release():
-    """A source that repeats itself does not displace it."""
-    history, stop = StopHistory(), Message(b'stop')
-    assert history.add('panel', stop) and not history.add('panel', stop)
-    for number in range(500):
-        history.add('button', Message(b'held', number))
-    for stops in ((), (EmergencyStop('panel', 1, True, ''),), ()):
-        assert stop in history
-        history.note_state(StopState(('r1',), stops))
-    assert not list(history)
 
 
 def test_a_robot_with_a_new_address_gets_new_sessions():

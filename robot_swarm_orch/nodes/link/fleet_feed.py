@@ -7,23 +7,22 @@ What is rewritten here has no stamp, so all relays send equal bytes and a robot 
 """
 
 from dataclasses import replace
+from itertools import product
 from math import inf
-from typing import Collection, Dict, List, Optional, Sequence, Tuple
+from typing import Collection, Dict, List, Optional, Sequence, Set, Tuple
 import zlib
 
-from rclpy.node import Node
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Message
-from robot_swarm_orch.link.selection import neighbors, StatusExcerpts, StopFilter
+from robot_swarm_orch.link.selection import neighbors, StatusExcerpts, StopFilter, zone_members
 from robot_swarm_orch.link.server import Session
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.link.robot_proxy import send_to, stop_messages
+from robot_swarm_orch.nodes.link.stop_feed import send_to, StopFeed
+from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.model_wire import read_model_word
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
-from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
@@ -43,12 +42,12 @@ _STATE = topics.ROBOT_STATE.message
 class FleetFeed:
     """Receives each fleet-wide message once, and queues for each robot what concerns it."""
 
-    def __init__(self, node: Node, verifying: Endpoints, plain: Endpoints, wire: Wire,
-                 zones: ZoneTopics):
-        """Subscribe with `verifying` to what is cut down, and with `plain` to the rest."""
+    def __init__(self, wired: WiredSide, zones: ZoneTopics):
+        """Subscribe."""
+        node, verifying, plain, wire, self._site_at_start, _ = wired
         self.stop_states: List[StopState] = []  # those of the last `forward`
         self._wire, self._zones = wire, zones
-        self._stops_in = plain.inbox(node, topics.EMERGENCY_STOP)
+        self.stops = StopFeed(wired)
         self._leases_in, self._calls_in, self._status_in, self._site_in, self._news_in = (
             verifying.inbox(node, topic) for topic in (
                 topics.LEASE, topics.CALL_FOR_BIDS, topics.FLEET_STATUS, topics.SITE,
@@ -63,6 +62,7 @@ class FleetFeed:
         self._places: Dict[str, Tuple[float, float]] = {}
         self._status: Optional[StatusExcerpts] = None
         self._status_count = 0
+        self._zone_members: List[Set[str]] = []
         self._site, self._site_sum = b'', 0
         # By what each says about the fleet.
         self._rollout: Dict[object, Message] = BoundedDict(channels.ROLLOUT.depth)
@@ -72,7 +72,8 @@ class FleetFeed:
         return now_s <= self._led_until_s
 
     def add(self, session: Session) -> None:
-        """Give a new session the state of the model rollout."""
+        """Give a new session the fleet's stops and the state of the model rollout."""
+        self.stops.add(session)
         for message in self._rollout.values():
             send_to((session,), channels.ROLLOUT, message)
 
@@ -93,10 +94,8 @@ class FleetFeed:
 
     def _forward_stops(self, sessions: Collection[Session], streaming: Sequence[Session],
                        now_s: float) -> None:
-        for is_live, message in stop_messages(self._stops_in):
-            send_to(sessions, channels.FLEET_STOP if is_live else channels.FLEET_STOP_HISTORY,
-                    message)
         self.stop_states = self._stop_states.receive()
+        self.stops.forward(sessions, self.stop_states)
         for state in self.stop_states:
             if state.is_coordinator or self._stop_filter.passes(state, now_s):
                 msg = self._wire.write_stop_state(
@@ -124,14 +123,19 @@ class FleetFeed:
                     send_to((session,), channels.LEASE, Message(wire.lease_to_send(own)))
 
     def _forward_states(self, streaming: Sequence[Session]) -> None:
-        states, places = [], []
+        states, places, senders = [], [], []
         for data in self._zones.received_bytes():
             msg = self._wire.hear(fields_of, data, _STATE, 'yaw')
             if msg is not None:
                 states.append(Message(data).encode())
                 places.append((msg.x, msg.y))
+                senders.append(msg.robot_id)
                 self._places[msg.robot_id] = places[-1]
-        for receiver, sender in neighbors([one.interest.area for one in streaming], places):
+        pairs = set(map(tuple, neighbors([one.interest.area for one in streaming], places)))
+        for members in self._zone_members if states else ():
+            pairs.update(product((at for at, one in enumerate(streaming) if one.robot in members),
+                                 (at for at, robot in enumerate(senders) if robot in members)))
+        for receiver, sender in sorted(pairs):
             streaming[receiver].connection.send(channels.PEER_STATE, states[sender])
 
     def _forward_call(self, streaming: Sequence[Session]) -> None:
@@ -184,6 +188,7 @@ class FleetFeed:
                             if robot in self._places}
             self._status = StatusExcerpts(view, self._places)
             self._status_count += 1
+            self._zone_members = zone_members(view, self._site_at_start)
         if self._status is None:
             return
         # Those that have waited longest come first, however often the status changes.

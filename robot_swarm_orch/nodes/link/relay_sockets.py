@@ -72,6 +72,10 @@ class RelaySockets:
                 self._poller.unregister(unused)
                 del self._by_number[unused.fileno()]
 
+    def wait(self, for_s: float) -> bool:
+        """Wait until a datagram arrives, for some time at most; return whether one has."""
+        return bool(self._poller.poll(for_s))
+
     def receive(self) -> Iterator[Tuple[bytes, Address]]:
         """Yield what has arrived. Sockets take turns, so one peer's flood starves no other."""
         for _ in range(_ROUNDS_MAX):

@@ -8,6 +8,7 @@ a local panel, and its safety state.
 """
 
 from contextlib import suppress
+from functools import partial
 from typing import Any, Callable, Deque, Dict, List, Mapping, Optional, Sequence, Tuple
 
 from rclpy.serialization import serialize_message
@@ -48,24 +49,39 @@ class LinkEndpoints:
             self._traffic.sent += 1
             self._traffic.bytes_sent += len(data)
             self._link.send(channel, Message(data if sign is None else sign(data), 0, label))
+            if channel is channels.LOOK_REQUEST:  # its deadline is shorter than a tick
+                self._link.flush()
         return LinkOutlet(send, None if topic.is_fleet else on_dds())
 
     def inbox(self, topic: Topic, parts: _Parts, on_dds: Callable[[], Any]) -> Any:
         """Return a subscription; `on_dds` as in `outlet`."""
         inboxes = [self._inbox(channel, topic, parts) for channel in channels.DOWNLINK
-                   if channel.topic == topic.key]
+                   if channel.topic == topic.key and channel is not channels.STOPS_IN_FORCE]
         if not inboxes:
             return on_dds()
-        return StopInbox(inboxes[0], inboxes[1], on_dds()) if topic.is_from_others else inboxes[0]
+        if not topic.is_from_others:
+            return inboxes[0]
+        # A tick reads the robot's own stops after its leases, so no lease can overtake these.
+        in_force = () if topic.is_fleet else (
+            self._inbox(channels.STOPS_IN_FORCE, topics.ROBOT_STOPS, {}),)
+        return StopInbox(inboxes[0], inboxes[1], on_dds(), in_force)
 
     def _inbox(self, channel: Channel, topic: Topic, parts: _Parts) -> 'LinkInbox':
-        verify = (None if self._guard is None or channel.is_verified
-                  else self._guard.verifier(topic, parts))
+        guard = self._guard
+        verify = None if guard is None or channel.is_verified else guard.verifier(topic, parts)
+        if guard is not None and verify is not None and channel.is_history:
+            verify = partial(_verified_alone, guard, topic, parts)
         return LinkInbox(self._link.queues[channel], topic.message, verify, self._traffic)
 
     def zones(self, site: Site, radius_m: float) -> 'LinkZones':
         """Return what exchanges states with the robots within a radius."""
         return LinkZones(self, self._link, site, radius_m + MARGIN_M)
+
+
+def _verified_alone(guard: Guard, topic: Topic, parts: _Parts, data: bytes) -> Optional[bytes]:
+    """Verify history in any order: relays have different parts, and a replay changes nothing."""
+    verify = guard.verifier(topic, parts)
+    return None if verify is None else verify(data)
 
 
 class LinkOutlet:
@@ -101,7 +117,7 @@ class LinkInbox(Inbox):
                 with suppress(RuntimeError, UnicodeDecodeError):  # as the middleware drops it
                     return data if raw else message_of(data, message), {
                         'source_timestamp': sent_ns if self._verify is None else signed_ns(sent),
-                        'received_timestamp': received_ns}
+                        'received_timestamp': received_ns, 'is_from_link': True}
         return None
 
     @property
@@ -113,9 +129,10 @@ class LinkInbox(Inbox):
 class StopInbox:
     """The subscriptions to a topic of emergency stops, on the link and on the robot's DDS."""
 
-    def __init__(self, live: LinkInbox, history: LinkInbox, local: Any):
-        """Join them; `local` may be None."""
-        self._local = local
+    def __init__(self, live: LinkInbox, history: LinkInbox, local: Any,
+                 in_force: Sequence[LinkInbox] = ()):
+        """Join them; `local` may be None, and `in_force` receives the relays' states."""
+        self._local, self.in_force = local, in_force
         self.parts: Tuple[Inbox, ...] = () if local is None else local.parts
         self.live, self.history = (live, *self.parts[-1:]), (history, *self.parts[:-1])
 

@@ -35,7 +35,7 @@ _FAULTS: Dict[Optional[int], LinkState] = {
     **dict.fromkeys((errno.ENETUNREACH, errno.ENETDOWN, errno.EADDRNOTAVAIL, errno.EINVAL),
                     LinkState.NO_ROUTE)}
 _STOPS = frozenset((channels.FLEET_STOP, channels.ROBOT_STOP, channels.ROBOT_STOP_HISTORY,
-                    channels.COORDINATOR_STOPS, channels.PEER_STOPS))
+                    channels.COORDINATOR_STOPS, channels.PEER_STOPS, channels.STOPS_IN_FORCE))
 
 
 def _resolve(relay: str) -> 'Future[Any]':

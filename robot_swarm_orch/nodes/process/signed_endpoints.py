@@ -60,9 +60,10 @@ _Parts = Mapping[str, str]
 class Guard:
     """Makes the endpoints of a process that has keys, and looks after these."""
 
-    def __init__(self, files: KeyFiles, wire: Wire):
+    def __init__(self, files: KeyFiles, wire: Wire,
+                 unix_ns: Callable[[], int] = lambda: time.time_ns()):
         """Seal with the keys in some files; what is refused is counted where `wire` counts."""
-        self.files, self._wire = files, wire
+        self.files, self._wire, self._unix_ns = files, wire, unix_ns
 
     def troubles(self, now_s: float) -> List[Tuple[int, str]]:
         """Return (level, sentence) of what is wrong with the keys [s, Unix time]."""
@@ -88,8 +89,8 @@ class Guard:
         """Return what makes a word of sealed bytes, or None of those that do not count."""
         kind = topic.type_name.rsplit('/', 1)[1]
         opener = Verifier(self.files.ring, _channel(topic, parts), RULES[topic.key], kind,
-                          time.time_ns())
-        read, hear, now_ns = opener.open, self._wire.hear, time.time_ns
+                          self._unix_ns())
+        read, hear, now_ns = opener.open, self._wire.hear, self._unix_ns
 
         def read_latched(data: bytes, received_ns: int) -> Optional[bytes]:
             with suppress(SignedEarlier):  # no fault: every new subscriber gets such a message
@@ -103,7 +104,7 @@ class Guard:
         if self._rule(topic, False) is None:
             return None
         seal = self._sealer(topic, parts).seal
-        return lambda data: seal(data, time.time_ns())
+        return lambda data: seal(data, self._unix_ns())
 
     def verifier(self, topic: Topic,
                  parts: _Parts) -> Optional[Callable[[bytes], Optional[bytes]]]:

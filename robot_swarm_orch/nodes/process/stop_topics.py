@@ -34,15 +34,24 @@ def received_stops(inbox: Inbox, wire: Wire, is_fleet: bool) -> Tuple[EmergencyS
     for part in (*live, *getattr(inbox, 'history', inbox.parts[:-1])):
         for msg, info in part.all_told():
             act = wire.hear(wire.read_stop, msg)
-            if act is None:
-                continue
-            sent_ns = _time_ns(info)
-            # Without a publication time, nothing shows that a stop in a history is an old one.
-            is_replayed = part not in live and bool(sent_ns or not act.active)
-            acts.append(replace(act, is_fleet=is_fleet, sent_ns=sent_ns, is_replayed=is_replayed,
-                                received_ns=_time_ns(info, 'received_timestamp')))
-            wire.hear(_report_clock, acts[-1])
+            if act is not None:
+                acts.append(as_received(act, info, is_fleet, part in live))
+                wire.hear(_report_clock, acts[-1])
+    for part in getattr(inbox, 'in_force', ()):
+        for state in wire.hear_all(wire.read_stop_state, part.all()):
+            acts += [replace(stop, is_replayed=True) for stop in state.stops]
     return tuple(acts)
+
+
+def as_received(act: EmergencyStop, info: Mapping[str, int], is_fleet: bool,
+                is_live: bool) -> EmergencyStop:
+    """Return a stop or release with what its subscription knows of it."""
+    sent_ns = _time_ns(info)
+    # Without a publication time, nothing shows that a stop in a history is an old one.
+    return replace(act, is_fleet=is_fleet, sent_ns=sent_ns,
+                   is_replayed=not is_live and bool(sent_ns or not act.active),
+                   received_ns=_time_ns(info, 'received_timestamp'),
+                   may_be_late=bool(info.get('is_from_link')))
 
 
 def _report_clock(act: EmergencyStop) -> None:
