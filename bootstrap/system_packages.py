@@ -54,6 +54,8 @@ SYSTEM_PACKAGES = (
     SystemPackage('etcd-server', ('test/benchmarks/test_bench_etcd.py',), ('etcd',)),
     SystemPackage('openssh-client', ('test/security/test_keys.py',
                                      'test/perception/test_signed_models.py'), ('ssh-keygen',)),
+    SystemPackage('openssl', ('test/link/test_dtls_peers.py',), ('openssl',)),
+    SystemPackage('gnutls-bin', ('test/link/test_dtls_peers.py',), ('gnutls-cli',)),
     SystemPackage('nginx', ('test/desk/test_login_page.py',), ('nginx',)),
     SystemPackage('iproute2', ('test/benchmarks/test_bench_network.py',
                                'test/demo/test_chaos_over_dds.py'), ('ip',)),

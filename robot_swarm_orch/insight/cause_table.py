@@ -86,6 +86,9 @@ class LinkFault(ReasonTable):
                       _NOT_ADMITTED, 'check its parameters `site_id` and `relays`', 'call IT')
     RELAY_FULL = Code(ERROR, 'the network works, but {relay} has its maximum number of robots',
                       _NOT_ADMITTED, 'give it another relay', 'call IT')
+    UNENCRYPTED = Code(ERROR, 'the network works, but {relay} requires encryption', _NOT_ADMITTED,
+                       'upgrade the robot, or switch off `require_encryption` on the relays',
+                       'call IT')
 
 
 class VehicleTrouble(ReasonTable):

@@ -113,7 +113,20 @@ def links(facts: Facts) -> List[Finding]:
             f'{counted(len(gaps), "gap")} in the last {_RECENT_S / 60:.0f} min; the longest cut '
             f'{robot} off for {gap.duration_s:.1f} s at x {gap.x_m:.1f} y {gap.y_m:.1f} m',
             "check coverage and roaming there; the web UI's Wi-Fi layer shows all gaps"))
-    return found
+    return found + _clear_text(picture)
+
+
+def _clear_text(picture: Picture) -> List[Finding]:
+    """List every robot of a fleet with keys that has a session without encryption."""
+    robots = sorted({robot for peers in picture.links.relays.values()
+                     for robot, peer in peers.items()
+                     if peer.state == LinkState.CONNECTED and not peer.is_encrypted})
+    if not robots or not any(process.counters.get('signs_words')
+                             for process in picture.processes.values()):
+        return []
+    return [Finding(Level.WARN, f'{counted(len(robots), "link")} without encryption: '
+                    + ', '.join(robots), 'upgrade the relays and these robots, and then set '
+                    '`require_encryption` on the relays (docs/how_to/upgrade_and_backup.md)')]
 
 
 def link_rows(picture: Picture) -> List[LinkRow]:

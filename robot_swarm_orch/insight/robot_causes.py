@@ -27,7 +27,7 @@ _VEHICLE = {**{row.name: row for row in VehicleTrouble.codes()}, '0': VehicleTro
 
 _LINK = {LinkState.CONNECTED: LinkFault.NOT_REPORTING, LinkState.FULL: LinkFault.RELAY_FULL,
          LinkState.PORT_CLOSED: LinkFault.PROCESS_DEAD, LinkState.WRONG_KEY: LinkFault.WRONG_KEY,
-         LinkState.WRONG_SITE: LinkFault.WRONG_SITE}
+         LinkState.WRONG_SITE: LinkFault.WRONG_SITE, LinkState.UNENCRYPTED: LinkFault.UNENCRYPTED}
 
 
 def link_fault(link: LinkRow) -> reasons.Reason:

@@ -28,7 +28,7 @@ class Channel(NamedTuple):
     is_ordered: it is dropped if a later one has arrived, or waits for a reliable earlier one.
     is_urgent: it does not wait for the next periodic datagram.
     is_history: it comes from a latched publisher, so each new session gets it again.
-    is_verified: the relay has checked its signature, and the datagram's MAC replaces that.
+    is_verified: the relay has checked its signature, and the link's authentication replaces that.
     """
 
     number: int

@@ -11,14 +11,20 @@ from collections import Counter, deque
 from hashlib import blake2b
 from math import inf
 from random import Random
-from typing import Deque, Dict, List, Optional, Sequence, Tuple
+from typing import Deque, Dict, List, Optional, Sequence, Tuple, TYPE_CHECKING
 
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Channel, decode_message, Message
 from robot_swarm_orch.link.connection import Connection
 from robot_swarm_orch.link.datagram import (
-    Datagram, Interest, Kind, LinkKeys, NO_KEY, parse, Service, SESSION_S, TOKEN_SIZE)
+    Datagram, Interest, Kind, LinkKeys, NO_KEY, parse, Service, SESSION_S, to_encrypt, TOKEN_SIZE,
+    WANTS_DTLS)
+from robot_swarm_orch.link.dtls import records
 from robot_swarm_orch.link.quality import Gap, GAP_S, LinkState, RobotLinkStatus
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.link.dtls.connector import Connector
 
 FAILOVER_S = 0.2
 """A relay that owes an answer for this long is passed over [s]."""
@@ -54,8 +60,9 @@ class _Relay:
     """What a robot knows of one relay."""
 
     def __init__(self, name: str, token: bytes):
-        self.name, self.token, self.key_id = name, token, NO_KEY
+        self.name, self.token = name, token
         self.connection: Optional[Connection] = None
+        self.dtls: Optional['Connector'] = None
         self.service: int = Service.NO_LEADER
         self.fault, self.fault_s = LinkState.SILENT, -inf
         self.heard_s = self.led_s = self.sent_s = self.retry_s = -inf
@@ -81,7 +88,9 @@ class LinkClient:
                  rng: Random, now_s: float):
         """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
         self._robot, self._keys, self._rng = robot, keys, rng
-        self._hello = f'{site_id}\0{robot}\0'.encode().ljust(_HELLO_BYTES, b'\0')
+        self.dropped = 0  # datagrams that failed authentication or were replayed
+        hello = f'{site_id}\0{robot}\0{WANTS_DTLS * keys.has_keys}'
+        self._hello = hello.encode().ljust(_HELLO_BYTES, b'\0')
         ranked = sorted(relays, key=lambda name: blake2b(f'{robot} {name}'.encode()).digest())
         self._relays = {name: _Relay(name, rng.randbytes(TOKEN_SIZE)) for name in ranked}
         self._active, self._active_s = self._relays[ranked[0]], now_s
@@ -95,6 +104,11 @@ class LinkClient:
         self._gaps: Deque[Tuple[float, float, float, float]] = deque(maxlen=_GAPS_KEPT)
         self._gap_count, self._compared_s = 0, now_s
         self._started_s, self._phase_s = now_s, rng.uniform(0.0, _SPREAD_S)
+        if keys.has_keys:  # a fleet without keys needs no OpenSSL
+            from robot_swarm_orch.link.dtls import association, connector
+            credentials = association.Credentials(site_id, keys)
+            for relay in self._relays.values():
+                relay.dtls = connector.Connector(credentials)
 
     def move(self, places: Sequence[Tuple[float, float]], radius_m: float) -> None:
         """Ask for the robots near some points, of which the first is this robot's position."""
@@ -113,8 +127,10 @@ class LinkClient:
     def datagrams(self, now_s: float) -> List[Tuple[str, bytes]]:
         """Return (relay, datagram) of all that is to be sent now."""
         self._choose(now_s)
-        return [(relay.name, data) for relay in self._relays.values()
-                if self._is_due(relay, now_s) for data in self._write(relay, now_s)]
+        due = [(relay.name, data) for relay in self._relays.values()
+               if self._is_due(relay, now_s) for data in self._write(relay, now_s)]
+        return due + [(relay.name, data) for relay in self._relays.values()
+                      if relay.dtls is not None for data in relay.dtls.flights(now_s)]
 
     def _choose(self, now_s: float) -> None:
         for relay in self._relays.values():
@@ -162,11 +178,19 @@ class LinkClient:
         if now_s >= relay.retry_s:
             relay.retry_s = now_s + self._retry_pause_s(relay, now_s)
         if relay.connection is None:
-            return [self._keys.write(Kind.HELLO, relay.token, self._hello, NO_KEY)]
+            return self._wrap(relay, Kind.HELLO, [self._hello], now_s)
         interest = Interest(relay is self._active, relay.connection is self._home, self._site,
                             self._area).encode()
-        return [self._keys.write(Kind.DATA, relay.token, interest + packet, relay.key_id)
-                for packet in relay.connection.packets(now_s, _BURST)]
+        return self._wrap(relay, Kind.DATA, [
+            interest + packet for packet in relay.connection.packets(now_s, _BURST)], now_s)
+
+    def _wrap(self, relay: _Relay, kind: Kind, bodies: List[bytes], now_s: float) -> List[bytes]:
+        if relay.dtls is None:
+            return [self._keys.write(kind, relay.token, body, NO_KEY) for body in bodies]
+        sent = relay.dtls.encrypt([to_encrypt(kind, relay.token, body) for body in bodies], now_s)
+        if relay.dtls.is_ignored:  # the answer only explains the fault; see `_unwrap`
+            sent.append(self._keys.write(Kind.HELLO, relay.token, self._hello, NO_KEY))
+        return sent
 
     def _retry_pause_s(self, relay: _Relay, now_s: float) -> float:
         if (now_s - max(relay.heard_s, self._started_s) > _OUTAGE_S
@@ -178,32 +202,59 @@ class LinkClient:
         relay.connection, relay.token = None, self._rng.randbytes(TOKEN_SIZE)
         relay.service = Service.NO_LEADER
 
+    def note_route(self, name: str) -> None:
+        """Try a relay at once, because the route to it is new."""
+        self._relays[name].sent_s = self._relays[name].retry_s = -inf
+
     def note_fault(self, name: str, fault: LinkState, now_s: float) -> None:
         """Note why a relay cannot be used."""
         self._relays[name].fault, self._relays[name].fault_s = fault, now_s
 
     def receive(self, name: str, raw: bytes, now_s: float) -> List[Tuple[Channel, Message]]:
         """Return the new messages in a datagram from a relay; raises WireError."""
-        relay, datagram = self._relays[name], parse(raw)
-        if datagram.token != relay.token:
+        relay = self._relays[name]
+        datagram = (self._decrypt(relay, relay.dtls, raw, now_s)
+                    if relay.dtls is not None and records.is_dtls(raw)
+                    else self._unwrap(relay, parse(raw), now_s))
+        if datagram is None or datagram.token != relay.token:
             return []
-        if not self._keys.is_authentic(datagram):
-            is_foreign = _REFUSALS.get(datagram.body) == LinkState.WRONG_SITE
-            self.note_fault(name, LinkState.WRONG_SITE if is_foreign else LinkState.WRONG_KEY,
-                            now_s)
-            return []
-        relay.key_id = datagram.key_id
         if datagram.kind == Kind.REFUSAL:
             self.note_fault(name, _REFUSALS.get(datagram.body, LinkState.SILENT), now_s)
         elif datagram.kind == Kind.RESET:
             self._end_session(relay)
             relay.sent_s = relay.retry_s = -inf
         elif datagram.kind == Kind.WELCOME and relay.connection is None:
+            if len(datagram.body) != TOKEN_SIZE:
+                raise WireError('Datagram.body: it is no session token')
             relay.token, relay.connection = datagram.body, Connection(channels.DOWNLINK)
             relay.heard_s, relay.sent_s = now_s, -inf
         elif datagram.kind == Kind.DATA and relay.connection is not None:
             return self._read(relay, relay.connection, datagram, now_s)
         return []
+
+    def _decrypt(self, relay: _Relay, dtls: 'Connector', raw: bytes,
+                 now_s: float) -> Optional[Datagram]:
+        if records.is_data(raw):
+            datagram = dtls.decrypt(raw, now_s)
+            self.dropped += datagram is None
+            return datagram
+        if dtls.negotiate(raw, now_s):
+            relay.sent_s = relay.retry_s = -inf
+        if dtls.fault is not None:
+            relay.fault, relay.fault_s, dtls.fault = dtls.fault, now_s, None
+        return None
+
+    def _unwrap(self, relay: _Relay, datagram: Datagram, now_s: float) -> Optional[Datagram]:
+        """Return a datagram in clear text only if neither side has keys."""
+        is_authentic = self._keys.is_authentic(datagram)
+        if is_authentic and relay.dtls is None:
+            return datagram
+        self.dropped += 1
+        if datagram.token == relay.token:
+            is_foreign = _REFUSALS.get(datagram.body) == LinkState.WRONG_SITE
+            self.note_fault(relay.name, LinkState.WRONG_SITE if is_foreign else
+                            LinkState.UNENCRYPTED if is_authentic else LinkState.WRONG_KEY, now_s)
+        return None
 
     def _read(self, relay: _Relay, connection: Connection, datagram: Datagram,
               now_s: float) -> List[Tuple[Channel, Message]]:

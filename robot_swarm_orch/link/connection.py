@@ -17,7 +17,7 @@ from typing import Deque, Dict, Iterable, Iterator, List, Tuple
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.link.channels import Channel, LEASE, LIVE_STOPS, MESSAGE_MAX, STOPS_IN_FORCE
 
-PACKET_BYTES = 1180
+PACKET_BYTES = 1168
 """With all headers, a datagram then fits the smallest MTU of IPv6."""
 
 # Number, newest number received, a bit for it and each of those before, time since it came [ms].

@@ -28,6 +28,7 @@ class LinkState(str, Enum):
     WRONG_KEY = 'wrong_key'
     WRONG_SITE = 'wrong_site'
     FULL = 'full'
+    UNENCRYPTED = 'unencrypted'  # the other end cannot encrypt, and this one requires it
 
 
 RELAY_FAULTS: Mapping[LinkState, str] = {
@@ -44,6 +45,8 @@ RELAY_FAULTS: Mapping[LinkState, str] = {
                          'and on the relay',
     LinkState.WRONG_SITE: 'it serves another site: check the parameters `site_id` and `relays`',
     LinkState.FULL: 'it serves its maximum number of robots: use another relay',
+    LinkState.UNENCRYPTED: 'it cannot encrypt, and this robot sends nothing in clear text: '
+                           'upgrade the relay',
 }
 """What each state of a relay means to a robot, and what to do."""
 
@@ -97,6 +100,7 @@ class PeerStatus(NamedTuple):
     loss: float  # of recent datagrams from the robot
     round_trip_s: float
     silent_s: float
+    is_encrypted: bool = False
 
 
 def peers_to_json(peers: Mapping[str, PeerStatus]) -> str:
@@ -109,7 +113,8 @@ def read_peers(text: str) -> Dict[str, PeerStatus]:
     """Return the robots in a value of `RELAY_KEY`; none if it is malformed."""
     try:
         return {robot: PeerStatus(str(one['address']), LinkState(one['state']),
-                                  bool(one['is_active']), *_figures(one))
+                                  bool(one['is_active']), *_figures(one),
+                                  bool(one.get('is_encrypted')))
                 for robot, one in json.loads(text).items()}
     except _MALFORMED:
         return {}

@@ -9,17 +9,22 @@ admits new sessions at a limited rate, because each may open DDS endpoints.
 
 from math import inf
 from random import Random
-from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Tuple
+from typing import Any, Dict, List, NamedTuple, Optional, Sequence, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.link import channels
 from robot_swarm_orch.link.channels import Channel, decode_message, Message
 from robot_swarm_orch.link.connection import Connection
 from robot_swarm_orch.link.datagram import (
-    Datagram, Interest, Kind, LinkKeys, parse, Service, SESSION_S, split_interest, TOKEN_SIZE)
+    Datagram, Interest, Kind, LinkKeys, parse, Service, SESSION_S, split_interest, to_encrypt,
+    TOKEN_SIZE, WANTS_DTLS)
+from robot_swarm_orch.link.dtls import records
 from robot_swarm_orch.link.quality import LinkState, PeerStatus
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 from robot_swarm_orch.util.spelling import is_ros_name
+
+if TYPE_CHECKING:
+    from robot_swarm_orch.link.dtls.listener import Listener
 
 SESSIONS_MAX = 512
 ADMISSIONS_PER_S = 40.0
@@ -47,6 +52,7 @@ class Session:
         self.token, self.robot, self.address, self.key_id = token, robot, address, key_id
         self.connection = Connection(channels.UPLINK.values())
         self.interest = Interest()
+        self.is_encrypted = False
         self.heard_s, self.sent_s = now_s, -inf
         self.is_streaming = self.has_resumed = self.is_port_closed = self.owes_answer = False
         self.status_count = 0
@@ -81,7 +87,7 @@ class Session:
         state = (LinkState.PORT_CLOSED if self.is_port_closed
                  else LinkState.SILENT if silent_s > _REACH_S else LinkState.CONNECTED)
         return PeerStatus(self.address[0], state, self.interest.is_active, self.connection.loss,
-                          self.connection.round_trip_s, silent_s)
+                          self.connection.round_trip_s, silent_s, self.is_encrypted)
 
 
 class Received(NamedTuple):
@@ -95,31 +101,61 @@ class Received(NamedTuple):
 class LinkServer:
     """Turns the datagrams of robots into sessions and messages, and back."""
 
-    def __init__(self, site_id: str, keys: LinkKeys, rng: Random):
+    def __init__(self, site_id: str, keys: LinkKeys, rng: Random,
+                 require_encryption: bool = False):
         """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
         self.sessions: Dict[bytes, Session] = {}
         self.admitted: List[Session] = []  # new ones, for the caller to take
         self._site_id, self._keys, self._rng = site_id, keys, rng
-        self._offers: Dict[bytes, Tuple[Address, str]] = BoundedDict(_OFFERS_MAX)  # by token
+        self.dropped = 0  # datagrams that failed authentication or were replayed
+        self._require_encryption = require_encryption
+        # By token: the address, the robot, and whether it asked inside DTLS.
+        self._offers: Dict[bytes, Tuple[Address, str, bool]] = BoundedDict(_OFFERS_MAX)
         self._latest: Dict[str, Session] = BoundedDict(SESSIONS_MAX)  # by robot; it may have ended
         self._refused: Dict[str, Tuple[Address, LinkState, float]] = BoundedDict(SESSIONS_MAX)
         self._admitted_s = -inf
+        self._dtls: Optional['Listener'] = None
+        if keys.has_keys:  # a fleet without keys needs no OpenSSL
+            from robot_swarm_orch.link.dtls import association, listener
+            self._dtls = listener.Listener(association.Credentials(site_id, keys),
+                                           rng.randbytes(32))
 
     def receive(self, address: Address, raw: bytes, now_s: float) -> Received:
         """Take a datagram; raises WireError."""
-        datagram = parse(raw)
+        if not records.is_dtls(raw):
+            return self._take(address, parse(raw), now_s)
+        if self._dtls is None:  # the robot will ask in clear text why it gets no answer
+            self.dropped += 1
+            return Received()
+        if not records.is_data(raw):
+            reply, _, peer = self._dtls.negotiate(address, raw, now_s)
+            self.dropped += peer is not None
+            if peer is not None and peer.fault and peer.name and is_ros_name(peer.name):
+                self._refused[peer.name] = address, peer.fault, now_s
+            return Received(reply)
+        reply, datagram, _ = self._dtls.decrypt(address, raw, now_s)
+        self.dropped += datagram is None
+        received = Received() if datagram is None else self._take(address, datagram, now_s)
+        return received._replace(reply=received.reply or reply) if reply else received
+
+    def _take(self, address: Address, datagram: Datagram, now_s: float) -> Received:
         if datagram.kind == Kind.HELLO:
             reply = self._greet(address, datagram, now_s)
-            return Received(reply if len(reply) <= len(raw) else b'')
+            is_safe = datagram.is_encrypted or len(reply) <= len(datagram.raw)
+            return Received(reply if is_safe else b'')
         if datagram.kind != Kind.DATA:
+            self.dropped += 1
             return Received()
         interest, packet = split_interest(datagram.body)
         session = self.sessions.get(datagram.token)
-        known_address, robot = ((session.address, session.robot) if session is not None
-                                else self._offers.get(datagram.token, ((), '')))
-        if address != known_address:
-            return Received(self._reply(datagram, Kind.RESET, b''))
+        known_address, robot, is_encrypted = (
+            (session.address, session.robot, session.is_encrypted) if session is not None
+            else self._offers.get(datagram.token, ((), '', False)))
+        if address != known_address or datagram.is_encrypted != is_encrypted:
+            self.dropped += 1
+            return Received(self._reply(address, datagram, Kind.RESET, b''))
         if not self._keys.is_authentic(datagram, robot):
+            self.dropped += 1
             return Received(self._refuse(address, datagram, robot, LinkState.WRONG_KEY, now_s))
         session = session or self._admit(datagram, now_s)
         if session is None:
@@ -139,24 +175,29 @@ class LinkServer:
 
     def _greet(self, address: Address, hello: Datagram, now_s: float) -> bytes:
         """Offer a token. Only a robot that returns it, from this address, gets a session."""
-        site_id, robot, *_ = *hello.body.decode(errors='replace').split('\0'), ''
+        site_id, robot, *more = *hello.body.decode(errors='replace').split('\0'), ''
         if not is_ros_name(robot):
             raise WireError(f'Datagram.robot: {robot[:80]!r} from {address[0]} is no robot id')
+        if WANTS_DTLS in more and self._dtls is not None and not hello.is_encrypted:
+            return b''  # its handshake was lost, and it will try again
+        is_barred = self._require_encryption and not hello.is_encrypted
         for state, applies in ((LinkState.WRONG_SITE, site_id != self._site_id),
                                (LinkState.WRONG_KEY, not self._keys.knows(hello.key_id, robot)),
+                               (LinkState.UNENCRYPTED, is_barred),
                                (LinkState.FULL, len(self.sessions) >= SESSIONS_MAX)):
             if applies:
                 return self._refuse(address, hello, robot, state, now_s)
         token = self._rng.randbytes(TOKEN_SIZE)
-        self._offers[token] = address, robot
-        return self._reply(hello, Kind.WELCOME, token)
+        self._offers[token] = address, robot, hello.is_encrypted
+        return self._reply(address, hello, Kind.WELCOME, token)
 
     def _admit(self, datagram: Datagram, now_s: float) -> Optional[Session]:
         if now_s < self._admitted_s or len(self.sessions) >= SESSIONS_MAX:
             return None
         self._admitted_s = max(self._admitted_s, now_s - 0.1) + 1.0 / ADMISSIONS_PER_S
-        address, robot = self._offers.pop(datagram.token)
+        address, robot, _ = self._offers.pop(datagram.token)
         session = Session(datagram.token, robot, address, datagram.key_id, now_s)
+        session.is_encrypted = datagram.is_encrypted
         self.sessions[session.token] = session
         self.admitted.append(session)
         return session
@@ -164,13 +205,19 @@ class LinkServer:
     def _refuse(self, address: Address, datagram: Datagram, robot: str, state: LinkState,
                 now_s: float) -> bytes:
         self._refused[robot] = address, state, now_s
-        return self._reply(datagram, Kind.REFUSAL, state.value.encode())
+        if state == LinkState.UNENCRYPTED:
+            state = LinkState.WRONG_KEY  # the nearest that release 0.2.0 knows
+        return self._reply(address, datagram, Kind.REFUSAL, state.value.encode())
 
-    def _reply(self, to: Datagram, kind: Kind, body: bytes) -> bytes:
+    def _reply(self, address: Address, to: Datagram, kind: Kind, body: bytes) -> bytes:
+        if self._dtls is not None and to.is_encrypted:
+            return self._dtls.encrypt(address, None, to_encrypt(kind, to.token, body)) or b''
         return self._keys.write(kind, to.token, body, to.key_id)
 
     def expire(self, now_s: float) -> List[Session]:
-        """Update which sessions get the fleet's messages; end and return those long silent."""
+        """Update which sessions get the fleet's messages; end and return those that are over."""
+        if self._dtls is not None:
+            self._dtls.expire(now_s)
         ended = []
         for session in self.sessions.values():
             silent_s = now_s - session.heard_s
@@ -183,16 +230,19 @@ class LinkServer:
             # Delivered late, a released stop without a unique `seq` would count as a new one.
             if silent_s > _REACH_S or session.connection.overdue_s(now_s) > _REACH_S:
                 session.connection.cancel(channels.LIVE_STOPS)
-            if silent_s > SESSION_S:
+            if silent_s > SESSION_S or not self._keys.knows(session.key_id):
                 ended.append(session)
         return [self.sessions.pop(session.token) for session in ended]
 
     def datagrams(self, session: Session, service: Service, now_s: float) -> List[bytes]:
         """Return what to send to a session that is due."""
         session.sent_s, session.owes_answer = now_s, False
-        return [self._keys.write(Kind.DATA, session.token, bytes((service,)) + packet,
-                                 session.key_id)
-                for packet in session.connection.packets(now_s, _BURST)]
+        bodies = [bytes((service,)) + one for one in session.connection.packets(now_s, _BURST)]
+        if self._dtls is not None and session.is_encrypted:
+            return [data for body in bodies if (data := self._dtls.encrypt(
+                session.address, session.robot, to_encrypt(Kind.DATA, session.token, body)))]
+        return [self._keys.write(Kind.DATA, session.token, body, session.key_id)
+                for body in bodies]
 
     def status(self, now_s: float) -> Dict[str, PeerStatus]:
         """Return the link of each robot that has had a session, or is being refused one."""

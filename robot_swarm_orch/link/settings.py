@@ -49,6 +49,8 @@ class RelayParams:
     relay_address: str = param(
         '0.0.0.0', 'address that robots send to; 0.0.0.0: any IPv4 address of this host')
     relay_port: int = param(PORT, 'UDP port that robots send to', 1, 65535)
+    require_encryption: bool = param(
+        False, 'reject robots of release 0.2.0, which cannot encrypt; needs `fleet_keys`')
 
     def __post_init__(self) -> None:
         """Check ranges."""

@@ -34,6 +34,7 @@ _ANSWER_POLL_S = 0.001
 _PATIENCE_S = 1.0
 _REFUSALS = {LinkState.WRONG_KEY: RELAY_FAULTS[LinkState.WRONG_KEY],
              LinkState.WRONG_SITE: 'the `site_id` on the robot is not that of this relay',
+             LinkState.UNENCRYPTED: '`require_encryption` is set: upgrade the robot',
              LinkState.FULL: f'this relay has its maximum of {SESSIONS_MAX} sessions'}
 
 
@@ -64,6 +65,8 @@ class RelayNode(Host):
               'a relay serves robots in real time: set simulation_time to false')
         check(bool(self._options.node_id) or not self.shared.fleet_keys,
               'set node_id to the coordinator on this host: the relay uses its key')
+        check(bool(self.shared.fleet_keys) or not self._options.require_encryption,
+              'require_encryption needs `fleet_keys` (docs/how_to/authentication.md)')
 
     def speaks_for(self) -> Tuple[str, ...]:
         """Return whose key it needs."""
@@ -74,7 +77,7 @@ class RelayNode(Host):
         options, node = self._options, self.open_io()
         self._server = LinkServer(
             self.site_id, link_keys(self.endpoints.guard, options.node_id, 'robot'),
-            SystemRandom())
+            SystemRandom(), options.require_encryption)
         self._sockets = self.resources.enter_context(closing(
             RelaySockets(options.relay_address, options.relay_port)))
         plain = self.resources.enter_context(closing(Endpoints(self, self.site_id, self.traffic)))
@@ -91,6 +94,8 @@ class RelayNode(Host):
         """Add how many robots use this relay."""
         super().gather()
         self._peers = self._server.status(time.monotonic()) if self.active else {}
+        if self.active:
+            self.metrics.set('link_dropped', self._server.dropped)
         self.metrics.set('link_robots', sum(one.is_active and one.state == LinkState.CONNECTED
                                             for one in self._peers.values()))
 

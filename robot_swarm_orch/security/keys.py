@@ -22,6 +22,7 @@ from robot_swarm_orch.util.text_files import read_text
 
 if TYPE_CHECKING:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PublicKey
+    from cryptography.x509 import Certificate, CertificateBuilder
 
 SECRET_SIZE, PUBLIC_SIZE, HALF, ID_SIZE = 32, 64, 32, 4
 SUFFIX = '.key'
@@ -52,6 +53,10 @@ class Secret:
     def sign(self, content: bytes) -> bytes:
         """Return a signature that everybody can check."""
         return self._signer.sign(content)
+
+    def certify(self, builder: 'CertificateBuilder') -> 'Certificate':
+        """Sign an X.509 certificate. It is too long to pass for the digest of a message."""
+        return builder.sign(self._signer, None)
 
     def shared_with(self, public: bytes, purpose: bytes) -> bytes:
         """Return the key that this member and the one of a public key have for a purpose."""

@@ -266,6 +266,8 @@ FAMILIES: Tuple[Family, ...] = (
            {'link_round_trip_s': ()}),
     Family('link_gaps_total', COUNTER, 'Times that no relay was heard for 0.5 s or longer.',
            'robots', {'link_gaps': ()}),
+    Family('link_dropped_total', COUNTER, 'Datagrams dropped as not authentic or replayed; on a '
+           'robot also malformed ones.', 'robots, relays', {'link_dropped': ()}),
     Family('link_robots', GAUGE, 'Robots that use this relay.', 'relays', {'link_robots': ()}),
     Family('viewers', GAUGE, 'Subscribers to the fleet markers.', 'viz', {'viewers': ()}),
     Family('drawn_robots', GAUGE,

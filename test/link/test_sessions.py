@@ -73,7 +73,8 @@ class Air:
         if self.down.isdisjoint((robot, relay, f'to {relay}')):
             received = self.relays[relay].receive((robot, self.network), data, self.now_s)
             self.at_relays += [(relay, message.data) for _, message in received.messages]
-            assert len(received.reply) <= len(data)
+            # Only a ServerHello is longer, and it answers a cookie that proves the address.
+            assert len(received.reply) <= len(data) or received.reply[:14:13] == b'\x16\x02'
             if received.reply:
                 self.to_robot(relay, robot, received.reply)
 

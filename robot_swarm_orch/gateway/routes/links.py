@@ -31,7 +31,7 @@ class ToldLink(BaseModel):
     robot: str
     state: str = Field(description='`connected`; `silent`: a network fault, or the robot is off; '
                        '`port_closed`: its edge node has ended; or why the relay rejects it: '
-                       '`wrong_key`, `wrong_site` or `full`')
+                       '`wrong_key`, `wrong_site`, `unencrypted` or `full`')
     is_poor: bool = Field(description='connected, with 5 % loss or 150 ms round-trip time')
     relay: str
     address: Optional[str]

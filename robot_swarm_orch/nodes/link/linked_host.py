@@ -70,6 +70,7 @@ class LinkedHost(RobotHost):
             self.metrics.set('link_loss', status.loss)
             self.metrics.set('link_round_trip_s', status.round_trip_s)
             self.metrics.set('link_gaps', status.gap_count)
+            self.metrics.set('link_dropped', self._link.dropped)
             is_connected = status.relays[status.relay] == LinkState.CONNECTED
             if is_connected and not self._was_connected:
                 self.get_logger().info(f'connected to the fleet through the relay {status.relay}')

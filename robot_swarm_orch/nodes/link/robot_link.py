@@ -8,7 +8,6 @@ No socket blocks. Names are resolved by threads of their own, because that can t
 
 from collections import deque
 from concurrent.futures import Future
-from contextlib import suppress
 import errno
 from math import inf
 from random import SystemRandom
@@ -28,6 +27,8 @@ from robot_swarm_orch.link.settings import split_address
 
 # The route to a relay that is silent for this long is looked up again, this often [s].
 _LOOK_UP_S = 1.5
+# While all relays are silent for this long, the robot checks its own address this often [s].
+_CUT_OFF_S = 0.2
 _WAKE_S = 0.025
 _READS_MAX, _DATAGRAM_MAX = 256, 2048
 _FAULTS: Dict[Optional[int], LinkState] = {
@@ -73,6 +74,7 @@ class RobotLink:
         self._addresses: Dict[str, List[Any]] = {}  # kept for when DNS is down
         self._lookups: Dict[str, 'Future[Any]'] = {}
         self._looked_up_s = dict.fromkeys(relays, -inf)
+        self._checked_s, self._malformed = -inf, 0
         self._lock, self._ending = Lock(), Event()
         self._thread: Optional[Thread] = None
 
@@ -94,6 +96,11 @@ class RobotLink:
     def has_failed(self) -> bool:
         """Return whether an exception has ended the thread."""
         return not (self._thread is None or self._thread.is_alive() or self._ending.is_set())
+
+    @property
+    def dropped(self) -> int:
+        """Return how many datagrams were malformed, not authentic or replayed."""
+        return self._malformed + self._client.dropped
 
     def close(self) -> None:
         """End the thread, and close the sockets."""
@@ -133,12 +140,20 @@ class RobotLink:
         has_stop = False
         for relay in self._looked_up_s:
             for data in self._read(relay):
-                with self._lock, suppress(WireError):
-                    for channel, message in self._client.receive(relay, data, time.monotonic()):
+                with self._lock:
+                    for channel, message in self._receive(relay, data):
                         self.queues[channel].append((message, time.time_ns()))
                         has_stop |= channel in _STOPS
             self._keep_route(relay, time.monotonic())
+        self._check_address(time.monotonic())
         return has_stop
+
+    def _receive(self, relay: str, data: bytes) -> List[Tuple[Channel, Message]]:
+        try:
+            return self._client.receive(relay, data, time.monotonic())
+        except WireError:
+            self._malformed += 1
+            return []
 
     def _read(self, relay: str) -> List[bytes]:
         found: List[bytes] = []
@@ -169,6 +184,17 @@ class RobotLink:
         if not self._addresses[relay]:
             self._client.note_fault(relay, LinkState.UNKNOWN_HOST, now_s)
             return
+        self._reconnect(relay)
+
+    def _check_address(self, now_s: float) -> None:
+        """Notice a new address of this robot soon, without asking DNS."""
+        if now_s - self._checked_s >= _CUT_OFF_S and all(
+                self._client.silent_s(relay, now_s) >= _CUT_OFF_S for relay in self._sockets):
+            self._checked_s = now_s
+            for relay in list(self._sockets):
+                self._reconnect(relay)
+
+    def _reconnect(self, relay: str) -> None:
         family, kind, _, _, address = min(self._addresses[relay])  # IPv4 first, as relays listen
         try:
             self._connect(relay, self._open_socket(family, kind), address)
@@ -185,6 +211,7 @@ class RobotLink:
             if old is None or _route(old) != _route(fresh):
                 with self._lock:
                     self._sockets[relay], spare = fresh, old
+                    self._client.note_route(relay)
         finally:
             if spare is not None:
                 spare.close()
