@@ -26,6 +26,7 @@ _HEAD = Struct('<QQQH')
 _FRAGMENT = Struct('<BQBHHH')
 _FRAGMENT_BYTES = PACKET_BYTES - _HEAD.size - _FRAGMENT.size
 _FRAGMENTS_MAX = MESSAGE_MAX // _FRAGMENT_BYTES + 1
+_WAITING_MAX = 2 * _FRAGMENTS_MAX  # of all channels together
 _WINDOW = 64
 _WINDOW_MASK = (1 << _WINDOW) - 1
 # An acknowledgment waits up to this long for a datagram that is sent anyway [s].
@@ -54,6 +55,10 @@ class _Reassembly:
     expected: int = 0
     waiting: Dict[int, Tuple[int, Dict[int, bytes]]] = field(default_factory=dict)
 
+    def size(self) -> int:
+        """Return how many fragments it holds."""
+        return sum(len(parts) for _, parts in self.waiting.values())
+
     def add(self, number: int, behind: int, index: int, count: int, data: bytes) -> List[bytes]:
         """Take a fragment, and return the messages that can be delivered now."""
         if count == 1 and not self.channel.is_ordered:
@@ -63,7 +68,10 @@ class _Reassembly:
         if count == 1 and not (behind or self.waiting):
             self.expected = number + 1
             return [data]
-        self.waiting.setdefault(number, (count, {}))[1][index] = data
+        announced, parts = self.waiting.setdefault(number, (count, {}))
+        if count != announced:
+            raise WireError('Datagram.body: the fragments of a message disagree on their number')
+        parts[index] = data
         self.expected = max(self.expected, number - behind)
         ready = []
         for first in sorted(self.waiting):
@@ -94,6 +102,7 @@ class Connection:
         self._queues: Dict[Channel, Deque[_Fragment]] = {}
         self._numbers: Dict[int, int] = {}  # of each channel's last message
         self._sent = self._acked = 0
+        self._room = _WAITING_MAX  # at least this many more fragments may wait
         self._in_flight: Dict[int, Tuple[float, List[_Fragment]]] = {}
 
     @property
@@ -195,6 +204,9 @@ class Connection:
             fragments = list(_fragments(packet))
         except StructError as error:
             raise WireError('Datagram.body: it is truncated') from error
+        self._room -= len(fragments)
+        if self._room < 0:
+            self._check_room(len(fragments))
         if not self._note_arrival(now_s, number):
             return []
         self._note_acks(now_s - 1e-3 * held_ms, acked, bits)
@@ -207,6 +219,14 @@ class Connection:
                                           count, data):
                     messages.append((incoming.channel, whole))
         return messages
+
+    def _check_room(self, needed: int) -> None:
+        """Count the fragments that wait. If they are too many, empty the fullest channel."""
+        self._room = _WAITING_MAX - needed - sum(one.size() for one in self._incoming.values())
+        if self._room < 0:
+            max(self._incoming.values(), key=_Reassembly.size).waiting.clear()
+            raise WireError(f'Datagram.body: over {2 * MESSAGE_MAX >> 20} MiB of messages are '
+                            'incomplete')
 
     def _note_arrival(self, now_s: float, number: int) -> bool:
         """Note a packet's number; return False for a duplicate, or one too old to tell."""

@@ -107,12 +107,12 @@ def to_encrypt(kind: Kind, token: bytes, body: bytes) -> bytes:
     return bytes((kind,)) + token + body
 
 
-def parse_decrypted(content: bytes, key_id: bytes) -> Datagram:
+def parse_decrypted(raw: bytes, content: bytes, key_id: bytes) -> Datagram:
     """Return the parts of a DTLS record from the owner of a key; raises WireError."""
     if len(content) <= TOKEN_SIZE:
         raise WireError('Datagram.body: it is truncated')
     return Datagram(content[0], content[1:1 + TOKEN_SIZE], key_id, content[1 + TOKEN_SIZE:],
-                    content, True)
+                    raw, True)
 
 
 class LinkKeys:

@@ -141,8 +141,7 @@ class LinkServer:
     def _take(self, address: Address, datagram: Datagram, now_s: float) -> Received:
         if datagram.kind == Kind.HELLO:
             reply = self._greet(address, datagram, now_s)
-            is_safe = datagram.is_encrypted or len(reply) <= len(datagram.raw)
-            return Received(reply if is_safe else b'')
+            return Received(reply if len(reply) <= len(datagram.raw) else b'')
         if datagram.kind != Kind.DATA:
             self.dropped += 1
             return Received()

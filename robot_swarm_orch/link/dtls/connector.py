@@ -4,7 +4,7 @@
 A robot's DTLS association with one relay.
 
 A new handshake runs beside the association in use, and replaces it only once it has succeeded. So
-a change of keys causes no gap, and nothing unauthenticated can end an association.
+a change of keys costs only the datagrams under way, and no alert in clear text ends a session.
 """
 
 from math import inf
@@ -41,12 +41,11 @@ class Connector:
     def encrypt(self, contents: Sequence[bytes], now_s: float) -> List[bytes]:
         """Return a datagram for each content; without an association, try to get one instead."""
         current = self._usable(now_s)
-        flights = []
+        sent = [] if current is None else list(filter(None, map(current.encrypt, contents)))
         if current is None or current.is_outdated:
             self._begin(now_s)
-            flights = self._flight(now_s)
-        return flights + ([] if current is None
-                          else list(filter(None, map(current.encrypt, contents))))
+            sent += self._flight(now_s)
+        return sent
 
     def flights(self, now_s: float) -> List[bytes]:
         """Return what a handshake must send now, as long as the relay answers."""
@@ -57,7 +56,7 @@ class Connector:
         current = self._usable(now_s)
         if current is None or (content := current.decrypt(raw, now_s)) is None:
             return None
-        return parse_decrypted(content, current.peer.key_id)
+        return parse_decrypted(raw, content, current.peer.key_id)
 
     def negotiate(self, raw: bytes, now_s: float) -> bool:
         """Take any other DTLS datagram; return whether a new association is open now."""

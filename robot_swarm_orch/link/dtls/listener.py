@@ -72,7 +72,7 @@ class Listener:
         if content is None:
             return Outcome(records.UNEXPECTED_MESSAGE if now_s - known.heard_s > _STALE_S else b'')
         return Outcome(records.UNEXPECTED_MESSAGE if known.is_outdated else b'',
-                       parse_decrypted(content, known.peer.key_id))
+                       parse_decrypted(raw, content, known.peer.key_id))
 
     def negotiate(self, address: Hashable, raw: bytes, now_s: float) -> Outcome:
         """Take any other DTLS datagram; raises WireError."""
