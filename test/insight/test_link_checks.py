@@ -44,6 +44,7 @@ def faults(seen, **of_machine):
     ((peer(SILENT, 50.0), peer(SILENT, 50.5)), LinkFault.UNREACHABLE),
     ((peer(SILENT, 50.0), peer(CLOSED, 900.0)), LinkFault.UNREACHABLE),
     ((peer(CLOSED, 50.0), peer(LinkState.WRONG_KEY)), LinkFault.WRONG_KEY),
+    ((peer(LinkState.UNENCRYPTED),) * 2, LinkFault.UNENCRYPTED),
     ((peer(SILENT, 3.0), peer()), LinkFault.NOT_REPORTING)])
 def test_the_views_of_the_relays_are_merged_into_one_cause(peers, code):
     seen = picture(lost=('r1',), silent_s={'r1': 50.0}, links=seen_as(*peers))
@@ -51,6 +52,16 @@ def test_the_views_of_the_relays_are_merged_into_one_cause(peers, code):
     assert (cause.kind, cause.text.args['why'].code) == ('silent', code)
     assert {one.remedy for one in faults(seen)} == {cause.remedy}
     assert all(cause.text.args['why'] in one.text for one in faults(seen))
+
+
+@pytest.mark.parametrize('has_keys', [True, False])
+def test_a_fleet_with_keys_is_told_of_every_robot_that_does_not_encrypt(has_keys):
+    old = [f'old{number:02}' for number in range(12)]
+    peers = {'r1': peer()._replace(is_encrypted=True), **dict.fromkeys(old, peer())}
+    seen = picture(links=Links({'a': peers, 'b': peers}), processes={
+        '/a': Process('a', 0, '', counters={'signs_words': float(has_keys)})})
+    assert [one.text for one in faults(seen)] == [
+        f'12 links without encryption: {", ".join(old)}'] * has_keys
 
 
 def test_a_safety_state_that_a_relay_has_kept_does_not_hide_the_outage():

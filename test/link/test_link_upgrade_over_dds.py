@@ -18,7 +18,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import PATIENT, VOTERS  # noqa: E402,I100
+from fleet_rig import LANE, PATIENT, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.link.quality import LinkState, read_peers  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
@@ -26,6 +26,8 @@ from robot_swarm_orch.types import Order, OrderKind, Reason  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.slow]
 ROBOTS, RELAYS = ('r001', 'r002'), {'relay_a': 'c1', 'relay_b': 'c2'}
+SITE = {**LANE, 'nodes': {**LANE['nodes'], 'q': [2, -2]}, 'edges': [*LANE['edges'], ['q', 'a']],
+        'places': {**LANE['places'], 'park_2': ['parking', 'q']}}
 
 
 class Tap:
@@ -66,7 +68,7 @@ class Site:
 
     def __init__(self, new_fleet, keys):
         self.wired, self.floor = (
-            new_fleet(simulation_time=False, fleet_keys=keys, coordinators=VOTERS,
+            new_fleet(2, SITE, simulation_time=False, fleet_keys=keys, coordinators=VOTERS,
                       coordinator_parameters=PATIENT) for _ in range(2))
         for side in (self.wired, self.floor):
             side.environment.update(NUMBA_DISABLE_JIT='1', SWARM_KEYS=f'{keys}/tester.key')
@@ -148,7 +150,7 @@ class Site:
                  for one in self.watcher.reports.values()]
         capture = b''.join(self.tap.datagrams)
         return {kind for kind, texts in (('order', [order.order_id.encode()]), ('pose', poses),
-                                         ('place', [b'shelf\0', b'park_1', b'park_2']))
+                                         ('place', [b'shelf\0', b'desk\0']))
                 if any(text in capture for text in texts)}
 
     def doctor(self):
@@ -158,7 +160,7 @@ class Site:
 def test_a_rolling_upgrade_stops_no_robot_loses_no_stop_and_encrypts_the_link(new_fleet, tmp_path):
     (tmp_path / 'old').mkdir()
     check_out('d0985428', tmp_path / 'old')
-    authority = found(tmp_path / 'keys', 'ring')
+    authority = found(tmp_path / 'keys', SITE['name'])
     for role, names in {'coordinator': VOTERS, 'robot': ROBOTS, 'device': ['sim'],
                         'operator': ['tester']}.items():
         authority.issue(role, names)

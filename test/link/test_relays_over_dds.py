@@ -100,6 +100,12 @@ def test_tools_find_the_released_topics_of_a_relayed_robot(fleet):
     assert watcher.until(safety.newest, 'the safety state arrives').robot_id == 'r002'
 
 
+def test_links_are_encrypted_if_the_fleet_has_keys(fleet):
+    fleet.watcher.until(lambda: [
+        peer.is_encrypted for peer in read_peers(fleet.value('relay_a', 'links')).values()
+    ] == [bool(fleet.keys)] * len(ROBOTS), 'the relay says so')
+
+
 def test_stops_and_releases_reach_the_fleet_and_one_robot(fleet):
     """Both relays deliver them, and one release is enough."""
     for robots in ((), ('r002',)):
