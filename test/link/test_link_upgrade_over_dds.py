@@ -64,11 +64,11 @@ class Tap:
 
 
 class Site:
-    """Three coordinators and two relays on one ROS domain, and two robots on another."""
+    """Coordinators and two relays on one ROS domain, and two robots on another."""
 
-    def __init__(self, new_fleet, keys):
+    def __init__(self, new_fleet, keys, voters):
         self.wired, self.floor = (
-            new_fleet(2, SITE, simulation_time=False, fleet_keys=keys, coordinators=VOTERS,
+            new_fleet(2, SITE, simulation_time=False, fleet_keys=keys, coordinators=voters,
                       coordinator_parameters=PATIENT) for _ in range(2))
         for side in (self.wired, self.floor):
             side.environment.update(NUMBA_DISABLE_JIT='1', SWARM_KEYS=f'{keys}/tester.key')
@@ -89,11 +89,14 @@ class Site:
                 **shared, 'robots': [robot],
                 'relays': [f'127.0.0.1:{port}' for port in self.tap.ports]})
 
-    def start(self, release):
-        """Start all nodes from the sources in a folder."""
+    def start(self, release, names):
+        """Start all nodes, and those that are named from the sources in a folder."""
         self.floor.start('sim')
         for name, spec in self.specs.items():
             side = self.floor if name in ROBOTS else self.wired
+            if name not in names:
+                side.run_spec(spec)
+                continue
             path = os.pathsep.join((str(release), side.environment.get('PYTHONPATH', '')))
             side.run_python(name, '-m', f'robot_swarm_orch.nodes.{spec.executable}',
                             *spec.arguments(bringup.write_parameters(spec, side.folder)),
@@ -157,24 +160,32 @@ class Site:
         return self.wired.swarm('doctor', timeout_s=8.0)[1]
 
 
-def test_a_rolling_upgrade_stops_no_robot_loses_no_stop_and_encrypts_the_link(new_fleet, tmp_path):
-    (tmp_path / 'old').mkdir()
-    check_out('d0985428', tmp_path / 'old')
-    authority = found(tmp_path / 'keys', SITE['name'])
+@pytest.fixture(scope='module')
+def old(tmp_path_factory):
+    folder = tmp_path_factory.mktemp('d0985428')
+    check_out('d0985428', folder)
+    return folder
+
+
+@pytest.fixture
+def authority(tmp_path):
+    made = found(tmp_path / 'keys', SITE['name'])
     for role, names in {'coordinator': VOTERS, 'robot': ROBOTS, 'device': ['sim'],
                         'operator': ['tester']}.items():
-        authority.issue(role, names)
-    site = Site(new_fleet, str(authority.folder))
+        made.issue(role, names)
+    return made
+
+
+def test_a_rolling_upgrade_stops_no_robot_and_loses_no_stop(new_fleet, old, authority):
+    site = Site(new_fleet, str(authority.folder), VOTERS)
     with closing(site.tap):
-        site.start(tmp_path / 'old')
+        site.start(old, site.specs)
         site.estop('r002', then=['r002'])
         order = site.submit()
         for name in [name for name in site.specs if name not in ROBOTS]:
             site.upgrade(name)
             assert site.stopped() == {'r002'}
-        assert site.readable(order) == {'order', 'place', 'pose'}
-        site.wired.until(lambda: 'without encryption: r001, r002' in site.doctor(), site.doctor)
-
+        site.watcher.carry_out(order)
         assert not site.lease_stops('r002')
         site.upgrade('r002')
         assert site.stopped() == {'r002'}
@@ -185,14 +196,25 @@ def test_a_rolling_upgrade_stops_no_robot_loses_no_stop_and_encrypts_the_link(ne
         site.upgrade('r001', lambda: site.wired.swarm('estop', 'r001', timeout_s=8.0))
         site.watcher.until(lambda: site.stopped() == {'r001'}, 'it gets the stop that it missed')
         site.estop('--release', 'r001', then=[])
+        assert not site.wired.exits() + site.floor.exits()
 
+
+def test_upgraded_robots_hide_their_work_and_lose_the_link_with_their_key(
+        new_fleet, old, authority):
+    site = Site(new_fleet, str(authority.folder), ('c1',))
+    with closing(site.tap):
+        site.start(old, ROBOTS)
+        order = site.submit()
+        site.wired.until(lambda: 'without encryption: r001, r002' in site.doctor(), site.doctor)
+        assert site.readable(order) == {'order', 'place', 'pose'}
+        for robot in ROBOTS:
+            site.upgrade(robot)
+        site.upgrade('relay_a', require_encryption=True)
         site.tap.datagrams.clear()
         order = site.submit()
-        for name in RELAYS:
-            site.upgrade(name, require_encryption=True)
-        assert not site.readable(order) and 'without encryption' not in site.doctor()
-        assert not any(map(site.lease_stops, ROBOTS)) and not site.stopped()
-
+        site.upgrade('relay_b', require_encryption=True)
+        assert 'without encryption' not in site.doctor() and not site.readable(order)
+        assert not any(map(site.lease_stops, ROBOTS))
         authority.revoke(['r002'], time.time())
         site.until_links(r001=LinkState.CONNECTED, r002=LinkState.WRONG_KEY)
         site.floor.until_said('r002', 'the keys do not match')
