@@ -6,6 +6,7 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.coordinator.containment import Containment  # noqa: E402,I100
+from robot_swarm_orch.domain.operator_commands import SiteChange  # noqa: E402
 from robot_swarm_orch.msg import TaskOrder  # noqa: E402
 from robot_swarm_orch.nodes.coordinator.front_desk import AGAIN, FrontDesk  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
@@ -79,6 +80,30 @@ def test_an_order_typed_by_hand_may_leave_out_the_site():
     order = Wire('warehouse').read_order(
         TaskOrder(order_id='o1', kind=TaskOrder.KIND_GO, drop='desk'))
     assert (order.order_id, order.priority) == ('o1', TaskOrder.PRIORITY_LOW)
+
+
+def test_a_slow_site_change_is_checked_once_and_all_its_calls_get_the_real_answer():
+    leader, wire = Leader(), Wire('warehouse')
+    acts = Calls([wire.write_operation(SiteChange('name: hall', '', 'ann'))] * 3)
+    desk = FrontDesk(leader, wire, Calls([]), acts)
+    for now_s in (1.0, 40.0):
+        desk.serve(now_s, 1)
+    assert len(leader.acts) == 1 and not acts.answers
+    desk.answer((), [(1, True, '')])
+    assert [answer.done for answer in acts.answers] == [True] * 3
+
+
+@pytest.mark.parametrize('leads, now_s', [(True, 1000.0), (False, 7.0)])
+def test_only_a_coordinator_that_lost_the_lead_reports_an_election(leads, now_s):
+    orders = Calls([SubmitOrder.Request(order=TaskOrder(
+        order_id='o1', kind=TaskOrder.KIND_GO, drop='desk'))])
+    leader, acts = Leader(), Calls([Operate.Request(verb=Operate.Request.PAUSE, robot_id='r001')])
+    desk = FrontDesk(leader, Wire('warehouse'), orders, acts)
+    desk.serve(1.0, 1)
+    leader.leads = leads
+    desk.serve(now_s, 1)
+    for reason in (orders.answers[0].status.reason, acts.answers[0].reason):
+        assert reason.startswith('not decided here: ') and ('election' in reason) != leads
 
 
 def test_an_undecided_call_keeps_the_prefix_that_release_0_1_matches():

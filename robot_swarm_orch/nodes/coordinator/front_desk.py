@@ -10,6 +10,7 @@ harm.
 """
 
 from robot_swarm_orch.domain.error_codes import coded, Refusal
+from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.msg import TaskOrder, TaskStatus
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import told
@@ -18,9 +19,13 @@ from robot_swarm_orch.srv import Operate, SubmitOrder
 from robot_swarm_orch.types import OrderState
 
 PATIENCE_S = 5.0
+# Checking a site file can take long, so the client's own time-out should be the one that counts.
+ACT_PATIENCE_S = 600.0
 WAITING_MAX = 10_000
 # Gateways of release 0.1 recognize this reason by its prefix, `not decided here`.
 AGAIN = coded(Refusal.UNDECIDED, 'not decided here: a leader election is in progress; retry')
+SLOW = coded(Refusal.UNDECIDED, 'not decided here: the leader is still working on it, so it may '
+             'yet take effect')
 
 
 class FrontDesk:
@@ -32,7 +37,7 @@ class FrontDesk:
         self._wire = wire
         self._orders, self._acts = orders, acts
         self._waiting_orders = {}  # order id -> [(ticket, until_s)]
-        self._waiting_acts = {}    # request number -> (ticket, until_s)
+        self._waiting_acts = {}    # request number -> (act, tickets, since_s)
         self._number = 0
 
     def serve(self, now_s: float, orders_at_once: int) -> None:
@@ -81,8 +86,12 @@ class FrontDesk:
             self._acts.answer(ticket, Operate.Response(
                 done=False, reason=self._malformed()))
             return
+        for other, tickets, _ in self._waiting_acts.values() if type(act) is SiteChange else ():
+            if other == act:  # a client repeats its call while the file is being checked
+                tickets.append(ticket)
+                return
         self._number += 1
-        self._waiting_acts[self._number] = (ticket, now_s + PATIENCE_S)
+        self._waiting_acts[self._number] = (act, [ticket], now_s)
         self._replica.operate(now_s, act, self._number)
 
     def answer(self, statuses, answers) -> None:
@@ -93,9 +102,11 @@ class FrontDesk:
                     accepted=status.state not in (OrderState.REFUSED, OrderState.UNKNOWN),
                     status=self._wire.write_status(status)))
         for number, done, reason in answers:
-            ticket, _ = self._waiting_acts.pop(number, (None, 0.0))
-            if ticket is not None:
-                self._acts.answer(ticket, Operate.Response(done=done, reason=reason))
+            self._answer_act(number, done, reason)
+
+    def _answer_act(self, number, done, reason):
+        for ticket in self._waiting_acts.pop(number, (None, (), 0.0))[1]:
+            self._acts.answer(ticket, Operate.Response(done=done, reason=reason))
 
     def _give_up(self, now_s):
         """Answer the calls that waited too long, or all when leadership was lost."""
@@ -107,9 +118,8 @@ class FrontDesk:
                     self._orders.answer(ticket, SubmitOrder.Response(
                         accepted=False, status=TaskStatus(
                             site_id=self._wire.site_id, order_id=order_id,
-                            state=TaskStatus.STATE_UNKNOWN, reason=AGAIN)))
-        for number, (ticket, until_s) in list(self._waiting_acts.items()):
+                            state=TaskStatus.STATE_UNKNOWN, reason=AGAIN if lost else SLOW)))
+        for number, (_, _, since_s) in list(self._waiting_acts.items()):
             # The replica itself answers the acts of a lead that it lost.
-            if until_s < now_s:
-                del self._waiting_acts[number]
-                self._acts.answer(ticket, Operate.Response(done=False, reason=AGAIN))
+            if now_s - since_s > (PATIENCE_S if lost else ACT_PATIENCE_S):
+                self._answer_act(number, False, AGAIN if lost else SLOW)
