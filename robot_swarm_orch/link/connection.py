@@ -125,10 +125,10 @@ class Connection:
         """Return whether that is so for one channel."""
         return channel in self._queues
 
-    def room(self, channel: Channel) -> int:
-        """Return how many messages a channel takes before it displaces one."""
+    def backlog(self, channel: Channel) -> int:
+        """Return how many messages are queued on a channel."""
         queue = self._queues.get(channel)
-        return channel.depth - (queue[-1].number - queue[0].number + 1 if queue else 0)
+        return queue[-1].number - queue[0].number + 1 if queue else 0
 
     def overdue_s(self, now_s: float) -> float:
         """Return for how long, beyond a round trip, none of its packets has been acknowledged."""

@@ -46,6 +46,7 @@ from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.process_delays import TickPoint
 from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
+from robot_swarm_orch.sim.relays import start_relays
 from robot_swarm_orch.sim.signed_network import Authentication, SignedNetwork
 from robot_swarm_orch.sim.stop_topics import KINDS as STOP_KINDS, StopTopics
 from robot_swarm_orch.sim.world import MOVING, sized, World, WorldOptions
@@ -57,7 +58,7 @@ STEP_S, COARSE_STEP_S = 0.01, 0.05
 COARSEST_STEP_S = 0.1  # the control period of robots
 _WORLD_STEPS = 2  # the world moves every so many steps
 _SLOTS = 10       # robots tick every so many steps, a tenth of them in each
-_GROUP_ID = 2     # any: there is one group
+GROUP_ID = 2      # any: there is one group
 
 
 @dataclass(frozen=True)
@@ -83,6 +84,7 @@ class ClusterOptions:
     signed: bool = False      # message authentication (`signed_network.py`)
     rest_skips: int = 1       # ticks in a row that lockstep leaves out; more thin out reports
     pallets: Optional[PalletOptions] = None  # None: every pick finds a load, every drop room
+    relays: int = 0           # through which robots reach the fleet (`relays.py`); 0: directly
 
     def __post_init__(self):
         """Check relations."""
@@ -128,6 +130,10 @@ class Cluster:
         self.network = network(seed, options.network)
         self.coordinator_network = network(seed + 1, options.coordinator_network
                                            or options.network)
+        # Robots behind relays, each with the neighbors that it has received.
+        self._linked = {name: PeerTable() for name in self.world.robots if self._uses_relays(name)}
+        self.wired_robots = tuple(name for name in self.world.robots if name not in self._linked)
+        self.network.unplugged = frozenset(self._linked)
         self.stops = StopTopics(self.network, self.world.robots)
         self.planner = planner or Planner(site, options.robot)
         self._planners = {options.robot: self.planner}
@@ -156,7 +162,10 @@ class Cluster:
         self.plugin_failures = []  # (time [s], text)
         self.plugins = PluginHost(options.coordinator, lambda text: self.plugin_failures.append(
             (self.now_s, text)), in_virtual_time=True, start=options.start_plugin)
+        self.relays = start_relays(self, self._linked) if options.relays else None
         self.judges = judges(self)
+        if self.relays is not None:
+            vars(self.judges).update(self.relays.checkers)
         for index, name in enumerate(self.world.robots):
             self.robots[name] = self._boot(name, index)
         self._by_slot = [[name for step in range(slot - self.stride, slot)
@@ -178,12 +187,23 @@ class Cluster:
         journal = journal or MortalJournal()
         if self.authentication is not None:
             self.authentication.start(name, self.now_s)
+        if name in self._linked:
+            self._linked[name] = PeerTable(self.options.robot.peer_forget_s)
         agent, hardware = self._mind(
             name, index, sized(self.config_of(name), self.site, name), journal)
         robot = SimRobot(name, index, agent, journal, Clock(self.now_s, self.now_s, self._drift()))
         robot.hardware = hardware
         OverheardDriver(robot)
+        if name in self._linked:
+            self.relays.connect(robot)
         return robot
+
+    def _uses_relays(self, robot: str) -> bool:
+        return bool(self.options.relays)
+
+    def peers_of(self, robot: str) -> PeerTable:
+        """Return a robot's table of neighbors; those on the wired network share one."""
+        return self._linked.get(robot, self.peers)
 
     def config_of(self, robot: str) -> RobotConfig:
         """Return the settings of a robot."""
@@ -200,7 +220,7 @@ class Cluster:
         """Return a robot's agent, and the hardware that it moves."""
         company = Company(self.site, self.config_of(name), self.options.avoidance)
         return RobotAgent(name, self.site, config, self._rng.getrandbits(62) | 1,
-                          journal, self.planner_of(name), self.peers, company=company,
+                          journal, self.planner_of(name), self.peers_of(name), company=company,
                           avoidance=self.options.avoidance), Wired(self.world, index)
 
     @property
@@ -230,7 +250,7 @@ class Cluster:
             placement=self.placement, witness=lambda entry: witness(name, entry),
             ros_time=lambda: self.now_s + host.ros_offset_s,
             observe=self._observe, perf=self.decision_clock,
-            leader=self._leader_of_replica, group_id=_GROUP_ID, plugins=self.plugins,
+            leader=self._leader_of_replica, group_id=GROUP_ID, plugins=self.plugins,
             send_early=lambda message: self.coordinator_network.send(
                 self.now_s, name, message.to, message, True))
         self.stops.start(name)
@@ -246,6 +266,8 @@ class Cluster:
         """Kill a coordinator; its disk survives, less what was not synced if the power goes."""
         if self.replicas.pop(name, None) is not None:
             self.stops.kill(name)
+            if self.relays is not None:
+                self.relays.kill(name)
             self.hosts[name].lose_program(self._rng if power else None)
 
     def freeze_replica(self, name: str, until_s: float) -> None:
@@ -258,6 +280,8 @@ class Cluster:
     def kill_robot(self, name: str) -> None:
         """Kill a robot's program; base, payload device and journal survive."""
         self.robots[name].agent = None
+        if self.relays is not None:
+            self.relays.kill(name)
 
     def restart_robot(self, name: str) -> None:
         """Start a robot's program again, as a new boot."""
@@ -292,6 +316,8 @@ class Cluster:
         self._deliver()
         for name in list(self.replicas):
             self._tick_replica(name)
+        if self.relays is not None:
+            self.relays.step()
         if self._is_lockstep:
             self.now_s = self.steps * STEP_S
             self._deliver()
@@ -305,7 +331,7 @@ class Cluster:
 
     @property
     def _skips_ticks(self) -> bool:
-        return self._is_lockstep and not self.network.options.loss_ratio
+        return self._is_lockstep and not (self.network.options.loss_ratio or self._linked)
 
     def due_robots(self) -> list:
         """Return the names of the robots that tick in this step."""
@@ -342,31 +368,37 @@ class Cluster:
 
     def _deliver(self):
         """Hand over what arrives now."""
-        robots, now = self.robots, self.now_s
+        now = self.now_s
         for to, message in self.coordinator_network.deliver(now):
             self._hand(to, 'receive', message)
         for to, (kind, item) in self.network.deliver(now):
-            robot = robots.get(to)
-            if kind == 'news':
-                self._tell_news(to, item)
-            elif robot is not None:
-                robot.arrive(kind, item)
-                if to in self.seconds:
-                    self.seconds[to].arrive(kind, item)
-            elif kind in STOP_KINDS:
-                if to in self.hosts:  # else it was replaced while the message was under way
-                    self.stops.deliver(to, self.hosts[to].clock.at(now), item)
-            elif to == 'client':
-                if self.client is not None:
-                    self.client.hear(now, item)
-            elif to == 'customers':
-                (self.customers.hear if kind == 'answer' else self.customers.hear_act)(now, *item)
-            elif to == 'doors':
-                self.doors.hear(item)
-            elif to == 'peers':
-                self.peers.update(changed(item, heard_s=now))
-            else:
-                self._hand(to, kind, item)
+            self.arrive(to, kind, item)
+        if self.relays is not None:
+            self.relays.deliver()
+
+    def arrive(self, to: str, kind: str, item) -> None:
+        """Hand one message to its receiver."""
+        robot, now = self.robots.get(to), self.now_s
+        if kind == 'news':
+            self._tell_news(to, item)
+        elif robot is not None:
+            robot.arrive(kind, item)
+            if to in self.seconds:
+                self.seconds[to].arrive(kind, item)
+        elif kind in STOP_KINDS:
+            if to in self.hosts:  # else it was replaced while the message was under way
+                self.stops.deliver(to, self.hosts[to].clock.at(now), item)
+        elif to == 'client':
+            if self.client is not None:
+                self.client.hear(now, item)
+        elif to == 'customers':
+            (self.customers.hear if kind == 'answer' else self.customers.hear_act)(now, *item)
+        elif to == 'doors':
+            self.doors.hear(item)
+        elif to == 'peers':
+            self.peers.update(changed(item, heard_s=now))
+        else:
+            self._hand(to, kind, item)
 
     def _tell_news(self, to, news):
         """Let a robot or a coordinator hear what a robot saw on the floor."""
@@ -469,9 +501,12 @@ class Cluster:
         send, now = self.network.send, self.now_s
         for message in outputs.messages:
             self.coordinator_network.send(now, name, message.to, message, True)
-        if outputs.lease is not None:
-            self._send_lease(name, self.stops.restrict(name, outputs.lease,
-                                                       self.hosts[name].clock.at(now)))
+        lease = outputs.lease
+        if lease is not None:
+            lease = self.stops.restrict(name, lease, self.hosts[name].clock.at(now))
+            self._send_lease(name, lease)
+        if self.relays is not None:
+            self.relays.from_coordinator(name, outputs, lease)
         for grant in outputs.grants:
             send(now, name, grant.robot, ('grants', grant))
         for command in outputs.commands:
@@ -594,6 +629,8 @@ class Cluster:
         Yields each point at which a delayed process could be suspended, and None between phases.
         """
         program, came = robot.program, self._sense(robot, ranges)
+        if robot.name in self._linked:
+            self.relays.read(robot)
         for word in robot.hear():
             robot.agent.company.hear(changed(word, heard_s=robot.clock.at(self.now_s)))
         if robot.site is not None:
@@ -638,7 +675,8 @@ class Cluster:
             robot.hardware.command(self.joysticks.get(robot.name, STANDSTILL))
         yield None
         self._publish_outputs(robot, outputs)
-        self.stops.tick_robot(self.now_s, robot.name, robot.agent.latch)
+        if robot.name not in self._linked:
+            self.stops.tick_robot(self.now_s, robot.name, robot.agent.latch)
         try:
             robot.agent.latch.keep(robot.journal, inputs.now_s)
         except Crash:
@@ -680,6 +718,10 @@ class Cluster:
         if outputs.load_request is not None:
             robot.hardware.request(outputs.load_request)
         send, name = self._send, robot.name
+        if self.relays is not None:
+            self.relays.from_robot(robot, outputs)
+            if name in self._linked:
+                return
         if outputs.report is not None:
             send(self.hosts, name, ('hear_report', outputs.report))
         if outputs.bid is not None:

@@ -46,6 +46,7 @@ class Network:
         self.lost = 0
         self.held_back = 0
         self.cut_changes = 0  # grows whenever `is_open` may answer differently
+        self.unplugged = frozenset()  # endpoints that get their messages through relays
         self._rng = random.Random(seed)
         self._heap = []
         self._count = 0
@@ -77,6 +78,8 @@ class Network:
 
     def send(self, now_s: float, sender: str, to: str, item, reliable: bool = False) -> None:
         """Put an item on its way to the endpoint `to`."""
+        if to in self.unplugged:
+            return
         self.sent += 1
         if self._cuts and (sender, to) in self._cuts:
             self.lost += 1

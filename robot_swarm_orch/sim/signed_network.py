@@ -29,7 +29,7 @@ _TOPICS = {
     'words': 'robot_state', None: 'device_request', 'hear_device': 'device_state',
     'submit': 'order'}
 _STOP_TOPICS = {'operator': 'emergency_stop', 'robot': 'robot_stops', 'coordinator': 'fleet_stops'}
-_LATE = ('.replayed', '.before', '.old')  # the reasons to reject an authentic message
+LATE = ('.replayed', '.before', '.old')  # the reasons to reject an authentic message
 _FAULT_RATIO = 0.01  # of messages that also arrive corrupted, and later once more
 
 
@@ -64,7 +64,7 @@ class Authentication(Checker):
                         for name, role in self._roles.items())
         common = lock(1, 0.0, _bytes_of('common key'), Secret('', _bytes_of('')), members)
         roster = Roster('simulated', 'fleet', 1, members, (common,))
-        self._rings = {name: Keyring([secret], roster) for name, secret in secrets.items()}
+        self.rings = {name: Keyring([secret], roster) for name, secret in secrets.items()}
         self._signers: Dict[str, Dict[Tuple[str, str], Signer]] = {}
         self._verifiers: Dict[str, Dict[str, Verifier]] = {}
         self._started_ns: Dict[str, int] = {}
@@ -84,7 +84,7 @@ class Authentication(Checker):
                  if item[0] in ('stops', *STOP_KINDS) else _TOPICS[item[0]])
         signers = self._signers[sender]
         if (topic, to) not in signers:
-            signers[topic, to] = Signer(self._rings[sender], topic, TOPIC_RULES[topic], to,
+            signers[topic, to] = Signer(self.rings[sender], topic, TOPIC_RULES[topic], to,
                                         next(self._sessions))
         data = signers[topic, to].seal(repr(item).encode(), unix_ns(now_s))
         return _Signed(sender, topic, data, item, is_reliable)
@@ -93,12 +93,12 @@ class Authentication(Checker):
         """Return whether a receiver accepts a message."""
         topic, verifiers = message.topic, self._verifiers[to]
         if topic not in verifiers:
-            verifiers[topic] = Verifier(self._rings[to], topic, TOPIC_RULES[topic], topic,
+            verifiers[topic] = Verifier(self.rings[to], topic, TOPIC_RULES[topic], topic,
                                         self._started_ns[to])
         try:
             verifiers[topic].open(message.data, unix_ns(now_s))
         except Refused as error:
-            if not (message.is_corrupt or str(error).partition(':')[0].endswith(_LATE)):
+            if not (message.is_corrupt or str(error).partition(':')[0].endswith(LATE)):
                 self.report(now_s, f'{to} rejects an authentic message: {error}', (to, topic))
             return False
         if message.is_corrupt or message.accepted_by is verifiers[topic]:
@@ -120,6 +120,8 @@ class SignedNetwork(Network):
 
     def send(self, now_s: float, sender: str, to: str, item: Any, reliable: bool = False) -> None:
         """Sign and send a message."""
+        if to in self.unplugged:
+            return
         message, rng = self._authentication.sign(now_s, sender, to, item, reliable), self._rng
         super().send(now_s, sender, to, message, reliable)
         if rng.random() < _FAULT_RATIO and self.is_open(sender, to):

@@ -94,10 +94,14 @@ class StopTopics:
                     now_s, {name: latch.stops} if latch.stops else {}):
                 self._broadcast(now_s, name, state)
 
-    def _broadcast(self, now_s: float, sender: str, state: StopState) -> None:
-        state = replace(state, sent_ns=unix_ns(now_s))
+    def show(self, state: StopState) -> None:
+        """Give a state to the clients."""
         for client in self._clients:
             client(state)
+
+    def _broadcast(self, now_s: float, sender: str, state: StopState) -> None:
+        state = replace(state, sent_ns=unix_ns(now_s))
+        self.show(state)
         if state.is_coordinator and not (state.stops or state.ended):
             return  # it changes nothing, and would use up the network's random numbers
         acts, send = relayed(state), self._network.send

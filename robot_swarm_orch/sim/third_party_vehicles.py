@@ -190,6 +190,10 @@ class MixedCluster(Cluster):
         self.broker = Network(seed + 2, broker)
         super().__init__(site, robots, seed, *args, **more)
 
+    def _uses_relays(self, robot: str) -> bool:
+        """Return False for a vehicle, whose agent runs on the wired network."""
+        return robot not in self._names and super()._uses_relays(robot)
+
     def _mind(self, name: str, index: int, config: RobotConfig,
               journal: Journal) -> Tuple[RobotAgent, object]:
         """Return the agent of a robot, and what it moves."""

@@ -33,7 +33,9 @@ With --combinations, seeds are the rows of covering arrays over polygon robots,
 VDA 5050, lifts, doors, free zones, docking, place groups, confirmations, site
 changes, alarms for the site and for an area, and message authentication. Seven
 seeds combine every pair at least twice. A matrix shows in how many seeds one
-robot really used both features, and which pairs the product refuses.
+robot really used both features, and which pairs the product refuses. From seed
+8 on, relays are a feature too: the real relay and link code, with restarts,
+stalls, lost paths and emergency stops. With --relays, every seed has them.
 
 With --operator, a random operator submits orders of every kind, sends every
 command and query and changes the site, sensibly or not, while robots and the
@@ -101,6 +103,8 @@ def add_verify(verbs) -> None:
         'site, the timeline and the final state')
     add('--combinations', action='store_true',
         help='generate sites that combine features, and print the pairs covered; implies --sites')
+    add('--relays', action='store_true',
+        help='connect the robots of every seed through relays; implies --combinations')
     add('--operator', action='store_true',
         help='send random orders, commands, queries and site changes; implies --sites')
     add('--shrink-runs', type=int, default=_SHRINK_RUNS, metavar='N',
@@ -127,15 +131,16 @@ def _verify_sites(options: argparse.Namespace) -> int:
     if options.operator and (family or options.breakdowns or options.full_solo
                              or options.combinations):
         raise ConfigError('--operator chooses its own sites and faults: remove the family, '
-                          '--breakdowns, --combinations and --full-solo')
+                          '--breakdowns, --combinations, --relays and --full-solo')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
-        options.combinations, options.operator, options.shrink_runs))
+        options.combinations, options.operator, options.shrink_runs, options.relays))
 
 
 def _verify(options) -> int:
+    options.combinations |= options.relays
     if options.shrink_runs < 0:
         raise ConfigError(f'--shrink-runs is {options.shrink_runs}: it must be 0 or more')
     if options.shrink_runs != _SHRINK_RUNS and not options.operator:

@@ -16,6 +16,8 @@ from robot_swarm_orch.security.message_authentication import signed_ns
 from robot_swarm_orch.stops.relay import Stops, StopState
 from robot_swarm_orch.types import EmergencyStop
 
+# A session's queue starts anew once it holds this many messages that no longer matter.
+_OUTDATED_MAX = 16
 _STOP = topics.ROBOT_STOP.message
 _Arrival = Tuple[bool, Message, Optional[EmergencyStop]]  # is live; None: this relay rejects it
 
@@ -77,9 +79,10 @@ class StopFeed:
         for is_live, message, act in arrivals:
             if is_live and not (act is not None and act.active and self._known.is_over(act)):
                 send_to(sessions, self._live, message)
+        backlog_max = len(self._known.messages) + _OUTDATED_MAX
         for message in kept + [one for is_live, one, act in arrivals if not (is_live or act)]:
             for session in sessions:
-                if not session.connection.room(self._history):
+                if session.connection.backlog(self._history) >= backlog_max:
                     self.add(session)
             send_to(sessions, self._history, message)
 

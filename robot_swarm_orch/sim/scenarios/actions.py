@@ -8,7 +8,7 @@ from functools import partial
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
-from typing import Deque, Dict, List, Tuple
+from typing import Deque, Dict, List, Set, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.operator_commands import (
@@ -17,7 +17,7 @@ from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
-from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
+from robot_swarm_orch.sim.scenarios.parse_events import PATH, UNDONE_BY
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
@@ -38,6 +38,7 @@ class Director:
         self._postponed: List[Tuple[float, int, Event]] = []
         self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
         self._disconnected: List[str] = []
+        self._cut_paths: Set[str] = set()
         self.log: List[EventResult] = []
         self._recover_s = script.recover_every_s or inf
         self._unreported = dict(script.options.pallets.stock) if script.options.pallets else {}
@@ -167,6 +168,13 @@ class Director:
             self._set_working(target, action == 'repair')
         elif action in ('disconnect', 'reconnect'):
             self._set_connected(target, action == 'reconnect')
+        elif action in ('cut', 'restore'):
+            (self._cut_paths.add if action == 'cut' else self._cut_paths.discard)(target)
+            self._apply_cuts()
+        elif fleet.relays is not None and action in ('stall', 'wake'):
+            fleet.relays.set_stalled(target, action == 'stall')
+        elif fleet.relays is not None and target in fleet.relays.names:
+            (fleet.relays.kill if action == 'kill' else fleet.relays.start)(target)
         elif target in fleet.robots:
             (fleet.kill_robot if action == 'kill' else fleet.restart_robot)(target)
         else:
@@ -185,11 +193,17 @@ class Director:
             fleet.world.set_charger_power(fleet.world.site.places[name].node, works)
 
     def _set_connected(self, name: str, is_connected: bool) -> None:
-        fleet = self._fleet
         self._disconnected = [one for one in self._disconnected if one != name] + (
             [] if is_connected else [name])
+        self._apply_cuts()
+
+    def _apply_cuts(self) -> None:
+        fleet = self._fleet
+        relays = () if fleet.relays is None else fleet.relays.names
         for network in (fleet.network, fleet.coordinator_network):
             network.heal()
             for one in self._disconnected:
-                for other in (*fleet.robots, *fleet.hosts, 'doors', 'peers'):
+                for other in (*fleet.robots, *fleet.hosts, *relays, 'doors', 'peers'):
                     network.cut(one, other)
+        fleet.network.cut_pairs([*(tuple(path.split(PATH)) for path in self._cut_paths), *(
+            ('operator', one) for one in self._disconnected if one in relays)])

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the operator of a scenario does on the floor: moves robots and loads, presses stops."""
 
+from dataclasses import replace
 from itertools import count
 from typing import Dict, List, Sequence, Tuple
 
@@ -13,11 +14,13 @@ from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import OnAnswer, ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Command, PalletMove
 from robot_swarm_orch.stops.overview import naming, StopOverview
+from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import EmergencyStop, Pose, STANDSTILL
 
 Point = Tuple[float, float]
 
 _AT_REST = 0.005  # [m/s; rad/s]
+_UNIQUE_SEQ = 1 << 60
 
 
 class FloorWork:
@@ -27,6 +30,7 @@ class FloorWork:
         """Begin with nothing to do."""
         self._fleet, self._world = fleet, fleet.world
         self._drives: Dict[str, List[Point]] = {}
+        self._issued: Dict[str, List[str]] = {}  # ids that relays may keep for an absent robot
         self._stops, self._numbers = StopOverview(), count(1)
         fleet.stops.subscribe(lambda state: self._stops.receive(state, fleet.now_s))
 
@@ -83,7 +87,18 @@ class FloorWork:
         else:
             fleet.judges.stop.released(fleet.judges.stop.presses(fleet.judges.stop.issued(robot)))
             message = naming(message, self._stops.held(fleet.now_s), robot)
+        if fleet.relays is not None:
+            message = self._with_unique_id(message, robot)
+            fleet.relays.from_operator(message, robot or None)
         fleet.stops.publish(fleet.now_s, message, robot)
+
+    def _with_unique_id(self, act: EmergencyStop, robot: str) -> EmergencyStop:
+        """Return a stop as `swarm estop` numbers it, or a release that names all such stops."""
+        act = replace(act, seq=_UNIQUE_SEQ + act.seq, is_fleet=not robot)
+        if act.active:
+            self._issued.setdefault(robot, []).append(stop_id(act))
+            return act
+        return replace(act, ends=tuple(sorted({*(act.ends or ()), *self._issued.pop(robot, ())})))
 
     def move(self, robot: str, points: Sequence[Point]) -> None:
         """Begin to drive a robot through some points; carry one that is off to the last."""

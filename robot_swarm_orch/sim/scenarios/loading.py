@@ -10,6 +10,7 @@ from typing import Mapping, Union
 
 import numpy as np
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
@@ -30,7 +31,8 @@ SEED_MAX = 2 ** 63 - 1
 _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
-         'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log')
+         'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log',
+         'relays')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -80,7 +82,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     names = Names(sites, robot_names, options.coordinator.voters,
                   {timed.order.order_id: timed.at_s for timed in orders},
                   adjacency((one.order.group, one.order.order_id) for one in orders
-                            if one.order.group))
+                            if one.order.group), relay_names(options.relays))
     events = parse_events(top, names, duration_s)
     camera_model = top.text('camera_model', CAMERA_MODEL)
     if camera_model.lower().endswith('.onnx'):

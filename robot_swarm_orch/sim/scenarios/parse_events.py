@@ -30,7 +30,11 @@ _DESCRIBED = {one.name: one for one in (*generated_for(Interface.SCENARIO), *(
 UNDONE_BY: Dict[str, str] = {
     'block': 'unblock', 'close': 'open', 'pause': 'resume', 'alarm': 'end_alarm',
     **{one.undoes: name for name, one in _DESCRIBED.items() if one.undoes},
-    'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect'}
+    'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect',
+    'stall': 'wake', 'cut': 'restore'}
+PATH = ' to '
+"""Stands between the two ends in the target of `cut` and `restore`."""
+
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
                                *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
                                'change_site', 'message_loss', 'move_pallet', *REQUESTS)))
@@ -62,6 +66,7 @@ class Names:
     coordinators: Tuple[str, ...]
     orders: Dict[str, float]  # id -> time of submission
     groups: Dict[str, List[str]]  # name -> its orders
+    relays: Tuple[str, ...] = ()
 
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
@@ -166,8 +171,25 @@ def _target(section: Section, action: str, names: Names,
                             'device or charger'), None
     if action == 'message_loss':
         return repr(section.number(action, 0.0, 0.0, 1.0)), None
-    return section.name(action, [LEADER, *names.coordinators, *names.robots],
-                        'robot or coordinator'), None
+    if action in ('stall', 'wake', 'cut', 'restore'):
+        return _relay_target(section, action, names), None
+    return section.name(action, [LEADER, *names.coordinators, *names.robots, *names.relays],
+                        'robot, relay or coordinator' if names.relays
+                        else 'robot or coordinator'), None
+
+
+def _relay_target(section: Section, action: str, names: Names) -> str:
+    """Return the relay that an event names, or the path."""
+    if not names.relays:
+        raise section.error(f'{action} needs relays: add `relays: 2`')
+    if action in ('stall', 'wake'):
+        return section.name(action, names.relays, 'relay')
+    given = section.section(action, ('from', 'to'))
+    ends = [given.name(key, [*names.relays, *names.robots, *names.coordinators],
+                       'robot, relay or coordinator') for key in ('from', 'to')]
+    if sum(end in names.relays for end in ends) != 1:
+        raise given.error('exactly one of `from` and `to` must be a relay')
+    return PATH.join(ends)
 
 
 def _described(section: Section, descriptor: Descriptor, names: Names,

@@ -8,8 +8,10 @@ from math import pi
 from typing import Collection, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
+from robot_swarm_orch.link.settings import RELAYS_MAX
 from robot_swarm_orch.sim.cluster import ClusterOptions, COARSEST_STEP_S
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
 from robot_swarm_orch.sim.world import sized, WorldOptions
 from robot_swarm_orch.site import Site
@@ -84,7 +86,7 @@ def _options(top: Section, site: Site) -> ClusterOptions:
     check_fleet(robot, coordinator)
     return ClusterOptions(
         robot=robot, coordinator=coordinator, orders=False, scans=lidar,
-        signed=top.flag('authentication'),
+        signed=top.flag('authentication'), relays=top.integer('relays', 0, 0, RELAYS_MAX),
         step_s=top.number('step_s', ClusterOptions.step_s),
         network=top.section('network', parameter_names(NetworkOptions())).applied_to(
             NetworkOptions()),
@@ -136,7 +138,7 @@ def _robot(name: str, section: Section, node: int, site: Site,
     if not is_ros_name(name):
         raise section.error('a robot name has up to 64 letters, digits and single underscores, '
                             'and begins with a letter')
-    if name in (*_RESERVED, *options.coordinator.voters):
+    if name in (*_RESERVED, *options.coordinator.voters, *relay_names(options.relays)):
         raise section.error('this name is reserved: choose another one')
     for key in _SHARED:
         if key in section:

@@ -23,13 +23,14 @@ from robot_swarm_orch.sim.sites.features import (
 from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, draw_settings, Generated, PERIODS
 from robot_swarm_orch.sim.sites.geometry import add_free_zone, site_document, SMALL
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
+from robot_swarm_orch.sim.sites.relay_faults import with_relays
 from robot_swarm_orch.sim.sites.workload import with_pallets
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.util.documents import Document
 
 FEATURES = ('polygon', 'vda5050', 'lift', 'door', 'free_zone', 'docking', 'groups',
-            'confirmations', 'site_change', 'alarm', 'area_alarm', 'authentication')
+            'confirmations', 'site_change', 'alarm', 'area_alarm', 'authentication', 'relays')
 ROWS = 7
 """Seeds 1 to 7 are the rows of one covering array, 8 to 14 those of another, and so on."""
 
@@ -44,17 +45,20 @@ _REPLICATED_SHARE = 0.15  # of rows with three coordinators, which need a tenth 
 _ALWAYS = ('leader', 'robot', 'link')  # the faults of every row
 
 
-def features_of(seed: int) -> Tuple[str, ...]:
+def features_of(seed: int, relays: bool = False) -> Tuple[str, ...]:
     """
-    Return the features of a seed.
+    Return the features of a seed; `relays` adds that one to every row.
 
     In an array, each feature is in its own four of the first six rows, and none is in the last.
-    So any two occur together at least twice, each without the other, and neither.
+    So any two occur together at least twice, each without the other, and neither. The first array
+    leaves out relays, so it runs without ROS.
     """
     array, row = divmod(seed - 1, ROWS)
     columns = Random(f'array {array}').sample(list(combinations(range(ROWS - 1), 4)),
                                               len(FEATURES))
-    return tuple(name for name, rows in zip(FEATURES, columns) if row in rows)
+    drawn = {name: row in rows for name, rows in zip(FEATURES, columns)}
+    drawn['relays'] = relays or drawn['relays'] and array > 0
+    return tuple(filter(drawn.get, FEATURES))
 
 
 def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = True) -> Generated:
@@ -73,8 +77,9 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
         except SiteError as invalid:
             scenario, error = None, invalid
         if scenario is not None:
-            return Generated(seed, family, tuple(features), False, with_pallets(
-                {'name': f'combination_{seed}', 'seed': seed, **scenario}))
+            scenario = with_pallets({'name': f'combination_{seed}', 'seed': seed, **scenario})
+            return Generated(seed, family, tuple(features), False,
+                             with_relays(scenario) if 'relays' in features else scenario)
     raise error
 
 

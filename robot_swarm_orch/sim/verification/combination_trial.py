@@ -113,14 +113,16 @@ class CombinationCheckers(LivenessCheckers):
 
     def _used_by_handling(self, step: Happening) -> Dict[str, object]:
         fleet, site = self.cluster, self.cluster.world.site
+        is_relayed = fleet.relays is not None and step.robot in fleet.relays.users
         return {
             'polygon': site.polygon_of(step.robot), 'vda5050': step.robot in fleet.bought,
             'free_zone': site.free_zone_at(site.places[step.place].node),
             'groups': getattr(self._orders.get(step.order), step.kind, '') in site.place_groups,
             'confirmations': any(order == step.order for order, _ in self.waits.steps),
             'site_change': site.hash != fleet.site.hash,
-            'authentication': (self.authentication is not None
-                               and step.robot in self.authentication.receivers)}
+            'relays': is_relayed,
+            'authentication': self.authentication is not None and (
+                is_relayed or step.robot in self.authentication.receivers)}
 
     def _used_by_position(self, name: str) -> Dict[str, object]:
         site, robot, node = self.cluster.world.site, self.cluster.robots[name], self._node_of(name)
@@ -131,9 +133,9 @@ class CombinationCheckers(LivenessCheckers):
                 'area_alarm': any(needed & part.nodes for part in parts)}
 
 
-def run_combination(seed: int) -> SeedOutcome:
+def run_combination(seed: int, relays: bool = False) -> SeedOutcome:
     """Generate and run the row of a seed; it fails if the product refuses it."""
-    features = features_of(seed)
+    features = features_of(seed, relays)
     try:
         return run_generated(generate_combination(seed, features), checkers=CombinationCheckers)
     except SwarmError as error:

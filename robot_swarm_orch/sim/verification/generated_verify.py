@@ -13,6 +13,7 @@ from typing import List, Optional, TextIO
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
+from robot_swarm_orch.sim.sites.combinations import features_of
 from robot_swarm_orch.sim.sites.generator import family_of
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
@@ -43,6 +44,7 @@ class SitesOptions:
     combinations: bool = False
     operator: bool = False
     shrink_runs: int = 0
+    relays: bool = False
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -56,7 +58,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = (run_combination if options.combinations
+    run = (partial(run_combination, relays=options.relays) if options.combinations
            else partial(run_operator_seed, shrink_runs=options.shrink_runs) if options.operator
            else partial(run_breakdown_seed, family=options.family) if options.breakdowns
            else partial(run_seed, family=options.family, full_solo=options.full_solo))
@@ -95,7 +97,8 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
                  and bool(one.counts) == options.breakdowns
                  and (one.covered is not None) == options.combinations
                  and (one.requests is not None) == options.operator
-                 and (options.combinations or one.family == family_of(one.seed, options.family))
+                 and (one.features == features_of(one.seed, options.relays) if options.combinations
+                      else one.family == family_of(one.seed, options.family))
                  }.values())
 
 
