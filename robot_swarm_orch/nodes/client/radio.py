@@ -124,7 +124,7 @@ class Radio:
 
     def want_reports(self, wanted) -> None:
         """Begin or end to hear robots' reports."""
-        self._reports.is_wanted = wanted
+        self._reports.want(wanted)
         self._put(lambda: None)
 
     def explain(self, number, robot, order_id) -> None:

@@ -28,17 +28,23 @@ class ReportFeed:
     def __init__(self, node: Node, endpoints: Endpoints, wire: Wire, clock: SteadyClock,
                  standby: bool = False):
         """Subscribe to nothing yet."""
-        self.is_wanted = False  # any thread may set it
+        self.is_wanted = False
+        self._changes = self._seen_changes = 0
         self._node, self._endpoints, self._wire = node, endpoints, wire
         self._clock, self._standby = clock, standby
         self._inbox: Optional[Inbox] = None
         self._wanted_s = -inf
         self._undecoded: Deque[Tuple[float, List[bytes]]] = deque()
 
+    def want(self, is_wanted: bool) -> None:
+        """Begin or end the demand, from another thread. Both may happen between two reads."""
+        self.is_wanted = is_wanted
+        self._changes += 1
+
     def take(self, now_s: float) -> List[Report]:
         """Return the newest report of each robot that has sent one; `now_s` is for time-outs."""
-        if self.is_wanted:
-            self._wanted_s = now_s
+        if self.is_wanted or self._changes != self._seen_changes:
+            self._wanted_s, self._seen_changes = now_s, self._changes
         decodes = now_s - self._wanted_s <= REPORTS_LINGER_S
         simulation = self._clock.simulation if self._standby else None
         if not decodes and simulation is None:
