@@ -37,7 +37,7 @@ HALL = {
     'orders': [{'order_id': 'a', 'kind': 'go', 'drop': 'pad_1', 'robot': 'r1'}],
     'expect': [{'order': 'a', 'state': 'done'}], 'duration_s': 40}
 FAR_ROBOT = {**HALL, 'events': [{'at_s': 10, 'stop': 'r2'}], 'expect': [
-    *HALL['expect'], {'order': 'b', 'state': 'assigned', 'at_s': 12}], 'orders': [
+    *HALL['expect'], {'order': 'b', 'state': 'assigned', 'by_s': 12}], 'orders': [
     *HALL['orders'], {'order_id': 'b', 'kind': 'go', 'drop': 'pad_2', 'robot': 'r2', 'at_s': 6}]}
 
 

@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 from random import Random
+from types import SimpleNamespace
 
 import pytest
 
@@ -15,6 +16,7 @@ from robot_swarm_orch.link import channels  # noqa: E402
 from robot_swarm_orch.link.channels import Message  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.link.robot_proxy import RobotProxy  # noqa: E402
+from robot_swarm_orch.nodes.relay_node import _OffloadClock  # noqa: E402
 from robot_swarm_orch.nodes.virtual.dds import VirtualEndpoints  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
@@ -154,6 +156,15 @@ def test_only_a_signed_release_of_its_scope_ends_a_stop_at_a_relay():
     assert rig.run(3.0).held == {'work'}
 
 
+def _wait_for_a_step(rig, relay):
+    """Let the node's clock wake once between two steps."""
+    now_s = rig.domain.now_s
+    clock = _OffloadClock(relay.core, SimpleNamespace(wait=lambda for_s: True),
+                          iter((True, False)).__next__)
+    clock.now_s = lambda: now_s
+    clock.wait(now_s + 0.015)
+
+
 def test_an_offload_waits_for_no_tick_and_no_step():
     rig = RelayRig().run(3.0)
     relay, perception = rig.relays[rig.in_use], rig.publisher('perception')
@@ -161,9 +172,12 @@ def test_an_offload_waits_for_no_tick_and_no_step():
     rig.hosts.transmit, image = rig.hosts.deliver, Random(1).randbytes(33_000)
     rig.robot.outlet(None, topics.LOOK_REQUEST).send(image)
     relay.receive()
+    assert requests.all_raw() == [image]
+    rig.robot.outlet(None, topics.LOOK_REQUEST).send(image)
+    _wait_for_a_step(rig, relay)
     assert requests.all_raw() == [image] and relay.core.awaits_answers
     perception.publish(topics.LOOK_ANSWER, b'result', robot=ROBOT)
-    relay.core.forward_answers(rig.domain.now_s)
+    _wait_for_a_step(rig, relay)
     (data,), = relay.sockets.sent.values()
     assert [message.data for channel, message in rig.robot.client.receive(
         rig.in_use, data, rig.domain.now_s) if channel is channels.LOOK_ANSWER] == [b'result']
