@@ -47,7 +47,7 @@ class KnownStops:
 
     def receive(self, act: EmergencyStop, message: Message) -> None:
         """Take in an operator's stop or release."""
-        self._set.apply(replace(act, may_be_late=not self._set.was_sent_after_end(act)))
+        self._set.apply(replace(act, may_be_late=True))
         if act.active or act.ends:
             self._messages.setdefault(act.ends or stop_id(act), message)
         self._prune()
@@ -68,6 +68,11 @@ class KnownStops:
                 self._set.forget(name)
             self._reported[holder] = listed
         self._prune()
+
+    def distrust_reports(self) -> None:
+        """Note that the robot may have restarted, and so have lost a stop that it had listed."""
+        if not self.is_fleet:
+            self._reported.clear()
 
     def _prune(self) -> None:
         releases = [key for key in self._messages if isinstance(key, tuple)]

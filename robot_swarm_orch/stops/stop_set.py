@@ -11,12 +11,12 @@ because a counter starts anew with its sender. The time is only a label: it need
     was received directly before, it gets the next free number. Only the copies of a stop with a
     unique `seq` are one stop, until that is released.
 -   A stop from a relay or from a publisher's history counts unless its id was released. So does
-    one with a unique `seq` that crossed a robot's link, where its release may have overtaken it.
+    one with a unique `seq` that crossed a robot's link, if it was published before that release.
 -   A release that names stops ends those, however late it comes.
 -   A release that names none ends the stops that were received before it. It counts once, only if
     its `seq` is above all others of its source, and never when it comes from a publisher's
     history. Nothing in it shows which stops its sender knew of, so it spares those that may have
-    overtaken it (`_may_follow`). That is the only use of clocks, and it never ends a stop.
+    overtaken it (`_may_follow`). No use of clocks ever ends a stop.
 -   Either kind ends only stops of its own scope: of the fleet, or of this robot.
 
 The set is bounded without letting a robot go. Of the messages of a panel that publishes while its
@@ -164,10 +164,6 @@ class StopSet:
         """Return whether the stop with an id was released, or merged into later repeats."""
         return name in self._ended
 
-    def was_sent_after_end(self, stop: EmergencyStop) -> bool:
-        """Return whether a message of a stop appears to be newer than the end of that stop."""
-        return 0 < self._ended.get(stop_id(stop), 0) < stop.sent_ns
-
     def forget(self, name: str) -> None:
         """Drop a stop, which counts again if it is received again."""
         self.stops.pop(name, None)
@@ -202,7 +198,12 @@ class StopSet:
         stop = _numbered(EmergencyStop(
             act.source[:_SOURCE_MAX], act.seq, True, act.reason[:_REASON_MAX],
             is_fleet=act.is_fleet, sent_ns=act.sent_ns))
-        if (act.is_replayed or act.may_be_late and has_unique_seq(stop)) and self._is_over(stop):
+        name = stop_id(stop)
+        is_copy = act.may_be_late and has_unique_seq(stop) and (
+            stop.sent_ns <= self._ended.get(name, -1))
+        if is_copy or act.is_replayed and self._is_over(stop):
+            if act.may_be_late and name in self._ended:  # its sender may repeat it for ever
+                _remember(self._ended, name, self._ended[name], _ENDED_MAX)
             return False
         if not act.is_replayed:
             stop = self._renumbered(stop)

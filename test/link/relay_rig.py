@@ -86,6 +86,7 @@ class RelayRig:
             topics.EMERGENCY_STOP if act.is_fleet else topics.ROBOT_STOP,
             self.wire.write_stop(act), [act.reason] * act.active, by is self.gateway,
             **{} if act.is_fleet else {'robot': ROBOT})
+        self.domain.advance(self.domain.now_s + 1e-6)
         return act
 
     def _transmit(self, burst):

@@ -116,12 +116,15 @@ def test_stops_that_need_several_datagrams_arrive_before_any_lease(rig):
     assert len(rig.run(20.0).held) == 30 and rig.checker.leases_checked
 
 
-def test_a_stop_that_is_published_again_after_its_release_counts():
+@pytest.mark.parametrize('restarted', ['', 'ab'])
+def test_a_stop_that_is_published_again_after_its_release_counts(restarted):
     rig = RelayRig().run(2.0)
     stop = rig.publish(rig.stop('work'))
     rig.run(1.0).publish(rig.release(stop))
     assert not rig.run(1.0).held
-    rig.publish(stop)
+    for relay in restarted:
+        rig.hosts.start_relay(relay)
+    rig.run(2.0).publish(stop)
     assert len(rig.run(1.0).latch.stops) == 1
 
 
@@ -144,6 +147,36 @@ def test_relays_drop_a_stop_that_was_released_on_the_robot_itself(rig):
     rig.run(1.0).boot()
     rig.latch = type(rig.latch)()  # it remembers no release
     assert not rig.run(3.0).held
+
+
+def test_a_stop_that_a_panel_has_released_meanwhile_is_not_delivered(rig):
+    rig.cuts = OUTAGE
+    for seq, is_active in ((1, True), (2, False)):
+        rig.run(1.0).publish(EmergencyStop('panel', seq, is_active, 'button'))
+    rig.run(4.0).cuts = set()
+    assert not rig.run(3.0).held
+
+
+def test_a_robot_remembers_a_release_while_a_relay_repeats_its_stop():
+    rig = RelayRig(relays='a').run(2.0)
+    stop = rig.publish(rig.stop('work'), rig.gateway)
+    rig.run(1.0).publish(rig.release(stop))
+    rig.run(1.0).hosts.start_relay('a')
+    for seq in range(1, 320):
+        rig.run(0.1 * (seq % 4 == 0)).publish(rig.stop('button', True, seq))
+    assert rig.held == {'button'}
+
+
+def test_a_robot_that_has_lost_its_journal_makes_no_relay_forget_its_stop():
+    rig = RelayRig().run(2.0)
+    rig.publish(rig.stop('work'))
+    rig.run(1.0).hosts.kill(ROBOT)
+    rig.run(2.0).hosts.start_relay('a')
+    rig.boot()
+    rig.latch, rig.cuts = type(rig.latch)(), {(ROBOT, 'b')}
+    rig.publish(rig.stop('smoke', True))
+    rig.run(2.0).cuts = set()
+    assert rig.run(3.0).held == {'work', 'smoke'}
 
 
 def test_only_a_signed_release_of_its_scope_ends_a_stop_at_a_relay():

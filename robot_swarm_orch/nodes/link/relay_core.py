@@ -60,7 +60,7 @@ class RelayCore:
         self._zones.cover((session.interest.area for session in sessions), now_s)
         self._feed.forward(sessions, streaming, now_s)
         self.forward_answers(now_s)
-        self._serve_proxies(streaming)
+        self._serve_proxies(streaming, now_s)
         self._send(sessions, now_s)
 
     def forward_answers(self, now_s: float) -> None:
@@ -83,14 +83,14 @@ class RelayCore:
                     for data in self._server.datagrams(session, service, now_s):
                         self._sockets.send(session.address, data)
 
-    def _serve_proxies(self, streaming: Sequence[Session]) -> None:
+    def _serve_proxies(self, streaming: Sequence[Session], now_s: float) -> None:
         proxies = self._proxies
         reports: Dict[str, List[StopState]] = {}
         for state in self._feed.stop_states:
             for robot in () if state.is_coordinator else proxies.keys() & state.holders:
                 reports.setdefault(robot, []).append(state)
         for robot, states in reports.items():
-            proxies[robot].stops.forward(proxies[robot].sessions, states)
+            proxies[robot].receive_states(states, now_s)
         for session in streaming:
             proxies[session.robot].forward(PASSED_ON if self.has_offloads else URGENT)
         self._steps += 1

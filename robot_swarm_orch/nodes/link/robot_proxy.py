@@ -22,6 +22,8 @@ PASSED_ON = *URGENT, channels.LOOK_ANSWER, channels.VIEW_REQUEST
 
 # DDS has matched new endpoints on both sides within this time [s].
 _MATCHING_S = 1.0
+# A robot on standby is heard within this time, and an edge node takes longer to restart [s].
+_CONTACT_S = 1.5
 
 
 @lru_cache(maxsize=8)
@@ -48,8 +50,16 @@ class RobotProxy:
     def add(self, session: Session) -> None:
         """Give a new session the robot's stops, whether it is on standby or not."""
         self.sessions.append(session)
+        self.stops.known.distrust_reports()
         self.stops.add(session)
         self._send_in_force(session)
+
+    def receive_states(self, states: List[StopState], now_s: float) -> None:
+        """Take in which stops the robot reports, unless that may be a process unknown here."""
+        if any(now_s - one.heard_s <= _CONTACT_S for one in self.sessions):
+            self.stops.forward(self.sessions, states)
+        else:
+            self.stops.known.distrust_reports()
 
     def update_stops(self, of_fleet: Stops) -> None:
         """Read the robot's own stops, and queue all that are in force if they have changed."""

@@ -14,6 +14,7 @@ from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.process.stop_topics import as_received
 from robot_swarm_orch.security.message_authentication import signed_ns
 from robot_swarm_orch.stops.relay import Stops, StopState
+from robot_swarm_orch.stops.stop_set import kind_of
 from robot_swarm_orch.types import EmergencyStop
 
 # A session's queue starts anew once it holds this many messages that no longer matter.
@@ -39,7 +40,7 @@ class StopFeed:
     def __init__(self, wired: WiredSide, robot: Optional[str] = None):
         """Subscribe to the stops of a robot, or of the fleet."""
         self.in_force: Stops = ()
-        self._wired, self._known = wired, KnownStops(robot is None)
+        self._wired, self.known = wired, KnownStops(robot is None)
         self._live, self._history = (
             (channels.FLEET_STOP, channels.FLEET_STOP_HISTORY) if robot is None
             else (channels.ROBOT_STOP, channels.ROBOT_STOP_HISTORY))
@@ -54,7 +55,7 @@ class StopFeed:
     def add(self, session: Session) -> None:
         """Give a session all messages that still matter."""
         session.connection.cancel((self._history,))
-        for message in self._known.messages:
+        for message in self.known.messages:
             send_to((session,), self._history, message)
 
     def forward(self, sessions: Collection[Session], states: Sequence[StopState] = ()) -> None:
@@ -64,22 +65,26 @@ class StopFeed:
                     for data, sent_ns in part.all_stamped()]
         if not (arrivals or states):
             return
-        known, before = self._known, set(self._known.messages)
+        known, before = self.known, set(self.known.messages)
         for _, message, act in arrivals:
             if act is not None:
                 known.receive(act, message)
         for state in states:
             known.receive_state(state)
-        self.in_force = known.in_force
+        kinds, self.in_force = set(map(kind_of, self.in_force)), known.in_force
+        if kinds - set(map(kind_of, self.in_force)):  # a stop that has ended may still be queued
+            for session in sessions:
+                if session.connection.backlog(self._history):
+                    self.add(session)
         self._send(sessions, arrivals, [one for one in known.messages if one not in before])
 
     def _send(self, sessions: Collection[Session], arrivals: Sequence[_Arrival],
               kept: List[Message]) -> None:
         """Queue new messages. The robot judges those that this relay rejects by its own roster."""
         for is_live, message, act in arrivals:
-            if is_live and not (act is not None and act.active and self._known.is_over(act)):
+            if is_live and not (act is not None and act.active and self.known.is_over(act)):
                 send_to(sessions, self._live, message)
-        backlog_max = len(self._known.messages) + _OUTDATED_MAX
+        backlog_max = len(self.known.messages) + _OUTDATED_MAX
         for message in kept + [one for is_live, one, act in arrivals if not (is_live or act)]:
             for session in sessions:
                 if session.connection.backlog(self._history) >= backlog_max:
@@ -95,4 +100,4 @@ class StopFeed:
             return None
         info = {'source_timestamp': sent_ns if verify is None else signed_ns(data),
                 'received_timestamp': self._wired.unix_ns()}
-        return as_received(act, info, self._known.is_fleet, is_live)
+        return as_received(act, info, self.known.is_fleet, is_live)

@@ -39,7 +39,7 @@ def received_stops(inbox: Inbox, wire: Wire, is_fleet: bool) -> Tuple[EmergencyS
                 wire.hear(_report_clock, acts[-1])
     for part in getattr(inbox, 'in_force', ()):
         for state in wire.hear_all(wire.read_stop_state, part.all()):
-            acts += [replace(stop, is_replayed=True) for stop in state.stops]
+            acts += [replace(stop, is_replayed=True, may_be_late=True) for stop in state.stops]
     return tuple(acts)
 
 

@@ -173,12 +173,13 @@ class VirtualRobot:
     def arrive(self, burst: Burst) -> None:
         """Receive datagrams, as the link's thread does."""
         domain, has_lease = self._hosts.domain, False
+        silent_s = self.client.silent_s(burst.sender, domain.now_s)
         for data in burst.datagrams:
             with suppress(WireError):
                 for channel, message in self.client.receive(burst.sender, data, domain.now_s):
                     self.queues[channel].append((message, domain.unix_ns()))
                     has_lease |= channel is channels.LEASE
-        if has_lease or not self.client.silent_s(burst.sender, domain.now_s):
+        if has_lease or self.client.silent_s(burst.sender, domain.now_s) < silent_s:
             self._hosts.checker.received(self.name, burst.sender, burst.known_stops, has_lease)
 
     def flush(self) -> None:
