@@ -202,9 +202,13 @@ class LinkClient:
         relay.connection, relay.token = None, self._rng.randbytes(TOKEN_SIZE)
         relay.service = Service.NO_LEADER
 
-    def note_route(self, name: str) -> None:
-        """Try a relay at once, because the route to it is new."""
-        self._relays[name].sent_s = self._relays[name].retry_s = -inf
+    def note_route(self, name: str, now_s: float) -> None:
+        """Ask a relay for a new session at once, because either side has a new address."""
+        relay = self._relays[name]
+        self._end_session(relay)
+        relay.sent_s = relay.retry_s = -inf
+        if relay.dtls is not None:
+            relay.dtls.restart(now_s)
 
     def note_fault(self, name: str, fault: LinkState, now_s: float) -> None:
         """Note why a relay cannot be used."""

@@ -43,6 +43,28 @@ class LossyAir(Air):
             super().to_robot(*datagram)
 
 
+class SlowAir(Air):
+    """It delays each datagram by half a round trip."""
+
+    def __init__(self, round_trip_s):
+        super().__init__(keys=rings())
+        self._slots = [[] for _ in range(round(round_trip_s / 2 / STEP_S))]
+
+    def to_relay(self, *datagram):
+        self._slots[-1].append((super().to_relay, datagram))
+
+    def to_robot(self, *datagram):
+        self._slots[-1].append((super().to_robot, datagram))
+
+    def run(self, for_s):
+        for _ in range(round(for_s / STEP_S)):
+            self._slots.append([])
+            for carry, datagram in self._slots.pop(0):
+                carry(*datagram)
+            super().run(STEP_S)
+        return self
+
+
 def states(air):
     return set(air.status().relays.values())
 
@@ -152,6 +174,24 @@ def test_a_new_address_costs_under_a_second_at_ten_percent_loss(seed):
     for network in (2, 1):
         air.run(4.0).network = network
         assert any(air.reached() for _ in range(round(1.0 / STEP_S)))
+
+
+@pytest.mark.parametrize('round_trip_s', [0.1, 0.4, 0.6, 1.0])
+def test_a_new_address_costs_one_handshake_on_a_slow_network(round_trip_s):
+    air = SlowAir(round_trip_s).run(8.0)
+    air.network, air.log = 2, []
+    assert states(air.run(12.0)) == {LinkState.CONNECTED}
+    assert len({records.client_random(data) for _, to, data in air.log if to == 'c1'}
+               - {None}) == 1
+
+
+def test_a_robot_that_knows_of_its_new_address_is_back_after_five_round_trips():
+    air = SlowAir(0.1).run(3.0)
+    air.network = 2
+    for relay in air.relays:
+        air.robots['r1'].note_route(relay, air.now_s)
+    assert LinkState.CONNECTED not in states(air)
+    assert states(air.run(5 * 0.1 + STEP_S)) == {LinkState.CONNECTED}
 
 
 def test_one_seed_gives_the_same_sequence_of_datagrams():

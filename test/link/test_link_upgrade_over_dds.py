@@ -213,7 +213,9 @@ def test_upgraded_robots_hide_their_work_and_lose_the_link_with_their_key(
         site.tap.datagrams.clear()
         order = site.submit()
         site.upgrade('relay_b', require_encryption=True)
-        assert 'without encryption' not in site.doctor() and not site.readable(order)
+        findings = site.wired.until(lambda: 'Links: 2 of 2' in (text := site.doctor()) and text,
+                                    site.doctor)
+        assert 'without encryption' not in findings and not site.readable(order)
         assert not any(map(site.lease_stops, ROBOTS))
         authority.revoke(['r002'], time.time())
         site.until_links(r001=LinkState.CONNECTED, r002=LinkState.WRONG_KEY)

@@ -31,6 +31,7 @@ class Connector:
         self._current: Optional[Association] = None
         self._next: Optional[Association] = None
         self._sent_s = self._answered_s = self._failed_s = -inf
+        self._began_s = self._settled_s = -inf
         self._unanswered = 0
 
     @property
@@ -46,6 +47,11 @@ class Connector:
             self._begin(now_s)
             sent += self._flight(now_s)
         return sent
+
+    def restart(self, now_s: float) -> None:
+        """Forget the keys of a former address, and expect the relay to answer."""
+        self._current = self._next = None
+        self._sent_s, self._answered_s = -inf, now_s
 
     def flights(self, now_s: float) -> List[bytes]:
         """Return what a handshake must send now, as long as the relay answers."""
@@ -63,8 +69,9 @@ class Connector:
         received, pending = records.handshake_records(raw), self._next
         self._unanswered = 0
         if raw == records.UNEXPECTED_MESSAGE:
-            self._answered_s = now_s
-            self._begin(now_s)
+            if now_s > self._settled_s:
+                self._answered_s = now_s
+                self._begin(now_s)
         elif pending is not None and raw == records.ACCESS_DENIED:
             self._fail(pending.identify().fault or LinkState.WRONG_KEY, now_s)
         elif pending is not None:
@@ -72,6 +79,8 @@ class Connector:
                 self._sent_s, self._answered_s = -inf, now_s
             if pending.is_open:
                 self._current, self._next = pending, None
+                # Records under the former keys are still on their way, and may draw alerts.
+                self._settled_s = now_s + min(now_s - self._began_s, _PATIENCE_S)
                 return True
             if pending.is_over:
                 self._fail(None if pending.peer.name is None else pending.peer.fault, now_s)
@@ -86,7 +95,7 @@ class Connector:
     def _begin(self, now_s: float) -> None:
         is_running = self._next is not None and now_s - self._next.heard_s <= _PATIENCE_S
         if not is_running and now_s - self._failed_s >= _BACK_OFF_S:
-            self._next = Association(self._credentials, now_s)
+            self._next, self._began_s = Association(self._credentials, now_s), now_s
             self._next.connect()
 
     def _flight(self, now_s: float) -> List[bytes]:

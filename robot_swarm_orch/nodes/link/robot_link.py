@@ -211,7 +211,7 @@ class RobotLink:
             if old is None or _route(old) != _route(fresh):
                 with self._lock:
                     self._sockets[relay], spare = fresh, old
-                    self._client.note_route(relay)
+                    self._client.note_route(relay, time.monotonic())
         finally:
             if spare is not None:
                 spare.close()
