@@ -38,3 +38,4 @@
     node_id: ''  # id of the coordinator on this host, whose key the relay uses
     relay_address: '0.0.0.0'  # address that robots send to; 0.0.0.0: any IPv4 address of this host
     relay_port: 7350  # UDP port that robots send to; 1 to 65535
+    require_encryption: false  # reject robots of release 0.2.0, which cannot encrypt; needs `fleet_keys`
