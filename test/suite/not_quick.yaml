@@ -27,6 +27,7 @@ are longer simulations and searches, or start more fleets over DDS:
     event_log_failures, gateway_over_dds, order_tools_over_http, refusals_over_http,
     stops_over_http, web_thread_over_dds]
   insight: [door_causes, stalls]
+  link: [fuzzed_*, relays_in_scenarios, stops_over_relays]
   nodes: [bad_coordinators, bad_disks, bad_robot_input, camera_over_dds, cleanup,
     containment_over_dds, edge_beside_others, fleet_bytes, frames, inputs_that_fail,
     insight_over_dds, interrupted_start, lifts_over_dds, model_rollout_over_dds, offload_over_dds,
