@@ -19,6 +19,7 @@ MANIFEST = ElementTree.parse(ROOT / 'package.xml').getroot()
 # rosdep keys of the modules whose key is not simply their own name.
 ROSDEP_KEYS = {
     'OpenSSL': 'python3-openssl',
+    'PIL': 'python3-pil',
     'cv2': 'python3-opencv', 'matplotlib': 'python3-matplotlib', 'msgpack': 'python3-msgpack',
     'numpy': 'python3-numpy', 'prometheus_client': 'python3-prometheus-client',
     'psutil': 'python3-psutil', 'scipy': 'python3-scipy',
