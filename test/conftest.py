@@ -3,6 +3,8 @@
 
 """Options, marks and scheduling of the suite, and which copy of the package it imports."""
 
+from contextlib import suppress
+import fcntl
 from functools import lru_cache
 import gc
 from importlib.util import find_spec
@@ -86,6 +88,18 @@ def pytest_configure(config):
         config.pluginmanager.register(Progress(config))
     if config.getoption('--strict-skips'):
         config.pluginmanager.register(StrictSkips(read_expected_skips(), conditions_here()))
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_make_collect_report(collector):
+    """Let one worker rewrite the assertions of a file; the others then load its bytecode."""
+    if not isinstance(collector, pytest.Module):
+        yield
+        return
+    with collector.path.open() as file:
+        with suppress(OSError):  # NFS locks only files that are open for writing
+            fcntl.flock(file, fcntl.LOCK_EX)
+        yield
 
 
 def pytest_collection_modifyitems(config, items):

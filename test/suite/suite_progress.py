@@ -6,6 +6,7 @@ A pytest plugin for `--progress`: a whole line every few seconds instead of dots
 colcon passes on only whole lines, and a line of dots can take minutes to fill.
 """
 
+from threading import Event, Thread
 from time import monotonic
 from typing import Any, Generator, Sequence
 
@@ -21,12 +22,15 @@ class Progress:
         """Start the clock."""
         self._config = config
         self._total = self._done = self._failed = 0
+        self._loaded = Event()
         self._start_s = self._due_s = monotonic()
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_collection(self) -> None:
         """Explain the first pause."""
         self._print('loading the tests; the longest ones will start first')
+        if self._config.pluginmanager.has_plugin('dsession'):  # the workers load them
+            Thread(target=self._wait_for_workers, daemon=True).start()
 
     def pytest_collection_finish(self, session: pytest.Session) -> None:
         """Count the tests of a serial run."""
@@ -36,6 +40,7 @@ class Progress:
     def pytest_xdist_node_collection_finished(self, ids: Sequence[str]) -> None:
         """Count the tests of a parallel run."""
         self._total = len(ids)
+        self._loaded.set()
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_report_teststatus(self) -> Generator[None, Any, None]:
@@ -54,6 +59,10 @@ class Progress:
             self._due_s = monotonic() + PERIOD_S
             self._print(f'{self._done:,} of {self._total:,} tests, failures: {self._failed}  '
                         f'{report.nodeid.partition("::")[0]}')
+
+    def _wait_for_workers(self) -> None:
+        while not self._loaded.wait(PERIOD_S):
+            self._print('still loading the tests')
 
     def _print(self, text: str) -> None:
         minutes, seconds = divmod(int(monotonic() - self._start_s), 60)
