@@ -372,11 +372,11 @@ class Cluster:
         for to, message in self.coordinator_network.deliver(now):
             self._hand(to, 'receive', message)
         for to, (kind, item) in self.network.deliver(now):
-            self.arrive(to, kind, item)
+            self.deliver_message(to, kind, item)
         if self.relays is not None:
             self.relays.deliver()
 
-    def arrive(self, to: str, kind: str, item) -> None:
+    def deliver_message(self, to: str, kind: str, item) -> None:
         """Hand one message to its receiver."""
         robot, now = self.robots.get(to), self.now_s
         if kind == 'news':

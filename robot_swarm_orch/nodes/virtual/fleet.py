@@ -198,7 +198,7 @@ class FleetRelays:
         for receivers, kind, item in data and self._wire.hear(self._addressed, data, topic) or ():
             for to in receivers:
                 if self._cluster.network.is_open(sample.sender, to):
-                    self._cluster.arrive(to, kind, item)
+                    self._cluster.deliver_message(to, kind, item)
 
     def _addressed(self, data: bytes,
                    topic: topics.Topic) -> Collection[Tuple[Collection[str], str, Any]]:
