@@ -41,7 +41,8 @@ def until(holds, what):
 
 def is_up(folder, name):
     """Return whether a program said that it is up."""
-    return 'up' in (folder / 'logs' / f'{name}.log').read_text()
+    whole_lines = (folder / 'logs' / f'{name}.log').read_text().rpartition('\n')[0]
+    return 'up' in whole_lines
 
 
 def exists(pid):

@@ -9,6 +9,7 @@ import shlex
 import subprocess
 import sys
 
+from free_domains import free_domain
 import pytest
 from robot_swarm_orch.about import version
 from robot_swarm_orch.cli import main, parser
@@ -203,7 +204,8 @@ def test_a_demo_with_physics_that_are_not_installed_says_what_to_install(
         monkeypatch, tmp_path, capsys):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
     monkeypatch.setitem(sys.modules, 'mujoco', None)
-    assert main(['demo', '--physics', 'mujoco', '--out', str(tmp_path)]) == 2
+    assert main(['demo', '--physics', 'mujoco', '--out', str(tmp_path),
+                 '--domain', str(free_domain())]) == 2
     assert 'pip install mujoco' in capsys.readouterr().err
 
 
