@@ -6,9 +6,11 @@ from bootstrap.packages import DEMO, needed_set
 import demo_evidence as made
 import pytest
 from robot_swarm_orch.cli import parser
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.narration import narration
-from robot_swarm_orch.evaluation.demo.options import QUICK_DURATION_S, QUICK_FAULTS
+from robot_swarm_orch.evaluation.demo.options import DemoOptions, QUICK_DURATION_S, QUICK_FAULTS
 from robot_swarm_orch.evaluation.demo.report import build_report
+from robot_swarm_orch.evaluation.demo.run import Demo
 from robot_swarm_orch.evaluation.demo.text import summary_text
 from robot_swarm_orch.types import Lease
 
@@ -23,6 +25,14 @@ def test_other_flags_override_the_quick_schedule(flags, duration_s, faults, monk
     chosen = options.verb(options)
     assert (chosen.robots, chosen.duration_s, chosen.faults) == (100, duration_s, faults)
     assert chosen.quick and needed_set(arguments) == DEMO
+
+
+def test_a_mistyped_fault_leaves_the_last_report(tmp_path):
+    Demo(DemoOptions(robots=2, out=str(tmp_path)), None)
+    (tmp_path / 'report.txt').write_text('PASSED')
+    with pytest.raises(ConfigError, match='leeder'):
+        Demo(DemoOptions(robots=2, out=str(tmp_path), faults='leeder@10'), None)
+    assert (tmp_path / 'report.txt').read_text() == 'PASSED'
 
 
 def test_the_narration_announces_nothing_before_it_was_observed():

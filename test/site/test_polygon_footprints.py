@@ -253,6 +253,7 @@ _DOCK_ROOM = test_docking_at_a_no_turn_node_needs_room_for_the_outline_only
     (polygon_safety, '_shoulder_m(self._polygon, cos(body_way) < 0.0)', 'front', _TAPER),
     (polygon_safety, 'self._driving is None or', 'True or', _SENT_BACK),
     (docks, 'dock) + dock.margin_m', 'dock)', _DOCK_ROOM)))
+@pytest.mark.filterwarnings('ignore:invalid value')  # a mutant computes with NaN
 def test_each_mutant_is_caught(monkeypatch, module, rule, mutant, check):
     source, mutated = Path(module.__file__).read_text(), {'__name__': module.__name__}
     assert source.count(rule) == 1

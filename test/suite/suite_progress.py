@@ -28,7 +28,7 @@ class Progress:
     @pytest.hookimpl(tryfirst=True)
     def pytest_collection(self) -> None:
         """Explain the first pause."""
-        self._print('loading the tests; the longest ones will start first')
+        self._print('loading the tests; the longest run first, so the count starts slowly')
         if self._config.pluginmanager.has_plugin('dsession'):  # the workers load them
             Thread(target=self._wait_for_workers, daemon=True).start()
 

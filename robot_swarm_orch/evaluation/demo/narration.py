@@ -22,7 +22,8 @@ def narration(evidence: Evidence) -> str:
     if options.no_orders:
         return 'The fleet is ready. Submit an order in the web UI.'
     if evidence.desk.done_s:
-        return 'The first loads are delivered. Watch the robots take turns at junctions.'
+        return ('The first loads are delivered; longer trips take a minute or more. Watch the '
+                'robots take turns at junctions.')
     return 'The leader is assigning orders. Watch the robots fetch loads and deliver them.'
 
 

@@ -82,6 +82,8 @@ class Demo:
         self.folder = Path(options.out)
         site_file = options.site_file or default_site_file()
         self.site = load_site(site_file)
+        timeline(options.duration_s, options.faults)  # a typo must not cost the last report
+        hardware = _hardware(options)
         self._work = prepare_folder(self.folder)
         if options.scenario == 'storm':
             site_file = with_place_group(str(site_file), self._work)
@@ -96,7 +98,7 @@ class Demo:
             truth_path=str(self.truth_path), metrics_port=options.metrics_port,
             log_format=options.log_format, gateway=bool(options.gateway_port),
             simulation_time=options.simulation_time, speed=options.speed, action=True,
-            gateway_parameters=_gateway(options, self._work), **_hardware(options))
+            gateway_parameters=_gateway(options, self._work), **hardware)
         if options.signed:
             plan = with_keys(plan, self._work / 'keys')
         specs = processes(plan)

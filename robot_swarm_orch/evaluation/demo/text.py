@@ -17,15 +17,15 @@ _VIEWED = {'tick_overrun_ratio': lambda half: half['tick_overrun_ratio'],
 STOLEN_RATIO_TOLD = 0.01
 # The lines of the summary: a title, the figure without which the line is left out, and the text.
 _SUMMARY = (
-    ('Orders', 'orders_done', '{orders_done} done, {orders_open} still open, {orders_failed} '
-     'failed, {orders_lost} lost, {orders_duplicated} executed twice'),
+    ('Orders', 'orders_done', '{orders_done} done, {orders_open} under way or queued, '
+     '{orders_failed} failed, {orders_lost} lost, {orders_duplicated} executed twice'),
     ('Collisions', 'overlaps', '{overlaps}'),
     ('Failover', 'failover_s', 'a new leader after {failover_s:.2f} s; '
      '{robots_stopped_in_failover} of the robots had to stop'),
     ('Quorum lost', 'safe_stop_s_max', 'all robots stopped within {safe_stop_s_max:.2f} s '
      '(limit {safe_stop_bound_s:.2f} s)'),
-    ('Quorum back', 'resume_s_max', 'robots with a reserved route moved again within '
-     '{resume_s_max:.2f} s'),
+    ('Quorum back', 'resume_s_max', 'robots with a reserved route moved within '
+     '{resume_s_max:.2f} s of the first lease'),
     ('Speed', 'real_time_factor', '{real_time_factor:.2f} times real time on this machine'))
 
 
