@@ -78,7 +78,7 @@ def test_a_release_ends_a_stop_that_the_last_release_knows_by_another_id(second,
     if by_coordinator:
         coordinator.receive(acts[0])
         coordinator.latch.keep(MemoryJournal(), 1.0)
-        coordinator.receive_state(state, 2.0)
+        coordinator.receive_state(WIRE.read_stop_state(WIRE.write_stop_state(state)), 2.0)
         acts = relayed(coordinator.due(2.0))
     for act in acts if by_coordinator else map(overview.for_all_releases, acts):
         old.hear(act)
