@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads what `swarm doctor` wants to know of this machine: ports, interfaces, memory, disk."""
 
+from contextlib import suppress
 from dataclasses import dataclass, field
 import os
 from pathlib import Path
@@ -160,14 +161,15 @@ def leftover_segments(folder: Path, proc: Path = Path('/proc')) -> Tuple[str, ..
     for path in sorted(folder.iterdir()):
         # Lock files and semaphores go with their segment.
         if path.name.startswith(SEGMENTS) and not path.name.endswith('_el'):
-            if user in (0, path.stat().st_uid):
-                names.append(path.name)
+            with suppress(FileNotFoundError):  # its process has just removed it
+                if user in (0, path.stat().st_uid):
+                    names.append(path.name)
     if not names:
         return ()
     mapped = set()
-    for maps in proc.glob('[0-9]*/maps'):
+    for process in proc.glob('[0-9]*'):
         try:
-            text = maps.read_text()
+            text = (process / 'maps').read_text()
         except OSError:  # it has ended, or belongs to somebody else
             continue
         mapped.update(line.rsplit('/', 1)[1] for line in text.splitlines()

@@ -300,6 +300,7 @@ def test_a_segment_that_no_process_maps_is_a_leftover(tmp_path):
     proc = tmp_path / 'proc' / '17'
     proc.mkdir(parents=True)
     (proc / 'maps').write_text(f'7f0-7f1 rw-s 0 00:19 4 {tmp_path}/fastrtps_live\n')
+    (tmp_path / 'fastrtps_removed_after_the_listing').symlink_to('nothing')
     assert leftover_segments(tmp_path, tmp_path / 'proc') == ('fastrtps_dead',)
     assert leftover_segments(tmp_path / 'none') == ()
 
