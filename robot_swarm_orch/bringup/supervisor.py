@@ -304,9 +304,9 @@ def segments() -> set:
 def segments_in_use(pids: str = '[0-9]*') -> set:
     """Return the shared-memory segments, with their locks, that some processes have mapped."""
     names = set()
-    for maps in Path('/proc').glob(f'{pids}/maps'):
+    for process in Path('/proc').glob(pids):
         try:
-            lines = maps.read_text(encoding='utf-8', errors='replace').splitlines()
+            lines = (process / 'maps').read_text(encoding='utf-8', errors='replace').splitlines()
         except OSError:
             continue
         prefix = f'{SHARED_MEMORY}/'
