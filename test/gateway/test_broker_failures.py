@@ -216,6 +216,8 @@ def test_mqtt_orders_that_come_while_the_gateway_is_away_are_taken(server, gatew
     orders = [f'away{number}' for number in range(30)]
     gateways.offer(server, *orders)
     post = gateways.subscribed(server)
+    # Until the old session has ended, the broker delivers a new order to both.
+    post.until(lambda: not post.couriers.intakes[0]._broker._looks_for_shared, PATIENCE_S)
     gateways.offer(server, 'back')
     post.until(lambda: 'back' in gateways.fleet.submitted)
     assert gateways.fleet.submitted == [*orders, 'back']
