@@ -58,6 +58,7 @@ def test_the_map_is_drawn_anew_only_when_something_on_it_changes(page, served):
       const { painter, fleet } = desk, scene = desk.scene(), [robot] = fleet.robots;
       const draw = painter.drawBodies.bind(painter);
       let count = 0;
+      painter.sceneOf = '';  // draw now, so that earlier noise in the poses does not count
       painter.draw(fleet, scene);
       painter.drawBodies = (...given) => { count += 1; draw(...given); };
       return [

@@ -34,9 +34,9 @@ def rig(tmp_path_factory):
 
 
 @pytest.fixture
-def served(rig):
+def served(rig, request):
     """Return a server that is short of patience."""
-    made = Served(rig, header_s=0.3, connections_per_address_max=5)
+    made = Served(rig, header_s=getattr(request, 'param', 0.3), connections_per_address_max=5)
     yield made
     made.stop()
 
@@ -81,6 +81,7 @@ def test_a_head_that_comes_drop_by_drop_does_not_hold_a_connection(served):
             time.sleep(0.02)
 
 
+@pytest.mark.parametrize('served', [5.0], indirect=True)  # held connections must not time out
 def test_one_address_gets_only_so_many_connections_and_gets_them_back(served):
     many = [served.connect() for _ in range(5)]
     time.sleep(0.05)
