@@ -12,7 +12,7 @@ from typing import Dict, List, Set, Tuple, Union
 
 from robot_swarm_orch.link.channels import Message
 from robot_swarm_orch.stops.relay import relayed, Stops, StopState
-from robot_swarm_orch.stops.stop_set import OVERFLOW, stop_id, stopped_by, StopSet
+from robot_swarm_orch.stops.stop_set import OVERFLOW, stop_id, stopped_by, STOPS_MAX, StopSet
 from robot_swarm_orch.types import EmergencyStop
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 
@@ -29,6 +29,7 @@ class KnownStops:
         # In their order of arrival: stops by their id, and releases by the ids that they name.
         self._messages: Dict[Union[str, Tuple[str, ...]], Message] = {}
         self._reported: Dict[Tuple[str, ...], Set[str]] = BoundedDict(_HOLDERS_MAX)
+        self._unlisted: Dict[str, Tuple[EmergencyStop, Message]] = BoundedDict(STOPS_MAX)
 
     @property
     def in_force(self) -> Stops:
@@ -57,7 +58,8 @@ class KnownStops:
         Take in a state: any for the fleet's stops, and only the robot's for its own.
 
         If the robot, or a coordinator, no longer lists a stop, this relay has missed its release.
-        A stop that they have never listed is still on its way to them.
+        A stop that they have never listed is still on its way to them. If they list one again,
+        the state without it was an old one, from a relay that had stalled.
         """
         for act in relayed(state) if self.is_fleet else ():
             self._set.apply(act)
@@ -65,7 +67,12 @@ class KnownStops:
             holder = state.holders if self.is_fleet else ()
             listed = set(map(stop_id, state.stops))
             for name in self._reported.get(holder, listed) - listed:
+                if name in self._messages and name in self._set.stops:
+                    self._unlisted[name] = self._set.stops[name], self._messages[name]
                 self._set.forget(name)
+            for name in sorted(listed & self._unlisted.keys()):
+                stop, message = self._unlisted.pop(name)
+                self.receive(replace(stop, is_replayed=True), message)
             self._reported[holder] = listed
         self._prune()
 

@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from robot_swarm_orch.link.dtls.listener import Listener
 
 SESSIONS_MAX = 512
+SESSIONS_PER_ROBOT = 4  # restarts and new addresses leave old ones behind
 ADMISSIONS_PER_S = 40.0
 
 # A robot gets the fleet's messages for this long after its last datagram, and emergency stops for
@@ -114,6 +115,7 @@ class LinkServer:
         self._latest: Dict[str, Session] = BoundedDict(SESSIONS_MAX)  # by robot; it may have ended
         self._refused: Dict[str, Tuple[Address, LinkState, float]] = BoundedDict(SESSIONS_MAX)
         self._admitted_s = -inf
+        self._displaced: List[Session] = []
         self._dtls: Optional['Listener'] = None
         if keys.has_keys:  # a fleet without keys needs no OpenSSL
             from robot_swarm_orch.link.dtls import association, listener
@@ -197,6 +199,9 @@ class LinkServer:
         address, robot, _ = self._offers.pop(datagram.token)
         session = Session(datagram.token, robot, address, datagram.key_id, now_s)
         session.is_encrypted = datagram.is_encrypted
+        own = [one for one in self.sessions.values() if one.robot == robot]
+        if len(own) >= SESSIONS_PER_ROBOT:
+            self._displaced.append(self.sessions.pop(min(own, key=lambda one: one.heard_s).token))
         self.sessions[session.token] = session
         self.admitted.append(session)
         return session
@@ -231,7 +236,8 @@ class LinkServer:
                 session.connection.cancel(channels.LIVE_STOPS)
             if silent_s > SESSION_S or not self._keys.knows(session.key_id):
                 ended.append(session)
-        return [self.sessions.pop(session.token) for session in ended]
+        displaced, self._displaced = self._displaced, []
+        return displaced + [self.sessions.pop(session.token) for session in ended]
 
     def datagrams(self, session: Session, service: Service, now_s: float) -> List[bytes]:
         """Return what to send to a session that is due."""

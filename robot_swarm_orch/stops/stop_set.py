@@ -121,8 +121,8 @@ class StopRecord:
     """
     A set of stops as it is stored; each member has its oldest item first.
 
-    ended: (id, when its release was published [ns]; 0: unknown), also of repeats that later ones
-    stand for. numbers: (is of the fleet, source, highest `seq`).
+    ended: (id, the later publication time of stop and release [ns]; 0: unknown), also of repeats
+    that later ones stand for. numbers: (is of the fleet, source, highest `seq`).
     """
 
     stops: Tuple[EmergencyStop, ...] = ()
@@ -257,8 +257,9 @@ class StopSet:
     def _end(self, names: Iterable[str], sent_ns: int) -> bool:
         new = [name for name in names if name in self.stops or name not in self._ended]
         for name in new:
+            began_ns = self.stops[name].sent_ns if name in self.stops else 0
             self.forget(name)
-            _remember(self._ended, name, sent_ns, _ENDED_MAX)
+            _remember(self._ended, name, max(began_ns, sent_ns), _ENDED_MAX)
         return bool(new)
 
     def _note_number(self, act: EmergencyStop) -> bool:

@@ -37,11 +37,11 @@ class RelayRig:
     `delays(burst)` returns the delay of each copy of a datagram that arrives.
     """
 
-    def __init__(self, has_keys=False, relays='ab', seed=1):
+    def __init__(self, has_keys=False, relays='ab', seed=1, site=SITE):
         """Start all processes."""
         self.cuts, self.delays, self.wire = set(), lambda burst: (0.0,), Wire('hall')
         self.domain = Domain(lambda *ends: self.cuts.isdisjoint((end, 'wired') for end in ends))
-        self.hosts = Hosts(SITE, dict.fromkeys(relays, 'c1'), _rings() if has_keys else {},
+        self.hosts = Hosts(site, dict.fromkeys(relays, 'c1'), _rings() if has_keys else {},
                            self.domain, self._transmit, seed)
         self.checker, self.relays, self.held = self.hosts.checker, self.hosts.relays, set()
         self.leader, self.gateway = self.publisher('c1'), self.publisher('operator')

@@ -14,10 +14,13 @@ from link_histories import History  # noqa: E402,I100
 from relay_rig import RelayRig, release_of, ROBOT  # noqa: E402
 from robot_swarm_orch.link import channels  # noqa: E402
 from robot_swarm_orch.link.channels import Message  # noqa: E402
+from robot_swarm_orch.link.server import SESSIONS_PER_ROBOT  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.link.robot_proxy import RobotProxy  # noqa: E402
 from robot_swarm_orch.nodes.relay_node import _OffloadClock  # noqa: E402
 from robot_swarm_orch.nodes.virtual.dds import VirtualEndpoints  # noqa: E402
+from robot_swarm_orch.site import load_site  # noqa: E402
+from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
 OUTAGE = {path for relay in 'ab' for path in ((relay, ROBOT), (ROBOT, relay))}
@@ -187,6 +190,73 @@ def test_only_a_signed_release_of_its_scope_ends_a_stop_at_a_relay():
     rig.publish(replace(release, is_fleet=True))
     rig.run(1.0).boot()
     assert rig.run(3.0).held == {'work'}
+
+
+def test_a_stop_with_the_largest_time_stops_the_robot_and_ends_no_relay(rig):
+    stop = replace(rig.stop('work', True, 5), sent_ns=2 ** 64 - 1)
+    rig.publisher('r2').publish(topics.ROBOT_STOPS,
+                                rig.wire.write_stop_state(StopState(('r2',), (stop,))))
+    assert rig.run(1.0).held == {'work'}
+
+
+def test_a_stop_does_not_return_because_the_clock_of_its_release_was_behind(rig):
+    slow = rig.standby
+    rig.delays = lambda burst: (2.0 * (burst.sender == slow),)
+    stop = rig.publish(rig.stop('work'))
+    rig.run(1.0).domain.now_s -= 2.0
+    rig.publish(rig.release(stop))
+    rig.domain.now_s += 2.0
+    assert not rig.run(5.0).held
+
+
+def test_an_old_state_from_a_relay_that_stalled_makes_no_relay_forget_a_stop(rig):
+    rig.publish(rig.stop('first'))
+    stalled = rig.relays[rig.run(0.1).in_use]
+    stalled.is_stalled = True
+    rig.run(1.0).publish(rig.stop('second'))
+    rig.run(1.0)
+    stalled.is_stalled = False
+    rig.run(3.0)
+    for relay in rig.relays.values():
+        assert len(relay.core._proxies[ROBOT].stops.in_force) == 2
+
+
+def test_a_relay_that_stalled_judges_a_release_by_its_arrival(rig):
+    stalled, rig.cuts = rig.relays[rig.standby], OUTAGE
+    rig.run(3.0).publish(rig.stop('work'))
+    rig.run(1.0).checker.released('work')
+    stalled.is_stalled = True
+    rig.publish(EmergencyStop('desk', 1, False))
+    rig.run(2.0)
+    stalled.is_stalled = False
+    rig.run(4.0).cuts = set()
+    assert not rig.run(5.0).held
+
+
+def test_a_stop_that_arrives_during_a_step_leaves_with_the_lease_of_that_step():
+    rig = RelayRig(relays='a').run(3.0)
+    feed = rig.relays['a'].core._feed
+    forward = feed._forward_leases
+    feed._forward_leases = lambda *args: (rig.publish(rig.stop('smoke', True)), forward(*args))
+    assert rig.run(0.1).held == {'smoke'}
+
+
+def test_a_robot_that_keeps_restarting_does_not_fill_the_relay(rig):
+    for _ in range(2 * SESSIONS_PER_ROBOT):
+        rig.boot()
+        rig.run(0.5, 0.05)
+    assert len(rig.relays['a'].core._proxies[ROBOT].sessions) == SESSIONS_PER_ROBOT
+    rig.publish(rig.stop('work'))
+    assert rig.run(1.0).held == {'work'}
+
+
+def test_on_a_large_site_a_relay_subscribes_to_the_far_end_of_a_free_zone():
+    site = load_site({
+        'name': 'hall', 'nodes': {'a': [-400, -400], 'b': [-0.9, 3]}, 'edges': [['a', 'b']],
+        'places': {'park': ['parking', 'a'], 'end': ['station', 'yard', 85, 3]},
+        'free_zones': {'yard': {'polygon': [[0, 0], [90, 0], [90, 6], [0, 6]], 'doors': ['b']}}})
+    zones = RelayRig(site=site).run(0.1).relays['a'].core._zones._inboxes
+    assert site.zone_of(85.0, 3.0) in zones and len(zones) < site.zone_count
 
 
 def _wait_for_a_step(rig, relay):

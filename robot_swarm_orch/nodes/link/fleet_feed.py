@@ -44,7 +44,7 @@ class FleetFeed:
 
     def __init__(self, wired: WiredSide, zones: ZoneTopics):
         """Subscribe."""
-        node, verifying, plain, wire, self._site_at_start, _ = wired
+        node, verifying, plain, wire, self._site_at_start = wired
         self.stop_states: List[StopState] = []  # those of the last `forward`
         self._wire, self._zones = wire, zones
         self.stops = StopFeed(wired)
@@ -80,8 +80,9 @@ class FleetFeed:
     def forward(self, sessions: Collection[Session], streaming: Sequence[Session],
                 now_s: float) -> None:
         """Queue what has arrived; `streaming` are the sessions that use this relay."""
-        self._forward_stops(sessions, streaming, now_s)
+        # Leases are read first, so that none is newer than the stops that are sent with it.
         self._forward_leases(sessions, now_s)
+        self._forward_stops(sessions, streaming, now_s)
         self._forward_states(streaming)
         self._forward_call(streaming)
         self._forward_obstacles(streaming, now_s)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The work of a relay. It gets its time, sockets and topics, so it also runs in virtual time."""
 
+from itertools import chain
 from typing import Dict, Iterable, List, Sequence
 
 from robot_swarm_orch.link import channels
@@ -34,6 +35,9 @@ class RelayCore:
         self.has_offloads = False  # whether any robot has offloaded inference so far
         self._server, self._sockets, self._wired = server, sockets, wired
         self._zones = ZoneTopics(wired.node, wired.verifying, wired.site, 0.0)
+        # Robots in a free zone need each other's states, also those that do not use this relay.
+        self._free_zones = [(*map(min, *zone.polygon), *map(max, *zone.polygon), 0.0)
+                            for zone in wired.site.free_zones]
         self._feed = FleetFeed(wired, self._zones)
         self._outlets = {channel: wired.plain.outlet(wired.node, topics.BY_KEY[channel.topic])
                          for channel in channels.UPLINK.values()
@@ -57,7 +61,7 @@ class RelayCore:
         self._end_sessions(now_s)
         sessions = self._server.sessions.values()
         streaming = [session for session in sessions if session.is_streaming]
-        self._zones.cover((session.interest.area for session in sessions), now_s)
+        self._zones.cover(chain(self._free_zones, (one.interest.area for one in sessions)), now_s)
         self._feed.forward(sessions, streaming, now_s)
         self.forward_answers(now_s)
         self._serve_proxies(streaming, now_s)

@@ -60,9 +60,10 @@ class StopFeed:
 
     def forward(self, sessions: Collection[Session], states: Sequence[StopState] = ()) -> None:
         """Take in all that has arrived before any of it is sent: this relay may have stalled."""
-        arrivals = [(is_live, Message(data, sent_ns), self._read(data, sent_ns, is_live, verify))
+        arrivals = [(is_live, Message(data, sent_ns),
+                     self._read(data, sent_ns, received_ns, is_live, verify))
                     for part, is_live, verify in self._parts
-                    for data, sent_ns in part.all_stamped()]
+                    for data, sent_ns, received_ns in part.all_with_times()]
         if not (arrivals or states):
             return
         known, before = self.known, set(self.known.messages)
@@ -91,7 +92,7 @@ class StopFeed:
                     self.add(session)
             send_to(sessions, self._history, message)
 
-    def _read(self, data: bytes, sent_ns: int, is_live: bool,
+    def _read(self, data: bytes, sent_ns: int, received_ns: int, is_live: bool,
               verify: Optional[Callable[[bytes], Optional[bytes]]]) -> Optional[EmergencyStop]:
         wire, content = self._wired.wire, data if verify is None else verify(data)
         msg = None if content is None else wire.hear(read_message, content, _STOP)
@@ -99,5 +100,5 @@ class StopFeed:
         if act is None:
             return None
         info = {'source_timestamp': sent_ns if verify is None else signed_ns(data),
-                'received_timestamp': self._wired.unix_ns()}
+                'received_timestamp': received_ns}
         return as_received(act, info, self.known.is_fleet, is_live)

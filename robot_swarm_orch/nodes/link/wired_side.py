@@ -2,8 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the parts of a relay need to use the fleet's topics."""
 
-import time
-from typing import Callable, NamedTuple
+from typing import NamedTuple
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -19,4 +18,3 @@ class WiredSide(NamedTuple):
     plain: Endpoints
     wire: Wire
     site: Site
-    unix_ns: Callable[[], int] = time.time_ns

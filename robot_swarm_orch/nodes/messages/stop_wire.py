@@ -14,6 +14,7 @@ from robot_swarm_orch.types import EmergencyStop
 from std_msgs.msg import Header
 
 _IDS_MAX = 1024
+_TIME_MAX_NS = 1 << 63  # numbering adds to a time, which must still fit its field
 _is_id = re.compile(ID_PATTERN).fullmatch
 
 
@@ -61,7 +62,8 @@ class StopWire:
         self._site(msg)
         at_most(msg, 'stops', msg.stops, _IDS_MAX, 'stops')
         stops = tuple(EmergencyStop(one.source[:TEXT_MAX], one.seq, True, one.reason[:TEXT_MAX],
-                                    None, one.fleet, one.sent_ns) for one in msg.stops)
+                                    None, one.fleet, min(one.sent_ns, _TIME_MAX_NS))
+                      for one in msg.stops)
         return StopState(short_texts(msg, 'holders', msg.holders, LIST_MAX), stops, is_coordinator,
                          _ids(msg, 'ended', msg.ended),
                          short_texts(msg, 'enrolled', msg.enrolled, LIST_MAX), sent_ns)

@@ -205,9 +205,14 @@ class Inbox:
 
     def all_stamped(self) -> List[Tuple[bytes, int]]:
         """Return all new messages, serialized, each with its publication time [ns] or 0."""
-        result: List[Tuple[bytes, int]] = []
+        return [(data, sent_ns) for data, sent_ns, _ in self.all_with_times()]
+
+    def all_with_times(self) -> List[Tuple[bytes, int, int]]:
+        """Return the same as `all_stamped`, and each arrival time [ns] or 0."""
+        result: List[Tuple[bytes, int, int]] = []
         while len(result) < self._limit and (taken := self._take(self.message, True)) is not None:
-            result.append((taken[0], taken[1].get('source_timestamp') or 0))
+            result.append((taken[0], taken[1].get('source_timestamp') or 0,
+                           taken[1].get('received_timestamp') or 0))
             self._traffic.heard += 1
             self._traffic.bytes_heard += len(taken[0])
         return result

@@ -129,7 +129,7 @@ class VirtualRelay:
         self.core = RelayCore(
             LinkServer(hosts.site.name, hosts.link_keys(coordinator, 'robot'), hosts.rng),
             cast(Any, self.sockets),
-            WiredSide(NO_NODE, verifying, plain, self.wire, hosts.site, hosts.domain.unix_ns))
+            WiredSide(NO_NODE, verifying, plain, self.wire, hosts.site))
 
     def receive(self) -> None:
         """Do the first part of a step early: publish what robots have sent."""
