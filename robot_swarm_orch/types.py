@@ -418,7 +418,8 @@ class Scan:
     A laser scan in the base frame: ranges [m] at `angle_min_rad + i * angle_step_rad`.
 
     view: field of view as (first angle, width) [rad]; None: all around. frozen: the lidar keeps
-    sending the same data.
+    sending the same data. sources: the `Coverage` of each sensor (`edge/ranging/`), which decides
+    what is seen free; empty: the beams are those of one lidar at the center.
     """
 
     ranges_m: 'np.ndarray'  # floats; inf: nothing detected, NaN: unknown
@@ -428,6 +429,7 @@ class Scan:
     taken_s: float
     view: Optional[Tuple[float, float]] = None
     frozen: bool = False
+    sources: Tuple[Any, ...] = ()
 
 
 @dataclass(frozen=True)

@@ -14,15 +14,16 @@ The safety limiter on a site with polygon footprints: rules of `safety.py` in an
 """
 
 from functools import lru_cache
-from math import ceil, copysign, cos, inf, isfinite, pi, sin, sqrt
+from math import ceil, copysign, cos, inf, isfinite, pi, sin
 from typing import Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.monitors.laser_faults import hidden_ahead_m, SMALL_M, unscanned
+from robot_swarm_orch.edge.monitors.laser_faults import SMALL_M
+from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen, unseen_ahead
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
-from robot_swarm_orch.edge.safety import ABOVE_FLOOR, Limiter, scan_detail, Situation
+from robot_swarm_orch.edge.safety import ABOVE_FLOOR, Limiter, scan_detail, Situation, SURVEY_M
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import Outline
@@ -160,7 +161,7 @@ class PolygonLimiter(Limiter):
         x, y = self._points(scan, ranges)
         body_way = 0.0 if turns else way_rad
         return min(_travel_m(self._polygon, (x + 1j * y) * _turn(body_way - way_rad), body_way),
-                   self._unseen_m(scan, ranges, way_rad, body_way))
+                   self._unseen_m(scan, way_rad, body_way, SURVEY_M))
 
     def _scan(self, s: Situation) -> Verdict:
         scan, config, body = s.scan, self.config, s.body
@@ -178,14 +179,16 @@ class PolygonLimiter(Limiter):
             if _touches(self._polygon, near).any():
                 return 0.0, Reason.SCAN, detail, True
             self._turn_detail = detail
-        blind_m = self._blind_from_m(scan, ranges)
-        if blind_m < config.footprint_radius_m + _BREADTH_M:
+        blind_m = self._blind_from_m(scan)
+        if blind_m < inf:
             self._is_blind, self._turn_detail = True, scan_detail(round(float(blind_m), 2), True)
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         way = self._way(s) - body.pose.yaw_rad
         ahead = _travel_m(self._polygon, points, way - self._lead_rad)
-        hidden = self._unseen_m(scan, ranges, way + turned, way - self._lead_rad)
+        speed = max(body.motion.speed_mps, s.wanted.speed_mps)
+        hidden = self._unseen_m(scan, way + turned, way - self._lead_rad,
+                                self._needed_m(speed) + speed * age)
         room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
         return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
@@ -217,12 +220,12 @@ class PolygonLimiter(Limiter):
                            for rate, sign in zip(self._rates, (1.0, -1.0))]
         return near
 
-    def _blind_from_m(self, scan: Scan, ranges: np.ndarray) -> float:
-        """Return how near the center something could stand unseen, in any direction."""
-        if (self.config.scan_required and scan.view is not None
-                and (2.0 * pi - scan.view[1]) * self.config.footprint_radius_m > SMALL_M):
-            return 0.0
-        return float(min((sector[2] for sector in self._blind(scan, ranges)), default=inf))
+    def _blind_from_m(self, scan: Scan) -> float:
+        """Return the distance to the nearest unseen place that a turn would sweep, if any."""
+        if not (self.config.scan_required and may_have_gaps(scan)):
+            return inf
+        places = _swept(self._polygon, self.config.footprint_radius_m) * _turn(self._lead_rad)
+        return float(np.abs(unseen(scan, places, SMALL_M)).min(initial=inf))
 
     def _turn_radps(self, points: np.ndarray, sign: float) -> float:
         """Return the yaw rate at which a turn to one side stops before any of some points."""
@@ -236,21 +239,19 @@ class PolygonLimiter(Limiter):
         return stoppable_speed_mps(float(angles[hit][0]) - step, self.react_s,
                                    config.yaw_acceleration_radps2)
 
-    def _unseen_m(self, scan: Scan, ranges: np.ndarray, way: float, body_way: float) -> float:
-        """Return the way to what the laser cannot see; ways from the scan's and body's x axis."""
-        if self._hidden_m(scan, (), way) == 0.0:
-            return 0.0
-        sectors = self._blind(scan, ranges)
-        if scan.view is not None and self.config.scan_required:
-            sectors = (*sectors, unscanned(*scan.view))
-        if not sectors:
+    def _unseen_m(self, scan: Scan, way: float, body_way: float, length_m: float) -> float:
+        """Return the way to unseen floor; the directions are from the scan's and body's x axis."""
+        if not (self.config.scan_required and may_have_gaps(scan)):
             return _FAR_M
         corners = _outline(self._polygon) * _turn(-body_way)
-        front = max(0.0, float(corners.real.max()))
-        half = float(np.abs(corners.imag).max()) + _BREADTH_M
-        shoulder = _shoulder_m(self._polygon, cos(body_way) < 0.0)
-        return (hidden_ahead_m(sectors, way, shoulder, half)
-                - front + sqrt(max(shoulder * shoulder - half * half, 0.0)))
+        front = float(corners.real.max())
+        places = _turn(body_way) * unseen_ahead(
+            scan, way, _shoulder_m(self._polygon, cos(body_way) < 0.0), front,
+            float(np.abs(corners.imag).max()) + _BREADTH_M, length_m)
+        if not len(places):
+            return _FAR_M
+        places = places[~_touches(self._polygon, places)]
+        return max(0.0, _travel_m(self._polygon, places, body_way) - _BREADTH_M - GRID_M)
 
     def _peers(self, s: Situation) -> Verdict:
         config, best, who = self.config, _FAR_M, ''
@@ -297,6 +298,15 @@ def _outline(polygon: Polygon) -> np.ndarray:
     corners = [complex(*corner) for corner in polygon]
     return np.concatenate([np.linspace(a, b, ceil(abs(b - a) / _STEP_M), endpoint=False)
                            for a, b in zip(corners, corners[1:] + corners[:1])])
+
+
+@lru_cache(maxsize=64)
+def _swept(polygon: Polygon, radius_m: float) -> np.ndarray:
+    """Return places all over the floor that a turn on the spot sweeps, outside the polygon."""
+    places = np.concatenate([
+        ring_m * np.exp(1j * np.arange(0.0, 2.0 * pi, GRID_M / ring_m))
+        for ring_m in np.arange(radius_m + _BREADTH_M, 0.5 * GRID_M, -GRID_M)])
+    return np.asarray(places[~_touches(polygon, places)])
 
 
 @lru_cache(maxsize=64)

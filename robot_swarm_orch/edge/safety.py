@@ -15,9 +15,9 @@ Rules, the most restrictive wins:
     process dies right after. A base that is faster than that is told to slow down, and brakes.
     Backwards there is no base: nobody drives there.
 -   *Scan*: what lies in the corridor ahead must stay out of the stop distance plus a margin.
-    Anything inside the footprint circle plus a hand's breadth stops turning as well. Where the
-    laser measured nothing something small may stand, as near as it could without being seen; and
-    nobody drives where it does not look, or faster than it could stop within the laser's range.
+    Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
+    sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
+    within the sensors' range.
 -   *Neighbours*: the same, with the circle of each neighbour where it was heard and where it would
     be by now.
 -   *Camera*: while it says that the lane is blocked, the robot stops short of the end of the lane
@@ -41,7 +41,7 @@ authority reaches the end of its base first, and never meets these two rules.
 """
 
 from functools import lru_cache
-from math import copysign, cos, hypot, inf, isfinite, pi, sin, sqrt
+from math import copysign, cos, hypot, inf, isfinite, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
 
 import numpy as np
@@ -49,7 +49,7 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.edge.monitors.laser_faults import blind_sectors, hidden_ahead_m, unscanned
+from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen_ahead
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
@@ -61,6 +61,7 @@ _TURNS_M = _BREADTH_M + 0.02
 """Who stops so far from something can still turn there, by a noisy laser too [m]."""
 
 _BEYOND_ANY_SCAN_M = 1000.0
+SURVEY_M = 10.0  # how far `free_m` looks for unseen floor
 ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 # A camera that looked in a direction this far off saw another lane [rad].
 _SAME_LANE_RAD = 0.17
@@ -171,6 +172,17 @@ def is_fresh(age_s: float, stale_s: float) -> bool:
     return -stale_s <= age_s <= stale_s
 
 
+def wall_clearance_m(config: RobotConfig, is_ahead: bool = False) -> float:
+    """
+    Return how far from a node or lane a wall must be for the limiter to let a robot pass and turn.
+
+    is_ahead: the robot drives towards the wall, as at a dead end or a corner. The distance counts
+    from the center of the footprint's circle, and includes the position error.
+    """
+    return (config.footprint_radius_m + config.position_error_m
+            + max(_TURNS_M, config.scan_margin_m if is_ahead else 0.0))
+
+
 def clamp(wanted: Motion, safety: Safety) -> Motion:
     """Return the wanted motion, slowed down to what the limiter allows; never speeded up."""
     speed, rate = wanted.speed_mps, wanted.yaw_rate_radps
@@ -242,17 +254,17 @@ class Limiter:
         return Safety(limit, reason, False, detail)
 
     def looks(self, scan: Optional[Scan], way_rad: float) -> bool:
-        """Return whether the laser sees all of a way, `way_rad` from ahead, or need not."""
+        """Return whether the laser sees far enough, `way_rad` from ahead, or need not."""
         if scan is None:
             return not self.config.scan_required
-        sectors = self._blind(scan, np.asarray(scan.ranges_m))
-        return self._hidden_m(scan, sectors, way_rad) >= _BEYOND_ANY_SCAN_M
+        needed_m = self._needed_m(self.config.speed_mps)
+        return self._hidden_m(scan, way_rad, needed_m) >= needed_m
 
     def free_m(self, scan: Scan, way_rad: float) -> float:
         """Return how far the footprint may go by the laser alone, `way_rad` from ahead [m]."""
         ranges, radius = np.asarray(scan.ranges_m), self.config.footprint_radius_m
         return min(self._ahead_m(scan, ranges, -way_rad, radius),
-                   self._hidden_m(scan, self._blind(scan, ranges), way_rad))
+                   self._hidden_m(scan, way_rad, SURVEY_M))
 
     def _authority(self, s):
         """Return the speed at which the base ends no sooner than the stop, whoever commands it."""
@@ -266,9 +278,10 @@ class Limiter:
         if scan is None:
             return config.speed_mps, Reason.SCAN, '', False
         ranges = np.asarray(scan.ranges_m)
-        nearest, sectors = float(ranges[ranges.argmin()]), ()  # faster than `min`
+        nearest = float(ranges[ranges.argmin()])  # faster than `min`
         if nearest != nearest:  # some beams measured nothing
-            sectors = self._blind(scan, ranges)
+            if config.scan_required and np.isnan(ranges).all():
+                return 0.0, Reason.SCAN, scan_detail(0.0, True), True
             nearest = float(np.fmin.reduce(ranges, initial=_BEYOND_ANY_SCAN_M))
         radius = config.footprint_radius_m
         if nearest < radius + _BREADTH_M:
@@ -276,11 +289,10 @@ class Limiter:
         if s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
         speed, age = body.motion.speed_mps, max(0.0, s.control_s - scan.taken_s)
-        room_needed = stop_distance_m(max(speed, s.wanted.speed_mps), self.react_s,
-                                      config.brake_mps2)
+        needed_m = self._needed_m(max(speed, s.wanted.speed_mps)) + speed * age
         turn = wrap_rad(body.pose.yaw_rad - body.motion.yaw_rate_radps * age - self._way(s))
-        hidden = self._hidden_m(scan, sectors, -turn)
-        if min(nearest, hidden) > room_needed + radius + config.scan_margin_m + speed * age:
+        hidden = self._hidden_m(scan, -turn, needed_m)
+        if min(nearest, hidden) > needed_m + radius:
             return config.speed_mps, Reason.SCAN, '', False
         if s.base.corner is not None and s.base.turns_soon(body.pose):
             ahead = self._round_m(s, ranges, turn + self._way(s))
@@ -306,23 +318,19 @@ class Limiter:
                 SafetyDetail.SCAN_SHORT_RANGE(range_m=scan.range_max_m)
                 if allowed < config.speed_mps else '', False)
 
-    def _blind(self, scan, ranges):
-        """Return the sectors without a measurement; none, if scans are not required."""
-        if not self.config.scan_required:
-            return ()
-        return blind_sectors(np.isnan(ranges), scan.angle_min_rad, scan.angle_step_rad)
+    def _needed_m(self, speed):
+        """Return how much free floor the robot needs ahead at a speed."""
+        config = self.config
+        return stop_distance_m(speed, self.react_s, config.brake_mps2) + config.scan_margin_m
 
-    def _hidden_m(self, scan, sectors, way):
-        """Return how far the footprint may go until it meets what the laser could not see."""
+    def _hidden_m(self, scan, way, length_m):
+        """Return how far the footprint may go until it meets unseen floor within `length_m`."""
         radius = self.config.footprint_radius_m
-        if scan.view is not None and self.config.scan_required:
-            first, width = scan.view
-            if (way - first) % (2.0 * pi) > width:
-                return 0.0
-            sectors = (*sectors, unscanned(first, width))
-        if not sectors:
+        if not (self.config.scan_required and may_have_gaps(scan)):
             return _BEYOND_ANY_SCAN_M
-        return hidden_ahead_m(sectors, way, radius, radius + _BREADTH_M)
+        places = unseen_ahead(scan, way, radius, radius, radius + _BREADTH_M, length_m)
+        room = places.real - GRID_M - np.sqrt(np.maximum(radius ** 2 - places.imag ** 2, 0.0))
+        return max(0.0, float(room.min(initial=_BEYOND_ANY_SCAN_M)) - 1e-9)
 
     def _ahead_m(self, scan, ranges, turn, radius):
         """Return how far the footprint may go along the corridor before it meets a scan point."""

@@ -41,8 +41,6 @@ FORMS: Mapping[str, _Form] = MappingProxyType({
     'shown_robot': (lambda text: not text or is_robot_id(text), 'a robot id, such as r001'),
     'ray': (re.compile(rf'|(ray://)?({_NAME}|\[{_IPV6}\])(:\d+)?').fullmatch,
             'local, auto or host:port'),
-    'laser_body_deg': (re.compile(r'-?\d{1,3}(\.\d+)?:-?\d{1,3}(\.\d+)?').fullmatch,
-                       "FROM:TO in degrees and in quotes, such as '170:190'"),
     'nav2_dock_types': (re.compile(r'.+:[^:\s]+').fullmatch, 'DOCK:TYPE, such as bay_a:charger'),
     'tools': (lambda text: len(text) <= TEXT_MAX, f'a name of at most {TEXT_MAX} characters'),
 })

@@ -322,7 +322,8 @@ LEVEL = Topic(
     'that starts later.')
 SCAN = Topic(
     'scan', 'scan', 'sensor_msgs/msg/LaserScan', 'laser -> edge', _best_effort(1),
-    'Lidar scans. Only the latest message is used.')
+    'Lidar scans. Only the latest message is used. `range_sensors` names other topics, also of '
+    'point clouds.')
 IMAGE = Topic(
     'image', 'camera/image_raw', 'sensor_msgs/msg/Image', 'camera -> edge', _best_effort(1),
     'Camera images, subscribed with `camera: true`: rgb8, bgr8, mono8, rgba8 or bgra8. Only the '
@@ -479,6 +480,14 @@ def _shown_qos(topic: Topic) -> str:
                              if topic.is_from_others and topic.qos.latched else '')
 
 
+def range_topic(name: str, is_cloud: bool = False) -> Topic:
+    """Return the topic of an entry of `range_sensors`."""
+    if name == SCAN.template and not is_cloud:
+        return SCAN
+    return replace(SCAN, key=f'{SCAN.key}:{name}', template=name,
+                   type_name='sensor_msgs/msg/PointCloud2' if is_cloud else SCAN.type_name)
+
+
 def markdown_table() -> str:
     """Return the table of `docs/reference/topics.md`."""
     lines = ['| Topic | Type | From, to | QoS | Why |', '|---|---|---|---|---|']
@@ -506,7 +515,7 @@ def main() -> None:
         page.write(text)
 
 
-__all__ = ['main', 'markdown_table', 'Qos', 'Topic', 'with_table',
+__all__ = ['main', 'markdown_table', 'Qos', 'range_topic', 'Topic', 'with_table',
            *(name for name in tuple(globals()) if name.isupper() and name[0] != '_')]
 
 if __name__ == '__main__':

@@ -186,12 +186,12 @@ def test_a_lost_beam_passes_and_a_blind_sector_in_the_way_stops_the_robot(lost, 
 
 
 def test_a_fine_laser_slows_the_robot_by_what_could_hide_in_its_blind_sector():
-    """Two degrees hide a leg at 2.9 m, four at 1.4 m: it can stop before it gets there."""
-    def at(width):
-        ranges = np.full(720, inf)
-        ranges[360:360 + 2 * width + 1] = nan
-        return limit(situation(scan=Scan(ranges, -pi, pi / 360.0, 10.0, 100.0))).speed_limit_mps
-    assert at(2) == 1.5 > at(4) > at(5) > at(8) == 0.0
+    """One degree hides a leg at 4 m, three at 1.3 m: it can stop before it gets there."""
+    def at(gap_deg):
+        ranges = np.full(1440, inf)
+        ranges[721:720 + 4 * gap_deg] = nan
+        return limit(situation(scan=Scan(ranges, -pi, pi / 720.0, 10.0, 100.0))).speed_limit_mps
+    assert at(1) == 1.5 > at(2) > at(3) > at(5) == 0.0
 
 
 @pytest.mark.parametrize('first, allowed', [(-pi / 2.0, 1.5), (pi / 2.0, 0.0), (0.2, 0.0)])

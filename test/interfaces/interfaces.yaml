@@ -697,11 +697,22 @@ parameters:
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
     jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
     laser_body_deg: string_array, default [''], read-only
+    laser_body_range_m: double, default 0.0, 0.0 to 5.0, read-only
+    laser_cloud_step_deg: double, default 1.0, 0.1 to 5.0, read-only
     laser_from_tf: bool, default True, read-only
+    laser_invalid: string_array, default [''], read-only
+    laser_max_height_m: double, default 2.0, -10.0 to 20.0, read-only
+    laser_min_height_m: double, default 0.1, -10.0 to 10.0, read-only
+    laser_no_echo: string_array, default [''], read-only
+    laser_no_echo_max: double, default 0.9, 0.0 to 1.0, read-only
+    laser_no_echo_max_deg: double, default 360.0, 0.0 to 360.0, read-only
+    laser_range_m: double, default 0.0, 0.0 to 1000.0, read-only
+    laser_stray_m: double, default 0.0, 0.0 to 0.06, read-only
     laser_upside_down: bool, default False, read-only
     laser_x_m: double, default 0.0, -10.0 to 10.0, read-only
     laser_y_m: double, default 0.0, -10.0 to 10.0, read-only
     laser_yaw_rad: double, default 0.0, -3.15 to 3.15, read-only
+    laser_z_m: double, default 0.0, -10.0 to 10.0, read-only
     leaderless_error_s: double, default 5.0, 0.0 to 600.0, read-only
     leaderless_warn_s: double, default 1.0, 0.0 to 600.0, read-only
     lease_warn_s: double, default 0.3, 0.0 to 30.0, read-only
@@ -864,6 +875,7 @@ parameters:
     qos_overrides.scan.subscription.durability: string, default 'volatile', read-only
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
+    range_sensors: string_array, default [''], read-only
     relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
@@ -965,11 +977,22 @@ parameters:
     input_warn_s: double, default 0.3, 0.01 to 60.0, read-only
     jerk_mps3: double, default 5.0, 0.2 to 1000.0, read-only
     laser_body_deg: string_array, default [''], read-only
+    laser_body_range_m: double, default 0.0, 0.0 to 5.0, read-only
+    laser_cloud_step_deg: double, default 1.0, 0.1 to 5.0, read-only
     laser_from_tf: bool, default True, read-only
+    laser_invalid: string_array, default [''], read-only
+    laser_max_height_m: double, default 2.0, -10.0 to 20.0, read-only
+    laser_min_height_m: double, default 0.1, -10.0 to 10.0, read-only
+    laser_no_echo: string_array, default [''], read-only
+    laser_no_echo_max: double, default 0.9, 0.0 to 1.0, read-only
+    laser_no_echo_max_deg: double, default 360.0, 0.0 to 360.0, read-only
+    laser_range_m: double, default 0.0, 0.0 to 1000.0, read-only
+    laser_stray_m: double, default 0.0, 0.0 to 0.06, read-only
     laser_upside_down: bool, default False, read-only
     laser_x_m: double, default 0.0, -10.0 to 10.0, read-only
     laser_y_m: double, default 0.0, -10.0 to 10.0, read-only
     laser_yaw_rad: double, default 0.0, -3.15 to 3.15, read-only
+    laser_z_m: double, default 0.0, -10.0 to 10.0, read-only
     leaderless_error_s: double, default 5.0, 0.0 to 600.0, read-only
     leaderless_warn_s: double, default 1.0, 0.0 to 600.0, read-only
     lease_warn_s: double, default 0.3, 0.0 to 30.0, read-only
@@ -1136,6 +1159,7 @@ parameters:
     qos_overrides.scan.subscription.durability: string, default 'volatile', read-only
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
+    range_sensors: string_array, default [''], read-only
     relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only

@@ -78,7 +78,7 @@ def test_a_laser_off_centre_loses_no_near_point(x, y, yaw, ranges):
 
 @pytest.mark.parametrize('fields', [
     {'ranges': []}, {'angle_increment': nan}, {'angle_increment': 0.0}, {'angle_min': nan},
-    {'range_max': nan}, {'range_max': inf}, {'range_min': -1.0}, {'ranges': [1.0] * 20_001},
+    {'range_max': nan}, {'range_max': -inf}, {'range_min': -1.0}, {'ranges': [1.0] * 20_001},
     {'ranges': [nan, nan]}, {'range_min': 9.0}, {'ranges': [1.0] * 72, 'angle_increment': 5.0},
     {'ranges': [1.0] * 720, 'angle_increment': 0.5},
     {'ranges': [1.0] * 100, 'angle_increment': 0.01, 'angle_max': 6.28},
@@ -140,7 +140,7 @@ def test_a_laser_off_centre_stays_blind_where_it_is(x, yaw, lost, upside_down):
     """What nobody measured does not become free floor by being moved."""
     msg = scan_msg([nan] * lost + [inf] * (72 - lost), angle_min=-1.0)
     scan = LaserMount(x, 0.3, yaw, upside_down).read(msg)
-    assert lost - 1 <= np.count_nonzero(np.isnan(scan.ranges_m)) <= lost
+    assert 72 * np.isnan(scan.ranges_m).mean() == pytest.approx(lost + 1, abs=0.1)
 
 
 @pytest.mark.parametrize('mount, view', [

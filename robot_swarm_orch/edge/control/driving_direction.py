@@ -16,6 +16,7 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.control.motion import edge_to_face, Reckoner, SLOW_MPS
 from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.edge.ranging.coverage import turned_round
 from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD, Track
@@ -53,11 +54,7 @@ class DrivingDirection:
         self._is_due = False
         if not self.is_back:
             return inputs
-        scan = inputs.scan
-        if scan is not None:
-            scan = replace(scan, angle_min_rad=scan.angle_min_rad + pi, view=None
-                           if scan.view is None else (scan.view[0] + pi, scan.view[1]))
-        return replace(inputs, scan=scan,
+        return replace(inputs, scan=None if inputs.scan is None else turned_round(inputs.scan),
                        odometry=None if seen is None else _turned_round(seen))
 
     def say(self, outputs: Outputs) -> Outputs:

@@ -8,20 +8,21 @@ the `laser_*` parameters state it. It is looked up for every scan, so a change t
 """
 
 from math import acos, cos, degrees
-from typing import Any, Callable, NamedTuple, NoReturn, Optional
+from typing import Any, Callable, NamedTuple, Optional
 
 from robot_swarm_orch.domain.kinematics import wrap_rad
-from robot_swarm_orch.domain.transforms import yaw_of
+from robot_swarm_orch.domain.transforms import compose, IDENTITY, planar, Transform, yaw_of
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.messages.frames import (
     Mounting, mounting_in_tf, plain, SAME_M, SAME_RAD)
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
-from sensor_msgs.msg import LaserScan
+from sensor_msgs.msg import LaserScan, PointCloud2
 
 # Tilted by 5 degrees, a beam is already 0.2 m higher or lower at a typical stopping distance.
 TILT_RAD = 0.09
 # TF has delivered the static transforms within this time [s].
 TF_COMES_S = 3.0
-_SCAN = LaserScan()
+_SCAN, _CLOUD = LaserScan(), PointCloud2()
 
 
 class LaserPose(NamedTuple):
@@ -44,7 +45,7 @@ class LaserPose(NamedTuple):
 def stated_pose(options: Any) -> Optional[LaserPose]:
     """Return the pose in `EdgeParams`; None if they leave it to TF."""
     pose = LaserPose(*(getattr(options, name) for name in LaserPose._fields))
-    return pose if any(pose) or not options.laser_from_tf else None
+    return pose if any(pose) or options.laser_z_m or not options.laser_from_tf else None
 
 
 class LaserMounting:
@@ -57,6 +58,7 @@ class LaserMounting:
         self._base_names = {base_frame.lstrip('/'), plain(base_frame),
                             f'{robot}/{plain(base_frame)}'}
         self._stated, self._confirmed = stated_pose(options), options.confirmed_defaults
+        self._z_m = options.laser_z_m
         self._last: Optional[LaserPose] = None
         self._missing_since_s: Optional[float] = None
         self.warning = ''  # how TF contradicts the parameters, which win
@@ -71,11 +73,8 @@ class LaserMounting:
                 self._compare(self._stated, found)
             return self._stated
         if found is None:
-            if self._missing_since_s is None:
-                self._missing_since_s = now_s
-            if now_s - self._missing_since_s < TF_COMES_S:
-                return None
-            self._reject_unknown(frame)
+            self._wait_for_tf(_SCAN, frame, now_s)
+            return None
         upright = _upright(found)
         if not abs(upright) >= cos(TILT_RAD):
             refuse(_SCAN, 'header', f'the frame {frame[:40]!r} is tilted by '
@@ -87,13 +86,36 @@ class LaserMounting:
                    'last scan: fix the lidar in place, and publish only one transform for it')
         return self._last
 
-    def _reject_unknown(self, frame: str) -> NoReturn:
+    def find_in_space(self, frame: str, now_s: float) -> Optional[Transform]:
+        """Return the same for a point cloud, whose frame TF may have at any angle."""
+        try:
+            found: Any = (IDENTITY if frame.lstrip('/') in self._base_names
+                          else self._transforms().pose_in(self._base, frame))
+        except ConfigError:
+            found = None
+        if self._stated is None:
+            if found is None:
+                self._wait_for_tf(_CLOUD, frame, now_s)
+            return found
+        if found is not None and found is not IDENTITY:
+            self._compare(self._stated, (found[0], found[1], found[3:]), _CLOUD)
+        x_m, y_m, yaw_rad, is_upside_down = self._stated
+        z_m = self._z_m or (found or IDENTITY)[2]
+        return compose(planar(x_m, y_m, yaw_rad), (
+            0.0, 0.0, z_m, float(is_upside_down), 0.0, 0.0, float(not is_upside_down)))
+
+    def _wait_for_tf(self, message: object, frame: str, now_s: float) -> None:
+        """Reject a message whose frame is unknown, once TF has had time to deliver it."""
+        if self._missing_since_s is None:
+            self._missing_since_s = now_s
+        if now_s - self._missing_since_s < TF_COMES_S:
+            return
         cause = (f'TF does not connect the frame {frame[:30]!r} to {self._base}. Publish that '
                  'transform' if frame else 'frame_id is empty. Set it in the driver')
-        refuse(_SCAN, 'header', f'{cause}, or state the lidar mount with laser_from_tf: false, '
+        refuse(message, 'header', f'{cause}, or state the lidar mount with laser_from_tf: false, '
                'laser_x_m, laser_y_m and laser_yaw_rad')
 
-    def _compare(self, stated: LaserPose, found: Mounting) -> None:
+    def _compare(self, stated: LaserPose, found: Mounting, message: object = _SCAN) -> None:
         """Reject a scan if TF contradicts a parameter left at its default; else only warn."""
         in_tf, self.warning = _pose_of(found), ''
         if not abs(_upright(found)) >= cos(TILT_RAD):
@@ -106,7 +128,7 @@ class LaserMounting:
                              f'laser_* parameters to use TF; if TF is wrong, add {name} to '
                              'confirmed_defaults')
             if not getattr(stated, name):
-                refuse(_SCAN, 'header', f'{name} is at its default{contradiction}')
+                refuse(message, 'header', f'{name} is at its default{contradiction}')
             self.warning = f'{name} is {getattr(stated, name):g}{contradiction}'
 
 

@@ -144,8 +144,8 @@ def wiring_of(hosted: 'HostedRobot', node: Node, site_id: str, stops: Inbox, opt
         message, means = topic.message, _MEANS.get(topic, '')
         if topic is topics.CMD_VEL and not options.cmd_vel_stamped:
             message = Twist
-        if topic is topics.SCAN and not hosted.agent.config.scan_required:
-            means = ''
+        if topic.flow == topics.SCAN.flow:
+            means = _MEANS[topics.SCAN] if hosted.agent.config.scan_required else ''
         lines[topic.key] = Line(node, topic.name(site=site_id), end, message, means, crowd == 1)
     return ConnectionChecks(hosted, lines, TURN_S * crowd, TURN_S * index)
 

@@ -3,12 +3,12 @@
 """One robot in an edge process: the topics of its base on one side, its program on the other."""
 
 from dataclasses import replace
+from functools import partial
 from math import inf
 from types import SimpleNamespace
 
 from geometry_msgs.msg import PoseWithCovarianceStamped, Twist
 from nav_msgs.msg import Odometry
-import numpy as np
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, SafetyDetail
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
@@ -18,9 +18,9 @@ from robot_swarm_orch.edge.safety import camera_fault
 from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame, OdometryChildFrame
-from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.nodes.messages.laser_mounting import stated_pose
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
+from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.messages.robot_wire import (
     MotionWriter, read_battery, read_load_reading, read_map, read_odometry, read_pose,
     write_load_request, write_pose)
@@ -34,19 +34,15 @@ from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking
 from robot_swarm_orch.nodes.robot.pose_sources import (
     OdometryIsMapPose, PoseMessages, TransformTree)
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
-from robot_swarm_orch.types import Odometry as Seen, Reason, Scan, STANDSTILL
+from robot_swarm_orch.types import Odometry as Seen, Reason, STANDSTILL
 from robot_swarm_orch.util.metrics import Metrics
 from sensor_msgs.msg import BatteryState
 from std_msgs.msg import String
 
-# As fast as this, a scan must change from one to the next [m/s; rad/s].
-MOVES_MPS, MOVES_RADPS = 0.1, 0.1
 # A real robot warns when it has had no state of charge for so long [s].
 BATTERY_SILENT_S = 30.0
 # Added to the error of a pose that the scans contradict; no position_error_m is larger [m].
 UNMATCHED_M = 1.0
-# Stands for the scans of a lidar that publishes, but has sent none that can be used.
-_UNUSABLE_SCAN = Scan(np.full(1, np.nan, np.float32), 0.0, 0.0, 0.0, -inf)
 _ODOMETRY = Odometry()
 
 
@@ -67,9 +63,7 @@ class HostedRobot(FleetRobot):
                          prefix + options.base_frame)
         config, base = agent.config, prefix + options.base_frame
         self._options = options
-        self._laser = Laser(
-            options, base, config.scan_stale_s, lambda: host.transforms(), agent.robot,
-            config.footprint_radius_m + config.scan_margin_m if config.scan_required else inf)
+        self._ranges = RangeInput(options, config, base, lambda: host.transforms(), agent.robot)
         self._child_frame = OdometryChildFrame(_ODOMETRY, base, lambda: host.transforms())
         # The map pose of a simulated robot need not follow its wheels.
         self._twist = None if options.robots else TwistCheck()
@@ -93,7 +87,10 @@ class HostedRobot(FleetRobot):
     def _open(self, options):
         """Open the polled subscriptions and the publishers."""
         inbox = self._inbox
-        self._odom_in, self._scan_in = inbox(topics.ODOM), inbox(topics.SCAN)
+        self._odom_in = inbox(topics.ODOM)
+        self._range_topics = {name: topics.range_topic(name, laser.is_cloud)
+                              for name, laser in self._ranges.lasers.items()}
+        self._ranges_in = {name: inbox(topic) for name, topic in self._range_topics.items()}
         self._battery_in, self._load_in = inbox(topics.BATTERY_STATE), inbox(topics.LOAD_STATE)
         self._manual_in = inbox(topics.MANUAL)
         self._poses_in = self._localiser = self._match = None
@@ -170,13 +167,7 @@ class HostedRobot(FleetRobot):
 
     def _senses(self, body, now_s):
         """Return what laser, camera and payload say, and whether others drive."""
-        msg = self._scan_in.newest_bytes()
-        if msg is not None:
-            self._scan = self._heard(Reason.STALE_SCAN, self._laser.read_bytes, msg, self._moves(),
-                                     now_s) or self._scan
-            if self._scan is None and not self.agent.config.scan_required:
-                self._scan = _UNUSABLE_SCAN
-                self._faults.setdefault(Reason.STALE_SCAN, 'waiting for its transform')
+        self._read_ranges(now_s)
         return {'scan': self._scan, 'load': self._load, 'battery': self._battery,
                 'manual': self._manual,
                 'docking': None if self._docking is None else self._docking.state(),
@@ -214,11 +205,16 @@ class HostedRobot(FleetRobot):
         self._map_frame.check(msg.header.frame_id)
         return read_pose(msg)
 
-    def _moves(self) -> bool:
-        """Return whether the base is seen to move: then nothing that it sees stays the same."""
-        seen = self.program.odometry
+    def _read_ranges(self, now_s):
+        """Take the newest message of each range sensor, and merge them."""
+        seen, ranges = self.program.odometry, self._ranges
         motion = STANDSTILL if seen is None else seen.motion
-        return abs(motion.speed_mps) > MOVES_MPS or abs(motion.yaw_rate_radps) > MOVES_RADPS
+        for name, inbox in self._ranges_in.items():
+            if (data := inbox.newest_bytes()) is not None:
+                self._heard(Reason.STALE_SCAN, partial(ranges.receive, name), data, motion, now_s)
+        self._scan = ranges.scan(self.program.control_s, motion)
+        if self._scan is not None and self._scan.taken_s == -inf:
+            self._faults.setdefault(Reason.STALE_SCAN, 'waiting for its transform')
 
     def troubles(self, now_s: float) -> list:
         """Return (level, sentence) of what is wrong with this robot and needs a person."""
@@ -232,6 +228,8 @@ class HostedRobot(FleetRobot):
         if self.camera is not None and (fault := camera_fault(
                 self.inputs and self.inputs.sight, self.program.control_s, self.agent.config)):
             found.append((1, f'{self.robot}: its {SafetyDetail.CAMERA_BLIND(fault=fault)}'))
+        found += [(1, f'{self.robot}: {text}')
+                  for text in self._ranges.warnings(self.program.control_s)]
         if not self._options.robots:
             found += [(1, f'{self.robot}: {text}') for text in self._assumptions(now_s) if text]
         return found
@@ -240,7 +238,8 @@ class HostedRobot(FleetRobot):
     def rejections(self) -> dict:
         """Return why the latest message of a sensor was rejected, by topic key."""
         found = ((topics.ODOM, 'odometry', self._faults.get(Reason.STALE_ODOM)),
-                 (topics.SCAN, 'laser scan', self._faults.get(Reason.STALE_SCAN)),
+                 *((self._range_topics[name], 'laser scan', SafetyDetail.REJECTED(fault=fault))
+                   for name, fault in self._ranges.rejected.items()),
                  (topics.POSE, 'pose', self._pose_fault))
         return {topic.key: Diagnosis.INPUT_REJECTED(sensor=what, detail=text)
                 for topic, what, text in found if text}
@@ -249,17 +248,19 @@ class HostedRobot(FleetRobot):
         """Yield a warning for each thing that a real robot assumes instead of knowing it."""
         options, source = self._options, self._source
         names = [*['odom_drift'] * (options.pose_source != 'odom'),
-                 *['localisation_error_m'] * source.assumes_error,
-                 *assumptions.OF_LIDAR * (stated_pose(options) is not None)]
+                 *['localisation_error_m'] * source.assumes_error]
         defaults = {**assumptions.defaults_in(self.agent.config, assumptions.OF_BASE),
                     **assumptions.defaults_in(options, names)}
+        for laser in self._ranges.lasers.values():
+            if stated_pose(laser.options) is not None:
+                defaults.update(assumptions.defaults_in(laser.options, assumptions.OF_LIDAR))
         if self.camera is not None:
             defaults.update(assumptions.defaults_in(self.camera.options, self.camera.assumed()))
             yield from (f'its {text}' for text in self.camera.warnings())
         elif options.camera_model:
             yield 'its camera is not used, although camera_model is set: set camera: true'
         yield assumptions.unconfirmed_warning(defaults, options.confirmed_defaults)
-        yield self._laser.mounting.warning
+        yield from (laser.mounting.warning for laser in self._ranges.lasers.values())
         if source.is_static and not options.odom_is_map_pose:
             yield (f'the transform {options.map_frame} -> {options.odom_frame} is static, so '
                    'odometry drift goes unnoticed: run a localizer, or set odom_is_map_pose: true '

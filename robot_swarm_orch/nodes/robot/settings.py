@@ -6,6 +6,8 @@ from dataclasses import dataclass, replace
 from typing import Mapping
 
 from robot_swarm_orch.config import check, check_choice, check_ranges, param, RobotConfig
+from robot_swarm_orch.edge.ranging.entries import sensor_entries, sensor_model
+from robot_swarm_orch.edge.ranging.model import SensorModel
 from robot_swarm_orch.nodes.robot.assumptions import CONFIRMABLE
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import is_ros_name
@@ -105,10 +107,48 @@ class EdgeParams:
     confirmed_defaults: tuple = param(
         (), 'parameters whose default you have verified for this robot, such as brake_mps2; a '
         'real robot warns about all others that safety relies on')
+    range_sensors: tuple = param(
+        (), "lidars, each as its topic and its own laser_* settings, such as 'scan_rear "
+        "no_echo=zero,nan' or 'points type=cloud'; empty: one LaserScan on scan")
+    laser_no_echo: tuple = param(
+        (), "what the lidar's driver sends for open floor: zero, nan, below_min or inf; such "
+        'beams count as free unless the lidar seems covered')
+    laser_invalid: tuple = param(
+        (), "what the lidar's driver sends for a failed measurement: zero, nan, below_min or inf; "
+        'such beams count as blind')
+    laser_no_echo_max: float = param(
+        SensorModel.no_echo_max, 'with laser_no_echo: the lidar counts as covered if a larger '
+        'share of its beams has no echo', 0.0, 1.0)
+    laser_no_echo_max_deg: float = param(
+        SensorModel.no_echo_max_deg,
+        'with laser_no_echo: a wider sector without an echo counts as covered [deg]', 0.0, 360.0)
+    laser_body_range_m: float = param(
+        0.0, 'returns nearer to the lidar than this are of the robot, and count as blind [m]',
+        0.0, 5.0)
+    laser_stray_m: float = param(
+        0.0, 'an object narrower than this must be in two scans in a row to count [m]', 0.0, 0.06)
+    laser_range_m: float = param(
+        0.0, "distance at which the lidar still sees a dark object; 0: the scan's range_max, or "
+        'without one the farthest echo so far [m]', 0.0, 1000.0)
+    laser_z_m: float = param(
+        0.0, 'for a point cloud whose mount is not read from TF: mounting height above base_frame '
+        '[m]', -10.0, 10.0)
+    laser_min_height_m: float = param(
+        SensorModel.min_height_m,
+        'points of a cloud below this height in base_frame are the floor [m]', -10.0, 10.0)
+    laser_max_height_m: float = param(
+        SensorModel.max_height_m,
+        'the robot passes under points of a cloud above this height in base_frame [m]',
+        -10.0, 20.0)
+    laser_cloud_step_deg: float = param(
+        SensorModel.cloud_step_deg, 'a point cloud is reduced to beams this far apart; at least '
+        "the lidar's horizontal resolution [deg]", 0.1, 5.0)
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""
         check_ranges(self)
+        sensor_model(self)
+        sensor_entries(self)
         object.__setattr__(self, 'robots', tuple(self.robots))
         object.__setattr__(self, 'confirmed_defaults', tuple(self.confirmed_defaults))
         for name in self.confirmed_defaults:

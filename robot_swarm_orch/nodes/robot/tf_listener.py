@@ -42,6 +42,11 @@ class RobotTransforms:
         x_m, y_m, _, x, y, z, w = found[0]
         return x_m, y_m, (x, y, z, w)
 
+    def pose_in(self, base: str, frame: str) -> Optional[Transform]:
+        """Return the same in space."""
+        found = self._find(base, frame)
+        return None if found is None else found[0]
+
     def _find(self, target: str, source: str) -> Optional[Tuple[Transform, List[float]]]:
         target, source = target.lstrip('/'), source.lstrip('/')
         is_own = self.own.knows(source) or self.own.has_static and self.own.knows(target)

@@ -1,0 +1,65 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The path from the messages of all range sensors to the one scan that the limiter reads."""
+
+from math import inf
+from typing import Any, Callable, Dict, Iterator, Optional
+
+import numpy as np
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.ranging.entries import sensor_entries
+from robot_swarm_orch.edge.ranging.merge import is_usable, merge
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.nodes.messages.laser import Laser
+from robot_swarm_orch.types import Motion, Scan
+
+# Stands for the scans of an optional lidar that publishes, but has sent none that can be used.
+_UNUSABLE = Scan(np.full(1, np.nan, np.float32), 0.0, 0.0, 0.0, -inf)
+
+
+class RangeInput:
+    """The range sensors of one robot. `rejected` says by topic why its latest message was."""
+
+    def __init__(self, options: Any, config: RobotConfig, base_frame: str,
+                 transforms: Callable[[], Any], robot: str = ''):
+        """Set up the sensors of `EdgeParams`; `transforms()` returns the look-up of TF."""
+        self._config = config
+        clear_m = config.footprint_radius_m + config.scan_margin_m if config.scan_required else inf
+        self.lasers = {
+            entry.topic: Laser(entry.options, base_frame, config.scan_stale_s, transforms, robot,
+                               clear_m, entry.is_cloud) for entry in sensor_entries(options)}
+        self.rejected: Dict[str, str] = {}
+        self._scans: Dict[str, Scan] = {}
+
+    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
+        """Take a serialized message; return its scan, or None while waiting for TF."""
+        if not self._config.scan_required:
+            self._scans.setdefault(topic, _UNUSABLE)
+        try:
+            scan = self.lasers[topic].read(data, motion, now_s)
+        except WireError as error:
+            self.rejected[topic] = str(error)
+            raise
+        if scan is not None:
+            self._scans[topic] = scan
+            self.rejected.pop(topic, None)
+        return scan
+
+    def scan(self, control_s: float, motion: Motion) -> Optional[Scan]:
+        """Return the merged scan for a tick."""
+        scans, stale_s = self._scans.values(), self._config.scan_stale_s
+        if not self._config.scan_required:  # the limiter would ignore what a failure leaves unseen
+            for scan in scans:
+                if not is_usable(scan, control_s, stale_s):
+                    return scan
+        return merge(scans, control_s, stale_s, motion)
+
+    def warnings(self, control_s: float) -> Iterator[str]:
+        """Yield what is wrong with single sensors, since the robot may still be driving."""
+        for topic, laser in self.lasers.items():
+            scan, fault = self._scans.get(topic), laser.sensor.fault
+            if len(self.lasers) > 1 and not (
+                    scan and is_usable(scan, control_s, self._config.scan_stale_s)):
+                fault = fault or 'it has sent nothing usable within scan_stale_s: check its driver'
+            if fault:
+                yield f'the lidar on {topic} is not trusted, because {fault}'
