@@ -81,7 +81,8 @@ class LinkFault(ReasonTable):
         'its Wi-Fi works, but its software does not report',
         'read the log of its edge node' + _RECOVER, _MAINTENANCE)
     WRONG_KEY = Code(ERROR, 'the network works, but {relay} rejects its key', _NOT_ADMITTED,
-                     'check `fleet_keys` and the roster on the robot and on the relay', 'call IT')
+                     'check `fleet_keys` and the roster on the robot and on the relay: the key '
+                     'may be missing, revoked, or newer than the roster', 'call IT')
     WRONG_SITE = Code(ERROR, 'the network works, but it asks {relay} for another site',
                       _NOT_ADMITTED, 'check its parameters `site_id` and `relays`', 'call IT')
     RELAY_FULL = Code(ERROR, 'the network works, but {relay} has its maximum number of robots',

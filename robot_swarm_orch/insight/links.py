@@ -34,6 +34,7 @@ class LinkRow(NamedTuple):
     silent_s: float
     gap_count: Optional[int]
     gaps: Tuple[Gap, ...]
+    is_encrypted: Optional[bool] = None
 
     @property
     def is_up(self) -> bool:
@@ -73,7 +74,7 @@ class Links:
         relay = min(peers, key=lambda name: _precedence(peers[name], silent_s))
         peer = peers[relay]
         return LinkRow(robot, peer.state, relay, peer.address, peer.loss, loss, peer.round_trip_s,
-                       silent_s, count, gaps)
+                       silent_s, count, gaps, peer.is_encrypted)
 
     def rows(self) -> List[LinkRow]:
         """Return all links, the worst first."""

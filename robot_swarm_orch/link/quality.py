@@ -42,7 +42,8 @@ RELAY_FAULTS: Mapping[LinkState, str] = {
     LinkState.UNKNOWN_HOST: 'the name does not resolve: check Wi-Fi, DNS and the parameter '
                             '`relays`',
     LinkState.WRONG_KEY: 'the keys do not match: check `fleet_keys` and the roster on the robot '
-                         'and on the relay',
+                         'and on the relay. The key may be missing, revoked, or newer than the '
+                         'roster',
     LinkState.WRONG_SITE: 'it serves another site: check the parameters `site_id` and `relays`',
     LinkState.FULL: 'it serves its maximum number of robots: use another relay',
     LinkState.UNENCRYPTED: 'it cannot encrypt, and this robot sends nothing in clear text: '

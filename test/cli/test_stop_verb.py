@@ -41,7 +41,7 @@ class Client:
         pass
 
     def view(self):
-        return SimpleNamespace(robots=self.enrolled(), silent=())
+        return SimpleNamespace(robots=self.enrolled(), silent=[SimpleNamespace(robot='r009')])
 
     def enrolled(self):
         return 'r001', 'r002', 'r003', 'r009'
@@ -87,6 +87,8 @@ def stop(*words, held=()):
     ('R1 r002', 0, ['R1', 'r002'], 'so r001 is stopped'),
     ('1', 0, ['r001'], 'stopped: r001'),
     ('r001 r009', 1, ['r001', 'r009'], 'no response from r009'),
+    ('--release r001 r009', 1, ['r001', 'r009'], 'release it when it is back'),
+    ('--list', 0, [], 'is reported\nstops of offline robots may be missing: r009'),
     ('r001 r003', 1, ['r001', 'r003'], 'but not r003'),
     ('', 1, [''], 'ring; 2 of 4 robots confirm that they are stopped, but not r003; '
      'no response from r009')])

@@ -215,6 +215,7 @@ def test_upgraded_robots_hide_their_work_and_lose_the_link_with_their_key(
         site.upgrade('relay_b', require_encryption=True)
         findings = site.wired.until(lambda: 'Links: 2 of 2' in (text := site.doctor()) and text,
                                     site.doctor)
+        assert '2 of 2 up, 2 encrypted' in findings
         assert 'without encryption' not in findings and not site.readable(order)
         assert not any(map(site.lease_stops, ROBOTS))
         authority.revoke(['r002'], time.time())

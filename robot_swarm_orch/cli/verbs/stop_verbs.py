@@ -133,6 +133,8 @@ def _release(client: FleetClient, options: Namespace, act: EmergencyStop,
         status = 1
     else:
         status = _print_result(client, names, confirmed, 'released')
+        if names and None in confirmed.values():
+            print('a robot that does not respond stays stopped: release it when it is back')
         if not (status or held):
             print('no robot reported a stop')
     latest = {str(one): one for one in remaining}
@@ -186,8 +188,15 @@ def _list(client: FleetClient, options: Namespace, names: List[str]) -> int:
                        f'unknown. {client.what_to_check()}')
     if client.is_paused:
         print(f'swarm: the stops of single robots may be missing. {PAUSED}', file=sys.stderr)
-    return show(options, [one.to_plain() for one in held], [
-        f'{one.stop_id}  {_described(one)}' for one in held] or ['no emergency stop is in force'])
+    lines = [f'{one.stop_id}  {_described(one)}' for one in held]
+    view = client.port.view()
+    offline = [one.robot for one in (view.silent if view else ())
+               if one.robot in names or not names]
+    if offline:
+        lines.append(f'stops of offline robots may be missing: {first_few(offline, _NAMES_MAX)}')
+    if not held:
+        lines.insert(0, 'no emergency stop is ' + ('reported' if offline else 'in force'))
+    return show(options, [one.to_plain() for one in held], lines)
 
 
 def _described(held: HeldStop) -> str:

@@ -41,6 +41,7 @@ class ToldLink(BaseModel):
     silent_s: float = Field(description='time since a relay last heard it')
     gap_count: Optional[int] = Field(description='since its edge node started')
     gaps: List[ToldLinkGap] = Field(description='its last 16 gaps')
+    is_encrypted: Optional[bool] = Field(description='null if no relay reports this link')
 
 
 class ToldLinks(BaseModel):
