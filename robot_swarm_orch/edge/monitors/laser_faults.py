@@ -107,4 +107,4 @@ class FrozenScanMonitor:
 def _could_change(told: np.ndarray) -> bool:
     """Return whether a scan holds so much that a robot which moves must see it change."""
     met = told[np.isfinite(told)]
-    return 3 * len(met) >= max(1, len(told)) and met.min() < met.max()
+    return 3 * len(met) >= max(1, len(told)) and met.min() + 1e-3 < met.max()

@@ -35,7 +35,8 @@ class Coverage(NamedTuple):
     ranges_m: np.ndarray     # inf: no obstacle
     reach_m: np.ndarray      # how far the beam would have found one
     gaps_rad: np.ndarray     # to the next beam; 0 if that is no gap
-    lag_m: float = 0.0       # how far the robot has driven between these beams and the scan
+    lag_s: float = 0.0       # how much older these beams are than the scan
+    lag_m: float = 0.0       # how far the robot has driven in that time
 
     @classmethod
     def of(cls, scan: Scan, origin: complex = 0j,

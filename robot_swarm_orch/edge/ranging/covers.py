@@ -3,8 +3,9 @@
 """
 Tells a covered lidar from open floor, where the driver reports both as "no echo".
 
-Beams without an echo are not trusted if there are too many, if they form too wide a sector, or if
-their sector has lost its echoes at once: walls leave a lidar's range gradually.
+Beams without an echo are not trusted if there are too many, if they form too wide a sector, if
+their sector has lost its echoes at once (walls leave a lidar's range gradually), or if it stays
+without echoes while the robot turns it towards things that other beams have just seen.
 """
 
 from math import degrees, exp, inf, pi
@@ -12,6 +13,7 @@ from typing import List, NamedTuple, Optional
 
 import numpy as np
 from robot_swarm_orch.edge.ranging.model import SensorModel
+from robot_swarm_orch.types import Motion
 
 # The history is kept by direction, because some drivers vary their beams from scan to scan.
 _BINS = 180
@@ -20,9 +22,14 @@ _DIRECTIONS = np.exp(2j * pi * np.arange(_BINS) / _BINS)
 _MEMORY_S = 0.5
 _STEADY = 0.6  # share of the recent scans in which a direction must have had an echo
 _RELIABLE = 0.7  # share of the lidar's range within which echoes do not fade
-_LOST_DEG = 24.0
-# Something this small can really leave at once, so its sector is trusted again after a while.
+_LOST_DEG = 24.0  # healthy lidars lose narrower sectors on dark and shiny surfaces
+_BACK = 0.3  # share of the lost directions that must have an echo again
+_SURFACE_M = 0.15  # echoes this near to each other are of one object
+# A free-standing object this small can really leave at once, so its loss counts only briefly.
 _MOVABLE_M, _MOVABLE_S = 1.0, 2.0
+_MISSED_RAD = 0.7  # a direction is covered once it has turned past so much without an echo
+_SPARSE = 0.55  # with a larger share of beams without an echo, a missed one proves nothing
+_KNOWN_M, _KNOWN_S = 0.5, 10.0  # for so long an echo is expected again at the same bearing
 
 
 class _Loss(NamedTuple):
@@ -50,46 +57,72 @@ class CoverMonitor:
         self._model = model
         self._echo_share, self._echo_m = np.zeros(_BINS), np.zeros(_BINS)
         self._losses: List[_Loss] = []
-        self._now_s = 0.0
+        self._now_s = self._heading_rad = self._turn_radps = 0.0
+        self._expected = np.zeros(_BINS)  # by bearing: 1 at an echo, fading to 0
+        self._missed_rad = np.zeros(_BINS)
         self.fault: Optional[str] = None
 
     def covered(self, ranges: np.ndarray, angles_rad: np.ndarray, range_m: float,
-                passed_s: float, yaw_rate_radps: float) -> np.ndarray:
-        """Take a scan, `passed_s` after the last; return which of its beams are not trusted."""
+                passed_s: float, motion: Motion) -> np.ndarray:
+        """Take a scan at angles of the base frame; return which of its beams are not trusted."""
         model, is_silent, is_echo = self._model, ranges == inf, np.isfinite(ranges)
         bins = np.floor(angles_rad * (_BINS / (2.0 * pi))).astype(int) % _BINS
         has_echo = np.zeros(_BINS, bool)
-        has_echo[bins[is_echo]] = True
-        self._now_s += passed_s
-        self._losses = [loss for loss in self._losses
-                        if self._now_s < loss.until_s and has_echo[loss.lost].mean() < 0.3]
+        has_echo[bins[is_echo]], self._echo_m[bins[is_echo]] = True, ranges[is_echo]
+        is_near = self._echo_m < _RELIABLE * range_m
+        share = np.count_nonzero(is_silent) / max(1, np.count_nonzero(is_silent | is_echo))
+        self._advance(has_echo, is_near, bool(share < _SPARSE), passed_s, motion)
         is_covered, self.fault = np.zeros(_BINS, bool), None
         beam_deg = degrees(abs(angles_rad[-1] - angles_rad[0])) / max(1, len(ranges) - 1)
         silent_deg = np.bincount(bins[is_silent], minlength=_BINS) * beam_deg
         for sector in circular_runs(~has_echo, min(_LOST_DEG, model.no_echo_max_deg) / _BIN_DEG):
-            self._note_loss(sector, range_m, yaw_rate_radps)
-            if (width_deg := silent_deg[sector].sum()) > model.no_echo_max_deg:
-                is_covered[sector] = True
-                self.fault = (f'{width_deg:.0f} degrees have no echo, more than '
-                              'laser_no_echo_max_deg')
+            self._note_loss(sector, sector[(self._echo_share[sector] > _STEADY) & is_near[sector]])
+            if fault := self._fault_of(silent_deg[sector], self._missed_rad[sector]):
+                is_covered[sector], self.fault = True, fault
         for loss in self._losses:
             is_covered[loss.sector] = True
             self.fault = f'{len(loss.lost) * _BIN_DEG:.0f} degrees have lost their echoes at once'
         self._echo_share += (has_echo - self._echo_share) * (1.0 - exp(-passed_s / _MEMORY_S))
-        self._echo_m[bins[is_echo]] = ranges[is_echo]
-        share = np.count_nonzero(is_silent) / max(1, np.count_nonzero(is_silent | is_echo))
         if share > model.no_echo_max:
             self.fault = f'{share:.0%} of the beams have no echo, more than laser_no_echo_max'
             return np.asarray(is_silent)
         return np.asarray(is_silent & is_covered[bins])
 
-    def _note_loss(self, sector: np.ndarray, range_m: float, yaw_rate_radps: float) -> None:
+    def _advance(self, has_echo: np.ndarray, is_near: np.ndarray, is_dense: bool, passed_s: float,
+                 motion: Motion) -> None:
+        """Follow the robot's turn, and trust the directions again whose echoes are back."""
+        self._now_s += passed_s
+        self._losses = [loss for loss in self._losses
+                        if self._now_s < loss.until_s and has_echo[loss.lost].mean() < _BACK]
+        turn_rad = motion.yaw_rate_radps * passed_s
+        self._heading_rad += turn_rad
+        self._turn_radps = max(abs(motion.yaw_rate_radps),
+                               self._turn_radps * exp(-passed_s / _MEMORY_S))
+        bearings = (np.arange(_BINS) + round(degrees(self._heading_rad) / _BIN_DEG)) % _BINS
+        self._expected -= passed_s * (1.0 / _KNOWN_S + abs(motion.speed_mps) / _KNOWN_M)
+        if is_dense:
+            self._missed_rad += turn_rad * (self._expected[bearings] > 0.0)
+        self._missed_rad[has_echo] = 0.0
+        self._missed_rad[np.abs(self._missed_rad) > _MISSED_RAD] = inf
+        self._expected[bearings[has_echo & is_near & (self._echo_share > _STEADY)]] = 1.0
+
+    def _fault_of(self, silent_deg: np.ndarray, missed_rad: np.ndarray) -> Optional[str]:
+        """Return why a sector without echoes is not open floor, if it is not."""
+        width_deg = silent_deg.sum()
+        if width_deg > self._model.no_echo_max_deg:
+            return f'{width_deg:.0f} degrees have no echo, more than laser_no_echo_max_deg'
+        if silent_deg[missed_rad == inf].sum() >= _LOST_DEG:
+            return f'{width_deg:.0f} degrees have no echo whichever way the robot turns'
+        return None
+
+    def _note_loss(self, sector: np.ndarray, lost: np.ndarray) -> None:
         """Remember a sector without echoes if it has lost more than the robot's turn explains."""
-        lost = sector[(self._echo_share[sector] > _STEADY)
-                      & (self._echo_m[sector] < _RELIABLE * range_m)]
-        if len(lost) * _BIN_DEG >= _LOST_DEG + degrees(abs(yaw_rate_radps)) * _MEMORY_S:
-            points = self._echo_m[lost] * _DIRECTIONS[lost]
-            is_movable = np.abs(points[:, None] - points).max() < _MOVABLE_M
-            self._losses.append(
-                _Loss(sector, lost, self._now_s + _MOVABLE_S if is_movable else inf))
-            self._echo_share[lost] = 0.0
+        if len(lost) * _BIN_DEG < _LOST_DEG + degrees(self._turn_radps) * _MEMORY_S:
+            return
+        points = self._echo_m[lost] * _DIRECTIONS[lost]
+        ends, beside = lost[[0, -1]], (sector[[0, -1]] + (-1, 1)) % _BINS
+        cuts_surface = (np.abs(self._echo_m[ends] * _DIRECTIONS[ends]
+                               - self._echo_m[beside] * _DIRECTIONS[beside]) < _SURFACE_M).any()
+        is_movable = not cuts_surface and np.abs(points[:, None] - points).max() < _MOVABLE_M
+        self._losses.append(_Loss(sector, lost, self._now_s + _MOVABLE_S if is_movable else inf))
+        self._echo_share[lost] = 0.0

@@ -1,20 +1,23 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Finds returns that are no obstacles: the robot's own body, and stray returns.
+Finds returns that say nothing of the floor: the robot's body, stray returns and frozen sectors.
 
 Their beams become unseen, never free, so the limiter still allows for what they could hide.
 """
 
 from math import radians
-from typing import Iterable
+from typing import Iterable, List
 
 import numpy as np
+from robot_swarm_orch.edge.ranging.covers import circular_runs
 from robot_swarm_orch.edge.ranging.model import SensorModel, Sweep
 
 _EDGE_DEG = 3.0  # by so much the edge of a part of the body moves from scan to scan
 _SURFACE_M = 0.05  # neighboring ranges that differ by less are of one surface
 _STRAY_MAX_RAD = radians(6.0)  # no wider object is a stray return, however near it is
+_STRAYS_MAX = 12  # the nearest so many are examined; the others count as obstacles
+_FROZEN_RAD, _FROZEN_VALUES = radians(20.0), 8  # so much never stays the same by chance
 
 
 def in_sectors(sectors_deg: Iterable[str], angles_rad: np.ndarray,
@@ -42,31 +45,56 @@ def on_body(ranges: np.ndarray, angles_rad: np.ndarray, model: SensorModel) -> n
 
 
 class StrayFilter:
-    """Holds back a very narrow return for one scan. A wider object is never delayed."""
+    """Ignores a very narrow return unless two of the last three scans had it too."""
 
     def __init__(self, width_m: float):
-        """Doubt the returns of objects that must be narrower than `width_m`."""
+        """Doubt only the returns of objects that must be narrower than `width_m`."""
         self._width_m = width_m
-        self._last = np.zeros(0, complex)
+        self._earlier: List[np.ndarray] = []  # points of the last scans, the newest first
 
     def strays(self, ranges: np.ndarray, sweep: Sweep, moved_m: float,
                turned_rad: float) -> np.ndarray:
-        """Return the beams to ignore, given how far the sensor has moved since its last scan."""
+        """Return the beams to ignore, given how far the sensor moves from scan to scan."""
         beams = np.flatnonzero(np.isfinite(ranges) & (ranges > 0.0))
         echoes, step = ranges[beams], abs(sweep.angle_step_rad)
-        last, self._last = self._last, echoes * np.exp(1j * sweep.angles_rad()[beams])
-        if not (len(beams) and len(last)):
+        points = (echoes * np.exp(1j * sweep.angles_rad()[beams])).astype(np.complex64)
+        earlier, self._earlier = self._earlier, [points, *self._earlier[:2]]
+        if len(earlier) < 2 or not len(beams):
             return beams[:0]
-        # An object can extend over beams without an echo, and behind a nearer object.
-        jumps = np.diff(echoes)
+        # An object can extend over beams without an echo, behind a nearer one, and over the seam.
+        jumps = np.diff(np.concatenate((echoes[-1:], echoes, echoes[:1])))
         edges = np.flatnonzero(np.abs(jumps) > _SURFACE_M)
-        before, ends = edges[:-1], edges[1:]
-        width_rad = (beams[ends + 1] - beams[before]) * step
-        is_narrow = ((jumps[before] < 0.0) & (jumps[ends] > 0.0) & (width_rad < _STRAY_MAX_RAD)
-                     & (width_rad * echoes[ends] < self._width_m))
-        found = [beams[:0]]
-        for first, end in zip(before[is_narrow] + 1, ends[is_narrow]):
-            if np.abs(last - self._last[end]).min() > (
-                    _SURFACE_M + moved_m + turned_rad * echoes[end]):
-                found.append(beams[first:end + 1])
-        return np.concatenate(found)
+        firsts, lasts = edges[:-1], edges[1:] - 1
+        width_rad = (beams[lasts] - beams[firsts] + 2) * step
+        narrow = np.flatnonzero(
+            (jumps[firsts] < 0.0) & (jumps[lasts + 1] > 0.0) & (width_rad < _STRAY_MAX_RAD)
+            & (width_rad * echoes[lasts] < self._width_m))
+        narrow = narrow[echoes[lasts[narrow]].argsort()[:_STRAYS_MAX]]
+        firsts, lasts, repeats = firsts[narrow], lasts[narrow], np.zeros(len(narrow))
+        for age, seen in enumerate(earlier, 1):
+            repeats += (np.abs(points[lasts, None] - seen).min(axis=1, initial=np.inf)
+                        < _SURFACE_M + age * (moved_m + turned_rad * echoes[lasts]))
+        return np.concatenate([beams[:0], *(beams[first:last + 1] for first, last
+                                            in zip(firsts[repeats < 2], lasts[repeats < 2]))])
+
+
+class FrozenSectors:
+    """Finds sectors of a real, noisy lidar that stay exactly the same while the robot moves."""
+
+    def __init__(self, patience_s: float):
+        """Report a sector after so long in motion, and until it changes."""
+        self._patience_s = patience_s
+        self._last, self._same_s = np.zeros(0, np.float32), np.zeros(0)
+        self.beams = np.zeros(0, int)
+
+    def update(self, ranges: np.ndarray, step_rad: float, moved_s: float) -> None:
+        """Take a scan after `moved_s` of motion, and set the frozen `beams`."""
+        echoes, same_s = np.where(np.isfinite(ranges), ranges, 0.0), np.zeros(len(ranges))
+        both = min(len(echoes), len(self._last))
+        same_s[:both] = (self._same_s[:both] + moved_s) * (echoes[:both] == self._last[:both])
+        self._last, self._same_s, self.beams = echoes, same_s, self.beams[:0]
+        is_same = same_s > self._patience_s
+        if np.count_nonzero(echoes[is_same]) >= _FROZEN_VALUES:
+            self.beams = np.concatenate([self.beams, *(
+                run for run in circular_runs(is_same, _FROZEN_RAD / abs(step_rad))
+                if len(np.unique(echoes[run].round(3))) >= _FROZEN_VALUES)])

@@ -33,12 +33,13 @@ def merge(scans: Iterable[Optional[Scan]], control_s: float, stale_s: float,
         return next(iter(usable or known), None)
     taken_s, points, sources = max(scan.taken_s for scan in usable), [], []
     for scan in usable:
-        lag_s = taken_s - scan.taken_s
-        moved_m, turn = motion.speed_mps * lag_s, rect(1.0, -0.5 * motion.yaw_rate_radps * lag_s)
         for source in sources_of(scan):
+            lag_s = taken_s - scan.taken_s + source.lag_s
+            moved_m = motion.speed_mps * lag_s
+            turn = rect(1.0, -0.5 * motion.yaw_rate_radps * lag_s)
             found = source.returns()
             points.append(np.where(found == 0.0, 0.0, (found * turn - moved_m) * turn))
-            sources.append(source._replace(lag_m=abs(moved_m)))
+            sources.append(source._replace(lag_s=lag_s, lag_m=abs(moved_m)))
     return Scan(*around_center(np.concatenate(points), sources),
                 max(scan.range_max_m for scan in usable), taken_s, sources=tuple(sources))
 

@@ -70,6 +70,11 @@ class SensorModel:
         check(self.min_height_m < self.max_height_m,
               'laser_min_height_m must be less than laser_max_height_m')
 
+    @property
+    def is_stated(self) -> bool:
+        """Return whether the driver's habits are stated; such a lidar is real, and has noise."""
+        return bool(self.no_echo or self.invalid)
+
 
 def classify(sweep: Sweep) -> Dict[str, np.ndarray]:
     """Return which beams have each of `SPECIAL_VALUES`; -inf is none, but always an obstacle."""

@@ -11,13 +11,15 @@ from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
 from robot_swarm_orch.edge.ranging.clouds import flatten
 from robot_swarm_orch.edge.ranging.coverage import Coverage
 from robot_swarm_orch.edge.ranging.covers import CoverMonitor
-from robot_swarm_orch.edge.ranging.filters import on_body, StrayFilter
-from robot_swarm_orch.edge.ranging.merge import around_center
+from robot_swarm_orch.edge.ranging.filters import FrozenSectors, on_body, StrayFilter
+from robot_swarm_orch.edge.ranging.merge import around_center, merge
 from robot_swarm_orch.edge.ranging.model import interpret, Mount, SensorModel, Sweep
 from robot_swarm_orch.types import Motion, Scan
 
-# Faster than this, a scan must change from one to the next.
-MOVES_MPS, MOVES_RADPS = 0.1, 0.1
+# Faster than this, a scan must change from one to the next [m/s or rad/s]. A noisy one always
+# does, so it is also watched while the robot creeps.
+MOVES_MPS, _CREEPS_MPS = 0.1, 0.02
+_DROPOUT_RAD = 0.14  # a scan that measures so much less than the last has a dropout
 
 
 class RangeSensor:
@@ -27,54 +29,73 @@ class RangeSensor:
         """Read by a model; data that stays the same for `stale_s` of motion is frozen."""
         self.model = model
         self.frozen_scans = FrozenScanMonitor(stale_s)
+        self._frozen_sectors = FrozenSectors(stale_s)
         self._covers, self._strays = CoverMonitor(model), StrayFilter(model.stray_m)
         self._stale_s, self._taken_s, self._farthest_m = stale_s, -inf, 0.0
+        self._whole: Optional[Scan] = None  # the last scan without a dropout
+        self._whole_rad = 0.0
 
     @property
     def fault(self) -> Optional[str]:
         """Return why the latest scan, or a part of it, is not trusted."""
-        if self.frozen_scans.frozen:
+        if self.frozen_scans.frozen or len(self._frozen_sectors.beams):
             return 'it sends the same data while the robot moves: restart its driver'
         return self._covers.fault and f'{self._covers.fault}: check that it is not covered'
 
     def read(self, sweep: Sweep, mount: Mount, motion: Motion) -> Scan:
         """Return a sweep as a scan of the base frame; `motion` is the robot's, as measured."""
         scan = self._filtered(sweep, mount, motion)
-        if hypot(mount.x_m, mount.y_m) < 1e-3:
-            return scan
-        return _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m)))
+        measured_rad = abs(scan.angle_step_rad) * np.count_nonzero(scan.ranges_m >= 0.0)
+        if hypot(mount.x_m, mount.y_m) >= 1e-3:
+            scan = _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m)))
+        return self._bridged(scan, measured_rad, motion) if self.model.is_stated else scan
 
     def read_cloud(self, xyz: np.ndarray, pose: Transform, taken_s: float, motion: Motion) -> Scan:
         """Return the same for rows of (x, y, z) in the frame that has `pose` on the base."""
         sweep, mount, is_obstacle = flatten(xyz, pose, self.model, taken_s)
-        scan = self._filtered(sweep, mount, motion)
+        scan = self._filtered(sweep, mount, motion, is_cloud=True)
         is_floor = np.isfinite(scan.ranges_m) & ~is_obstacle
         reach_m = np.minimum(np.where(is_floor, scan.ranges_m, inf), scan.range_max_m)
         scan.ranges_m[is_floor] = inf
         return _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m), reach_m))
 
-    def _filtered(self, sweep: Sweep, mount: Mount, motion: Motion) -> Scan:
+    def _filtered(self, sweep: Sweep, mount: Mount, motion: Motion,
+                  is_cloud: bool = False) -> Scan:
         """Return the ranges from the sensor's position, at angles of the base frame."""
         model, speed, rate = self.model, abs(motion.speed_mps), abs(motion.yaw_rate_radps)
         passed_s = min(abs(sweep.taken_s - self._taken_s), self._stale_s)
         self._taken_s, ranges = sweep.taken_s, interpret(sweep, model)
-        frozen = self.frozen_scans.look(
-            ranges[np.isfinite(ranges)] if model.no_echo or model.invalid else sweep.ranges_m,
-            sweep.taken_s, speed > MOVES_MPS or rate > MOVES_RADPS)
         if model.body_deg or model.body_range_m:
             ranges[on_body(ranges, sweep.angles_rad(), model)] = np.nan
+        moves = max(speed, rate) > (_CREEPS_MPS if model.is_stated else MOVES_MPS)
+        frozen = self.frozen_scans.look(
+            ranges[np.isfinite(ranges)] if model.is_stated or is_cloud else sweep.ranges_m,
+            sweep.taken_s, moves)
+        if model.is_stated:
+            self._frozen_sectors.update(ranges, sweep.angle_step_rad, passed_s * moves)
         if model.stray_m:
             moved_m = (speed + rate * hypot(mount.x_m, mount.y_m)) * passed_s
             ranges[self._strays.strays(ranges, sweep, moved_m, rate * passed_s)] = np.nan
         range_m = self._range_m(sweep, ranges)
-        if model.no_echo:
-            ranges[self._covers.covered(
-                ranges, sweep.angles_rad(), range_m, passed_s, rate)] = np.nan
         sign, count = -1.0 if mount.upside_down else 1.0, len(ranges)
         first, step = mount.yaw_rad + sign * sweep.angle_min_rad, sign * sweep.angle_step_rad
+        if model.no_echo:
+            ranges[self._covers.covered(
+                ranges, first + step * np.arange(count), range_m, passed_s, motion)] = np.nan
+        ranges[self._frozen_sectors.beams] = np.nan
         view = None if abs(step) * (count + 1) >= 2.0 * pi else (
             min(first, first + step * (count - 1)) - 0.5 * abs(step), abs(step) * count)
         return Scan(ranges, first, step, range_m, sweep.taken_s, view, frozen)
+
+    def _bridged(self, scan: Scan, measured_rad: float, motion: Motion) -> Scan:
+        """Fill a dropout from the last whole scan, for as long as a lost message is tolerated."""
+        whole = self._whole
+        if (whole is not None and measured_rad < self._whole_rad - _DROPOUT_RAD
+                and 0.0 < scan.taken_s - whole.taken_s < self._stale_s
+                and not (scan.frozen or len(self._frozen_sectors.beams))):
+            return merge((scan, whole), scan.taken_s, self._stale_s, motion) or scan
+        self._whole, self._whole_rad = scan, measured_rad
+        return scan
 
     def _range_m(self, sweep: Sweep, ranges: np.ndarray) -> float:
         """Return how far the sensor sees; if that is not stated, as far as it ever has."""

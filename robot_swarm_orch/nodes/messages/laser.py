@@ -7,7 +7,7 @@ A scan is refused if it measured nothing at all, if its angles or range limits a
 if the lidar's mounting pose is unknown (`laser_mounting.py`).
 """
 
-from math import hypot, inf, pi
+from math import hypot, inf, isnan, pi
 from typing import Any, Callable, Optional, Sequence, Tuple
 
 import numpy as np
@@ -60,9 +60,7 @@ class LaserMount:
             _check_beams(msg, len(ranges), *beams)
             self._check_blind_zone(msg, msg.range_min)
             self._checked = beams, len(ranges)
-        model = self._sensor.model
-        if ranges[0] != ranges[0] and np.isnan(ranges).all() and not (
-                model.no_echo or model.invalid):
+        if isnan(ranges[0]) and np.isnan(ranges).all() and not self._sensor.model.is_stated:
             refuse(msg, 'ranges', f'all {len(ranges)} beams are NaN, so the laser is blind')
         sweep = Sweep(ranges, beams[0], beams[2], *beams[5:], seconds_of(msg.header.stamp))
         return self._sensor.read(sweep, self._mount, _MOVING if moves else motion)

@@ -126,7 +126,7 @@ class EdgeParams:
         0.0, 'returns nearer to the lidar than this are of the robot, and count as blind [m]',
         0.0, 5.0)
     laser_stray_m: float = param(
-        0.0, 'an object narrower than this must be in two scans in a row to count [m]', 0.0, 0.06)
+        0.0, 'an object narrower than this counts once it is in 3 of 4 scans [m]', 0.0, 0.06)
     laser_range_m: float = param(
         0.0, "distance at which the lidar still sees a dark object; 0: the scan's range_max, or "
         'without one the farthest echo so far [m]', 0.0, 1000.0)
