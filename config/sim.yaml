@@ -60,6 +60,8 @@
     map_frame: 'map'  # TF frame of the poses on odom, or on pose with wheel_odometry
     odom_frame: 'odom'  # TF frame of odom with wheel_odometry, as <robot>/<frame>
     base_frame: 'base_link'  # TF frame of the mobile base, as <robot>/<frame>
+    lidars: []  # lidars of every robot with real drivers' quirks, each `PROFILE [POSITION]`; edge nodes then need range_sensors; empty: one ideal lidar
+    lidar_faults: []  # faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, frozen, unplugged
     # Robot dimensions, limits and behavior; every robot must guarantee `brake_mps2`.
     speed_mps: 1.5  # maximum (cruising) speed of the robot [m/s]; 0.05 to 5.0
     acceleration_mps2: 1.0  # maximum linear acceleration [m/s^2]; 0.05 to 10.0

@@ -26,12 +26,14 @@ from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscriptions
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.nodes.simulation.lidar_feed import LidarFeed
 from robot_swarm_orch.nodes.simulation.robot_frames import FleetFrames
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.nodes.simulation.simulated_robot import SENSOR_PERIOD_S, SimulatedRobot
 from robot_swarm_orch.nodes.simulation.time_source import TimeSource
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
+from robot_swarm_orch.sim.hardware.lidars import parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.simtime.state import bounded_speed, Command, Control, parse_speed
@@ -92,7 +94,13 @@ class SimNode(Host):
                                        self.endpoints, options, self.wire.header)
                         for index, robot in enumerate(self._world.robots)]
         self.metrics.set('robots', len(self._robots))
-        self._tf = FleetFrames(self, [robot.node for robot in self._robots], self._world, options)
+        self._lidars = [LidarFeed(self._world, robot.index, robot.node, self.endpoints, options)
+                        for robot in self._robots if options.lidars]
+        if options.lidars:
+            self.get_logger().info('for these lidars, give edge nodes range_sensors: '
+                                   f'{[one.range_sensor for one in parse_lidars(options.lidars)]}')
+        self._tf = FleetFrames(self, [robot.node for robot in self._robots], self._world, options,
+                               [feed.frames() for feed in self._lidars])
         if options.camera_frames_per_s > 0.0:
             from robot_swarm_orch.nodes.simulation.camera_feed import CameraFeed
             self._cameras = CameraFeed(self, [(robot.robot, robot.node) for robot in self._robots],
@@ -131,6 +139,8 @@ class SimNode(Host):
         self.traffic.clear()
         self.traffic.settled = True
         self._world.reset()
+        for feed in self._lidars:
+            feed.reset()
         self._site_watch.go_back(self.site)
         self._begin_run()
 
@@ -238,6 +248,8 @@ class SimNode(Host):
                 robot = self._robots[index]
                 robot.handle_load(world, self.wire)
                 robot.sense(world, ranges)
+                if self._lidars:
+                    self._lidars[index].publish(self._stamp_ns)
         self._tf.publish(chosen.tolist())
         for index in range(step % self._slow_turns, len(self._robots), self._slow_turns):
             self._robots[index].tell_slowly(world)

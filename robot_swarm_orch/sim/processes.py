@@ -17,6 +17,7 @@ from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import FileStore, MemoryStore
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
+from robot_swarm_orch.sim.range_input import SimulatedRangeInput
 from robot_swarm_orch.sim.steady_ticks import is_steady
 from robot_swarm_orch.types import Motion, STANDSTILL
 
@@ -181,6 +182,7 @@ class SimRobot:
         self.refuses_until_s = -inf  # until then most of its odometry makes no sense
         self.other_base_m = 0.0      # so far ahead another base speaks on its odometry; 0: none
         self.scan = None
+        self.range_input: Optional[SimulatedRangeInput] = None  # None: an ideal lidar, or none
         self._steady_with = None     # its load reading, if its last tick was steady
         self._skips_left = 0
         self.has_told = False        # whether the base was told anything in the last tick

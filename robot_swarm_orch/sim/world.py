@@ -17,6 +17,7 @@ Localisation (`odometry`) has a bounded error with either. What the wheels alone
 """
 
 from dataclasses import dataclass, field, replace
+from functools import cache, partial
 from heapq import heappop, heappush
 from itertools import compress
 from math import ceil, inf
@@ -31,7 +32,7 @@ from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
 from robot_swarm_orch.sim.hardware.bodies import clearances
 from robot_swarm_orch.sim.hardware.doors import Doors
-from robot_swarm_orch.sim.hardware.obstacles import Obstacle
+from robot_swarm_orch.sim.hardware.obstacles import LASER_HEIGHT_M, Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Mover, Pallet, PalletOptions, Pallets, Spot
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
@@ -222,7 +223,7 @@ class World:
         self._pose_error = np.zeros((2, count))
         self._moving = np.zeros(count, dtype=bool)
         self._alive = [False] * count
-        self._scanner = Scanner(site.racks, self.radii_m, options.beams, options.scan_range_m)
+        self._renew_scanners()
         self.obstacles = tuple(obstacles)
         self._touching = frozenset()
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
@@ -381,8 +382,12 @@ class World:
             if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
                 self._footprints[index] = site.polygon_of(robot)
                 self.radii_m[index] = site.footprint_of(robot)
-        self._scanner = Scanner(site.racks, self.radii_m, self.options.beams,
-                                self.options.scan_range_m)
+        self._renew_scanners()
+
+    def _renew_scanners(self) -> None:
+        """Let lidars of any number of beams and any range see the site as it is now."""
+        self._scanner_of = cache(partial(Scanner, self.site.racks, self.radii_m))
+        self._scanner = self._scanner_of(self.options.beams, self.options.scan_range_m)
 
     def _find_at_chargers(self):
         """Return whether each robot stands on a charger."""
@@ -504,16 +509,27 @@ class World:
 
     def scans(self, robots=None) -> np.ndarray:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
-        high = [(thing.x_m, thing.y_m, thing.radius_m) for thing in self.obstacles
-                if not (thing.is_low or thing.is_hidden_from_lidar)
-                and thing.is_there(self.time_s)]
-        ranges = self._scanner.ranges(self.x, self.y, self.yaw, robots, high, [
-            self.polygon(robot) for robot in range(len(self.robots))]
-            if self.site.has_polygons else ())
+        ranges = self._scanner.ranges(self.x, self.y, self.yaw, robots,
+                                      *self._shapes(LASER_HEIGHT_M))
         if self.options.gazebo_model:
             self.bodies.replace_scans(ranges, range(len(ranges)) if robots is None else robots,
                                       self.options.scan_range_m)
         return ranges
+
+    def cast_rays(self, robot: int, origin: Pose, beams: int, range_m: float,
+                  height_m: float) -> np.ndarray:
+        """Return ranges all around a pose, from its heading on [m]; `robot` itself is not hit."""
+        scanner, poses = self._scanner_of(beams, range_m), np.array([self.x, self.y, self.yaw])
+        poses[:, robot] = origin.x_m, origin.y_m, origin.yaw_rad - scanner.angle_min_rad
+        return scanner.ranges(*poses, [robot], *self._shapes(height_m))[0]
+
+    def _shapes(self, height_m: float) -> Tuple[list, list]:
+        """Return the circles of the obstacles that are at least so high, and robots' polygons."""
+        circles = [(thing.x_m, thing.y_m, thing.radius_m) for thing in self.obstacles
+                   if thing.height_m >= height_m and not thing.is_hidden_from_lidar
+                   and thing.is_there(self.time_s)]
+        return circles, (list(map(self.polygon, range(len(self.robots))))
+                         if self.site.has_polygons else [])
 
     def polygon(self, robot: int) -> Tuple[Tuple[float, float], ...]:
         """Return a robot's true polygon, with its load if it has one; () if it is round."""

@@ -1230,6 +1230,8 @@ parameters:
     leaderless_error_s: double, default 5.0, 0.0 to 600.0, read-only
     leaderless_warn_s: double, default 1.0, 0.0 to 600.0, read-only
     lease_warn_s: double, default 0.3, 0.0 to 30.0, read-only
+    lidar_faults: string_array, default [''], read-only
+    lidars: string_array, default [''], read-only
     load_s: double, (given by the test), 0.0 to 3600.0, read-only
     log_format: string, default 'text', may change
     map_frame: string, default 'map', read-only

@@ -27,7 +27,7 @@ RECORD = SeedRecord(1, 'tree', (), 3, 3, True, False, '', 1.0, None, False, 0.0,
 @pytest.mark.parametrize('array', range(3))
 def test_seven_seeds_are_a_covering_array(array):
     rows = [features_of(array * ROWS + row + 1) for row in range(ROWS)]
-    for one, other in combinations(FEATURES if array else set(FEATURES) - {'relays'}, 2):
+    for one, other in combinations(set(FEATURES) - set(('relays', 'lidars')[array:]), 2):
         values = [(one in row, other in row) for row in rows]
         assert len(set(values)) == 4 and values.count((True, True)) >= 2
 
@@ -57,12 +57,13 @@ def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
         ['4', 'door', '0', '0', '2'], ['5', 'free_zone', '0', 'R', '0', '0']]
     assert f'refused: vda5050 + free_zone: {refusal_of(("vda5050", "free_zone"))}' in lines
     assert 'drawn, but not covered: vda5050 + groups' in lines
-    assert lines[-1] == '1 of 78 pairs covered, each in at least 2 seeds; 1 refused'
+    assert lines[-1] == '1 of 91 pairs covered, each in at least 2 seeds; 1 refused'
 
 
 @pytest.mark.extended
-def test_the_product_refuses_only_vehicles_in_free_zones():
-    assert [name for name, pair in PAIRS.items() if refusal_of(pair)] == ['vda5050 + free_zone']
+def test_the_product_refuses_only_vehicles_in_free_zones_or_with_lidars():
+    assert [name for name, pair in PAIRS.items() if refusal_of(pair)] == [
+        'vda5050 + free_zone', 'vda5050 + lidars']
 
 
 def test_a_refused_row_fails_with_the_message_and_its_result_is_kept(

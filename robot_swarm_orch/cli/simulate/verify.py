@@ -35,7 +35,8 @@ changes, alarms for the site and for an area, and message authentication. Seven
 seeds combine every pair at least twice. A matrix shows in how many seeds one
 robot really used both features, and which pairs the product refuses. From seed
 8 on, relays are a feature too: the real relay and link code, with restarts,
-stalls, lost paths and emergency stops. With --relays, every seed has them.
+stalls, lost paths and emergency stops. With --relays, every seed has them. From
+seed 15 on, another feature is lidars with real drivers' quirks and faults.
 
 With --operator, a random operator submits orders of every kind, sends every
 command and query and changes the site, sensibly or not, while robots and the

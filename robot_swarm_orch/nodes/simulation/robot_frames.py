@@ -41,11 +41,14 @@ OF_ROBOT = (topics.ROBOT_DESCRIPTION, topics.JOINT_STATES,
 class FleetFrames:
     """The publishers of all robots' frames and descriptions."""
 
-    def __init__(self, host: Any, nodes: Sequence[Node], world: World, options: SimParams):
+    def __init__(self, host: Any, nodes: Sequence[Node], world: World, options: SimParams,
+                 lidars: Sequence[Sequence[Edge]] = ()):
         """Open topics on the simulator `host`, and on the robots' nodes, in the world's order."""
         self._header, warn = host.wire.header(''), host.get_logger().warning
         self._robots = [_Robot(index, node, world, options, self._header, warn)
                         for index, node in enumerate(nodes)]
+        for robot, mounts in zip(self._robots, lidars):
+            robot.lidars = mounts
         self._endpoints = host.endpoints
         for robot in self._robots[:ADVERTISED_ROBOTS]:
             robot.advertise(self._endpoints)
@@ -98,6 +101,7 @@ class _Robot:
         self.outlets: Dict[str, Outlet] = {}  # by topic key; latched ones until they have sent
         self._wanted: List[str] = []  # the keys of those with subscribers
         self._turns = 0
+        self.lidars: Sequence[Edge] = ()
         self._topics = OF_ROBOT if options.publish_tf else OF_ROBOT[:2]
 
     @property
@@ -110,6 +114,7 @@ class _Robot:
             self._tree = FrameTree(
                 description, options.map_frame, options.odom_frame, options.base_frame,
                 simulated_mount(world.site.polygon_of(self._name)))
+            self._tree.static += self.lidars
         return self._tree
 
     def has_subscribers(self) -> bool:
@@ -149,7 +154,8 @@ class _Robot:
             elif key == topics.ROBOT_TF_STATIC.key:
                 self.outlets.pop(key).send(write_transforms(header.stamp, [*tree.static, *(
                     (frame, f'{self._name}/{frame}', IDENTITY)
-                    for frame in (options.odom_frame, options.base_frame, CAMERA_FRAME))]))
+                    for frame in (options.odom_frame, options.base_frame, CAMERA_FRAME,
+                                  *(child for _, child, _ in self.lidars)))]))
             else:
                 self.outlets.pop(key).send(String(data=tree.urdf))
         return self.prefixed(edges) if for_fleet else []

@@ -5,7 +5,7 @@
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING
 
-from robot_swarm_orch.config import check_ranges, param
+from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.simtime.state import parse_speed
 
 if TYPE_CHECKING:
@@ -63,13 +63,22 @@ class SimParams:
     map_frame: str = param('map', 'TF frame of the poses on odom, or on pose with wheel_odometry')
     odom_frame: str = param('odom', 'TF frame of odom with wheel_odometry, as <robot>/<frame>')
     base_frame: str = param('base_link', 'TF frame of the mobile base, as <robot>/<frame>')
+    lidars: tuple = param(
+        (), "lidars of every robot with real drivers' quirks, each `PROFILE [POSITION]`; edge "
+        'nodes then need range_sensors; empty: one ideal lidar')
+    lidar_faults: tuple = param(
+        (), 'faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, '
+        'frozen, unplugged')
 
     def __post_init__(self) -> None:
-        """Check ranges, obstacles and the world's options."""
+        """Check ranges, obstacles, lidars and the world's options."""
+        from robot_swarm_orch.sim.hardware.lidars import parse_lidars
         from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
         check_ranges(self)
         parse_speed(self.speed)
         parse_obstacles(self.obstacles)
+        parse_lidars(self.lidars)
+        check(bool(self.lidars or not self.lidar_faults), 'lidar_faults needs lidars: set both')
         self.world_options()
 
     def world_options(self) -> 'WorldOptions':

@@ -37,7 +37,7 @@ class SimulatedRobot:
         self.index, self.robot, self.node = index, robot, node
         base = f'{robot}/{options.base_frame}'
         self._odom_out = endpoints.outlet(node, topics.ODOM)
-        self._scan_out = endpoints.outlet(node, topics.SCAN)
+        self._scan_out = None if options.lidars else endpoints.outlet(node, topics.SCAN)
         self._battery_out = endpoints.outlet(node, topics.BATTERY_STATE)
         self._load_out = endpoints.outlet(node, topics.LOAD_STATE)
         self._command: type = TwistStamped if options.cmd_vel_stamped else Twist
@@ -86,14 +86,18 @@ class SimulatedRobot:
         else:
             self._odom_out.send(self._odometry.write(world.wheel_odometry(self.index)))
             self._tell_pose(world)
+        if self._scan_out is not None:
+            self._scan_out.send(self._write_scan(world, ranges))
+        reading = world.load(self.index)
+        if reading != self._load:
+            self._tell_load(reading)
+
+    def _write_scan(self, world: World, ranges: np.ndarray) -> bytes:
         if self._scan is None:
             laser = world.scan_value(ranges)
             self._scan = ScanWriter(self._scan_header, len(ranges), laser.angle_min_rad,
                                     laser.angle_step_rad, laser.range_max_m, SENSOR_PERIOD_S)
-        self._scan_out.send(self._scan.write(ranges))
-        reading = world.load(self.index)
-        if reading != self._load:
-            self._tell_load(reading)
+        return self._scan.write(ranges)
 
     def _tell_pose(self, world: World) -> None:
         """Publish the pose of the turn before, whose odometry was heard meanwhile."""

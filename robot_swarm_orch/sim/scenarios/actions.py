@@ -19,6 +19,7 @@ from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
 from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
 from robot_swarm_orch.sim.scenarios.parse_events import PATH, UNDONE_BY
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
+from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_ACTIONS
 from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
@@ -162,6 +163,11 @@ class Director:
                 network.options = replace(network.options, loss_ratio=float(target))
         elif action in ('stop', 'release'):
             self._floor.set_stop('' if target == FLEET else target, action == 'stop')
+        elif action in LIDAR_ACTIONS:
+            robot, *positions = target.split()
+            for lidar in fleet.lidars[robot]:
+                if not positions or lidar.setup.position in positions:
+                    lidar.fault = LIDAR_ACTIONS[action]
         elif action == 'press':
             fleet.doors.buttons.press(fleet.now_s, target)
         elif action in ('fail', 'repair'):

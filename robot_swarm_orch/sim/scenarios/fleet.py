@@ -21,7 +21,9 @@ from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_
 from robot_swarm_orch.insight.why import explain
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
+from robot_swarm_orch.sim.hardware.lidars import Lidar
 from robot_swarm_orch.sim.processes import SimRobot
+from robot_swarm_orch.sim.range_input import SimulatedRangeInput
 from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site.node_names import node_name
@@ -59,6 +61,8 @@ class ScenarioFleet(MixedCluster):
                          options_of=VehicleOptions(maps=self.script.vehicle_maps))
         self.world.battery[:] = [one.battery for one in robots]
         self.world.obstacles = self.script.people
+        self.lidars = {one.name: [Lidar(self.world, index, setup, seed) for setup in one.lidars]
+                       for index, one in enumerate(robots) if one.lidars}
         self.cameras: Optional['Cameras'] = None
         seeing = {one.name: one.config for one in robots if one.config.camera}
         if seeing:  # only then are OpenCV, ONNX Runtime and MuJoCo needed
@@ -191,6 +195,16 @@ class ScenarioFleet(MixedCluster):
             self.order_changes += 1
             if status.state in FINAL_STATES:
                 del self._open[name]
+
+    def _sense(self, robot: SimRobot, ranges: Optional[np.ndarray]) -> Optional[Odometry]:
+        """Read a robot's own lidars in the place of the ideal one."""
+        if robot.name not in self.lidars:
+            return super()._sense(robot, ranges)
+        robot.range_input = robot.range_input or SimulatedRangeInput(
+            self.lidars[robot.name], self.options.robot.scan_stale_s)
+        robot.scan = robot.range_input.scan(self.now_s, robot.stamp_offset_s,
+                                            self.world.odometry(robot.index).motion)
+        return super()._sense(robot, None)
 
     def _sight(self, robot: SimRobot, body: Optional[Odometry]) -> Optional[Sight]:
         return None if self.cameras is None else self.cameras.look(robot.name, body, self.now_s)

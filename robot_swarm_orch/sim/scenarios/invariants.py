@@ -3,12 +3,17 @@
 """The invariant checkers of `swarm verify`, extended to orders of every kind."""
 
 from dataclasses import replace
-from typing import Callable, Collection, Dict, Iterable, List, Mapping, Sequence, Set, Tuple
+from typing import (
+    Callable, Collection, Dict, Iterable, List, Mapping, Optional, Sequence, Set, Tuple)
 
+from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
+from robot_swarm_orch.sim.checkers.lidar_checks import BlindDrivingChecker
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
+from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.world import Happening
 from robot_swarm_orch.types import Leg, Order, OrderKind
@@ -26,6 +31,16 @@ class ScenarioCheckers(VehicleCheckers):
         self.ack = _SubmissionChecker({order.order_id for order in orders})
         if fleet.script.check_log:
             self.snapshots = SnapshotChecker()
+        self.blind_driving = BlindDrivingChecker(fleet.options.robot)
+
+    def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Optional[Outputs]) -> None:
+        """Also check a robot whose lidars can fail."""
+        super().ticked(robot, inputs, outputs)
+        fleet = self.cluster
+        if outputs is not None and robot.name in fleet.lidars:
+            speed_mps = min(abs(outputs.motion.speed_mps), abs(fleet.world.v[robot.index]))
+            self.blind_driving.feed(fleet.now_s, robot.name, robot.boots, fleet.lidars[robot.name],
+                                    speed_mps > STILL_MPS)
 
     def _effective(self, events: Sequence[Tuple[str, object]]) -> Sequence[Tuple[str, object]]:
         """Leave out rejected commands: the checkers know only the rules for sensible ones."""

@@ -15,6 +15,7 @@ from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
+from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_FORM, LIDAR_KEYS
 from robot_swarm_orch.sim.scenarios.parse_orders import parse_orders
 from robot_swarm_orch.sim.scenarios.parse_pallets import PALLETS_FORM, parse_pallets
 from robot_swarm_orch.sim.scenarios.parse_people import parse_people
@@ -32,7 +33,7 @@ _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
          'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log',
-         'relays')
+         'relays', *LIDAR_KEYS)
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -40,8 +41,8 @@ _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'pl
              'parameters': {}, 'pick_parameters': {}, 'drop_parameters': {}}
 _FORM = {
     'name': str, 'description': str, 'site': SITE_FORM, 'robot': {'tools': str},
-    'camera_model': str, 'pallets': PALLETS_FORM,
-    'robots': {...: {'at': str, 'tools': str}},
+    'camera_model': str, 'pallets': PALLETS_FORM, **LIDAR_FORM,
+    'robots': {...: {'at': str, 'tools': str, **LIDAR_FORM}},
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
     'events': [EVENT_FORM],
@@ -82,7 +83,8 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     names = Names(sites, robot_names, options.coordinator.voters,
                   {timed.order.order_id: timed.at_s for timed in orders},
                   adjacency((one.order.group, one.order.order_id) for one in orders
-                            if one.order.group), relay_names(options.relays))
+                            if one.order.group), relay_names(options.relays),
+                  {robot.name: robot.lidars for robot in robots if robot.lidars})
     events = parse_events(top, names, duration_s)
     camera_model = top.text('camera_model', CAMERA_MODEL)
     if camera_model.lower().endswith('.onnx'):

@@ -9,6 +9,7 @@ from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.hardware.lidars import LidarSetup
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.site import Site
@@ -40,6 +41,7 @@ class RobotSetup:
     battery: float
     config: RobotConfig
     is_vda5050: bool
+    lidars: Tuple[LidarSetup, ...] = ()  # in the place of the ideal lidar
 
 
 @dataclass(frozen=True)

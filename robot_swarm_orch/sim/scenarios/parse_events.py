@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Parses the timed events of a scenario."""
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 import json
 from typing import Dict, List, Optional, Tuple
 
@@ -11,9 +11,11 @@ from robot_swarm_orch.domain.command_descriptor import (
 from robot_swarm_orch.domain.operator_commands import (
     Blockage, DESCRIPTORS, generated_for, make_command, Pause, Settlement, SiteChange, SlotWord,
     Stranding)
+from robot_swarm_orch.sim.hardware.lidars import LidarSetup
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET, node_named, place_or_node
+from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_ACTIONS, lidar_target, REPAIR_LIDAR
 from robot_swarm_orch.sim.scenarios.parse_pallets import MOVE_FORM, parse_move
 from robot_swarm_orch.sim.scenarios.parse_requests import parse_request, plain_argument, REQUESTS
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
@@ -31,7 +33,8 @@ UNDONE_BY: Dict[str, str] = {
     'block': 'unblock', 'close': 'open', 'pause': 'resume', 'alarm': 'end_alarm',
     **{one.undoes: name for name, one in _DESCRIBED.items() if one.undoes},
     'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect',
-    'stall': 'wake', 'cut': 'restore'}
+    'stall': 'wake', 'cut': 'restore',
+    **{action: REPAIR_LIDAR for action, fault in LIDAR_ACTIONS.items() if fault}}
 PATH = ' to '
 """Stands between the two ends in the target of `cut` and `restore`."""
 
@@ -67,6 +70,7 @@ class Names:
     orders: Dict[str, float]  # id -> time of submission
     groups: Dict[str, List[str]]  # name -> its orders
     relays: Tuple[str, ...] = ()
+    lidars: Dict[str, Tuple[LidarSetup, ...]] = field(default_factory=dict)
 
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
@@ -169,6 +173,8 @@ def _target(section: Section, action: str, names: Names,
         devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
         return section.name(action, [*devices, *site.chargers, *site.docks],
                             'device or charger'), None
+    if action in LIDAR_ACTIONS:
+        return lidar_target(section, action, names.lidars), None
     if action == 'message_loss':
         return repr(section.number(action, 0.0, 0.0, 1.0)), None
     if action in ('stall', 'wake', 'cut', 'restore'):

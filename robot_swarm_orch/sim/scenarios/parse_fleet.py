@@ -13,6 +13,7 @@ from robot_swarm_orch.sim.cluster import ClusterOptions, COARSEST_STEP_S
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
+from robot_swarm_orch.sim.scenarios.parse_lidars import has_lidars, LIDAR_KEYS, lidars_of
 from robot_swarm_orch.sim.world import sized, WorldOptions
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
@@ -33,7 +34,7 @@ _FLEET_KEYS = parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
 # The simulated world and the checkers have one value of these for all robots.
 _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
            'command_ttl_max_s')
-_ROBOT_KEYS = ['at', 'battery', 'vda5050', *_FLEET_KEYS]
+_ROBOT_KEYS = ['at', 'battery', 'vda5050', *LIDAR_KEYS, *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
                'drive_hours', 'charge_hours')
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
@@ -55,7 +56,7 @@ def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
     return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator')))
             or any('by_s' in expected for expected in top.items('expect', None))
             or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)
-            or any(robot.is_vda5050 or robot.config.camera for robot in robots))
+            or any(robot.is_vda5050 or robot.config.camera or robot.lidars for robot in robots))
 
 
 def place_or_node(section: Section, key: str, site: Site) -> int:
@@ -74,7 +75,7 @@ def node_named(section: Section, name: str, site: Site) -> int:
 
 
 def _options(top: Section, site: Site) -> ClusterOptions:
-    lidar = top.flag('lidar')
+    lidar = has_lidars(top)
     default = RobotConfig(scan_required=lidar)
     error_m = min(default.position_error_m, site.pose_error_m)
     robot = top.section('robot', _FLEET_KEYS).applied_to(replace(
@@ -108,7 +109,8 @@ def _robots(top: Section, site: Site, options: ClusterOptions) -> Tuple[RobotSet
         raise top.error(f'robots is {shown(given) if "robots" in top else "missing"}: it must be '
                         f'a count, or a mapping of 1 to {ROBOTS_MAX} robots such as '
                         '`r001: {at: parking_1}`')
-    robots = tuple(_robot(name, section, nodes[name], site, options)
+    robots = tuple(replace(_robot(name, section, nodes[name], site, options),
+                           lidars=lidars_of(top, section))
                    for name, section in sections.items())
     _check_apart(top, robots, site)
     return robots

@@ -23,6 +23,7 @@ from robot_swarm_orch.sim.sites.features import (
 from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, draw_settings, Generated, PERIODS
 from robot_swarm_orch.sim.sites.geometry import add_free_zone, site_document, SMALL
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
+from robot_swarm_orch.sim.sites.lidar_faults import with_lidars
 from robot_swarm_orch.sim.sites.relay_faults import with_relays
 from robot_swarm_orch.sim.sites.workload import with_pallets
 from robot_swarm_orch.site import load_site
@@ -30,7 +31,8 @@ from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.util.documents import Document
 
 FEATURES = ('polygon', 'vda5050', 'lift', 'door', 'free_zone', 'docking', 'groups',
-            'confirmations', 'site_change', 'alarm', 'area_alarm', 'authentication', 'relays')
+            'confirmations', 'site_change', 'alarm', 'area_alarm', 'authentication', 'relays',
+            'lidars')
 ROWS = 7
 """Seeds 1 to 7 are the rows of one covering array, 8 to 14 those of another, and so on."""
 
@@ -51,13 +53,14 @@ def features_of(seed: int, relays: bool = False) -> Tuple[str, ...]:
 
     In an array, each feature is in its own four of the first six rows, and none is in the last.
     So any two occur together at least twice, each without the other, and neither. The first array
-    leaves out relays, so it runs without ROS.
+    leaves out relays, so it runs without ROS. Lidars, which cost the most, begin with the third.
     """
     array, row = divmod(seed - 1, ROWS)
     columns = Random(f'array {array}').sample(list(combinations(range(ROWS - 1), 4)),
                                               len(FEATURES))
     drawn = {name: row in rows for name, rows in zip(FEATURES, columns)}
     drawn['relays'] = relays or drawn['relays'] and array > 0
+    drawn['lidars'] &= array > 1
     return tuple(filter(drawn.get, FEATURES))
 
 
@@ -65,7 +68,7 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
     """
     Return a scenario that uses some features; raise the last SiteError if no site is valid.
 
-    keeps_out: VDA 5050 vehicles are kept out of free zones.
+    keeps_out: VDA 5050 vehicles are kept out of free zones, and get no lidars.
     """
     family = 'floors' if 'lift' in features else Random(f'family {seed}').choice(
         [name for name in FAMILIES if name != 'floors'])
@@ -78,6 +81,9 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
             scenario, error = None, invalid
         if scenario is not None:
             scenario = with_pallets({'name': f'combination_{seed}', 'seed': seed, **scenario})
+            if 'lidars' in features:
+                scenario = with_lidars(scenario, [name for name, one in scenario['robots'].items()
+                                                  if not (keeps_out and one['vda5050'])])
             return Generated(seed, family, tuple(features), False,
                              with_relays(scenario) if 'relays' in features else scenario)
     raise error

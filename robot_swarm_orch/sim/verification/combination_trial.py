@@ -120,7 +120,7 @@ class CombinationCheckers(LivenessCheckers):
             'groups': getattr(self._orders.get(step.order), step.kind, '') in site.place_groups,
             'confirmations': any(order == step.order for order, _ in self.waits.steps),
             'site_change': site.hash != fleet.site.hash,
-            'relays': is_relayed,
+            'relays': is_relayed, 'lidars': step.robot in fleet.lidars,
             'authentication': self.authentication is not None and (
                 is_relayed or step.robot in self.authentication.receivers)}
 

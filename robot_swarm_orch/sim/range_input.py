@@ -1,0 +1,33 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Passes the raw output of simulated lidars through the edge node's sensor model."""
+
+from typing import List, Optional, Sequence
+
+from robot_swarm_orch.edge.ranging.merge import merge
+from robot_swarm_orch.edge.ranging.sensor import RangeSensor
+from robot_swarm_orch.sim.hardware.lidars import Cloud, Lidar
+from robot_swarm_orch.types import Motion, Scan
+
+
+class SimulatedRangeInput:
+    """What one run of a robot's program knows of its lidars."""
+
+    def __init__(self, lidars: Sequence[Lidar], stale_s: float):
+        """Start without any scan."""
+        self._lidars, self._stale_s = lidars, stale_s
+        self._sensors = [RangeSensor(lidar.setup.model, stale_s) for lidar in lidars]
+        self._scans: List[Optional[Scan]] = [None] * len(lidars)
+
+    def scan(self, now_s: float, stamp_offset_s: float, motion: Motion) -> Optional[Scan]:
+        """Read what is new, and return the limiter's input."""
+        for number, (lidar, sensor) in enumerate(zip(self._lidars, self._sensors)):
+            if (raw := lidar.poll()) is not None:
+                taken_s = raw.taken_s + stamp_offset_s
+                if isinstance(raw, Cloud):
+                    self._scans[number] = sensor.read_cloud(
+                        raw.points_m.reshape(-1, 3), lidar.transform, taken_s, motion)
+                else:
+                    self._scans[number] = sensor.read(
+                        raw._replace(taken_s=taken_s), lidar.mount, motion)
+        return merge(self._scans, now_s + stamp_offset_s, self._stale_s, motion)

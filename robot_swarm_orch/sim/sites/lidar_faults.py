@@ -1,0 +1,63 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Adds lidars with real drivers' profiles to a generated scenario, with racks and faults."""
+
+from itertools import product
+from random import Random
+from typing import List, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.sim.hardware.lidar_profiles import PROFILES
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.util.documents import Document
+from scipy.spatial import cKDTree
+
+_RACK_M, _HALF_M = 1.0, 0.4  # spacing and half width
+_RACKS_SEEN = 4
+_CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
+
+
+def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
+    """Return a scenario in which some robots have lidars that see all around, and fail once."""
+    rng = Random(f'lidars {scenario["seed"]}')
+    racks, farthest_m = _racks([scenario['site'], *(
+        event['change_site'] for event in scenario['events'] if 'change_site' in event)])
+    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m]
+    events = [{**event, 'change_site': {**event['change_site'], 'racks': racks}}
+              if 'change_site' in event else event for event in scenario['events']]
+    fleet = dict(scenario['robots'])
+    for robot in robots:
+        profile = rng.choice(suitable)
+        view_deg = PROFILES[profile].view_deg
+        positions = (['center'] if view_deg == 360.0 else ['front_left', 'rear_right']
+                     if view_deg >= 270.0 else ['center', 'rear'])
+        fleet[robot] = {**fleet[robot], 'lidars': [f'{profile} {one}' for one in positions]}
+        events.append({
+            'at_s': round(rng.uniform(5.0, 45.0), 1), 'for_s': round(rng.uniform(3.0, 10.0), 1),
+            rng.choice(('cover_lidar', 'freeze_lidar', 'unplug_lidar')):
+                rng.choice((robot, f'{robot} {rng.choice(positions)}'))})
+    return {**scenario, 'site': {**scenario['site'], 'racks': racks}, 'robots': fleet,
+            'events': events, 'duration_s': scenario['duration_s'] + 10 * len(robots)}
+
+
+def _racks(versions: Sequence[Document]) -> Tuple[List[List[float]], float]:
+    """
+    Return racks along the lanes and zones, and the range that reaches a few from everywhere.
+
+    A lidar with almost no echo counts as covered.
+    """
+    shapes = []
+    for version in versions:
+        site = load_site(version)
+        shapes += [site.xy[[a, b]] for a in site.points for b in site.successors[a]
+                   if (a, b) not in site.rides]
+        shapes += [np.array(zone['polygon']) for zone in version.get('free_zones', {}).values()]
+    low, high = (np.array([end(shape, axis=0) for shape in shapes]) for end in (np.min, np.max))
+    centers = np.array(list(product(*(
+        np.arange(first - _CLEAR_M, last + _CLEAR_M + _RACK_M, _RACK_M)
+        for first, last in zip(low.min(axis=0), high.max(axis=0))))))
+    away_m = np.maximum(low - centers[:, None], centers[:, None] - high).max(axis=2).min(axis=1)
+    centers = centers[(away_m - _CLEAR_M + 1e-6) // _RACK_M == 0]
+    racks = np.hstack((centers - _HALF_M, centers + _HALF_M))
+    ranges_m, _ = cKDTree(centers).query(np.vstack([*shapes, 0.5 * (low + high)]), _RACKS_SEEN)
+    return racks.round(2).tolist(), float(ranges_m.max()) - _HALF_M
