@@ -83,14 +83,15 @@ class RangeSensor:
             ranges[self._covers.covered(
                 ranges, first + step * np.arange(count), range_m, passed_s, motion)] = np.nan
         ranges[self._frozen_sectors.beams] = np.nan
-        view = None if abs(step) * (count + 1) >= 2.0 * pi else (
+        view = None if abs(step) * (count + 1.01) >= 2.0 * pi else (
             min(first, first + step * (count - 1)) - 0.5 * abs(step), abs(step) * count)
         return Scan(ranges, first, step, range_m, sweep.taken_s, view, frozen)
 
     def _bridged(self, scan: Scan, measured_rad: float, motion: Motion) -> Scan:
         """Fill a dropout from the last whole scan, for as long as a lost message is tolerated."""
         whole = self._whole
-        if (whole is not None and measured_rad < self._whole_rad - _DROPOUT_RAD
+        has_dropout = measured_rad < self._whole_rad - _DROPOUT_RAD
+        if (whole is not None and (has_dropout or scan.view and not whole.view)  # or an open seam
                 and 0.0 < scan.taken_s - whole.taken_s < self._stale_s
                 and not (scan.frozen or len(self._frozen_sectors.beams))):
             return merge((scan, whole), scan.taken_s, self._stale_s, motion) or scan
