@@ -86,6 +86,10 @@ def _answer(lookout, options) -> Answer:
         answer = explain_order(picture, subject)
         if answer.causes[0].kind != 'unknown' or options.order:
             return answer
+    # A robot without a position never reports, so only its periodic diagnostics show it.
+    if lookout.listen(_HEALTH_S, lambda: lookout.has_diagnosed(subject)):
+        return _of_robot(lookout, subject)
+    picture = lookout.picture()
     robot = meant(subject, picture.robots())
     return _of_robot(lookout, robot) if robot else unknown_subject(picture, subject)
 
