@@ -90,12 +90,13 @@
     laser_no_echo_max: 0.9  # with laser_no_echo: the lidar counts as covered if a larger share of its beams has no echo; 0.0 to 1.0
     laser_no_echo_max_deg: 360.0  # with laser_no_echo: a wider sector without an echo counts as covered [deg]; 0.0 to 360.0
     laser_body_range_m: 0.0  # returns nearer to the lidar than this are of the robot, and count as blind [m]; 0.0 to 5.0
-    laser_stray_m: 0.0  # an object narrower than this must be in two scans in a row to count [m]; 0.0 to 0.06
+    laser_stray_m: 0.0  # an object narrower than this counts once it is in 3 of 4 scans [m]; 0.0 to 0.06
     laser_range_m: 0.0  # distance at which the lidar still sees a dark object; 0: the scan's range_max, or without one the farthest echo so far [m]; 0.0 to 1000.0
     laser_z_m: 0.0  # for a point cloud whose mount is not read from TF: mounting height above base_frame [m]; -10.0 to 10.0
     laser_min_height_m: 0.1  # points of a cloud below this height in base_frame are the floor [m]; -10.0 to 10.0
     laser_max_height_m: 2.0  # the robot passes under points of a cloud above this height in base_frame [m]; -10.0 to 20.0
     laser_cloud_step_deg: 1.0  # a point cloud is reduced to beams this far apart; at least the lidar's horizontal resolution [deg]; 0.1 to 5.0
+    battery_full: 1.0  # percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3; 1.0 to 1000.0
     # Camera mounting and detector models; at its default, a setting is left to the model.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane

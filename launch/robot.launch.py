@@ -6,7 +6,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes.launch_actions import (
     DATA_DIR, described, fleet_plan, names_of, remappings_of, TF, truth_of)
 
-TOPICS = ('pose', 'odom', 'scan', 'map', 'cmd_vel', '/tf', '/tf_static')
+TOPICS = ('pose', 'odom', 'scan', 'map', 'cmd_vel', 'battery_state', '/tf', '/tf_static')
 ARGUMENTS = {
     'robot_id': ('', 'id of this robot and namespace of its topics; empty: the namespace pushed '
                  'by the including launch file'),
@@ -28,6 +28,7 @@ ARGUMENTS = {
     'obeys': ('', 'MQTT broker of a third-party VDA 5050 master control, which then commands the '
               'robot instead of the coordinators (docs/how_to/vda5050.md)'),
     'data_dir': DATA_DIR,
+    'battery_state_topic': ('battery_state', 'topic of the state of charge'),
 }
 
 

@@ -4,6 +4,7 @@
 Commissioning of a robot, `swarm robot check`, without ROS.
 
 A `Recording` holds what the robot has published, live or from a file. `sensor_checks.py` judges
-its topics, and `motion_checks.py` whatever motion it shows. `drive.py` moves the robot and
-measures how it stops. All write into one `Report`, which becomes the parameter file.
+its topics, `lidar_checks.py` proposes how to read each lidar, and `motion_checks.py` judges
+whatever motion it shows. `drive.py` moves the robot and measures how it stops. `prediction.py`
+replays the data through the limiter. All write into one `Report`: the parameter file.
 """

@@ -14,12 +14,15 @@ from typing import Callable, List, Optional, Protocol, Tuple
 
 import numpy as np
 from robot_swarm_orch.commissioning import motion_checks, stops
-from robot_swarm_orch.commissioning.recording import Recording
+from robot_swarm_orch.commissioning.lidar_checks import check_lidars
+from robot_swarm_orch.commissioning.recording import RawScan, Recording
 from robot_swarm_orch.commissioning.report import Report, rounded_down, rounded_up
 from robot_swarm_orch.commissioning.stops import Stop
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, wrap_rad
 from robot_swarm_orch.edge.poses import distance_m
+from robot_swarm_orch.edge.safety import Limiter
+from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.types import Motion, STANDSTILL
 
 PERIOD_S = 0.02
@@ -69,13 +72,16 @@ class Drive:
         self._now_s = base.step(STANDSTILL)
         self._known, self._watchdog_s = _WORST, _WATCHDOG_MAX_S
         self._is_turned = False
+        self._use_parameters()
 
     def run(self, speed_mps: float) -> None:
         """Drive and measure. The robot is told to stop in the end, whatever happens."""
         try:
+            self._read_lidars()
             self._check_directions()
             if not self._report.has_failed:
                 self._measure(speed_mps)
+                check_lidars(self._recording, self._report)
         except _Abort as abort:
             self._report.fail(*abort.args)
         finally:
@@ -88,28 +94,54 @@ class Drive:
     def _motion(self) -> Motion:
         return self._recording.odometry[-1].motion
 
+    def _use_parameters(self) -> None:
+        """Read the lidars as an edge node would with the parameters found so far."""
+        assert self._recording.edge_node is not None
+        self._path, config = self._recording.edge_node(
+            {**self._report.parameters, 'scan_required': True})
+        self._limiter = Limiter(config)
+        self._read_s = {lidar.topic: -1.0 for lidar in self._recording.lidars}
+
+    def _read_lidars(self) -> None:
+        for lidar in self._recording.lidars:
+            taken_s, data = lidar.messages[-1]
+            if taken_s == self._read_s[lidar.topic]:
+                continue
+            self._read_s[lidar.topic] = taken_s
+            try:
+                self._path.receive(lidar.topic, data, self._motion, self._now_s)
+            except WireError as error:
+                raise _Abort('scan', f'{lidar.stream.name}: {error}', '') from error
+            scan = self._path.scan(self._now_s, self._motion)
+            if scan is None or scan.frozen:
+                raise _Abort('scan', f'{lidar.stream.name} stays the same while the robot drives',
+                             'restart its driver')
+            self._echoes, self._seen_m = RawScan.of(scan), self._limiter.free_m(scan, 0.0)
+
     def _free_m(self, is_ahead: bool) -> float:
         """Return the gap from the footprint to the nearest obstacle, ahead or all around."""
-        return self._recording.scans[-1].free_m(
-            self._recording.footprint_m, self._report.parameters.get('laser_body_deg', ()),
-            _GAP_M if is_ahead else None)
+        return self._echoes.free_m(self._recording.footprint_m, (), _GAP_M if is_ahead else None)
 
     def _step(self, motion: Optional[Motion]) -> None:
         """Publish a velocity; abort if a sensor fails or something comes near."""
         self._now_s, recording = self._base.step(motion), self._recording
-        for key, newest_s, stale_s in (
-                ('odom', recording.odometry[-1].taken_s, _ROBOT.odometry_stale_s),
-                ('scan', recording.scans[-1].taken_s, _ROBOT.scan_stale_s)):
+        config = self._limiter.config
+        for key, stream, newest_s, stale_s in (
+                ('odom', recording.streams['odom'], recording.odometry[-1].taken_s,
+                 config.odometry_stale_s),
+                *(('scan', lidar.stream, lidar.scans[-1].taken_s, config.scan_stale_s)
+                  for lidar in recording.lidars)):
             if not self._now_s - newest_s <= stale_s:
-                stream = recording.streams[key]
                 raise _Abort(key, f'{stream.name}: {stream.fault or "it fell silent"}', '')
+        self._read_lidars()
         react_s = self._known.delay_s + max(_ROBOT.tick_s,
                                             self._now_s - recording.scans[-1].taken_s)
         stop_m = stop_distance_m(abs(self._motion.speed_mps), react_s, self._known.deceleration)
         if motion != STANDSTILL and (self._free_m(False) < _GAP_M or (
-                self._motion.speed_mps > STILL_MPS and self._free_m(True) < stop_m + _GAP_M)):
+                max(self._motion.speed_mps, (motion or STANDSTILL).speed_mps) > STILL_MPS
+                and min(self._free_m(True), self._seen_m) < stop_m + _GAP_M)):
             raise _Abort('area', "something is in the robot's way, or its lidar is blind there",
-                         'keep the area clear, and clean the lidar')
+                         'keep the area clear, clean the lidar, and start facing a wall in range')
 
     def _until(self, motion: Optional[Motion], holds: Callable[[], bool],
                limit_s: float = _PATIENCE_S) -> bool:
@@ -154,6 +186,8 @@ class Drive:
         if not self._report.has_failed:
             self._turn_around()
             motion_checks.check_turning(self._recording, self._report)
+            check_lidars(self._recording, self._report)  # the turn tells open floor from a cover
+            self._use_parameters()
 
     def _turn_around(self) -> None:
         """Turn by half a circle; the first time, with a stop that is measured."""

@@ -7,6 +7,7 @@ The lidar is the reference. Matching one scan to another gives the motion withou
 matching a scan to the map gives the pose without the localizer.
 """
 
+from dataclasses import replace
 from math import atan2, ceil, degrees, hypot
 from statistics import median
 from typing import Iterator, List, NamedTuple, Optional, Sequence, Tuple
@@ -51,7 +52,7 @@ def motion_between(recording: Recording, before: RawScan, after: RawScan,
     return Reference(before.points(footprint_m)).match(after.points(footprint_m), guess)
 
 
-def _steps(recording: Recording, way_m: float, turn_rad: float) -> Iterator[_Step]:
+def motion_steps(recording: Recording, way_m: float, turn_rad: float) -> Iterator[_Step]:
     """Yield the consecutive parts of the motion that first reach a distance or an angle."""
     before, start = recording.scans[0], recording.pose_at(recording.scans[0].taken_s)
     for scan in recording.scans:
@@ -62,18 +63,24 @@ def _steps(recording: Recording, way_m: float, turn_rad: float) -> Iterator[_Ste
             before, start = scan, pose
 
 
-def _sample(items: Sequence, most: int = _SAMPLES_MAX) -> Sequence:
+def sample(items: Sequence, most: int = _SAMPLES_MAX) -> Sequence:
+    """Return evenly spaced items."""
     return items[::ceil(len(items) / most) or 1]
 
 
 def _straight(recording: Recording, way_m: float) -> Sequence[_Step]:
-    return _sample([step for step in _steps(recording, way_m, 0.1)
-                    if abs(step.moved.yaw_rad) < 0.1])
+    return sample([step for step in motion_steps(recording, way_m, 0.1)
+                   if abs(step.moved.yaw_rad) < 0.1])
+
+
+def _name(recording: Recording) -> str:
+    return next((f'the lidar on {lidar.stream.name}' for lidar in recording.lidars
+                 if lidar.scans is recording.scans), 'the lidar')
 
 
 def check_direction(recording: Recording, report: Report) -> bool:
     """Check that the lidar sees the motion that odometry reports; return whether it is known."""
-    seen = [(step.moved, match.pose) for step in _sample(_straight(recording, 0.15), 20)
+    seen = [(step.moved, match.pose) for step in sample(_straight(recording, 0.15), 20)
             if (match := motion_between(recording, step.before, step.after, ORIGIN))]
     if not seen:
         return False
@@ -84,9 +91,9 @@ def check_direction(recording: Recording, report: Report) -> bool:
     if scale < 0.3:
         report.fail('direction', 'odometry reports motion that the lidar does not see',
                     'put the wheels on the floor, and check that the scans are live')
-    elif abs(error_rad) > _MOUNT_RAD:
-        report.fail('direction', f'the lidar is turned by {degrees(error_rad):.0f} degrees more '
-                    'than its transform says, or it is upside down',
+    elif sum(abs(error) > _MOUNT_RAD for error in errors) >= 0.75 * len(errors):
+        report.fail('direction', f'{_name(recording)} is turned by {degrees(error_rad):.0f} '
+                    'degrees more than its transform says, or it is upside down',
                     "correct the lidar's joint in the robot's description")
     else:
         report.ok('direction', 'the lidar sees the robot drive the way that its transform says')
@@ -96,15 +103,16 @@ def check_direction(recording: Recording, report: Report) -> bool:
 def check_turning(recording: Recording, report: Report) -> None:
     """Check that the lidar sees the robot turn the way that odometry reports."""
     votes = []
-    for step in _sample([one for one in _steps(recording, 0.1, 0.15)
-                         if abs(one.moved.yaw_rad) >= 0.15], 10):
+    for step in sample([one for one in motion_steps(recording, 0.1, 0.15)
+                        if abs(one.moved.yaw_rad) >= 0.15], 10):
         mirrored = Pose(step.moved.x_m, step.moved.y_m, -step.moved.yaw_rad)
         told, other = (motion_between(recording, step.before, step.after, guess)
                        for guess in (step.moved, mirrored))
         best = max(filter(None, (told, other)), key=lambda match: match.share, default=None)
         votes += [] if best is None else [best.pose.yaw_rad * step.moved.yaw_rad]
     if votes and median(votes) < 0.0:
-        report.fail('turning', 'the lidar sees the robot turn the other way than odometry does',
+        report.fail('turning', f'{_name(recording)} sees the robot turn the other way than '
+                    'odometry does',
                     'its transform must say whether it is upside down; else swap the wheels')
     elif votes:
         report.ok('turning', 'the lidar and odometry agree on the direction of turns')
@@ -140,7 +148,7 @@ def _check_localizer(recording: Recording, drift: float, report: Report) -> None
     assert grid is not None
     reference, estimates = Reference.of_map(grid), _after_settling(recording)
     errors, shares, elsewhere, unmatched = [], [], [], []
-    for number, estimate in enumerate(_sample(estimates)):
+    for number, estimate in enumerate(sample(estimates)):
         scan = recording.scan_before(estimate.taken_s)
         pose = compose(estimate.pose, relative(recording.pose_at(estimate.taken_s),
                                                recording.pose_at(scan.taken_s)))
@@ -197,8 +205,9 @@ def _after_settling(recording: Recording) -> List[Odometry]:
 
 def check_motion(recording: Recording, report: Report) -> None:
     """Add the findings on all motion in a recording."""
-    if 'direction' not in report.findings:
-        check_direction(recording, report)
-        check_turning(recording, report)
+    for lidar in recording.lidars['direction' in report.findings:]:  # a drive checks the first
+        if not lidar.assumed:
+            check_direction(replace(recording, scans=lidar.scans), report)
+            check_turning(replace(recording, scans=lidar.scans), report)
     if not report.has_failed:
         check_pose_error(recording, report)

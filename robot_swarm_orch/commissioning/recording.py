@@ -4,27 +4,35 @@
 
 from bisect import bisect_left
 from dataclasses import dataclass, field
-from math import inf, pi
-from typing import Dict, List, NamedTuple, Optional, Sequence, Tuple
+from math import inf
+from typing import Callable, Dict, List, Mapping, NamedTuple, Optional, Protocol, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.edge.monitors.laser_faults import (
-    beams_within, blind_sectors, hidden_ahead_m, unscanned)
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.monitors.map_match import OccupancyMap
-from robot_swarm_orch.edge.poses import pose_at, transformed
-from robot_swarm_orch.types import Odometry, Pose
+from robot_swarm_orch.edge.poses import ORIGIN, pose_at, transformed
+from robot_swarm_orch.edge.ranging.filters import in_sectors
+from robot_swarm_orch.edge.ranging.model import SensorModel, Sweep
+from robot_swarm_orch.types import Motion, Odometry, Pose, Scan
+from robot_swarm_orch.util.documents import Json
 
 _BODY_MARGIN_M = 0.05  # the safety limiter stops for anything this near the footprint
 
 
 class RawScan(NamedTuple):
-    """A scan in the lidar's own frame, with the pose of that on the base. inf: no return."""
+    """A scan in the lidar's own frame, with the pose of that on the base. NaN: no return."""
 
     taken_s: float
     angles_rad: np.ndarray
     ranges_m: np.ndarray
     mount: Pose
     is_upside_down: bool
+
+    @classmethod
+    def of(cls, scan: Scan) -> 'RawScan':
+        """Return a scan of the base frame as that of a lidar at the center."""
+        angles_rad = scan.angle_min_rad + scan.angle_step_rad * np.arange(len(scan.ranges_m))
+        return cls(scan.taken_s, angles_rad, np.asarray(scan.ranges_m), ORIGIN, False)
 
     def beams(self) -> np.ndarray:
         """Return the end of each beam in the base frame; not finite without a return."""
@@ -47,23 +55,13 @@ class RawScan(NamedTuple):
         """
         Return the gap from the footprint to the nearest return that is not the robot's body.
 
-        side_m: look only ahead, in a corridor this much wider to each side. What a blind sector
-        could hide there counts too.
+        side_m: look only ahead, in a corridor this much wider to each side.
         """
-        first_rad, count = float(self.angles_rad[0]), len(self.angles_rad)
-        step_rad = float(self.angles_rad[-1] - first_rad) / max(1, count - 1)
-        is_blind = np.isnan(self.ranges_m)
-        is_blind[beams_within(body_deg, first_rad, step_rad, count)] = True
         ends = self.beams()
-        ends, hidden_m = ends[np.isfinite(ends).all(1) & ~is_blind], inf
+        ends = ends[np.isfinite(ends).all(1) & ~in_sectors(body_deg, self.angles_rad)]
         if side_m is not None:
             ends = ends[(ends[:, 0] > 0.0) & (np.abs(ends[:, 1]) < footprint_m + side_m)]
-            sectors = blind_sectors(is_blind, first_rad, step_rad)
-            if abs(step_rad) * (count + 1) < 2.0 * pi:
-                sectors += (unscanned(float(self.angles_rad.min()), abs(step_rad) * count),)
-            hidden_m = hidden_ahead_m(sectors, self.mount.yaw_rad * (
-                1.0 if self.is_upside_down else -1.0), footprint_m, footprint_m + _BODY_MARGIN_M)
-        return min(hidden_m, float(np.hypot(*ends.T).min(initial=inf)) - footprint_m)
+        return float(np.hypot(*ends.T).min(initial=inf)) - footprint_m
 
 
 @dataclass
@@ -78,6 +76,37 @@ class Stream:
     times_s: List[Tuple[float, float]] = field(default_factory=list)
     fault: str = ''
 
+    @property
+    def age_s(self) -> float:
+        """Return the median age of its messages on arrival."""
+        return -float(np.median(np.diff(self.times_s))) if self.times_s else 0.0
+
+
+@dataclass
+class Lidar:
+    """One range sensor. `sweeps` are as its driver sent them; `scans` have only their echoes."""
+
+    topic: str  # as the edge node names it
+    stream: Stream
+    is_cloud: bool = False
+    stated: SensorModel = SensorModel()  # by the file that is updated
+    is_mounted: bool = False  # whether TF or that file says where it is
+    sweeps: List[Sweep] = field(default_factory=list)
+    scans: List[RawScan] = field(default_factory=list)
+    messages: List[Tuple[float, bytes]] = field(default_factory=list)  # the latest, with stamps
+    settings: Dict[str, Json] = field(default_factory=dict)  # laser_* values, without the prefix
+    assumed: Dict[str, Json] = field(default_factory=dict)  # the same, for the prediction only
+
+
+class RangePath(Protocol):
+    """The edge node's path from lidar messages to the limiter's scan."""
+
+    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
+        """Take a message; raises WireError."""
+
+    def scan(self, control_s: float, motion: Motion) -> Optional[Scan]:
+        """Return the merged scan."""
+
 
 @dataclass
 class Recording:
@@ -85,7 +114,8 @@ class Recording:
     The inputs of an edge node; all times are ROS time.
 
     streams: by the keys of `nodes/topics.py`. estimates: of the localizer, with their spread as
-    the error. parameters: those of the edge node that follow from frames and topics.
+    the error. parameters: those of the edge node that follow from frames and topics. scans: of
+    the first of `lidars`. edge_node: returns an edge node's parts, given the new parameters.
     """
 
     footprint_m: float
@@ -95,6 +125,32 @@ class Recording:
     estimates: List[Odometry] = field(default_factory=list)
     map: Optional[OccupancyMap] = None
     parameters: Dict[str, str] = field(default_factory=dict)
+    lidars: List[Lidar] = field(default_factory=list)
+    battery: List[float] = field(default_factory=list)  # known percentages, as sent
+    is_bag: bool = False
+    lists_lidars: bool = False  # the file that is updated has `range_sensors`
+    edge_node: Optional[Callable[[Mapping[str, Json]], Tuple[RangePath, RobotConfig]]] = None
+
+    def age_s(self, stream: Stream) -> float:
+        """Return the age of messages on arrival; in a bag, whose clock may differ, relatively."""
+        if not self.is_bag:
+            return stream.age_s
+        return stream.age_s - min(one.age_s for one in (
+            self.streams['odom'], *(lidar.stream for lidar in self.lidars)) if one.times_s)
+
+    def lidar_parameters(self, with_assumed: bool = False) -> Dict[str, Json]:
+        """Return the settings of the lidars as parameters of the edge node."""
+        entries = []
+        for lidar in self.lidars:
+            settings = {**lidar.settings, **(lidar.assumed if with_assumed else {})}
+            if lidar.is_cloud:
+                settings['type'] = 'cloud'
+            elif len(self.lidars) == 1 and lidar.topic == 'scan' and not self.lists_lidars:
+                return {f'laser_{name}': value for name, value in settings.items()}
+            entries.append(' '.join([lidar.topic, *(
+                f'{name}={",".join(value) if isinstance(value, list) else str(value).lower()}'
+                for name, value in settings.items())]))
+        return {'range_sensors': entries}
 
     def odometry_near(self, when_s: float) -> Odometry:
         """Return the first odometry from a moment on, or the last of all."""

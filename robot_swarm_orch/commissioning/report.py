@@ -4,7 +4,7 @@
 
 from math import ceil, floor
 from pathlib import Path
-from typing import Callable, Dict, List, Mapping, Optional, Sequence
+from typing import Callable, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.insight.findings import Finding, Level
@@ -47,10 +47,18 @@ class Report:
         self.findings: Dict[str, Finding] = {}
         self.parameters: Dict[str, Json] = {}
         self._show, self._earlier = show, earlier or {}
+        self._shown: Set[str] = set()
 
     def _add(self, check: str, finding: Finding) -> None:
-        self.findings[check] = finding
-        self._show(finding)
+        if check not in self.findings or self.findings[check].level != Level.ERROR:
+            self.findings[check] = finding
+        if finding.text not in self._shown:
+            self._shown.add(finding.text)
+            self._show(finding)
+
+    def stated(self, name: str, default: Json) -> Json:
+        """Return a parameter of the file that is updated."""
+        return self._earlier.get(name, default)
 
     def ok(self, check: str, text: str, **parameters: Json) -> None:
         """Note a check that passed, and the parameters that follow from it."""
@@ -78,7 +86,8 @@ class Report:
 
     def parameter_file(self, defaults: Mapping[str, Json], confirmable: Sequence[str]) -> str:
         """Return the ROS parameter file; it adds nothing that was not measured."""
-        values = {**self._earlier, **self.parameters}
+        values = {name: value for name, value in {**self._earlier, **self.parameters}.items()
+                  if value != []}  # ROS cannot load an empty list
         if confirmed := [name for name in confirmable if name in self.parameters
                          and values[name] == defaults[name]
                          or name in values.get('confirmed_defaults', ())]:

@@ -1,99 +1,109 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Checks that need no motion: topics, rates, stamps, frames, and returns from the robot's body."""
-
-from math import ceil, degrees, floor, pi
-from typing import List, Sequence
+"""Checks of a robot's topics: rates, stamps, the localizer and the battery."""
 
 import numpy as np
-from robot_swarm_orch.commissioning.recording import RawScan, Recording, Stream
-from robot_swarm_orch.commissioning.report import Report
+from robot_swarm_orch.commissioning.lidar_checks import check_lidars
+from robot_swarm_orch.commissioning.lidar_mount import check_mount
+from robot_swarm_orch.commissioning.recording import Recording, Stream
+from robot_swarm_orch.commissioning.report import Report, rounded_up
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy
 
 _ROBOT = RobotConfig()
+_TIMEOUTS = {'odom': 'odometry_stale_s', 'scan': 'scan_stale_s'}
 # A stamp may be this far ahead of its message's arrival [s].
 _AHEAD_S = 0.05
-# A beam hits the body if it is that near in this share of the scans.
-_BODY_SHARE = 0.5
-# The lidar must see this far to each side of straight ahead [rad].
-_AHEAD_RAD = 0.87
+_OVERFULL = 1.25  # a driver that goes by the voltage reports so much for a fresh battery
 
 
 def check_sensors(recording: Recording, report: Report) -> None:
     """Add the findings on the robot's topics."""
-    streams = recording.streams
     report.parameters.update(footprint_radius_m=recording.footprint_m, **recording.parameters)
-    _check_stream('odom', streams['odom'], _ROBOT.odometry_stale_s, report)
-    _check_stream('scan', streams['scan'], _ROBOT.scan_stale_s, report)
-    if recording.scans:
-        _check_lidar(recording.scans, recording.footprint_m, report)
-    if streams['pose'].fault:
-        report.fail('pose', f'{streams["pose"].name}: {streams["pose"].fault}', '')
-    elif recording.estimates:
-        pose = recording.estimates[-1].pose
-        report.ok('pose', f'localized at ({pose.x_m:.2f}, {pose.y_m:.2f})')
-    else:
-        report.fail('pose', f'no pose on {streams["pose"].name}, and no transform from the map',
-                    'start the localizer and give it its initial pose; --pose-topic names another '
-                    'topic')
-    if not streams['battery_state'].times_s:
-        report.warn('battery', f'no messages on {streams["battery_state"].name}',
-                    'without its state of charge, the robot is not sent to charge')
+    odom = recording.streams['odom']
+    _check_stream('odom', odom, recording, report)
+    for lidar in recording.lidars:
+        _check_stream('scan', lidar.stream, recording, report)
+    if recording.is_bag and not -_AHEAD_S <= odom.age_s <= 0.5 * _ROBOT.odometry_stale_s:
+        report.warn('clock', f'{odom.name} is stamped {ahead_words(-odom.age_s)} in the recording',
+                    'harmless if another computer recorded it; check the live robot to be sure')
+    if all(lidar.scans for lidar in recording.lidars):
+        for lidar in recording.lidars:
+            check_mount(lidar, recording, report)
+        check_lidars(recording, report)
+    elif not report.has_failed:
+        report.fail('scan', 'a lidar has sent no scan that could be placed on the robot',
+                    'record odometry, the lidars and TF together, for ten seconds or more')
+    _check_pose(recording, report)
+    _check_battery(recording, report)
 
 
-def _check_stream(check: str, stream: Stream, stale_s: float, report: Report) -> None:
+def _check_stream(check: str, stream: Stream, recording: Recording, report: Report) -> None:
     """Check that a sensor's newest message is never older than the edge node accepts."""
     if stream.fault:
         return report.fail(check, f'{stream.name}: {stream.fault}', '')
     if len(stream.times_s) < 2:
         return report.fail(check, f'no messages on {stream.name}',
+                           'record it too' if recording.is_bag else
                            f"start its driver in the robot's namespace, or set --{check}-topic")
-    arrivals_s, stamps_s = np.array(stream.times_s).T
-    age_s, period_s = float(np.median(arrivals_s - stamps_s)), np.median(np.diff(stamps_s))
+    stale_s, periods_s = getattr(_ROBOT, _TIMEOUTS[check]), np.diff(stream.times_s, axis=0)[:, 1]
+    age_s, period_s = recording.age_s(stream), np.median(periods_s)
     if not period_s > 0.0:
         report.fail(check, f'the stamps on {stream.name} do not advance',
                     'let the driver stamp each message with the time of its measurement')
     elif not -_AHEAD_S <= age_s <= 0.5 * stale_s:
-        report.fail(check, f'{stream.name} is stamped {ahead_words(-age_s)} on arrival',
-                    remedy(-age_s))
-    elif age_s + period_s > stale_s - _ROBOT.tick_s:
+        report.fail(check, f'{stream.name} is stamped {ahead_words(-age_s)} on arrival'
+                    + ', compared with the other sensors' * recording.is_bag, remedy(-age_s))
+    elif period_s > stale_s - _ROBOT.tick_s:
         report.fail(check, f'{stream.name} has only {1.0 / period_s:.1f} messages a second, so '
                     'the robot would keep stopping', 'configure its driver for 10 Hz or more')
     else:
-        report.ok(check, f'{stream.name}: {1.0 / period_s:.0f} Hz, '
-                  f'{max(0.0, 1e3 * age_s):.0f} ms old on arrival')
+        report.ok(check, f'{stream.name}: {1.0 / period_s:.0f} Hz'
+                  + f', {max(0.0, 1e3 * age_s):.0f} ms old on arrival' * (not recording.is_bag))
+        _check_timeout(_TIMEOUTS[check], stream, age_s + periods_s, report)
     return None
 
 
-def _check_lidar(scans: Sequence[RawScan], footprint_m: float, report: Report) -> None:
-    last = scans[-1]
-    mount, angles = last.mount, last.angles_rad
-    report.ok('mount', f'the lidar is at ({mount.x_m:.2f}, {mount.y_m:.2f}), turned by '
-              f'{degrees(mount.yaw_rad):.0f} degrees' + ', upside down' * last.is_upside_down)
-    alike = [scan for scan in scans[::ceil(len(scans) / 200)] if scan.ranges_m.size == angles.size]
-    on_body = np.mean([scan.is_inside(footprint_m) for scan in alike], 0) >= _BODY_SHARE
-    on_body |= np.roll(on_body, 1) | np.roll(on_body, -1)  # the edge of a post flickers
-    bearings = mount.yaw_rad + (-angles if last.is_upside_down else angles)
-    off_ahead = np.abs((bearings + pi) % (2.0 * pi) - pi)
-    sectors = _sectors_deg(angles, on_body)
-    if (off_ahead[on_body] < _AHEAD_RAD).any():
-        report.fail('body', f'the lidar sees something inside the footprint ahead, in the sectors '
-                    f'{", ".join(sectors)} degrees of its scan',
-                    'clear the floor around the robot; if that is its body, move the lidar')
-    elif not (off_ahead < 0.1).any():
-        report.fail('body', 'the lidar does not look ahead', 'correct its mount or its transform')
-    elif sectors:
-        report.warn('body', f"the lidar sees the robot's own body in the sectors "
-                    f'{", ".join(sectors)} degrees of its scan',
-                    'these count as blind; if something stands beside the robot, remove it and '
-                    'check again', laser_body_deg=sectors)
+def _check_timeout(name: str, stream: Stream, ages_s: np.ndarray, report: Report) -> None:
+    """Lengthen a timeout that a slow sensor regularly comes near, to at most twice its default."""
+    default_s = getattr(_ROBOT, name)
+    timeout_s = report.parameters.get(name, report.stated(name, default_s))
+    ages_s = ages_s[ages_s < 2.0 * default_s]  # the others are outages
+    needed_s = min(2.0 * default_s, rounded_up(ages_s.max() + _ROBOT.tick_s))
+    if np.mean(ages_s > 0.7 * default_s) > 0.02 and needed_s > timeout_s:
+        report.warn(name, f'{stream.name} is slow or irregular, so {name} is {needed_s:g}',
+                    'a failure is noticed that late; 10 Hz or more is better', **{name: needed_s})
+
+
+def _check_pose(recording: Recording, report: Report) -> None:
+    stream = recording.streams['pose']
+    missing = f'no pose on {stream.name}, and no transform from the map'
+    if stream.fault:
+        report.fail('pose', f'{stream.name}: {stream.fault}', '')
+    elif recording.estimates:
+        pose = recording.estimates[-1].pose
+        report.ok('pose', f'localized at ({pose.x_m:.2f}, {pose.y_m:.2f})')
+    elif recording.is_bag:
+        report.warn('pose', missing, 'the robot needs a localizer to join a fleet')
     else:
-        report.ok('body', "the lidar does not see the robot's own body")
+        report.fail('pose', missing, 'start the localizer and give it its initial pose; '
+                    '--pose-topic names another topic')
 
 
-def _sectors_deg(angles_rad: np.ndarray, chosen: np.ndarray) -> List[str]:
-    """Return each run of chosen beams as 'FROM:TO'."""
-    edges = np.flatnonzero(np.diff(np.concatenate(([False], chosen, [False]))))
-    runs = (np.degrees(angles_rad[first:end]) for first, end in zip(edges[::2], edges[1::2]))
-    return [f'{floor(run.min() + 1e-3)}:{ceil(run.max() - 1e-3)}' for run in runs]
+def _check_battery(recording: Recording, report: Report) -> None:
+    stream = recording.streams['battery_state']
+    if not recording.battery:
+        return report.warn('battery', f'no {"percentage" if stream.times_s else "messages"} on '
+                           f'{stream.name}',
+                           'without its state of charge, the robot is not sent to charge')
+    value = float(np.median(recording.battery))
+    full = report.stated('battery_full', 1.0)
+    if value > _OVERFULL and full == 1.0:
+        full = 100.0
+    elif full == 1.0 < value:
+        full = rounded_up(value)
+    if not 0.0 <= value <= _OVERFULL * full:
+        return report.fail('battery', f'{stream.name}: the percentage is {value:g}',
+                           'let the driver publish 0 to 1, or NaN if it is unknown')
+    return report.ok('battery', f'the battery is at {value / full:.0%}, on a scale of 0 to '
+                     f'{full:g}', **({} if full == 1.0 else {'battery_full': full}))

@@ -65,6 +65,8 @@ DEPENDENCIES = (
     Dependency('pymodbus', 'pymodbus', '3.10', 'doors'),
     Dependency('authlib', 'authlib', '1.9', 'oidc'),
     Dependency('xacro', 'xacro', '2.0', 'xacro'),
+    Dependency('mcap', 'mcap', '1.6', 'bags'),
+    Dependency('rosbags', 'rosbags', '0.11.9', 'bags'),
     Dependency('ray', 'ray', '2.9', 'ray'),
     Dependency('mujoco', 'mujoco', '3.1', 'training'),
     Dependency('onnx', 'onnx', '1.15', 'camera training'),

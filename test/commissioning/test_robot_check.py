@@ -169,8 +169,8 @@ def record(tmp_path):
     return write
 
 
-def check_bag(bag, *more, robot='r1'):
-    return main(['robot', 'check', robot, '--footprint', '0.25', '--bag', str(bag), '--out',
+def check_bag(bag, *more):
+    return main(['robot', 'check', 'r1', '--footprint', '0.25', '--bag', str(bag), '--out',
                  str(bag.with_name('r1.yaml')), *more])
 
 
@@ -205,7 +205,7 @@ def test_a_bag_shows_a_turned_lidar_and_no_file_is_written(record, capsys):
 
 def test_a_bag_that_is_cut_off_is_used_and_a_wrong_one_is_explained(record, capsys):
     bag = record(Hardware(), (None, 4.0))
-    assert check_bag(bag, robot='r2') != 0 and '/r1/odom' in capsys.readouterr().err
+    assert check_bag(bag, '--odom-topic', 'wheels') != 0 and '/r1/odom' in capsys.readouterr().err
     bag.write_bytes(bag.read_bytes()[:bag.stat().st_size * 3 // 4])
     assert check_bag(bag) == 0 and 'cut off' in capsys.readouterr().err
     (bag.parent / 'empty').mkdir()

@@ -49,6 +49,17 @@ def test_a_wrong_robot_id_is_answered_with_the_robots_that_are_there(new_fleet):
     assert done.returncode == 2 and 'but on /r1/odom' in done.stderr
 
 
+def test_why_names_the_missing_odometry_of_a_new_turtlebot(new_fleet):
+    fleet = new_fleet(robots=())
+    fleet.run('c1', 'coordinator_node', ['--ros-args', '-p', 'node_id:=c1', '-p', 'voters:=[c1]',
+                                         '-p', f'data_dir:={fleet.folder / "c1"}'])
+    fleet.run('edge', 'edge_node', ['--ros-args', '-r', '__ns:=/r001', '--params-file',
+                                    str(MOCK.parents[1] / 'config' / 'turtlebot3_burger.yaml')])
+    fleet.until_said('edge', '/r001/odom')
+    fleet.until(lambda: '/r001/odom' in fleet.cli('why', 'r001', '--site', 'warehouse').stdout,
+                'it names the topic')
+
+
 def test_a_drive_needs_confirmation_and_a_signal_stops_the_robot(new_fleet):
     fleet, speeds = with_mock(new_fleet, '-p', 'watchdog_s:=1000.0'), []
     watcher = fleet.watcher

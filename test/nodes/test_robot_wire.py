@@ -141,6 +141,13 @@ def test_a_localiser_whose_error_is_no_number_is_refused(variance):
         rw.read_pose(msg)
 
 
+def test_a_battery_is_read_on_its_stated_scale_and_the_rejection_names_the_parameter():
+    with pytest.raises(WireError, match='battery_full: 100'):
+        rw.read_battery(BatteryState(percentage=92.8))
+    assert [rw.read_battery(BatteryState(percentage=value), 100.0)
+            for value in (0.5, 92.8, 112.0)] == pytest.approx([0.005, 0.928, 1.0])
+
+
 @pytest.mark.parametrize('percentage', [-0.1, 1.1, 85.0, inf])
 def test_a_battery_in_per_cent_is_refused(percentage):
     """0 to 1 is the rule of sensor_msgs/BatteryState; NaN says unknown."""

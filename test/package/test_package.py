@@ -33,8 +33,8 @@ ROSDEP_KEYS = {
 OPTIONAL = {'action_msgs', 'aio_pika', 'authlib', 'bond', 'cryptography', 'fastapi', 'httptools',
             'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnx',
             'onnxruntime', 'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt',
-            'pyrvo', 'pyvrp', 'ray', 'shtab', 'starlette', 'typing_extensions', 'uvicorn',
-            'websockets', 'xacro'}
+            'pyrvo', 'pyvrp', 'ray', 'rosbags', 'shtab', 'starlette', 'typing_extensions',
+            'uvicorn', 'websockets', 'xacro', 'zstandard'}
 # How files that programs read are parsed, by the end of their names.
 PARSERS = {'.xml': ElementTree.parse, '.json': lambda path: json.loads(path.read_text()),
            '.yaml': lambda path: list(yaml.safe_load_all(path.read_text()))}

@@ -17,6 +17,7 @@ need large tools, such as a browser, Gazebo or Kubernetes:
 are longer simulations and searches, or start more fleets over DDS:
   benchmarks: [bench_avoidance, bench_contacts, bench_overload, bench_site, bench_throughput,
     bench_traffic]
+  commissioning: [recorded_robots]
   coordinator: [charger_swaps, containment, disk_outage, floor_choices, look_ahead, nearer_robots,
     order_laws, stranded_logs, unusual_orders]
   domain: [operator_commands]

@@ -9,12 +9,14 @@ from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
 
 _HELP = """\
-Check a robot's topics, frames and lidar, and write the parameter file of its
-edge node. With --drive it also measures braking, actuation delay, the
-watchdog and the pose error. Run it on the robot, without its edge node. See
+Check a robot's topics, frames, lidars and battery, write the parameter file of
+its edge node, and predict how often it would stop. With --drive it also
+measures braking, actuation delay, the watchdog and the pose error. Run it on
+the robot, without its edge node, or on a recording. Topic names are in the
+robot's namespace, unless they begin with a slash. See
 docs/how_to/commission.md."""
-_TOPICS = {'--odom-topic': 'odom', '--scan-topic': 'scan', '--pose-topic': 'amcl_pose',
-           '--map-topic': 'map', '--cmd-vel-topic': 'cmd_vel'}
+_TOPICS = {'--odom-topic': 'odometry', '--scan-topic': 'lidars, separated by commas',
+           '--pose-topic': "the localizer's pose", '--map-topic': "the localizer's map"}
 
 
 def add_robot(verbs: Subcommands) -> None:
@@ -27,21 +29,23 @@ def add_robot(verbs: Subcommands) -> None:
                          help='radius of the loaded robot around its center of rotation')
     source = command.add_mutually_exclusive_group()
     source.add_argument('--drive', action='store_true', help='let the robot drive and brake')
-    source.add_argument('--bag', default='', metavar='MCAP',
-                        help='check a recorded file or folder instead of a live robot')
+    source.add_argument('--bag', default='', metavar='PATH',
+                        help='check a .db3, .mcap or ROS 1 .bag file, or a folder of them, '
+                        'instead of a live robot')
     command.add_argument('--speed', type=a_positive, default=0.3, metavar='M/S',
                          help='top speed of the drive, and of the robot in the fleet (default: '
                          '%(default)g)')
     command.add_argument('--yes', action='store_true', help='drive without asking first')
     command.add_argument('--out', default='', metavar='YAML',
-                         help='parameter file to write (default: ROBOT.yaml)')
+                         help='parameter file to write, with a picture beside it (default: '
+                         'ROBOT.yaml)')
     command.add_argument('--update', action='store_true',
                          help='change the measured values in an existing file, and keep the rest')
     command.add_argument('--use-sim-time', action='store_true', help='use the time on /clock')
-    for option, default in _TOPICS.items():
-        command.add_argument(option, default=default, metavar='TOPIC',
-                             help="in the robot's namespace, unless it begins with a slash "
-                             '(default: %(default)s)')
+    for option, what in _TOPICS.items():
+        command.add_argument(option, metavar='TOPIC', help=f'{what} (default: found by type)')
+    command.add_argument('--cmd-vel-topic', default='cmd_vel', metavar='TOPIC',
+                         help='velocity commands (default: %(default)s)')
 
 
 def _check(options: argparse.Namespace) -> int:

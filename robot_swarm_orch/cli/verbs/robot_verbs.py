@@ -13,6 +13,8 @@ from typing import Iterator
 from rclpy.parameter import Parameter
 from robot_swarm_orch.commissioning.drive import Drive, ROOM_M, run_length_m
 from robot_swarm_orch.commissioning.motion_checks import check_motion
+from robot_swarm_orch.commissioning.picture import draw
+from robot_swarm_orch.commissioning.prediction import check_prediction
 from robot_swarm_orch.commissioning.report import read_parameters, Report
 from robot_swarm_orch.commissioning.sensor_checks import check_sensors
 from robot_swarm_orch.config import check, RobotConfig
@@ -39,17 +41,18 @@ def check_robot(options: argparse.Namespace) -> int:
     check(out.parent.is_dir(), f'cannot write {out}: its folder does not exist')
     check(options.update or not out.exists(),
           f'{out} exists: use --update to change it, or --out for another file')
-    recorder = Recorder(robot, options.footprint, {
-        'odom': options.odom_topic, 'scan': options.scan_topic, 'pose': options.pose_topic,
-        'robot_map': options.map_topic})
-    report = Report(_show_finding, read_parameters(out) if options.update else None)
+    earlier = read_parameters(out) if options.update else None
+    recorder = Recorder(robot, options.footprint, {key: name for key, name in (
+        ('odom', options.odom_topic), ('scan', options.scan_topic), ('pose', options.pose_topic),
+        ('robot_map', options.map_topic)) if name}, earlier)
+    report = Report(_show_finding, earlier)
     if options.bag:
         read_bag(Path(options.bag), recorder, _show_progress)
+        _show_progress('examining the scans')
         check_sensors(recorder.recording, report)
     else:
         _check_live(robot, recorder, report, options)
-    if not report.has_failed:
-        check_motion(recorder.recording, report)
+    _check_recording(recorder, report, out.with_name(f'{out.stem}.scan.png'))
     if report.has_failed:
         print(f'{robot} must not join a fleet yet; {out} was not written.')
         return 1
@@ -61,7 +64,37 @@ def check_robot(options: argparse.Namespace) -> int:
     if error_m := report.parameters.get('position_error_m'):
         print(f'Import its map with at least --footprint-radius {options.footprint:g} '
               f'--pose-error {error_m:g}.')
+    _show_remappings(recorder)
     return 0
+
+
+def _check_recording(recorder: Recorder, report: Report, picture: Path) -> None:
+    """Check the motion, predict the stops, and draw them; the last two also after a fault."""
+    recording = recorder.recording
+    if recorder.unused and 'scan' not in recorder.given:
+        report.warn('unused', f'not used: {", ".join(recorder.unused)}',
+                    'if the robot has more lidars, list them all with --scan-topic A,B')
+    if not report.has_failed:
+        _show_progress('comparing the scans with odometry')
+        check_motion(recording, report)
+    if all(lidar.scans for lidar in recording.lidars):
+        stops = check_prediction(recording, report, _show_progress).stops
+        try:
+            draw(recording, stops, picture)
+            print(f'{picture} shows the scan and the stops.')
+        except (ImportError, OSError) as error:
+            print(f'{picture} was not drawn: {error}')
+
+
+def _show_remappings(recorder: Recorder) -> None:
+    streams = recorder.recording.streams
+    keys = {'odom': 'odom', 'pose': 'pose', 'map': 'robot_map', 'battery_state': 'battery_state'}
+    if recorder.recording.lidars[0].topic == 'scan':
+        keys['scan'] = 'scan'
+    if arguments := [f'{usual}_topic:={name}' for usual, key in keys.items()
+                     for name in [streams[key].name.removeprefix(f'/{recorder.robot}/')]
+                     if streams[key].times_s and name != usual]:
+        print(f'Start robot.launch.py with {" ".join(arguments)}')
 
 
 def _check_live(robot: str, recorder: Recorder, report: Report,

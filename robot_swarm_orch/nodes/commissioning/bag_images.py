@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the camera images of an MCAP file."""
+"""Reads the camera images of a recording."""
 
 from math import inf
 from pathlib import Path
@@ -10,7 +10,7 @@ import cv2
 import numpy as np
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.nodes.commissioning.bag import messages_in
+from robot_swarm_orch.nodes.commissioning.bag_files import messages_in
 from robot_swarm_orch.nodes.messages.camera_wire import read_compressed_frame, read_frame
 from robot_swarm_orch.perception.onboard.letterbox import Letterbox
 from robot_swarm_orch.util.error_messages import explained
@@ -24,9 +24,7 @@ def images_in(path: Path, topic: str, every_s: float,
     """Yield name and BGR pixels of images some time apart; topic '': the first color camera."""
     topics: Set[str] = set()
     first_s = last_s = -inf
-    for name, kind, data, time_s in messages_in(path, show):
-        if kind not in _READERS:
-            continue
+    for name, kind, data, time_s in messages_in(path, show, lambda _, kind: kind in _READERS):
         topics.add(name)
         topic = topic or name * ('depth' not in name.lower())
         if name != topic or abs(time_s - last_s) < every_s:

@@ -3,8 +3,9 @@
 """A robot on DDS: its topics go to a `Recorder`, and a test drive goes to its `cmd_vel`."""
 
 from functools import partial
+from math import inf
 import time
-from typing import Any, Optional
+from typing import Any, Dict, Optional
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.executors import SingleThreadedExecutor
@@ -14,38 +15,55 @@ from robot_swarm_orch.commissioning.drive import PERIOD_S
 from robot_swarm_orch.commissioning.report import Report
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.commissioning.recorder import INPUTS, Recorder
+from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
-from robot_swarm_orch.types import Motion
+from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.clock_skew import NO_CLOCK
 from robot_swarm_orch.util.missing_packages import importing
 
 _LATCHED = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
 _TWISTS = {type_name(one): one for one in (TwistStamped, Twist)}
 _DISCOVERY_S, _LISTEN_S = 10.0, 4.0  # longer than the edge node waits for TF
-_CLOCK_STANDS_S = 5.0
+_CLOCK_STANDS_S, _CATCH_UP_S = 5.0, 0.2
 
 
 class LiveRobot:
     """The topics of one robot; a `MobileBase` once `check_cmd_vel` has passed."""
 
     def __init__(self, node: Node, recorder: Recorder, cmd_vel: str):
-        """Subscribe; raises ConfigError without tf2_msgs."""
+        """Use a node of its own."""
         self._node, self._recorder, self._cmd_vel = node, recorder, cmd_vel
         self._executor = SingleThreadedExecutor(context=node.context)
         self._executor.add_node(node)
         self._message: Any = None
         self._publisher: Any = None
-        for topic in INPUTS:
+        self._stopped_s = inf  # the time of the last command, if that was to stop
+
+    def _published(self) -> Dict[str, str]:
+        return {name: kinds[0] for name, kinds in self._node.get_topic_names_and_types()
+                if self._node.count_publishers(name)}
+
+    def _discover(self) -> None:
+        """Choose the topics once odometry and the lidars have been known for a moment."""
+        recorder, end_s, rounds = self._recorder, time.monotonic() + _DISCOVERY_S, 0
+        while time.monotonic() < end_s and rounds < 10:
+            self._record(0.1)
+            published = self._published()
+            recorder.choose(published, {}, f'/{recorder.robot}/')
+            rounds += all(recorder.names[key] in published for key in ('odom', 'scan'))
+
+    def _subscribe(self) -> None:
+        node, recorder = self._node, self._recorder
+        for key, topic in recorder.inputs.items():
             with importing('reading TF needs tf2_msgs: apt install ros-$ROS_DISTRO-tf2-msgs'):
                 message = topic.message
             profiles = [_LATCHED if topic.qos.latched else qos_profile_sensor_data]
             if topic is topics.POSE:  # AMCL latches its last pose, and is silent at rest
                 profiles.append(_LATCHED)
             for qos in profiles:
-                node.create_subscription(message, recorder.names[topic.key],
-                                         partial(self._take, topic.key), qos, raw=True)
+                node.create_subscription(message, recorder.names[key],
+                                         partial(self._take, key), qos, raw=True)
 
     def _now_s(self) -> float:
         return float(1e-9 * self._node.get_clock().now().nanoseconds)
@@ -63,13 +81,14 @@ class LiveRobot:
 
     def listen(self) -> None:
         """Wait for the robot to be discovered, and record it at rest; raises ConfigError."""
-        recorder, end_s = self._recorder, time.monotonic() + _DISCOVERY_S
-        streams = recorder.recording.streams
-        while time.monotonic() < end_s and not (streams['odom'].times_s and (
-                streams['scan'].times_s or streams['scan'].fault)):
+        self._discover()
+        self._subscribe()
+        recorder, published = self._recorder, self._published()
+        streams, end_s = recorder.recording.streams, time.monotonic() + _DISCOVERY_S
+        while time.monotonic() < end_s and any(
+                one.name in published and not (one.times_s or one.fault)
+                for one in (streams['odom'], streams['scan'])):
             self._record(0.1)
-        published = [name for name, _ in self._node.get_topic_names_and_types()
-                     if self._node.count_publishers(name)]
         others = [name for name in published if name.endswith('/odom')]
         check(any(stream.name in published for key, stream in streams.items()
                   if key not in ('tf', 'tf_static')),
@@ -109,7 +128,10 @@ class LiveRobot:
         """Publish a velocity, or none, and record for one period; return the time of the call."""
         if self._publisher is None:
             self._publisher = self._node.create_publisher(self._message, self._cmd_vel, 1)
+        if self._now_s() - self._stopped_s > _CATCH_UP_S:  # the caller has been computing
+            self._record(_CATCH_UP_S)
         now = self._node.get_clock().now()
+        self._stopped_s = self._now_s() if motion == STANDSTILL else inf
         if motion is not None:
             msg = TwistStamped()
             msg.header.stamp = now.to_msg()

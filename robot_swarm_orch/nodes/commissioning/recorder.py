@@ -2,59 +2,116 @@
 # SPDX-License-Identifier: Apache-2.0
 """Reads a robot's messages into a `Recording`, and rejects those that an edge node would."""
 
-from math import inf
-from typing import Callable, Dict, Mapping, Optional
+from dataclasses import fields
+from functools import partial
+from math import isnan
+from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
-import numpy as np
-from robot_swarm_orch.commissioning.recording import RawScan, Recording, Stream
-from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.commissioning.recording import Lidar, Recording, Stream
+from robot_swarm_orch.commissioning.topic_choice import choose_topics, CLOUD, SCAN
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
 from robot_swarm_orch.edge.poses import compose
-from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.edge.ranging.entries import sensor_entries, sensor_model
+from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.commissioning.lidar_recorder import LidarRecorder
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
-from robot_swarm_orch.nodes.messages.laser import Laser
+from robot_swarm_orch.nodes.messages.laser_mounting import LaserMounting
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
+from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.messages.robot_wire import read_map, read_odometry, read_pose
-from robot_swarm_orch.nodes.messages.wire_checks import refuse, seconds_of
+from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms, store_transforms
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
-from sensor_msgs.msg import LaserScan
+from robot_swarm_orch.util.documents import Json
+from sensor_msgs.msg import BatteryState
 
 INPUTS = (topics.ODOM, topics.SCAN, topics.POSE, topics.ROBOT_MAP, topics.BATTERY_STATE,
           topics.ROBOT_TF, topics.ROBOT_TF_STATIC, topics.TF, topics.TF_STATIC)
 
-_OPTIONS, _ROBOT = EdgeParams(), RobotConfig()
+_OPTIONS = EdgeParams()
+
+
+def _settings(kind: Any, parameters: Mapping[str, Json]) -> Any:
+    """Return a settings object with those parameters that are its own; raises ConfigError."""
+    try:
+        return kind(**{one.name: tuple(value) if isinstance(value, list) else value
+                       for one in fields(kind) if (value := parameters.get(one.name)) is not None})
+    except (TypeError, AttributeError) as error:
+        raise ConfigError(f'a value in the parameter file has the wrong type: {error}') from error
 
 
 class Recorder:
-    """Fills `recording`. `names` are those of the topics of `INPUTS`, by key."""
+    """Fills `recording`. `inputs` are its topics and `names` their names, both by key."""
 
-    def __init__(self, robot: str, footprint_m: float, names: Mapping[str, str]):
-        """Start empty; `names` has those that differ from the edge node's."""
-        self.names = {topic.key: name if name.startswith('/') else f'/{robot}/{name}'
-                      for topic in INPUTS for name in [names.get(topic.key, topic.template)]}
-        self.recording = Recording(
-            footprint_m, {key: Stream(name) for key, name in self.names.items()})
-        self._robot = robot
+    def __init__(self, robot: str, footprint_m: float, names: Mapping[str, str],
+                 earlier: Optional[Mapping[str, Json]] = None):
+        """Start empty. names: those that the user gave. earlier: the parameters to update."""
+        self.robot, self.given, self._earlier = robot, dict(names), earlier or {}
+        self._options: EdgeParams = _settings(EdgeParams, self._earlier)
+        self._entries = dict(zip(self._options.range_sensors, sensor_entries(self._options)))
+        if self._entries:
+            self.given.setdefault('scan', ','.join(one.topic for one in self._entries.values()))
+        self.recording = Recording(footprint_m, {}, edge_node=self._edge_node,
+                                   lists_lidars=bool(self._entries))
         self._tf = RobotTransforms()
-        self._laser: Optional[Laser] = None  # once odometry has named the base's frame
         self._twist = TwistCheck()
         self._odom_frame = ''
         self._map_frame = ExpectedFrame(PoseWithCovarianceStamped(), _OPTIONS.map_frame,
                                         'rename the frame of the localizer')
         self._readers: Dict[str, Callable[[bytes, float], float]] = {
-            'odom': self._read_odometry, 'scan': self._read_scan, 'pose': self._read_pose,
-            'robot_map': self._read_map, 'battery_state': lambda data, arrival_s: arrival_s}
+            'odom': self._read_odometry, 'pose': self._read_pose, 'robot_map': self._read_map,
+            'battery_state': self._read_battery}
+        self.choose({}, {}, f'/{robot}/')
+
+    def choose(self, types: Mapping[str, str], frames: Mapping[str, str], namespace: str) -> None:
+        """Select among the topics that exist, before the first message."""
+        names, lidars = choose_topics(types, frames, namespace, self.given)
+        self.inputs = {topic.key: topic for topic in INPUTS}
+        self.names = {key: names.get(key, topic.template) for key, topic in self.inputs.items()}
+        self.unused = sorted(name for name, kind in types.items() if kind in (SCAN, CLOUD)
+                             and name.startswith(namespace) and name not in lidars)
+        recording = self.recording
+        recording.streams = {key: Stream(name) for key, name in self.names.items()}
+        self._lidars: List[Tuple[LidarRecorder, EdgeParams]] = []
+        for index, name in enumerate(lidars):
+            lidar = Lidar(name.removeprefix(f'/{self.robot}/'), Stream(name),
+                          types.get(name) == CLOUD)
+            if len(lidars) == 1 and not (lidar.is_cloud or self._entries):
+                lidar.topic = topics.SCAN.template  # the launch file remaps it
+            self._add_lidar(f'scan{index or ""}', lidar, namespace)
+        recording.lidars = [one.lidar for one, _ in self._lidars]
+        recording.scans = recording.lidars[0].scans
+
+    def _add_lidar(self, key: str, lidar: Lidar, namespace: str) -> None:
+        options, name = self._options, lidar.stream.name
+        for text, entry in self._entries.items():
+            if name in (entry.topic, namespace + entry.topic):
+                options, lidar.topic = entry.options, entry.topic
+                for setting, value in (word.split('=', 1) for word in text.split()[1:]):
+                    lidar.settings[setting] = value
+        lidar.stated = sensor_model(options)
+        recorder = LidarRecorder(lidar, self.recording.is_bag)
+        self._lidars.append((recorder, options))
+        self.names[key], self.recording.streams[key] = name, lidar.stream
+        self.inputs[key] = topics.range_topic(lidar.topic, lidar.is_cloud)
+        self._readers[key] = partial(self._read_scan, recorder)
+
+    def _edge_node(self, parameters: Mapping[str, Json]) -> Tuple[RangeInput, RobotConfig]:
+        values = {**self._earlier, 'footprint_radius_m': self.recording.footprint_m, **parameters}
+        options, config = _settings(EdgeParams, values), _settings(RobotConfig, values)
+        return (RangeInput(options, config, options.base_frame, lambda: self._tf, self.robot),
+                config)
 
     def note_type(self, key: str, type_name: str) -> bool:
         """Return whether a topic has the right type; else that is its fault."""
-        wanted = topics.BY_KEY[key].type_name
+        wanted = self.inputs[key].type_name
         if type_name != wanted:
             self.recording.streams[key].fault = f'its type is {type_name}, but must be {wanted}'
         return type_name == wanted
@@ -77,39 +134,31 @@ class Recorder:
         seen = read_odometry(msg)
         if self._twist.check(seen):
             refuse(OdometryMsg(), 'twist', self._twist.fault)
-        if self._laser is None:
+        if not recording.odometry:
             base = msg.child_frame_id.lstrip('/') or _OPTIONS.base_frame
             self._odom_frame = msg.header.frame_id.lstrip('/') or _OPTIONS.odom_frame
             recording.parameters.update({
                 name: frame for name, frame in (('base_frame', base),
                                                 ('odom_frame', self._odom_frame))
-                if frame != getattr(_OPTIONS, name)})
-            self._laser = Laser(_OPTIONS, base, _ROBOT.scan_stale_s, lambda: self._tf, self._robot,
-                                recording.footprint_m + _ROBOT.scan_margin_m)
+                if frame != getattr(self._options, name)})
+            for lidar, options in self._lidars:
+                lidar.mounting = LaserMounting(options, base, lambda: self._tf, self.robot)
         if not recording.odometry or seen.taken_s > recording.odometry[-1].taken_s:
             recording.odometry.append(seen)
         return seen.taken_s
 
-    def _read_scan(self, data: bytes, arrival_s: float) -> float:
-        msg, laser = sensor_fields(data, LaserScan, 'intensities'), self._laser
-        taken_s, scans = seconds_of(msg.header.stamp), self.recording.scans
-        if laser is None:
-            return taken_s
-        scan = laser.read_bytes(
-            data, abs(self.recording.odometry[-1].motion.speed_mps) > STILL_MPS, arrival_s)
-        if scan is None or laser.pose is None:
-            return taken_s
-        if scan.frozen:
-            refuse(LaserScan(), 'ranges', 'they stay the same while the robot drives')
-        ranges = np.frombuffer(msg.ranges, np.float32)
-        x_m, y_m, yaw_rad, is_upside_down = laser.pose
-        if not scans or taken_s > scans[-1].taken_s:
-            scans.append(RawScan(
-                taken_s, (msg.angle_min + msg.angle_increment * np.arange(len(ranges))).astype(
-                    np.float32), np.where(ranges > msg.range_max, inf, np.maximum(ranges, 0.0)),
-                Pose(x_m, y_m, yaw_rad), is_upside_down))
+    def _read_scan(self, lidar: LidarRecorder, data: bytes, arrival_s: float) -> float:
+        count = len(self.recording.scans)
+        taken_s = lidar.read(data, arrival_s)
+        if len(self.recording.scans) > count:
             self._locate_by_tf(taken_s)
         return taken_s
+
+    def _read_battery(self, data: bytes, arrival_s: float) -> float:
+        msg = sensor_fields(data, BatteryState, 'cell_voltage')
+        if (msg.present or msg.percentage) and not isnan(msg.percentage):
+            self.recording.battery.append(msg.percentage)
+        return arrival_s
 
     def _locate_by_tf(self, taken_s: float) -> None:
         """Note the pose by TF, for a localizer that publishes no pose messages."""

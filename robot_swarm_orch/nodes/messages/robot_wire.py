@@ -32,6 +32,7 @@ SIGMAS = 3.0
 _ROUNDING_M2 = 1e-6
 # A battery that is full may be told as a little more.
 _OVERFULL = 1.05
+_OVERFULL_SCALED = 1.25  # drivers with a scale of their own often go by the voltage
 
 
 def _pose_of(msg, pose) -> Pose:
@@ -139,15 +140,18 @@ def write_pose(value: Odometry, frame_id: str, stamp) -> PoseWithCovarianceStamp
     return msg
 
 
-def read_battery(msg: BatteryState) -> float:
+def read_battery(msg: BatteryState, full: float = 1.0) -> float:
     """
-    Return the state of charge, 0 to 1, NaN when unknown.
+    Return the state of charge, 0 to 1, NaN when unknown. full: the parameter `battery_full`.
 
     A driver that measures a voltage only leaves the rest of the message at zero.
     """
     if not (msg.present or msg.percentage):
         return nan
-    return min(or_nan(msg, 'percentage', msg.percentage, 0.0, _OVERFULL), 1.0)
+    if full == 1.0 and msg.percentage > _OVERFULL:
+        refuse(msg, 'percentage', f'{msg.percentage:.1f} is more than 1: if the driver counts to '
+               '100, set battery_full: 100.0')
+    return min(or_nan(msg, 'percentage', msg.percentage, 0.0, _OVERFULL_SCALED * full) / full, 1.0)
 
 
 class ScanWriter(_Writer):

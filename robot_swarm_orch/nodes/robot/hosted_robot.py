@@ -128,8 +128,8 @@ class HostedRobot(FleetRobot):
         msg = self._battery_in.newest_bytes()
         if msg is not None:
             # Not its serial number, which a driver may fill with bytes that are no text.
-            heard = hear(lambda data: read_battery(
-                sensor_fields(data, BatteryState, 'cell_voltage')), msg)
+            heard = hear(lambda data: read_battery(sensor_fields(
+                data, BatteryState, 'cell_voltage'), self._options.battery_full), msg)
             self._battery = float('nan') if heard is None else heard
             if self._battery == self._battery:
                 self._battery_s = self._times()[0]
@@ -270,7 +270,8 @@ class HostedRobot(FleetRobot):
                    'it in the driver')
         if now_s - self._battery_s > BATTERY_SILENT_S:
             yield ('its state of charge is unknown or old, so it may run empty instead of '
-                   'charging: publish battery_state with a percentage from 0 to 1')
+                   'charging: publish battery_state with a percentage from 0 to 1, or set '
+                   'battery_full')
 
     def _tell(self, outputs):
         """Publish what the agent decided, and which map counts after a ride in a lift."""

@@ -143,6 +143,9 @@ class EdgeParams:
     laser_cloud_step_deg: float = param(
         SensorModel.cloud_step_deg, 'a point cloud is reduced to beams this far apart; at least '
         "the lidar's horizontal resolution [deg]", 0.1, 5.0)
+    battery_full: float = param(
+        1.0, 'percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3',
+        1.0, 1000.0)
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

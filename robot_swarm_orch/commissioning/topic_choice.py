@@ -1,0 +1,64 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Finds one robot's topics by their types, in a bag or in the ROS graph."""
+
+from typing import Dict, List, Mapping, Optional, Tuple
+
+from robot_swarm_orch.config import check
+
+SCAN, CLOUD = 'sensor_msgs/msg/LaserScan', 'sensor_msgs/msg/PointCloud2'
+ODOMETRY = 'nav_msgs/msg/Odometry'
+# By key: the type, and the usual name.
+_INPUTS = {'odom': (ODOMETRY, 'odom'),
+           'pose': ('geometry_msgs/msg/PoseWithCovarianceStamped', 'amcl_pose'),
+           'robot_map': ('nav_msgs/msg/OccupancyGrid', 'map'),
+           'battery_state': ('sensor_msgs/msg/BatteryState', 'battery_state')}
+# Topics of the same types that are something else.
+_OTHERS = ('initialpose', 'set_pose', 'costmap', 'mask', 'ground_truth')
+
+
+def namespace_in(types: Mapping[str, str], robot: str, odom: Optional[str]) -> str:
+    """Return the robot's namespace in a bag, with both slashes; raises ConfigError."""
+    lidars = [name for name, kind in types.items() if kind in (SCAN, CLOUD)]
+    if any(name.startswith(f'/{robot}/') for name in lidars):
+        return f'/{robot}/'
+    bases = [odom] if odom and odom in types else [
+        name for name, kind in types.items() if kind == ODOMETRY]
+    if any(name.count('/') == 1 for name in bases):
+        return '/'
+    spaces = {space for name in bases for space in [f'/{name.split("/")[1]}/']
+              if any(lidar.startswith(space) for lidar in lidars)}
+    check(len(spaces) < 2, f'the recording has several robots ({", ".join(sorted(bases))}), but '
+          f'not {robot}: give the namespace of one as ROBOT')
+    return next(iter(spaces), '/')
+
+
+def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace: str,
+                  given: Mapping[str, str]) -> Tuple[Dict[str, str], List[str]]:
+    """
+    Return the topics by key, and those of the lidars.
+
+    frames: of the messages, where known. given: names by key; under 'scan', separated by commas.
+    """
+    def absolute(name: str) -> str:
+        return name if name.startswith('/') else namespace + name
+
+    def of_type(kind: str, usual: str) -> List[str]:
+        return sorted((name for name in types
+                       if types[name] == kind and name.startswith(namespace)
+                       and not any(word in name[len(namespace):] for word in _OTHERS)),
+                      key=lambda name: (not name.endswith(f'/{usual}'), len(name), name))
+    names = {'robot_tf': absolute('tf'), 'robot_tf_static': absolute('tf_static')}
+    for key, (kind, usual) in _INPUTS.items():
+        found = [name for name in of_type(kind, usual) if key != 'pose'
+                 or name.endswith(usual) or frames.get(name, 'map') == 'map']
+        names[key] = absolute(given.get(key) or next(iter(found), usual))
+    if 'scan' in given:
+        return names, list(dict.fromkeys(map(absolute, given['scan'].split(','))))
+    lidars = of_type(SCAN, 'scan') or of_type(CLOUD, 'points') or [absolute('scan')]
+    if not frames and absolute('scan') in lidars:
+        return names, [absolute('scan')]
+    by_frame: Dict[str, str] = {}  # a second topic in a frame is a filtered copy
+    for name in lidars:
+        by_frame.setdefault(frames.get(name, name), name)
+    return names, list(by_frame.values())
