@@ -74,7 +74,8 @@ def _check_body(lidar: Lidar, survey: Survey, is_alone: bool, report: Report) ->
                     f'{_where(others)}', 'move the robot away from it. If it is the robot, let '
                     '--footprint contain it, and check a bag in which the robot turns')
     elif near:
-        is_blind |= widened(np.isin(np.arange(360), np.concatenate(near)), _EDGE_DEG)
+        parts = np.concatenate([survey.with_edges(one) for one in near])
+        is_blind |= widened(np.isin(np.arange(360), parts), _EDGE_DEG)
         report.warn('body', f"{name} sees the robot's own body {_where(sectors(is_blind))}",
                     'these count as blind' + '; if something stands beside the robot, remove it '
                     'and check again' * (not survey.has_moved))

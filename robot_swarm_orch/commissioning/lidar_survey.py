@@ -25,6 +25,7 @@ _AHEAD_RAD = 0.87  # the lidar must see this far to each side of straight ahead
 _STOP_M, _NOISE_M = 0.05, 0.02  # around the footprint, where the limiter stops; of a range
 _PARTS = 5  # of the tour; the body shows in all but one
 _UNMOVED_MAX_DEG = 45  # of a part of the body that no turn has confirmed
+_FLICKER_DEG = 6
 _FAR_M = 3.0
 
 
@@ -96,6 +97,15 @@ class Survey:
         steps_m = self._ranges_m[:, _flanks(sector, 2)] - self._ranges_m[:, sector[[0, -1]]]
         return len(sector) <= _UNMOVED_MAX_DEG and bool((np.abs(steps_m) < 0.05).mean() < 0.3)
 
+    def with_edges(self, sector: np.ndarray) -> np.ndarray:
+        """Return a part of the body with the directions into which its edges have flickered."""
+        is_inside = self._outside_m < _NOISE_M
+        range_m = np.median(self._ranges_m[:, sector][is_inside[:, sector]])
+        is_same = is_inside & (np.abs(self._ranges_m - range_m) < 1.5 * _NOISE_M)
+        around = np.arange(sector[0] - _FLICKER_DEG, sector[0] + len(sector) + _FLICKER_DEG) % 360
+        hits = np.flatnonzero(is_same[:, around].any(0) | np.isin(around, sector))
+        return np.asarray(around[hits[0]:hits[-1] + 1])
+
     def sees_through(self, is_within: np.ndarray) -> bool:
         """Return whether all of some directions mostly have echoes from the surroundings."""
         return bool(((self._outside_m[:, is_within] >= _STOP_M).mean(0) > 0.9).all())
@@ -106,10 +116,10 @@ class Survey:
         return sectors(is_silent & self.is_scanned & ~is_known, width_min)
 
     def is_masked(self, sector: np.ndarray) -> bool:
-        """Return whether a silent sector is small, and at the end of the scan or behind."""
+        """Return whether a silent sector is small, and at the end of the scan or not ahead."""
         is_at_end = self.is_scanned.mean() < 0.9 and widened(~self.is_scanned, 1)[sector].any()
-        is_behind = self.has_moved and self.off_ahead_rad[sector].min() > 0.5 * pi
-        return bool(len(sector) <= 20 and (is_at_end or is_behind))
+        is_aside = self.has_moved and not self.is_ahead[sector].any()
+        return bool(len(sector) <= 30 and (is_at_end or is_aside))
 
     def has_missed_objects(self, sector: np.ndarray) -> bool:
         """Return whether a silent sector has faced things that other beams saw from as far."""
