@@ -62,6 +62,64 @@ def test_a_robot_ahead_leaves_nothing_behind_when_it_drives_on():
     assert not len(look(*eye, [], 1.3, 5.0))
 
 
+class WarpedRenderer:
+    """Adds an error of inverse depth [1/m] that grows over the outer 15 % of each side."""
+
+    def __init__(self, renderer, warp):
+        self._renderer = renderer
+        self._error = 1e-3 * warp * np.interp(abs(np.linspace(-1, 1, SIZE[0])), (0.7, 1), (0, 1))
+
+    def render(self, blocks):
+        values = self._renderer.render(blocks)
+        return (values / (1.0 + self._error * values)).astype(np.uint16)
+
+
+def warped_camera(seed, warp):
+    renderer, finder = camera(seed)
+    return WarpedRenderer(renderer, warp), finder
+
+
+@pytest.mark.parametrize('warp', [-0.1, 0.1, 0.25])
+@pytest.mark.parametrize('seed', range(4))
+def test_a_floor_that_is_warped_at_the_sides_of_the_image_is_clear(seed, warp):
+    assert not len(look(*warped_camera(seed, warp), []))
+
+
+@pytest.mark.parametrize('warp', [0.0, 0.1, 0.25])
+@pytest.mark.parametrize('side', [-1.0, 1.0])
+@pytest.mark.parametrize('size', [(0.1, 0.1, 0.06), (1.15, 0.1, 0.08), (0.2, 0.8, 0.144),
+                                  (0.1, 0.1, 1.5)], ids=['block', 'fork', 'pallet', 'post'])
+def test_an_obstacle_on_the_warped_part_of_the_floor_is_found(size, side, warp):
+    block = Block(1.2 + 0.5 * size[0], side * (0.7 + 0.5 * size[1]), 0.0, *size)
+    found = look(*warped_camera(0, warp), [block])
+    assert np.hypot(*(found - (1.2, 0.7 * side)).T).min() < 0.15
+    assert (side * found[:, 1] > 0.0).all()
+
+
+def test_more_than_a_camera_can_warp_is_an_obstacle():
+    assert len(look(*warped_camera(0, 0.8), []))
+
+
+def test_an_obstacle_is_not_gone_because_its_pixels_could_be_warp():
+    renderer, finder = camera(0)
+    look(renderer, finder, [Block(1.3, 0.8, 0.0, 0.1, 0.1, 0.08)])
+    assert len(look(WarpedRenderer(renderer, 0.25), finder, [])) and not len(finder.fresh)
+
+
+@pytest.mark.parametrize(('column', 'rows', 'has_holes', 'is_obstacle'), [
+    (10, 12, True, False), (400, 12, True, False), (400, 12, False, True), (200, 12, True, True),
+    (400, 80, True, True)], ids=['left', 'right', 'no holes', 'middle', 'large'])
+def test_only_a_small_patch_among_holes_at_a_side_is_a_false_match(column, rows, has_holes,
+                                                                   is_obstacle):
+    renderer, finder = camera(0)
+    values = renderer.render([])
+    if has_holes:
+        values[:180, column - 10:column + 24] = 0
+    values[80:80 + rows, column:column + 12] = 700
+    assert not finder.look(DepthImage(values, 1e-3, 0.0), STATED, Pose(0.0, 0.0, 0.0))
+    assert bool(len(finder.known)) == is_obstacle
+
+
 def test_a_level_camera_that_is_stated_to_look_down_is_blind():
     renderer = DepthRenderer(geometry_of(Mount(pitch_rad=0.0), *SIZE), *SIZE,
                              np.random.default_rng(0))

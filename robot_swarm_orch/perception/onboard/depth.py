@@ -14,6 +14,7 @@ import cv2
 import numpy as np
 
 from robot_swarm_orch.perception.onboard.ground_projection import Geometry
+from robot_swarm_orch.perception.onboard.stereo_errors import floor_lift, speckles
 from robot_swarm_orch.site.vehicles.outlines import gaps_to, Outline
 from robot_swarm_orch.types import Pose
 
@@ -109,6 +110,7 @@ class DepthObstacles:
         depth_m = cv2.medianBlur(np.float32(image.unit_m) * np.nan_to_num(
             image.values[::step, ::step].astype(np.float32), posinf=0.0, neginf=0.0), 3)
         self._prepare(geometry, image.values.shape, step)
+        depth_m[speckles(depth_m)] = 0.0
         is_valid = depth_m > 0.0
         if np.count_nonzero(is_valid & self._is_lane) <= _LANE_VALID_MIN * self._is_lane.sum():
             return _EMPTY
@@ -118,18 +120,22 @@ class DepthObstacles:
         height = z - (self._floor[0] * x + self._floor[1] * y + self._floor[2])
         if np.count_nonzero(is_near & (height < -_BELOW_M)) > _BELOW_MAX * is_near.sum():
             return _BELOW
-        found = self._nearest(x, y, height, is_near, geometry)
+        excess = height - (_HEIGHT_M + _HEIGHT_SHARE * x)
+        is_raised = excess > floor_lift(height, depth_m, geometry.pose.position[2])
+        # What may be warp is no obstacle, but does not show that an earlier one has gone.
+        is_valid &= is_raised | (excess <= 0.0)
+        found = self._nearest(x, y, height, is_near & is_raised, geometry)
         self.fresh = found[:, :2] @ _rotation(pose).T + (pose.x_m, pose.y_m)
         self._points = np.vstack((
             np.column_stack((self.fresh, found[:, 2], np.full(len(found), image.taken_s))),
             self._remembered(geometry, pose, image.taken_s, is_valid, found)))
         return ''
 
-    def _nearest(self, x: np.ndarray, y: np.ndarray, height: np.ndarray, is_valid: np.ndarray,
+    def _nearest(self, x: np.ndarray, y: np.ndarray, height: np.ndarray, is_raised: np.ndarray,
                  geometry: Geometry) -> np.ndarray:
         """Return (x, y, height) of the nearest obstacle in each direction, seen from the robot."""
         squared = x * x + y * y
-        is_obstacle = is_valid & (height > _HEIGHT_M + _HEIGHT_SHARE * x) & (height < self._top_m)
+        is_obstacle = is_raised & (height < self._top_m)
         is_own = is_obstacle & (squared <= self._body.radius_m ** 2)
         if geometry.polygon:
             is_own[is_own] = gaps_to(geometry.polygon, x[is_own] + 1j * y[is_own])[0] < _OWN_M
