@@ -9,6 +9,7 @@ from typing import Union
 import cv2
 from robot_swarm_orch.config import check
 from robot_swarm_orch.perception import description_files
+from robot_swarm_orch.perception.installation.catalog import RECOMMENDED
 from robot_swarm_orch.perception.onboard.description import Description
 from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
@@ -17,7 +18,7 @@ from robot_swarm_orch.perception.onnx_runtime import (
     check_whole, is_bundled, model_file, read_model, session_of)
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 
-_GET = 'run `swarm model get fastestdet` and set `camera_model: fastestdet`'
+_GET = f'run `swarm model get {RECOMMENDED}` and set `camera_model: {RECOMMENDED}`'
 SYNTHETIC = ('camera model {name} knows only rendered images, and PROTECTS NOBODY on a real '
              f'camera: {_GET}')
 _UNCHECKED = ('camera model {name} was never checked on a photograph of a person with these '

@@ -6,6 +6,9 @@ from dataclasses import replace
 from functools import partial
 from hashlib import sha256
 from http.server import HTTPServer, SimpleHTTPRequestHandler
+import json
+from pathlib import Path
+import re
 import shutil
 from threading import Thread
 
@@ -125,7 +128,7 @@ def test_a_model_that_finds_nobody_or_always_the_same_box_is_refused(folder, cap
 def test_a_bundled_model_says_that_it_protects_nobody_wherever_it_lies(folder, name):
     shutil.copy(file_of(name), 'copy.onnx')
     warning = load_model('copy.onnx', OPTIONS).warning
-    assert 'PROTECTS NOBODY' in warning and 'swarm model get fastestdet' in warning
+    assert 'PROTECTS NOBODY' in warning and 'swarm model get yolox-nano' in warning
     assert main(['model', 'add', 'copy.onnx']) == 2
 
 
@@ -160,7 +163,26 @@ def test_a_published_model_is_resized_and_installed_with_its_license(publisher, 
     model = load_model('fastestdet', OPTIONS)
     assert not model.warning and model._input.size_px == CATALOG['fastestdet'].size_px
     main(['model', 'list'])
-    assert capsys.readouterr().out.splitlines()[1].split()[:2] == ['fastestdet', 'installed']
+    assert re.search(r'^fastestdet[ \d%]+installed', capsys.readouterr().out, re.MULTILINE)
+
+
+def test_the_list_starts_with_the_recommended_model_and_its_hardest_photographs(folder, capsys):
+    recall = CATALOG['yolox-nano'].recall
+    assert main(['model', 'list']) == 0
+    assert [line.split()[:2] for line in capsys.readouterr().out.splitlines()[:2]] == [
+        ['name', 'warehouse'], ['yolox-nano', f'{min(recall):.0%}']]
+    assert main(['model', 'list', '--json']) == 0
+    first, *_, bundled = json.loads(capsys.readouterr().out)
+    assert (first['state'], first['recall']) == ('not installed', recall._asdict())
+    assert bundled['recall'] is None
+
+
+@pytest.mark.parametrize('page', ['how_to/cameras.md', 'reference/performance.md'])
+@pytest.mark.parametrize('name', [name for name, entry in CATALOG.items() if entry.recall])
+def test_the_manual_gives_the_same_recall_as_the_list(page, name):
+    shares = ' | '.join(f'{100 * share:.0f} %' for share in CATALOG[name].recall)
+    assert f'| `{name}` | {shares} |' in (
+        Path(__file__).parents[2] / 'docs' / page).read_text(encoding='utf-8')
 
 
 @pytest.mark.parametrize('source', [(), ('--from', '.')])

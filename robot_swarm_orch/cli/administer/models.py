@@ -10,13 +10,16 @@ from typing import Any, Optional
 from robot_swarm_orch.cli.arguments import a_count, a_positive, a_share
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb, show
-from robot_swarm_orch.perception.installation.catalog import CATALOG, LABELER
+from robot_swarm_orch.perception.installation.catalog import CATALOG, LABELER, Recall, RECOMMENDED
 from robot_swarm_orch.security.file_signatures import read_keys, sign, verify
 from robot_swarm_orch.util.wording import aligned
 
-_HELP = """\
+_HELP = f"""\
 Install camera models, score them on your images, sign them and roll them out.
-Start with `swarm model get fastestdet`. See docs/how_to/cameras.md."""
+Start with `swarm model get {RECOMMENDED}`. See docs/how_to/cameras.md."""
+_RECALL = """
+Percentages are the large people found in photographs. In the warehouse and COCO sets,
+many are seated or partly hidden. Times are per image, on one core."""
 _MODEL = 'installed model, or ONNX file'
 
 
@@ -50,7 +53,8 @@ def _add_installing(acts: Subcommands) -> None:
                          'can be downloaded'))
     getting = add_command(acts, 'get', _get, summary='download a published detector, check it and '
                           'install it')
-    getting.add_argument('name', metavar='NAME', choices=[*CATALOG], help=', '.join(CATALOG))
+    getting.add_argument('name', metavar='NAME', choices=[*CATALOG],
+                         help=f'one of {", ".join(CATALOG)}; `swarm model list` compares them')
     getting.add_argument('--from', dest='source', metavar='DIR',
                          help="folder with the publisher's files, for a robot without internet "
                          '(default: download them)')
@@ -136,7 +140,14 @@ def _list(options: argparse.Namespace) -> int:
             *((name, 'installed', '', 'your own') for name in sorted(installed - CATALOG.keys())),
             *((name, 'bundled', 'Apache-2.0', 'for simulation only') for name in OWN_DETECTORS)]
     titles = 'name', 'state', 'license', 'use'
-    return show(options, [dict(zip(titles, row)) for row in rows], aligned([titles, *rows]))
+    facts, table = [], [['name', *Recall._fields, *titles[1:]]]
+    for name, *rest in rows:
+        recall = CATALOG[name].recall if name in CATALOG else None
+        facts.append({**dict(zip(titles, (name, *rest))),
+                      'recall': recall._asdict() if recall else None})
+        shares = [f'{share:.0%}' for share in recall] if recall else ['-'] * len(Recall._fields)
+        table.append([name, *shares, *rest])
+    return show(options, facts, [*aligned(table, (1, 2, 3)), _RECALL])
 
 
 def _progress(name: str, done: int, total: int) -> None:
