@@ -16,10 +16,11 @@ from math import inf
 from typing import Any, Callable, Iterator, List, Optional, Sequence, Tuple
 
 import numpy as np
-from robot_swarm_orch.commissioning.recording import RangePath, RawScan, Recording
-from robot_swarm_orch.commissioning.report import Report
+from robot_swarm_orch.commissioning.motion_checks import sample
+from robot_swarm_orch.commissioning.recording import Lidar, RangePath, RawScan, Recording
+from robot_swarm_orch.commissioning.report import Report, rounded_down
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.poses import ORIGIN, transformed
+from robot_swarm_orch.edge.poses import distance_m, ORIGIN, transformed
 from robot_swarm_orch.edge.ranging.filters import in_sectors
 from robot_swarm_orch.edge.safety import Limiter, Situation
 from robot_swarm_orch.edge.track.track_geometry import Base
@@ -94,20 +95,31 @@ def check_prediction(recording: Recording, report: Report,
                      show: Callable[[str], None]) -> Prediction:
     """Add the finding on how often the robot would stop; filter stray returns if that helps."""
     found = predict(recording, report, show)
-    unfiltered = [lidar for lidar in recording.lidars if not lidar.stated.stray_m]
-    if found.ticks[Cause.STRAY] and unfiltered:
-        for lidar in unfiltered:
-            lidar.settings['stray_m'] = _STRAY_M
-        filtered = predict(recording, report, show)
+    for name, value_for, text in (
+            ('stray_m', lambda *_: _STRAY_M, 'a very narrow object must repeat to count'),
+            ('body_range_m', _body_range_m, 'echoes as near as the body count as unseen')):
+        changes = [(lidar, value) for lidar in recording.lidars if found.ticks[Cause.STRAY]
+                   and not getattr(lidar.stated, name) and (value := value_for(lidar, recording))]
+        for lidar, value in changes:
+            lidar.settings[name] = value
+        filtered = predict(recording, report, show) if changes else found
         if filtered.ticks[Cause.STRAY] < found.ticks[Cause.STRAY]:
             found = filtered
-            report.ok('strays', f'there are stray returns, so an object under {_STRAY_M:g} m wide '
-                      'must repeat to count', **recording.lidar_parameters())
+            report.ok(name, f'there are stray returns, so {text}', **recording.lidar_parameters())
         else:
-            for lidar in unfiltered:
-                del lidar.settings['stray_m']
+            for lidar, _ in changes:
+                del lidar.settings[name]
     _judge(found, report)
     return found
+
+
+def _body_range_m(lidar: Lidar, recording: Recording) -> float:
+    """Return the range of the body's echoes that are inside the footprint; 0 without any."""
+    ranges = np.concatenate([
+        scan.ranges_m[in_sectors(lidar.settings.get('body_deg', ()), scan.angles_rad)]
+        for scan in sample(lidar.scans)])
+    ranges = ranges[ranges < recording.footprint_m - distance_m(ORIGIN, lidar.scans[-1].mount)]
+    return rounded_down(float(np.median(ranges))) if len(ranges) else 0.0
 
 
 def _judge(found: Prediction, report: Report) -> None:
@@ -217,7 +229,7 @@ def _is_gap(recording: Recording, now_s: float, config: RobotConfig) -> bool:
 
 
 def _repeated_echoes(scan: Scan, recording: Recording) -> Scan:
-    """Return a scan without the lone echoes that neither the scan before nor after it shows."""
+    """Return a scan without the lone echoes that are inside the robot or do not repeat."""
     others = [np.empty((0, 2))]
     for lidar in recording.lidars:
         index = bisect_left(lidar.scans, scan.taken_s + 1e-6, key=lambda one: one.taken_s)
@@ -229,5 +241,6 @@ def _repeated_echoes(scan: Scan, recording: Recording) -> Scan:
     beams = np.flatnonzero(np.isfinite(ranges))
     points = transformed(recording.pose_at(scan.taken_s), RawScan.of(scan).beams()[beams])
     is_lone = cKDTree(points).query(points, [4])[0][:, 0] > _SAME_M
-    ranges[beams[is_lone & (cKDTree(np.concatenate(others)).query(points)[0] > _SAME_M)]] = inf
+    is_new = cKDTree(np.concatenate(others)).query(points)[0] > _SAME_M
+    ranges[beams[is_lone & (is_new | (ranges[beams] < recording.footprint_m))]] = inf
     return replace(scan, ranges_m=ranges, sources=())

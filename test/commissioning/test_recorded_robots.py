@@ -110,9 +110,11 @@ def test_flickering_posts_and_stray_returns_do_not_stop_the_robot(check):
             ranges[beam - (tick % 7 == 0):beam + 4 + (tick % 5 == 0)] = 0.16
         if tick % 9 == 8:
             ranges[tick * 37 % 360] = 0.2
+        if 30 < tick < 38:
+            ranges[50] = 0.14
     done = check(tour(TOUR, Sensor(posts)))
     assert done.drives and len(done.written['laser_body_deg']) == 4
-    assert done.written['laser_stray_m'] == 0.04
+    assert done.written['laser_stray_m'] == 0.04 and done.written['laser_body_range_m'] <= 0.16
 
 
 @pytest.mark.parametrize('moves', [REST, STRAIGHT], ids=['at rest', 'driving along it'])
