@@ -88,8 +88,7 @@ def _check_blind_zone(lidar: Lidar, footprint_m: float, report: Report) -> None:
     """Keep obstacles far enough away that they never come nearer than `range_min`."""
     blind_m = max(sweep.range_min_m for sweep in lidar.sweeps)
     margin_m = rounded_up(distance_m(ORIGIN, lidar.scans[-1].mount) + blind_m - footprint_m)
-    if margin_m > report.parameters.get(
-            'scan_margin_m', report.stated('scan_margin_m', RobotConfig.scan_margin_m)):
+    if margin_m > report.value('scan_margin_m', RobotConfig.scan_margin_m):
         report.warn('range_min', f'{lidar.stream.name} is blind within {blind_m:.2f} m, so '
                     f'scan_margin_m is {margin_m:g}', 'the robot stops that far from obstacles, '
                     'and does not see what steps in nearer', scan_margin_m=margin_m)

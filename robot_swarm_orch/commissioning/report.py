@@ -56,9 +56,9 @@ class Report:
             self._shown.add(finding.text)
             self._show(finding)
 
-    def stated(self, name: str, default: Json) -> Json:
-        """Return a parameter of the file that is updated."""
-        return self._earlier.get(name, default)
+    def value(self, name: str, default: float) -> float:
+        """Return a number as proposed so far, or as in the file that is updated."""
+        return float({**self._earlier, **self.parameters}.get(name, default))
 
     def ok(self, check: str, text: str, **parameters: Json) -> None:
         """Note a check that passed, and the parameters that follow from it."""

@@ -67,7 +67,7 @@ def _check_stream(check: str, stream: Stream, recording: Recording, report: Repo
 def _check_timeout(name: str, stream: Stream, ages_s: np.ndarray, report: Report) -> None:
     """Lengthen a timeout that a slow sensor regularly comes near, to at most twice its default."""
     default_s = getattr(_ROBOT, name)
-    timeout_s = report.parameters.get(name, report.stated(name, default_s))
+    timeout_s = report.value(name, default_s)
     ages_s = ages_s[ages_s < 2.0 * default_s]  # the others are outages
     needed_s = min(2.0 * default_s, rounded_up(ages_s.max() + _ROBOT.tick_s))
     if np.mean(ages_s > 0.7 * default_s) > 0.02 and needed_s > timeout_s:
@@ -97,7 +97,7 @@ def _check_battery(recording: Recording, report: Report) -> None:
                            f'{stream.name}',
                            'without its state of charge, the robot is not sent to charge')
     value = float(np.median(recording.battery))
-    full = report.stated('battery_full', 1.0)
+    full = report.value('battery_full', 1.0)
     if value > _OVERFULL and full == 1.0:
         full = 100.0
     elif full == 1.0 < value:

@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm robot check` on bags: formats, lidar quirks, and what it must never explain away."""
 
+from contextlib import closing
 from dataclasses import fields
 from math import inf, nan, pi
 from pathlib import Path
 import shutil
+import sqlite3
+import struct
 from types import SimpleNamespace
 
 import numpy as np
@@ -13,12 +16,16 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('rosbags', reason='rosbags is not installed')
+from rclpy.serialization import deserialize_message  # noqa: E402
 from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.cli.verbs import robot_verbs  # noqa: E402
 from robot_swarm_orch.commissioning.picture import draw  # noqa: E402
 from robot_swarm_orch.commissioning.report import read_parameters  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
+from robot_swarm_orch.nodes.commissioning.bag_files import messages_in  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
+from rosbags import rosbag1  # noqa: E402
+from sensor_msgs.msg import BatteryState  # noqa: E402
 from tour_bags import REST, Sensor, STRAIGHT, TOUR, tour, write_bag  # noqa: E402
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config'
@@ -82,6 +89,23 @@ def test_a_truncated_file_is_answered_with_its_repair(check, tmp_path, name, rem
     file.write_bytes(file.read_bytes()[:30_000])
     done = check(file)
     assert done.code == 2 and remedy in done.text
+
+
+def test_messages_in_the_write_ahead_log_of_a_killed_recorder_are_read(tmp_path):
+    bag = write_bag(tmp_path / 'a', tour(REST))
+    with closing(sqlite3.connect(bag / 'a.db3')) as database:
+        database.executescript('PRAGMA journal_mode=WAL; INSERT INTO messages VALUES '
+                               "(999, 1, 999000000000, x'2a')")
+        assert list(messages_in(bag, print))[-1][2] == b'*'
+
+
+def test_a_battery_of_ros_melodic_is_read(tmp_path):
+    with rosbag1.Writer(tmp_path / 'a.bag') as writer:
+        topic = writer.add_connection('/battery', 'sensor_msgs/msg/BatteryState',
+                                      msgdef='float32 voltage', md5sum=32 * '0')
+        writer.write(topic, 1, struct.pack('<12xI3s6f3x?12x', 3, b'abc', 12, 1, 2, 3, 4, 0.5, 1))
+    (_, _, data, _), = messages_in(tmp_path / 'a.bag', print)
+    assert deserialize_message(data, BatteryState).percentage == 0.5
 
 
 def test_one_of_several_robots_must_be_named_and_a_missing_type_is_named(check):

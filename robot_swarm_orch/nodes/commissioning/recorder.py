@@ -55,6 +55,7 @@ class Recorder:
         """Start empty. names: those that the user gave. earlier: the parameters to update."""
         self.robot, self.given, self._earlier = robot, dict(names), earlier or {}
         self._options: EdgeParams = _settings(EdgeParams, self._earlier)
+        _settings(RobotConfig, self._earlier)  # a wrong file is rejected before the long work
         self._entries = dict(zip(self._options.range_sensors, sensor_entries(self._options)))
         if self._entries:
             self.given.setdefault('scan', ','.join(one.topic for one in self._entries.values()))
