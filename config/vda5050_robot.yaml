@@ -89,6 +89,7 @@
     laser_invalid: []  # what the lidar's driver sends for a failed measurement: zero, nan, below_min or inf; such beams count as blind
     laser_no_echo_max: 0.9  # with laser_no_echo: the lidar counts as covered if a larger share of its beams has no echo; 0.0 to 1.0
     laser_no_echo_max_deg: 360.0  # with laser_no_echo: a wider sector without an echo counts as covered [deg]; 0.0 to 360.0
+    laser_lost_echo_s: 0.0  # with laser_no_echo: how long a sector that has lost its echoes at once counts as covered; 0: until they return [s]; 0.0 to 3600.0
     laser_body_range_m: 0.0  # returns nearer to the lidar than this are of the robot, and count as blind [m]; 0.0 to 5.0
     laser_stray_m: 0.0  # an object narrower than this counts once it is in 3 of 4 scans [m]; 0.0 to 0.06
     laser_range_m: 0.0  # distance at which the lidar still sees a dark object; 0: the scan's range_max, or without one the farthest echo so far [m]; 0.0 to 1000.0

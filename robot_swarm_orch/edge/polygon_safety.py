@@ -334,6 +334,8 @@ def _touches(polygon: Polygon, points: np.ndarray) -> np.ndarray:
 def _travel_m(polygon: Polygon, points: np.ndarray, way_rad: float) -> float:
     """Return how far a polygon may move in a direction of its own frame until it meets a point."""
     normals, offsets = _sides(polygon)
+    reach_m = 1.1 * offsets.max()  # of the octagon among the half-planes
+    points = points[np.abs((points * _turn(-way_rad)).imag) < reach_m]
     rate = (_turn(way_rad) * normals).real
     rate[np.abs(rate) < 1e-9] = 1e-9
     way = ((points[:, None] * normals).real - offsets) / rate

@@ -120,6 +120,24 @@ def test_a_box_that_is_lifted_from_open_floor_holds_the_robot_only_briefly():
     assert lidar.speeds(25, motion=STANDSTILL)[-1] == 1.0
 
 
+def test_a_door_that_opens_at_once_is_told_from_a_cover_by_what_comes_into_view():
+    def speed_after(door, **model):
+        lidar = Lidar(aisle_m=2.0, no_echo=('inf',), **model)
+        lidar.speeds(10, door, 2.0, STANDSTILL)
+        return lidar.speeds(35, motion=STANDSTILL)[-1]
+
+    assert speed_after(slice(140, 220)) == 1.0
+    assert speed_after(slice(162, 198)) == 0.0 < speed_after(slice(162, 198), lost_echo_s=3.0)
+
+
+def test_beams_that_a_driver_omits_from_its_full_circle_have_no_echo():
+    lidar = Lidar(nan, first_deg=0, no_echo=('nan',))
+    lidar.speeds(3)
+    lidar.angles = lidar.angles[10:-10]
+    assert min(lidar.speeds(10)) == 1.0
+    assert Lidar(nan, first_deg=10, beams=340, no_echo=('nan',)).speeds(1) == [0.0]
+
+
 def test_a_short_dropout_keeps_both_the_free_floor_and_the_obstacles():
     lidar = Lidar(no_echo=('inf',))
     lidar.speeds(10)

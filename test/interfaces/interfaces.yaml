@@ -701,6 +701,7 @@ parameters:
     laser_cloud_step_deg: double, default 1.0, 0.1 to 5.0, read-only
     laser_from_tf: bool, default True, read-only
     laser_invalid: string_array, default [''], read-only
+    laser_lost_echo_s: double, default 0.0, 0.0 to 3600.0, read-only
     laser_max_height_m: double, default 2.0, -10.0 to 20.0, read-only
     laser_min_height_m: double, default 0.1, -10.0 to 10.0, read-only
     laser_no_echo: string_array, default [''], read-only
@@ -981,6 +982,7 @@ parameters:
     laser_cloud_step_deg: double, default 1.0, 0.1 to 5.0, read-only
     laser_from_tf: bool, default True, read-only
     laser_invalid: string_array, default [''], read-only
+    laser_lost_echo_s: double, default 0.0, 0.0 to 3600.0, read-only
     laser_max_height_m: double, default 2.0, -10.0 to 20.0, read-only
     laser_min_height_m: double, default 0.1, -10.0 to 10.0, read-only
     laser_no_echo: string_array, default [''], read-only

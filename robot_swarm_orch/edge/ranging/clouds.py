@@ -34,14 +34,13 @@ def flatten(xyz: np.ndarray, pose: Transform, model: SensorModel,
                    for i, j, k in rotation.tolist())
         ranges = np.sqrt(x * x + y * y)
     is_valid = (ranges > max(_NEAREST_M, model.body_range_m)) & (ranges < _FARTHEST_M)
-    ranges, heights = ranges[is_valid], z[is_valid] + np.float32(z_m)
+    is_obstacle = is_valid & (z >= model.min_height_m - z_m) & (z <= model.max_height_m - z_m)
     count = round(360.0 / model.cloud_step_deg)
     step = 2.0 * pi / count
-    beams = ((np.arctan2(y[is_valid], x[is_valid]) + pi) / step + 0.5).astype(np.intp)
+    beams = np.fmax((np.arctan2(y, x) + (pi + 0.5 * step)) / step, 0.0).astype(np.intp)
     beams[beams == count] = 0
-    is_obstacle = (heights >= model.min_height_m) & (heights <= model.max_height_m)
     nearest, farthest = np.full(count, inf, np.float32), np.zeros(count, np.float32)
-    np.minimum.at(nearest, beams[is_obstacle], ranges[is_obstacle])
-    np.maximum.at(farthest, beams, ranges)
+    np.minimum.at(nearest, beams, np.where(is_obstacle, ranges, inf))
+    np.maximum.at(farthest, beams, np.where(is_valid, ranges, 0.0))
     farthest[farthest == 0.0] = np.nan
     return Sweep(np.minimum(nearest, farthest), -pi, step, 0.0, inf, taken_s), mount, nearest < inf

@@ -26,6 +26,13 @@ GRID_M = 0.05
 _CORRIDOR_MAX_M = 100.0
 
 
+def points_at(ranges_m: np.ndarray, angles_rad: np.ndarray) -> np.ndarray:
+    """Return polar coordinates as points, in single precision, which is several times faster."""
+    angles, points = angles_rad.astype(np.float32), np.empty(len(ranges_m), np.complex64)
+    points.real, points.imag = ranges_m * np.cos(angles), ranges_m * np.sin(angles)
+    return points
+
+
 class Coverage(NamedTuple):
     """The measured beams of one sensor, counterclockwise in the base frame."""
 
@@ -59,8 +66,8 @@ class Coverage(NamedTuple):
         """Return the occupied points. One that is too near to measure is at the robot's center."""
         is_hit = self.ranges_m < inf
         ranges = np.maximum(self.ranges_m[is_hit], 0.0)
-        directions = np.exp(1j * (self.first_rad + self.offsets_rad[is_hit]))
-        return np.where(ranges > 0.0, self.origin + ranges * directions, 0.0)
+        points = points_at(ranges, self.first_rad + self.offsets_rad[is_hit])
+        return np.where(ranges > 0.0, self.origin + points, 0.0)
 
     def faces(self, angles_rad: np.ndarray) -> np.ndarray:
         """Return which directions are in no gap."""
@@ -82,8 +89,9 @@ class Coverage(NamedTuple):
 
     def _beams(self, angles_rad: np.ndarray) -> np.ndarray:
         """Return the last beam before each direction."""
-        return np.asarray(self.offsets_rad.searchsorted(
-            (angles_rad - self.first_rad) % (2.0 * pi), 'right') - 1)
+        offsets = angles_rad - self.first_rad
+        offsets -= 2.0 * pi * np.floor(offsets / (2.0 * pi))  # faster than %
+        return np.asarray(self.offsets_rad.searchsorted(offsets, 'right') - 1)
 
 
 def sources_of(scan: Scan) -> Tuple[Coverage, ...]:

@@ -25,8 +25,8 @@ _RELIABLE = 0.7  # share of the lidar's range within which echoes do not fade
 _LOST_DEG = 24.0  # healthy lidars lose narrower sectors on dark and shiny surfaces
 _BACK = 0.3  # share of the lost directions that must have an echo again
 _SURFACE_M = 0.15  # echoes this near to each other are of one object
-# A free-standing object this small can really leave at once, so its loss counts only briefly.
-_MOVABLE_M, _MOVABLE_S = 1.0, 2.0
+_MOVABLE_M = 1.0  # an object this small can really leave at once
+_GONE_S = 2.0  # for so long a loss counts if it has such an explanation
 _MISSED_RAD = 0.7  # a direction is covered once it has turned past so much without an echo
 _SPARSE = 0.55  # with a larger share of beams without an echo, a missed one proves nothing
 _KNOWN_M, _KNOWN_S = 0.5, 10.0  # for so long an echo is expected again at the same bearing
@@ -36,6 +36,7 @@ class _Loss(NamedTuple):
     sector: np.ndarray  # bins without an echo
     lost: np.ndarray    # those of them that had one
     until_s: float
+    is_back: np.ndarray  # for each of `lost`, whether it has had an echo since
 
 
 def circular_runs(is_set: np.ndarray, length_min: float) -> List[np.ndarray]:
@@ -67,7 +68,7 @@ class CoverMonitor:
         """Take a scan at angles of the base frame; return which of its beams are not trusted."""
         model, is_silent, is_echo = self._model, ranges == inf, np.isfinite(ranges)
         bins = np.floor(angles_rad * (_BINS / (2.0 * pi))).astype(int) % _BINS
-        has_echo = np.zeros(_BINS, bool)
+        has_echo, before_m = np.zeros(_BINS, bool), self._echo_m.copy()
         has_echo[bins[is_echo]], self._echo_m[bins[is_echo]] = True, ranges[is_echo]
         is_near = self._echo_m < _RELIABLE * range_m
         share = np.count_nonzero(is_silent) / max(1, np.count_nonzero(is_silent | is_echo))
@@ -76,7 +77,8 @@ class CoverMonitor:
         beam_deg = degrees(abs(angles_rad[-1] - angles_rad[0])) / max(1, len(ranges) - 1)
         silent_deg = np.bincount(bins[is_silent], minlength=_BINS) * beam_deg
         for sector in circular_runs(~has_echo, min(_LOST_DEG, model.no_echo_max_deg) / _BIN_DEG):
-            self._note_loss(sector, sector[(self._echo_share[sector] > _STEADY) & is_near[sector]])
+            lost = sector[(self._echo_share[sector] > _STEADY) & is_near[sector]]
+            self._note_loss(sector, lost, before_m)
             if fault := self._fault_of(silent_deg[sector], self._missed_rad[sector]):
                 is_covered[sector], self.fault = True, fault
         for loss in self._losses:
@@ -92,8 +94,10 @@ class CoverMonitor:
                  motion: Motion) -> None:
         """Follow the robot's turn, and trust the directions again whose echoes are back."""
         self._now_s += passed_s
+        for loss in self._losses:
+            loss.is_back[has_echo[loss.lost]] = True
         self._losses = [loss for loss in self._losses
-                        if self._now_s < loss.until_s and has_echo[loss.lost].mean() < _BACK]
+                        if self._now_s < loss.until_s and loss.is_back.mean() < _BACK]
         turn_rad = motion.yaw_rate_radps * passed_s
         self._heading_rad += turn_rad
         self._turn_radps = max(abs(motion.yaw_rate_radps),
@@ -115,14 +119,21 @@ class CoverMonitor:
             return f'{width_deg:.0f} degrees have no echo whichever way the robot turns'
         return None
 
-    def _note_loss(self, sector: np.ndarray, lost: np.ndarray) -> None:
+    def _note_loss(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray) -> None:
         """Remember a sector without echoes if it has lost more than the robot's turn explains."""
         if len(lost) * _BIN_DEG < _LOST_DEG + degrees(self._turn_radps) * _MEMORY_S:
             return
-        points = self._echo_m[lost] * _DIRECTIONS[lost]
-        ends, beside = lost[[0, -1]], (sector[[0, -1]] + (-1, 1)) % _BINS
-        cuts_surface = (np.abs(self._echo_m[ends] * _DIRECTIONS[ends]
-                               - self._echo_m[beside] * _DIRECTIONS[beside]) < _SURFACE_M).any()
-        is_movable = not cuts_surface and np.abs(points[:, None] - points).max() < _MOVABLE_M
-        self._losses.append(_Loss(sector, lost, self._now_s + _MOVABLE_S if is_movable else inf))
+        hold_s = (_GONE_S if self._could_have_gone(sector, lost, before_m)
+                  else self._model.lost_echo_s or inf)
+        self._losses.append(_Loss(sector, lost, self._now_s + hold_s, np.zeros(len(lost), bool)))
         self._echo_share[lost] = 0.0
+
+    def _could_have_gone(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray) -> bool:
+        """Return whether what was lost has uncovered something, or was small and stood free."""
+        beside = (sector[[0, -1], None] + np.outer((-1, 1), (1, 2, 3))) % _BINS
+        is_farther = (self._echo_m > before_m + _MOVABLE_M) & (self._echo_share > _STEADY)
+        if is_farther[beside].all(axis=1).any():
+            return True
+        points = self._echo_m * _DIRECTIONS
+        return bool(np.abs(points[lost[[0, -1]]] - points[beside[:, 0]]).min() > _SURFACE_M
+                    and np.abs(points[lost, None] - points[lost]).max() < _MOVABLE_M)

@@ -6,10 +6,12 @@ Finds returns that say nothing of the floor: the robot's body, stray returns and
 Their beams become unseen, never free, so the limiter still allows for what they could hide.
 """
 
+from functools import lru_cache
 from math import radians
-from typing import Iterable, List
+from typing import Iterable, List, Tuple
 
 import numpy as np
+from robot_swarm_orch.edge.ranging.coverage import points_at
 from robot_swarm_orch.edge.ranging.covers import circular_runs
 from robot_swarm_orch.edge.ranging.model import SensorModel, Sweep
 
@@ -31,16 +33,23 @@ def in_sectors(sectors_deg: Iterable[str], angles_rad: np.ndarray,
     return is_within
 
 
-def on_body(ranges: np.ndarray, angles_rad: np.ndarray, model: SensorModel) -> np.ndarray:
+@lru_cache(maxsize=64)
+def _beams_of(sector: str, first_rad: float, step_rad: float,
+              count: int) -> Tuple[np.ndarray, ...]:
+    """Return the indices of the beams in a sector, without and with its edges."""
+    angles = first_rad + step_rad * np.arange(count)
+    return tuple(np.flatnonzero(in_sectors((sector,), angles, edge)) for edge in (0.0, _EDGE_DEG))
+
+
+def on_body(ranges: np.ndarray, sweep: Sweep, model: SensorModel) -> np.ndarray:
     """Return which beams the robot blocks, including the flickering edges of its parts."""
     is_body = (ranges > 0.0) & (ranges < model.body_range_m)
     for sector in model.body_deg:
-        is_within = in_sectors((sector,), angles_rad)
-        echoes = ranges[is_within & np.isfinite(ranges) & (ranges > 0.0)]
-        is_body |= is_within
-        if len(echoes):
-            is_body |= (in_sectors((sector,), angles_rad, _EDGE_DEG)
-                        & (np.abs(ranges - echoes.min()) < _SURFACE_M))
+        within, around = _beams_of(sector, sweep.angle_min_rad, sweep.angle_step_rad, len(ranges))
+        is_body[within] = True
+        part_m = ranges[within].min(initial=np.inf, where=ranges[within] > 0.0)
+        if part_m < np.inf:
+            is_body[around] |= np.abs(ranges[around] - part_m) < _SURFACE_M
     return np.asarray(is_body)
 
 
@@ -57,7 +66,7 @@ class StrayFilter:
         """Return the beams to ignore, given how far the sensor moves from scan to scan."""
         beams = np.flatnonzero(np.isfinite(ranges) & (ranges > 0.0))
         echoes, step = ranges[beams], abs(sweep.angle_step_rad)
-        points = (echoes * np.exp(1j * sweep.angles_rad()[beams])).astype(np.complex64)
+        points = points_at(echoes, sweep.angle_min_rad + sweep.angle_step_rad * beams)
         earlier, self._earlier = self._earlier, [points, *self._earlier[:2]]
         if len(earlier) < 2 or not len(beams):
             return beams[:0]
@@ -69,11 +78,14 @@ class StrayFilter:
         narrow = np.flatnonzero(
             (jumps[firsts] < 0.0) & (jumps[lasts + 1] > 0.0) & (width_rad < _STRAY_MAX_RAD)
             & (width_rad * echoes[lasts] < self._width_m))
+        if not len(narrow):
+            return narrow
         narrow = narrow[echoes[lasts[narrow]].argsort()[:_STRAYS_MAX]]
         firsts, lasts, repeats = firsts[narrow], lasts[narrow], np.zeros(len(narrow))
         for age, seen in enumerate(earlier, 1):
-            repeats += (np.abs(points[lasts, None] - seen).min(axis=1, initial=np.inf)
-                        < _SURFACE_M + age * (moved_m + turned_rad * echoes[lasts]))
+            near_m = _SURFACE_M + age * (moved_m + turned_rad * echoes[lasts])
+            seen = seen[np.abs(seen) < echoes[lasts[-1]] + near_m[-1]]
+            repeats += np.abs(points[lasts, None] - seen).min(axis=1, initial=np.inf) < near_m
         return np.concatenate([beams[:0], *(beams[first:last + 1] for first, last
                                             in zip(firsts[repeats < 2], lasts[repeats < 2]))])
 

@@ -55,6 +55,7 @@ class SensorModel:
     min_height_m: float = 0.1
     max_height_m: float = 2.0
     cloud_step_deg: float = 1.0
+    lost_echo_s: float = 0.0
 
     def __post_init__(self) -> None:
         """Check that each value has one meaning."""

@@ -3,7 +3,7 @@
 """Reads one range sensor: raw sweeps or clouds go in, scans of the base frame come out."""
 
 from math import hypot, inf, pi
-from typing import Optional
+from typing import List, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.domain.transforms import Transform
@@ -19,7 +19,8 @@ from robot_swarm_orch.types import Motion, Scan
 # Faster than this, a scan must change from one to the next [m/s or rad/s]. A noisy one always
 # does, so it is also watched while the robot creeps.
 MOVES_MPS, _CREEPS_MPS = 0.1, 0.02
-_DROPOUT_RAD = 0.14  # a scan that measures so much less than the last has a dropout
+_DROPOUT_RAD = 0.04  # a scan that measures so much less than a recent one has a dropout
+_SEAM_RAD = 0.14  # a full circle lacks no more
 
 
 class RangeSensor:
@@ -32,20 +33,25 @@ class RangeSensor:
         self._frozen_sectors = FrozenSectors(stale_s)
         self._covers, self._strays = CoverMonitor(model), StrayFilter(model.stray_m)
         self._stale_s, self._taken_s, self._farthest_m = stale_s, -inf, 0.0
-        self._whole: Optional[Scan] = None  # the last scan without a dropout
-        self._whole_rad = 0.0
+        self._recent: List[Tuple[Scan, float]] = []  # with the angle measured; the newest first
+        self._looks_around = False
+
+    @property
+    def _is_frozen(self) -> bool:
+        return self.frozen_scans.frozen or len(self._frozen_sectors.beams) > 0
 
     @property
     def fault(self) -> Optional[str]:
         """Return why the latest scan, or a part of it, is not trusted."""
-        if self.frozen_scans.frozen or len(self._frozen_sectors.beams):
+        if self._is_frozen:
             return 'it sends the same data while the robot moves: restart its driver'
         return self._covers.fault and f'{self._covers.fault}: check that it is not covered'
 
     def read(self, sweep: Sweep, mount: Mount, motion: Motion) -> Scan:
         """Return a sweep as a scan of the base frame; `motion` is the robot's, as measured."""
-        scan = self._filtered(sweep, mount, motion)
-        measured_rad = abs(scan.angle_step_rad) * np.count_nonzero(scan.ranges_m >= 0.0)
+        scan = self._filtered(self._completed(sweep), mount, motion)
+        measured = np.count_nonzero(scan.ranges_m[:len(sweep.ranges_m)] >= 0.0)
+        measured_rad = abs(scan.angle_step_rad) * float(measured)
         if hypot(mount.x_m, mount.y_m) >= 1e-3:
             scan = _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m)))
         return self._bridged(scan, measured_rad, motion) if self.model.is_stated else scan
@@ -59,6 +65,17 @@ class RangeSensor:
         scan.ranges_m[is_floor] = inf
         return _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m), reach_m))
 
+    def _completed(self, sweep: Sweep) -> Sweep:
+        """Return a sweep with the beams without an echo that its driver has cut off its ends."""
+        step = abs(sweep.angle_step_rad)
+        seam_rad = 2.0 * pi - step * len(sweep.ranges_m)
+        if seam_rad < _SEAM_RAD:
+            self._looks_around = True
+        elif self._looks_around and 'nan' in self.model.no_echo and seam_rad < pi:
+            return sweep._replace(ranges_m=np.pad(
+                sweep.ranges_m, (0, int(seam_rad / step)), constant_values=np.nan))
+        return sweep
+
     def _filtered(self, sweep: Sweep, mount: Mount, motion: Motion,
                   is_cloud: bool = False) -> Scan:
         """Return the ranges from the sensor's position, at angles of the base frame."""
@@ -66,7 +83,7 @@ class RangeSensor:
         passed_s = min(abs(sweep.taken_s - self._taken_s), self._stale_s)
         self._taken_s, ranges = sweep.taken_s, interpret(sweep, model)
         if model.body_deg or model.body_range_m:
-            ranges[on_body(ranges, sweep.angles_rad(), model)] = np.nan
+            ranges[on_body(ranges, sweep, model)] = np.nan
         moves = max(speed, rate) > (_CREEPS_MPS if model.is_stated else MOVES_MPS)
         frozen = self.frozen_scans.look(
             ranges[np.isfinite(ranges)] if model.is_stated or is_cloud else sweep.ranges_m,
@@ -89,14 +106,15 @@ class RangeSensor:
 
     def _bridged(self, scan: Scan, measured_rad: float, motion: Motion) -> Scan:
         """Fill a dropout from the last whole scan, for as long as a lost message is tolerated."""
-        whole = self._whole
-        has_dropout = measured_rad < self._whole_rad - _DROPOUT_RAD
-        if (whole is not None and (has_dropout or scan.view and not whole.view)  # or an open seam
-                and 0.0 < scan.taken_s - whole.taken_s < self._stale_s
-                and not (scan.frozen or len(self._frozen_sectors.beams))):
-            return merge((scan, whole), scan.taken_s, self._stale_s, motion) or scan
-        self._whole, self._whole_rad = scan, measured_rad
-        return scan
+        if scan.view is not None:  # a seam that opens is a dropout, however narrow
+            measured_rad -= _DROPOUT_RAD
+        self._recent = [(scan, measured_rad), *(
+            one for one in self._recent if 0.0 < scan.taken_s - one[0].taken_s < self._stale_s)]
+        needed_rad = max(angle for _, angle in self._recent) - _DROPOUT_RAD
+        if measured_rad >= needed_rad or self._is_frozen:
+            return scan
+        whole = next(earlier for earlier, angle in self._recent if angle >= needed_rad)
+        return merge((scan, whole), scan.taken_s, self._stale_s, motion) or scan
 
     def _range_m(self, sweep: Sweep, ranges: np.ndarray) -> float:
         """Return how far the sensor sees; if that is not stated, as far as it ever has."""

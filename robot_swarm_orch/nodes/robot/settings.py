@@ -122,6 +122,9 @@ class EdgeParams:
     laser_no_echo_max_deg: float = param(
         SensorModel.no_echo_max_deg,
         'with laser_no_echo: a wider sector without an echo counts as covered [deg]', 0.0, 360.0)
+    laser_lost_echo_s: float = param(
+        0.0, 'with laser_no_echo: how long a sector that has lost its echoes at once counts as '
+        'covered; 0: until they return [s]', 0.0, 3600.0)
     laser_body_range_m: float = param(
         0.0, 'returns nearer to the lidar than this are of the robot, and count as blind [m]',
         0.0, 5.0)
