@@ -239,7 +239,7 @@ class ContactsOptions:
                       'the same path', 'ADDRESS')
 
 
-@benchmark('lidars', 'driving.lidars')
+@benchmark('lidars', 'fleet.lidars')
 class LidarBenchOptions:
     """
     CPU time of a robot's tick with two lidars, and with a point cloud.
@@ -247,7 +247,7 @@ class LidarBenchOptions:
     A simulated robot carries orders, and reads new sensor messages on each tick.
     """
 
-    map: str = option('--map', MISSING, _MAP, 'FILE')
+    map: str = option('--map', MISSING, 'site file', 'FILE')
     beams: Count = option('--beams', 1500, 'beams of each lidar')
     points: Count = option('--points', 30_000, 'points of the cloud')
     seconds: Seconds = option('--seconds', 120.0, 'simulated time of each run')

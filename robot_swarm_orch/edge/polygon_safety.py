@@ -20,7 +20,6 @@ from typing import Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.monitors.laser_faults import SMALL_M
 from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen, unseen_ahead
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.safety import ABOVE_FLOOR, Limiter, scan_detail, Situation, SURVEY_M
@@ -33,6 +32,7 @@ from scipy.spatial import ConvexHull
 # Of yaw_error_rad, the measured yaw may use the first share and is steered within the second.
 MEASURED_SHARE, _STEERED_SHARE = 0.75, 0.65
 _BREADTH_M = 0.05
+_TURN_GAP_M = 0.1  # a wider gap between beams near the body prevents turning
 _FAR_M = 1000.0
 _STEP_M = 0.05  # between the points of an outline, and between the poses of a turn
 
@@ -225,7 +225,7 @@ class PolygonLimiter(Limiter):
         if not (self.config.scan_required and may_have_gaps(scan)):
             return inf
         places = _swept(self._polygon, self.config.footprint_radius_m) * _turn(self._lead_rad)
-        return float(np.abs(unseen(scan, places, SMALL_M)).min(initial=inf))
+        return float(np.abs(unseen(scan, places, _TURN_GAP_M)).min(initial=inf))
 
     def _turn_radps(self, points: np.ndarray, sign: float) -> float:
         """Return the yaw rate at which a turn to one side stops before any of some points."""

@@ -8,7 +8,7 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.benchmarks.catalog import LidarBenchOptions  # noqa: E402,I100
-from robot_swarm_orch.benchmarks.driving.lidars import build_report  # noqa: E402
+from robot_swarm_orch.benchmarks.fleet.lidars import build_report  # noqa: E402
 
 
 def test_the_robot_drives_with_both_sets_of_sensors():

@@ -7,43 +7,33 @@ from math import inf, nan, pi, radians
 from hypothesis import given, strategies as st
 import numpy as np
 import pytest
-from robot_swarm_orch.edge.monitors.laser_faults import (
-    blind_sectors, FrozenScanMonitor, hidden_ahead_m, SMALL_M)
+from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
+from robot_swarm_orch.edge.ranging.coverage import GRID_M, LEG_M, unseen_ahead
+from robot_swarm_orch.types import Scan
 
 RADIUS, HALF = 0.4, 0.45
 
 
-def sectors_of(lost, beams=360, first=-pi):
-    """Return the blind sectors of a full circle in which some beams are lost."""
-    mask = np.zeros(beams, bool)
-    mask[[beam % beams for beam in lost]] = True
-    return blind_sectors(mask, first, 2.0 * pi / beams)
+def unseen_from_m(lost, way=0.0):
+    """Return where unseen floor begins along a way, if some beams of a full circle are lost."""
+    ranges = np.full(360, inf)
+    ranges[list(lost)] = nan
+    places = unseen_ahead(Scan(ranges, 0.0, radians(1), 9.0, 0.0), way, RADIUS, RADIUS, HALF, 8.0)
+    return np.abs(places).min(initial=inf)
 
 
 def test_a_lone_lost_beam_passes():
     """And so do many, as long as each has neighbours that measure."""
-    assert sectors_of([180]) == ()
-    assert sectors_of(range(0, 360, 2)) == ()
-
-
-def test_neighbouring_lost_beams_are_one_sector_across_the_seam_too():
-    """The last beam of a full circle stands beside the first."""
-    (first, last, hides_m), = sectors_of(range(-5, 6))
-    assert (first, last) == pytest.approx((pi - radians(5), pi + radians(5)))
-    assert hides_m == pytest.approx(SMALL_M / radians(10))
+    assert unseen_from_m([0]) == unseen_from_m(range(0, 360, 2)) == inf
 
 
 @given(st.integers(2, 120), st.floats(-3.1, 3.1))
-def test_a_small_thing_that_hides_is_as_far_as_it_must_be_to_fit_between_two_beams(count, way):
-    """The wider the sector, the nearer; ahead it stops the robot there, behind it does not."""
-    sectors = sectors_of(range(180 - count // 2, 180 - count // 2 + count))
-    (first, last, hides_m), = sectors
-    assert hides_m * (last - first) == pytest.approx(SMALL_M)
-    middle = 0.5 * (first + last)
-    ahead = hidden_ahead_m(sectors, middle, RADIUS, HALF)
-    assert ahead == pytest.approx(max(hides_m, RADIUS) - RADIUS)
-    assert hidden_ahead_m(sectors, middle + pi, RADIUS, HALF) == inf
-    assert hidden_ahead_m(sectors, way, RADIUS, HALF) >= ahead - 1e-9
+def test_floor_is_unseen_from_where_a_leg_fits_between_two_beams_across_the_seam_too(count, way):
+    lost = range(-(count // 2), count - count // 2)
+    fits_m = max(RADIUS, LEG_M / radians(count + 1))
+    assert fits_m <= unseen_from_m(lost) <= fits_m + GRID_M + 1e-9
+    assert unseen_from_m(lost, pi) == inf
+    assert unseen_from_m(lost, way) >= fits_m
 
 
 def frost(scans, moves=True, patience_s=0.5):

@@ -633,6 +633,7 @@ parameters:
     base_frame: string, default 'base_link', read-only
     battery_drive_h: double, default 8.0, 0.01 to 1000.0, read-only
     battery_error: double, default 0.05, 0.0 to 1.0, read-only
+    battery_full: double, default 1.0, 1.0 to 1000.0, read-only
     battery_warn: double, default 0.2, 0.0 to 1.0, read-only
     brake_mps2: double, default 1.0, 0.05 to 10.0, read-only
     camera: bool, default False, read-only
@@ -914,6 +915,7 @@ parameters:
     base_frame: string, default 'base_link', read-only
     battery_drive_h: double, default 8.0, 0.01 to 1000.0, read-only
     battery_error: double, default 0.05, 0.0 to 1.0, read-only
+    battery_full: double, default 1.0, 1.0 to 1000.0, read-only
     battery_warn: double, default 0.2, 0.0 to 1.0, read-only
     brake_mps2: double, default 1.0, 0.05 to 10.0, read-only
     camera: bool, default False, read-only

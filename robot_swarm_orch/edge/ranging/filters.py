@@ -96,8 +96,9 @@ class FrozenSectors:
     def __init__(self, patience_s: float):
         """Report a sector after so long in motion, and until it changes."""
         self._patience_s = patience_s
-        self._last, self._same_s = np.zeros(0, np.float32), np.zeros(0)
-        self.beams = np.zeros(0, int)
+        self._last: np.ndarray = np.zeros(0, np.float32)
+        self._same_s = np.zeros(0)
+        self.beams: np.ndarray = np.zeros(0, int)
 
     def update(self, ranges: np.ndarray, step_rad: float, moved_s: float) -> None:
         """Take a scan after `moved_s` of motion, and set the frozen `beams`."""

@@ -8,7 +8,6 @@ room, and reads them as an edge node does, with every filter on. DDS is not incl
 """
 
 from array import array
-from dataclasses import replace
 from math import pi
 from time import thread_time
 from typing import Any, Callable, Dict, Iterator, List, Tuple
@@ -17,16 +16,14 @@ from builtin_interfaces.msg import Time
 import numpy as np
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.benchmarks.catalog import LidarBenchOptions
-from robot_swarm_orch.benchmarks.driving.traffic import map_mapping, robot_for
 from robot_swarm_orch.benchmarks.figures import summary
 from robot_swarm_orch.benchmarks.harness import tell
-from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.maps.checked import checked_site
+from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import STANDSTILL
 from sensor_msgs.msg import LaserScan, PointCloud2, PointField
 from std_msgs.msg import Header
@@ -40,7 +37,8 @@ class _TimedFleet(Cluster):
     """One robot whose scans come from messages. `times_s` has the ticks in which it moves."""
 
     def __init__(self, site: Site, sensors: Tuple[str, ...], message: Callable[[], Any]):
-        robot = replace(robot_for(site), scan_required=True)
+        robot = RobotConfig(footprint_radius_m=site.footprint_radius_m,
+                            position_error_m=site.pose_error_m)
         options = EdgeParams(range_sensors=sensors, laser_no_echo=('nan',), laser_stray_m=0.04)
         self._input, self._message = RangeInput(options, robot, 'base', RobotTransforms), message
         self.times_s: List[float] = []
@@ -95,7 +93,7 @@ def _cloud(count: int, random: np.random.Generator) -> PointCloud2:
 
 def build_report(options: LidarBenchOptions) -> dict:
     """Run both sets of sensors, and return the CPU time of a tick for each."""
-    site, random = checked_site(map_mapping(options.map), options.map), np.random.default_rng(1)
+    site, random = load_site(options.map), np.random.default_rng(1)
     report: Dict[str, Any] = {'beams': options.beams, 'points': options.points, 'broken': []}
     for name, sensors, message in (
             ('two_lidars', _TWO_LIDARS, lambda: _scan(options.beams, random)),
