@@ -110,7 +110,8 @@ class PolygonLimiter(Limiter):
                 self._rates[side] = min(self._rates[side], stoppable_speed_mps(
                     self._room_rad(yaw, sign), config.react_s, config.yaw_acceleration_radps2))
         rate = situation.wanted.yaw_rate_radps
-        if self._turn_detail and rate and speed == 0.0 and self._rates[rate < 0.0] == 0.0:
+        only_turns = speed == 0.0 or self._is_blind and situation.wanted.speed_mps == 0.0
+        if self._turn_detail and rate and only_turns and self._rates[rate < 0.0] < 1e-6:
             return Safety(0.0, Reason.SCAN, False, self._turn_detail)
         return Safety(speed, safety.reason, False, safety.detail)
 
