@@ -100,7 +100,8 @@ PROFILES: Dict[str, LidarProfile] = {
         dropouts=0.005, error_codes=(0.006, 0.007, 0.01, 0.015, 0.018, 0.019), strays=0.002),
     'rplidar_a1': _RPLIDAR,
     'rplidar_a1_posts': replace(_RPLIDAR, posts_deg=_POSTS_DEG, model=replace(
-        _RPLIDAR.model, body_deg=tuple(f'{first:g}:{last:g}' for first, last in _POSTS_DEG))),
+        _RPLIDAR.model, body_range_m=0.2,
+        body_deg=tuple(f'{first:g}:{last:g}' for first, last in _POSTS_DEG))),
     'microscan3': LidarProfile(
         25.0, 936, -135.0, (0.05, 40.0), 0.01, inf, SensorModel(no_echo=('inf',)), view_deg=270.0,
         dropouts=0.001),
