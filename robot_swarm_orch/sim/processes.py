@@ -19,7 +19,7 @@ from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
 from robot_swarm_orch.sim.range_input import SimulatedRangeInput
 from robot_swarm_orch.sim.steady_ticks import is_steady
-from robot_swarm_orch.types import Motion, STANDSTILL
+from robot_swarm_orch.types import Motion, Scan, STANDSTILL
 
 
 class Crash(Exception):
@@ -181,7 +181,7 @@ class SimRobot:
         self.scan_until_s = -inf
         self.refuses_until_s = -inf  # until then most of its odometry makes no sense
         self.other_base_m = 0.0      # so far ahead another base speaks on its odometry; 0: none
-        self.scan = None
+        self.scan: Optional[Scan] = None
         self.range_input: Optional[SimulatedRangeInput] = None  # None: an ideal lidar, or none
         self._steady_with = None     # its load reading, if its last tick was steady
         self._skips_left = 0
