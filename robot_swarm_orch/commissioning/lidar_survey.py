@@ -118,7 +118,8 @@ class Survey:
     def is_masked(self, sector: np.ndarray) -> bool:
         """Return whether a silent sector is small, and at the end of the scan or not ahead."""
         is_at_end = self.is_scanned.mean() < 0.9 and widened(~self.is_scanned, 1)[sector].any()
-        is_aside = self.has_moved and not self.is_ahead[sector].any()
+        has_echoes = np.isfinite(self._ranges_m[:, self.is_scanned]).mean() > 0.5
+        is_aside = self.has_moved and has_echoes and not self.is_ahead[sector].any()
         return bool(len(sector) <= 30 and (is_at_end or is_aside))
 
     def has_missed_objects(self, sector: np.ndarray) -> bool:

@@ -88,10 +88,15 @@ def check_direction(recording: Recording, report: Report) -> bool:
               for told, true in seen]
     error_rad = sorted(errors, key=abs)[(len(errors) - 1) // 2]
     scale = median(distance_m(ORIGIN, true) / distance_m(ORIGIN, told) for told, true in seen)
-    if scale < 0.3:
+    agreeing = sum(abs(wrap_rad(error - error_rad)) < 0.5 * abs(error_rad) for error in errors)
+    is_turned = abs(error_rad) > _MOUNT_RAD
+    if is_turned and scale >= 0.3 and recording.is_bag and agreeing < max(3, 0.7 * len(errors)):
+        report.warn('direction', f'{_name(recording)} may be turned by {degrees(error_rad):.0f} '
+                    'degrees more than its transform says, but too few scans agree', _OPEN_FLOOR)
+    elif scale < 0.3:
         report.fail('direction', 'odometry reports motion that the lidar does not see',
                     'put the wheels on the floor, and check that the scans are live')
-    elif sum(abs(error) > _MOUNT_RAD for error in errors) >= 0.75 * len(errors):
+    elif is_turned:
         report.fail('direction', f'{_name(recording)} is turned by {degrees(error_rad):.0f} '
                     'degrees more than its transform says, or it is upside down',
                     "correct the lidar's joint in the robot's description")
