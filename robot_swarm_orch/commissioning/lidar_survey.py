@@ -95,7 +95,8 @@ class Survey:
             return True
         # A wall goes on beyond the footprint.
         steps_m = self._ranges_m[:, _flanks(sector, 2)] - self._ranges_m[:, sector[[0, -1]]]
-        return len(sector) <= _UNMOVED_MAX_DEG and bool((np.abs(steps_m) < 0.05).mean() < 0.3)
+        goes_on = (np.abs(steps_m) < 0.05)[outside_m[:, [0, -1]] < _STOP_M]
+        return len(sector) <= _UNMOVED_MAX_DEG and bool(goes_on.mean() < 0.3)
 
     def with_edges(self, sector: np.ndarray) -> np.ndarray:
         """Return a part of the body with the directions into which its edges have flickered."""

@@ -128,7 +128,8 @@ def test_single_failed_beams_count_as_unseen_and_not_as_free(check):
     assert done.drives and done.written['laser_invalid'] == ['zero']
 
 
-def test_flickering_posts_and_stray_returns_do_not_stop_the_robot(check):
+@pytest.mark.parametrize('moves', [TOUR, 2 * STRAIGHT, 3 * REST], ids=['tour', 'straight', 'rest'])
+def test_flickering_posts_and_stray_returns_do_not_stop_the_robot(check, moves):
     def posts(ranges, _, tick):
         for beam in (71, 100, 258, 286):
             ranges[beam - (tick % 7 == 0):beam + 4 + (tick % 5 == 0)] = 0.16
@@ -136,7 +137,7 @@ def test_flickering_posts_and_stray_returns_do_not_stop_the_robot(check):
             ranges[tick * 37 % 360] = 0.2
         if 30 < tick < 38:
             ranges[50] = 0.14
-    done = check(tour(TOUR, Sensor(posts)))
+    done = check(tour(moves, Sensor(posts)))
     assert done.drives and len(done.written['laser_body_deg']) == 4
     assert done.written['laser_stray_m'] == 0.04 and done.written['laser_body_range_m'] <= 0.16
 
