@@ -86,12 +86,13 @@ def _answer(lookout, options) -> Answer:
         answer = explain_order(picture, subject)
         if answer.causes[0].kind != 'unknown' or options.order:
             return answer
-    # A robot without a position never reports, so only its periodic diagnostics show it.
-    if lookout.listen(_HEALTH_S, lambda: lookout.has_diagnosed(subject)):
-        return _of_robot(lookout, subject)
-    picture = lookout.picture()
     robot = meant(subject, picture.robots())
-    return _of_robot(lookout, robot) if robot else unknown_subject(picture, subject)
+    # A robot without a position never reports. Only its periodic diagnostics show it, and its
+    # node may be discovered seconds after the leader.
+    if lookout.listen(_HEALTH_S + (0.0 if robot else options.timeout),
+                      lambda: lookout.has_diagnosed(subject)):
+        robot = subject
+    return _of_robot(lookout, robot) if robot else unknown_subject(lookout.picture(), subject)
 
 
 def _ask_about_rescue(lookout: Lookout, order_id: str, timeout_s: float) -> None:
