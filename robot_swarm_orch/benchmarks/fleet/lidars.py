@@ -18,7 +18,7 @@ from rclpy.serialization import serialize_message
 from robot_swarm_orch.benchmarks.catalog import LidarBenchOptions
 from robot_swarm_orch.benchmarks.figures import summary
 from robot_swarm_orch.benchmarks.harness import tell
-from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.config import check, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms
@@ -94,16 +94,14 @@ def _cloud(count: int, random: np.random.Generator) -> PointCloud2:
 def build_report(options: LidarBenchOptions) -> dict:
     """Run both sets of sensors, and return the CPU time of a tick for each."""
     site, random = load_site(options.map), np.random.default_rng(1)
-    report: Dict[str, Any] = {'beams': options.beams, 'points': options.points, 'broken': []}
+    report: Dict[str, Any] = {'beams': options.beams, 'points': options.points}
     for name, sensors, message in (
             ('two_lidars', _TWO_LIDARS, lambda: _scan(options.beams, random)),
             ('cloud', _CLOUD, lambda: _cloud(options.points, random))):
         tell(f'driving for {options.seconds:g} simulated seconds: {name}')
         fleet = _TimedFleet(site, sensors, message)
         fleet.run(options.seconds)
-        if fleet.times_s:
-            report[name] = {'driven_m': fleet.world.truth.driven_m,
-                            'tick_cpu_s': summary(fleet.times_s)}
-        else:
-            report['broken'].append(f'{name}: the robot did not move; raise --seconds')
+        check(bool(fleet.times_s), f'the robot did not move with {name}: raise --seconds')
+        report[name] = {'driven_m': fleet.world.truth.driven_m,
+                        'tick_cpu_s': summary(fleet.times_s)}
     return report
