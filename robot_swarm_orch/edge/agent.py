@@ -314,7 +314,7 @@ class RobotAgent:
         """Go by another version of the site, if it is time to."""
         chart = self.charts.next_for(
             self.site, self.book.mode, lambda site: self._may_go_over(site, seen))
-        if chart is None:
+        if chart is None or self.where.follows_curve(seen):
             return
         if self.book.mode == Mode.JOINING:
             self._begin_anew(fenced=False)  # what it has said of itself is no longer true

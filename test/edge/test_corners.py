@@ -19,10 +19,11 @@ from hypothesis import given, note, settings, strategies as st
 import numpy as np
 import pytest
 
+from robot_swarm_orch.edge.site_versions import SiteVersion, VersionCache
 from robot_swarm_orch.edge.track.corners import Corner, Corners
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.rounded_track import RoundTrack
-from robot_swarm_orch.routing.planning import drive_time_s
+from robot_swarm_orch.routing.planning import drive_time_s, Planner
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, Mode, Reason, Scan
 
@@ -155,6 +156,17 @@ def test_a_robot_disturbed_in_a_corner_gets_where_it_is_sent(seconds, trouble):
     x, y = rig.site.xy[goal]
     assert rig.run(30.0, lambda: rig.base.v == 0.0
                    and hypot(rig.base.x - x, rig.base.y - y) < 0.05) < inf
+
+
+@pytest.mark.parametrize('seconds', [4.0, 4.3, 4.6, 4.9, 5.2, 5.8, 6.4])
+def test_a_new_version_of_the_site_does_not_throw_a_robot_out_of_its_curve(seconds):
+    rig, site = joined_rig(corner_site(), NO_LASER), replace(corner_site())
+    rig.send(CommandKind.GO, 6)
+    rig.run(seconds)
+    rig.agent.charts = VersionCache(SiteVersion(site, Planner(site, NO_LASER)))
+    where = rig.agent.where
+    rig.run(30.0, lambda: where.standing_at == 6 or not where.is_inside)
+    assert where.standing_at == 6 and rig.agent.site is site
 
 
 @pytest.mark.parametrize('name', ['corner', 'grid'])

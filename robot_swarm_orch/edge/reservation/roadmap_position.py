@@ -22,7 +22,7 @@ from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.corner_curves import drives_round
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.free_zones import FreeZone
-from robot_swarm_orch.types import Nodes, Odometry
+from robot_swarm_orch.types import Mode, Nodes, Odometry
 
 _CREEP_MPS = 0.06
 """Slower than this the robot has as good as arrived [m/s]."""
@@ -55,6 +55,11 @@ class RoadmapPosition:
     def may_be_in_curve(self) -> bool:
         """Return whether the robot drives round corners, and is not at rest on a node."""
         return self._drives_round and self.standing_at < 0
+
+    def follows_curve(self, seen: Optional[Odometry]) -> bool:
+        """Return whether the robot is driving round a corner now."""
+        return (seen is not None and isinstance(self.track, RoundTrack)
+                and self._book.mode == Mode.AUTOMATIC and self.track.is_in_curve(seen.pose))
 
     def zone(self) -> Optional[FreeZone]:
         """Return the free zone that the robot is in, None on the roadmap."""

@@ -106,6 +106,10 @@ class RoundTrack(Track):
         spot = corner.spot(x_m, y_m)
         return (corner, spot) if spot.way_m > corner.start_m else None
 
+    def is_in_curve(self, pose: Pose) -> bool:
+        """Return whether the robot follows a curve, which a new track would not know of."""
+        return self._found(pose.x_m, pose.y_m) is not None
+
     def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
         """Move `nodes[0]` on; past a corner where its curve ends, for who stands in the middle."""
         found = self._found(x_m, y_m)
