@@ -14,6 +14,7 @@ from robot_swarm_orch.edge.free_zones.free_floor import way_round
 from robot_swarm_orch.sim.checkers.checks import InsideJudge
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
     Clearance, FleetView, Mode, Motion, Order, OrderKind, OrderState, Peer, Pose)
@@ -268,3 +269,21 @@ def test_a_late_view_changes_nothing_and_a_word_from_before_an_absence_does_not_
     assert company.neighbours(SQUARE).table[0, column] > 1e5, 'a word from before it was lost'
     company.hear_view(view(16, 'r1'), 122.0)
     assert 'r2' not in company.neighbours(SQUARE).names
+
+
+@pytest.mark.parametrize('seed', [1, 2])
+def test_a_robot_gets_past_one_that_faces_it_although_half_of_the_states_are_lost(seed):
+    hall = {'polygon': [[1, -3.3], [7, -3.3], [7, 3.3], [1, 3.3]], 'doors': ['door'],
+            'speed_mps': 1.0}
+    spots = {name: ['parking', 'hall', 5.9, y_m]
+             for name, y_m in (('south', -2.2), ('bay', 0.0), ('north', 2.2))}
+    result = run_scenario(load_scenario({
+        'seed': seed, 'duration_s': 60, 'step_s': 0.1, 'coordinators': 1,
+        'network': {'loss_ratio': 0.5}, 'coordinator': {'lease_period_s': 0.2, 'lease_s': 3.0},
+        'robot': {'acceleration_mps2': 2.0, 'brake_mps2': 2.0, 'yaw_rate_radps': 2.5,
+                  'yaw_acceleration_radps2': 6.0},
+        'site': {'nodes': {'door': [0, 0], 'desk': [-3, 0]}, 'edges': [['door', 'desk']],
+                 'free_zones': {'hall': hall}, 'places': {'desk': ['station', 'desk'], **spots}},
+        'robots': {'r001': {'at': 'south'}, 'r002': {'at': 'bay'}},
+        'orders': [{'kind': 'go', 'robot': 'r001', 'drop': 'north'}]}))
+    assert result.passed, result

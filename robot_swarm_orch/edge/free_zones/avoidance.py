@@ -30,8 +30,9 @@ import numpy as np
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
-from robot_swarm_orch.edge.free_zones.free_gate import Gate
-from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, Neighbours
+from robot_swarm_orch.edge.free_zones.free_gate import Gate, may_be
+from robot_swarm_orch.edge.free_zones.neighbours import (
+    AvoidanceConfig, COS, Neighbours, RADIUS, REST, SIN, X, Y)
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 # Progress is judged over about this long [s]; less than this share of what was wanted is stuck.
@@ -85,6 +86,21 @@ class Avoider:
         self._tries = 0
         self._others = np.empty((0, 9))  # room for the table without its own column
         self._patience_s = _PATIENCE_S * (0.5 + self._draw('patience'))
+
+    @property
+    def is_stuck(self) -> bool:
+        """Return whether it has tried a detour since it last made good progress."""
+        return self._tries > 0
+
+    def with_envelopes(self, table: np.ndarray) -> np.ndarray:
+        """Return the neighbors as discs round where the gate expects that they may get to."""
+        robot = self.robot_config
+        ahead_s = self.config.delay_s + robot.react_s + 0.5 * robot.speed_mps / robot.brake_mps2
+        (forward_m,), (lateral_m,) = may_be(table, [ahead_s * (table[REST] == inf)], robot)
+        grown = table.copy()
+        grown[[X, Y]] += 0.5 * forward_m * table[[COS, SIN]]
+        grown[RADIUS] += 0.5 * forward_m + lateral_m
+        return grown
 
     def listen(self, now_s: float) -> None:
         """Begin to listen, before the zone is entered; else that begins with `velocity`."""

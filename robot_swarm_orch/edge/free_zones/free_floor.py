@@ -15,7 +15,7 @@ boot, and is known anew before it moves.
 """
 
 from dataclasses import replace
-from math import atan2, hypot, inf
+from math import asin, atan2, copysign, cos, hypot, inf, sin
 from typing import Optional
 
 import numpy as np
@@ -103,6 +103,7 @@ class FreeFloor:
         self._since = {}        # zone -> the index at which a spot of it was given
         self._had_lease = False
         self._at_home = False
+        self._stuck_for = None  # the target on the way to which it got stuck
         self.adopt(site, config)
 
     def adopt(self, site, config: RobotConfig) -> None:
@@ -293,10 +294,26 @@ class FreeFloor:
             return fence.limit(body, sent, self._along(wish, body, avoider.robot_config),
                                around.table, now_s, gap_m)
         if base.target is not None:
-            point = way_round(zone, body.pose, base.target, around.table, gap_m)
+            point = self._waypoint(zone, body.pose, base.target, around.table, gap_m)
             if point != base.target:
                 wish = toward(body.pose, *point, avoider.robot_config)
         return avoider.velocity(body, wish, around, now_s)
+
+    def _waypoint(self, zone, pose, target, table, gap_m):
+        """
+        Return the point to steer for: the target, or one beside a robot that is in the way.
+
+        Close to a robot the gate allows only a crawl, and less when states get lost. So a robot
+        that got stuck keeps a wide distance for the rest of this trip, where there is room.
+        """
+        avoider = self._avoiders[zone.name]
+        self._stuck_for = target if avoider.is_stuck or self._stuck_for == target else None
+        if self._stuck_for is not None:
+            discs = avoider.with_envelopes(table)
+            point = way_round(zone, pose, target, discs, gap_m)
+            if point != target:
+                return _along_tangent(zone, pose, point, discs, gap_m)
+        return way_round(zone, pose, target, table, gap_m)
 
     def _along(self, wish, body, config):
         """Return the motion that follows a lane: straight ahead, or turning on the spot."""
@@ -334,6 +351,19 @@ def way_round(zone, pose, target, table, gap_m: float):
     return min(points, default=target, key=lambda point: (
         hypot(point[0] - pose.x_m, point[1] - pose.y_m)
         + hypot(target[0] - point[0], target[1] - point[1])))
+
+
+def _along_tangent(zone, pose, point, table, gap_m):
+    """Return the point, or one on a tangent if the line to it cuts the nearest disc [m]."""
+    dx, dy, radius_m = table[X] - pose.x_m, table[Y] - pose.y_m, table[RADIUS] + gap_m
+    away_m = np.hypot(dx, dy)
+    nearest = int((away_m - radius_m).argmin())
+    bearing = atan2(dy[nearest], dx[nearest])
+    off = wrap_rad(atan2(point[1] - pose.y_m, point[0] - pose.x_m) - bearing)
+    least = asin(radius_m[nearest] / max(away_m[nearest], radius_m[nearest]))
+    heading = bearing + copysign(least, off)
+    ahead = pose.x_m + _AHEAD_M * cos(heading), pose.y_m + _AHEAD_M * sin(heading)
+    return ahead if abs(off) < least and zone.room_m(*ahead) >= 0.0 else point
 
 
 def floor_of(robot: str, site, config: RobotConfig, company: Optional[Company],
