@@ -5,6 +5,7 @@ Map importers: each reader converts one format into a `Drawing`, an unvalidated 
 
     movingai.py     MovingAI benchmark grids (.map) and scenarios (.scen)
     map_file.py     Nav2 occupancy grids (map.yaml and its image)
+    building.py     the maps and masks that a site names; building_check.py checks lanes on them
     occupancy.py    streets for the free floor of such a grid; lane_extraction.py lays them
     nav2_route.py   GeoJSON graphs of nav2_route
     lif.py          Layout Interchange Format of VDMA (LIF), as VDA 5050 fleets exchange it

@@ -40,13 +40,22 @@ class Floor:
     The free floor of a map.
 
     free: (rows, columns) of bool, top row first. origin: pose of the lower left corner in the map
-    frame [m, m, rad]. walls: what pictures show.
+    frame [m, m, rad]. walls: what pictures show. On the grid of `free`: occupied, keep_out (None
+    without any) and speed_mps (inf where there is no limit, None without a mask).
     """
 
     free: np.ndarray
     resolution_m: float
     origin: Tuple[float, float, float] = (0.0, 0.0, 0.0)
     walls: Optional[Walls] = None
+    occupied: Optional[np.ndarray] = None
+    keep_out: Optional[np.ndarray] = None
+    speed_mps: Optional[np.ndarray] = None
+
+    @property
+    def drivable(self) -> np.ndarray:
+        """Return the pixels that are free and in no keep-out area."""
+        return self.free if self.keep_out is None else self.free & ~self.keep_out
 
     @property
     def size_m(self) -> Tuple[float, float]:
@@ -94,17 +103,30 @@ class Floor:
 def read_floor(path: Union[str, Path], wall_pixels: int = _SEEN_PIXELS) -> Floor:
     """Return the floor of a map.yaml; raises SiteError that names file and key."""
     path = Path(path)
+    told, resolution_m = _metadata(path)
+    seen = _image(_beside(path, str(told['image'])), _meanings(path, told), _GREY)
+    free = seen == _FLOOR
+    need(free.any(), f'{path}: no pixel is free: check free_thresh, negate and the image')
+    floor = Floor(free, resolution_m, _origin(path, told), occupied=seen == _WALL)
+    return replace(floor, walls=_walls(floor, seen, wall_pixels))
+
+
+def read_mask(path: Path) -> Tuple[Floor, np.ndarray]:
+    """Return the grid of a Nav2 filter mask, and its values from 0 to 100; unknown ones are 0."""
+    told, resolution_m = _metadata(path)
+    values = _image(_beside(path, str(told['image'])), _mask_values(path, told), 0)
+    return Floor(values == 0, resolution_m, _origin(path, told)), values
+
+
+def _metadata(path: Path) -> Tuple[dict, float]:
+    """Return the content of a map.yaml, and its resolution [m]."""
     told = read_yaml(path, 'map')
     need(isinstance(told, dict) and 'image' in told, f'{path}: this is not a Nav2 map: it needs '
          '`image`, `resolution` and `origin`')
     resolution_m = finite(f'{path}: resolution', told.get('resolution'))
     need(0.0 < resolution_m < 100.0, f'{path}: resolution is {resolution_m}: it must be meters '
          'per pixel, such as 0.05')
-    seen = _image(_beside(path, str(told['image'])), _meanings(path, told))
-    free = seen == _FLOOR
-    need(free.any(), f'{path}: no pixel is free: check free_thresh, negate and the image')
-    floor = Floor(free, resolution_m, _origin(path, told))
-    return replace(floor, walls=_walls(floor, seen, wall_pixels))
+    return told, resolution_m
 
 
 def _origin(path: Path, told: dict) -> Tuple[float, float, float]:
@@ -123,15 +145,32 @@ def _meanings(path: Path, told: dict) -> np.ndarray:
     mode = told.get('mode', 'trinary')
     need(str(mode).lower() in ('trinary', 'scale'),
          f'{path}: mode is {mode!r}: only trinary and scale are supported')
+    dark, free, occupied = _darkness(path, told)
+    return np.where((dark <= free) & (dark < _UNKNOWN - _OFF), _FLOOR,
+                    np.where(dark >= occupied, _WALL, _GREY)).astype(np.uint8)
+
+
+def _mask_values(path: Path, told: dict) -> np.ndarray:
+    """Return the mask value from 0 to 100 of each grey value."""
+    mode = str(told.get('mode', 'trinary')).lower()
+    need(mode in ('trinary', 'scale', 'raw'),
+         f'{path}: mode is {mode!r}: it must be trinary, scale or raw')
+    if mode == 'raw':
+        return np.pad(np.arange(101, dtype=np.uint8), (0, 155))
+    dark, free, occupied = _darkness(path, told)
+    between = np.rint(np.interp(dark, (free, occupied), (0, 100))) if mode == 'scale' else 0
+    return np.where(dark >= occupied, 100, between).astype(np.uint8)
+
+
+def _darkness(path: Path, told: dict) -> Tuple[np.ndarray, float, float]:
+    """Return how dark each grey value is, and the free and occupied thresholds, all of 255."""
     occupied = finite(f'{path}: occupied_thresh', told.get('occupied_thresh', 0.65))
     free = finite(f'{path}: free_thresh', told.get('free_thresh', min(0.25, occupied)))
     for key, value in (('occupied_thresh', occupied), ('free_thresh', free)):
         need(value <= 1.0, f'{path}: {key} is {value:g}: it must be between 0 and 1')
     grey, negate = np.arange(256), str(told.get('negate', 0)).lower()
     need(negate in _YES + _NO, f'{path}: negate is {told.get("negate")!r}: it must be 0 or 1')
-    dark = grey if negate in _YES else 255 - grey
-    return np.where((dark <= 255.0 * free) & (dark < _UNKNOWN - _OFF), _FLOOR,
-                    np.where(dark >= 255.0 * occupied, _WALL, _GREY)).astype(np.uint8)
+    return grey if negate in _YES else 255 - grey, 255.0 * free, 255.0 * occupied
 
 
 def _beside(path: Path, name: str) -> Path:
@@ -165,7 +204,7 @@ def _check_size(path: Path) -> None:
          'pixels: crop it, or save it with a coarser resolution')
 
 
-def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
+def _image(path: Path, meanings: np.ndarray, unknown: int) -> np.ndarray:
     """Return what the pixels of an image file mean, (rows, columns); transparent ones: unknown."""
     import cv2
     _check_size(path)
@@ -180,7 +219,7 @@ def _image(path: Path, meanings: np.ndarray) -> np.ndarray:
     colours = 3 if image.shape[2] > 2 else 1
     seen = meanings[image[..., :colours].sum(axis=2, dtype=np.uint16) // colours]
     if image.shape[2] > colours:
-        seen[image[..., colours] < 255] = _GREY
+        seen[image[..., colours] < 255] = unknown
     return seen
 
 

@@ -167,6 +167,12 @@ def _of_rest(changes: Changes) -> List[str]:
         lines.append('headings, lane orientations, no-turn nodes or empty-only lanes change')
     if old.load_kinds != new.load_kinds:
         lines.append('the load types change')
+    if old.building != new.building:
+        lines.append("the building's maps or keep-out areas change")
+    lines += changed('lanes with a changed free width', lambda site: {
+        f'{site.node_names[a]} - {site.node_names[b]}': sides
+        for (a, b), sides in site.free_m.items()
+        if site.node_names[a] < site.node_names[b] and old.joins(a, b) and new.joins(a, b)})
     if (old.racks.shape, old.racks.tolist()) != (new.racks.shape, new.racks.tolist()):
         lines.append('the racks change (simulated lidars detect them)')
     return lines

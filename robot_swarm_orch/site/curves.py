@@ -14,7 +14,7 @@ from typing import Mapping, Sequence
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.site.format import FAR_M, number_of, rows_of
+from robot_swarm_orch.site.format import FAR_M, has_free_width, number_of, rows_of
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -35,7 +35,7 @@ _VIA_MAX = 2000
 def is_curved(edge: object) -> bool:
     """Return whether a row of `edges` ends with a curve."""
     return (isinstance(edge, (list, tuple)) and len(edge) > 2 and not isinstance(edge[-1], str)
-            and isinstance(edge[-1], Mapping))
+            and isinstance(edge[-1], Mapping) and not has_free_width(edge))
 
 
 def line_of(told: Mapping[str, Json], start: Sequence[float],

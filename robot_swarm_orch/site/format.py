@@ -167,6 +167,7 @@ def speeds_of(edges, names) -> Dict[Tuple[int, int], float]:
     for edge in edges:
         if not isinstance(edge, (list, tuple)):
             raise SiteError(f'edge {edge!r} must be a list such as [a, b] or [a, b, oneway]')
+        edge = edge[:-1] if has_free_width(edge) else edge
         words = [as_name(word) for word in edge[:3]]
         way = words[2].lower() if len(words) > 2 else 'both'
         unknown = [name for name in words[:2] if name not in number]
@@ -180,6 +181,27 @@ def speeds_of(edges, names) -> Dict[Tuple[int, int], float]:
         speed_mps = _speed_of(words, edge[3]) if len(edge) > 3 else inf
         arcs.update(dict.fromkeys(((a, b),) if way == 'oneway' else ((a, b), (b, a)), speed_mps))
     return arcs
+
+
+def has_free_width(edge: Json) -> bool:
+    """Return whether a row of `edges` ends with `{free_m: [left, right]}`."""
+    return len(edge) > 2 and isinstance(edge[-1], dict) and set(edge[-1]) == {'free_m'}
+
+
+def free_widths_of(edges: Iterable[Json], names: Iterable[str]
+                   ) -> Dict[Tuple[int, int], Tuple[float, float]]:
+    """Return the free width to the left and right of checked edges, in both directions [m]."""
+    number = {name: index for index, name in enumerate(names)}
+    widths = {}
+    for edge in filter(has_free_width, edges):
+        given = edge[-1]['free_m']
+        sides = list(map(number_or_nan, given)) if isinstance(given, (list, tuple)) else []
+        if len(sides) != 2 or not all(0.0 <= side < FAR_M for side in sides):
+            raise SiteError(f'the lane {edge[0]} - {edge[1]}: free_m is {given!r}: it must be '
+                            '[left, right] in meters, with decimal points')
+        a, b = (number[as_name(name)] for name in edge[:2])
+        widths[a, b], widths[b, a] = (sides[0], sides[1]), (sides[1], sides[0])
+    return widths
 
 
 def _speed_of(words, drawn) -> float:

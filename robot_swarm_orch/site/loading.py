@@ -15,6 +15,7 @@ import zlib
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.areas import areas_of
+from robot_swarm_orch.site.building import building_of, with_absolute_paths
 from robot_swarm_orch.site.checks import (
     check_apart, check_connected, check_locks, check_streets)
 from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
@@ -22,7 +23,8 @@ from robot_swarm_orch.site.devices import check_devices, check_rides, devices_of
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
 from robot_swarm_orch.site.escape_routes import panel_areas_of, panels_of, with_escape
 from robot_swarm_orch.site.format import (
-    errors_in, kind_of, nodes_of, number_of, part, places_of, racks_of, some, speeds_of)
+    errors_in, free_widths_of, kind_of, nodes_of, number_of, part, places_of, racks_of, some,
+    speeds_of)
 from robot_swarm_orch.site.free_zones import (
     check_zones, split_places, zone_arcs, zone_content, zones_of)
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
@@ -56,7 +58,7 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str,
                                'area': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
-             'escape': {'keep_clear': str, 'refuges': str}, **DRIVING_FORM}
+             'escape': {'keep_clear': str, 'refuges': str}, 'building': {}, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
          'warehouse', 'racks', 'levels', *SITE_FORM}
 
@@ -76,7 +78,14 @@ def load_site(source, site_id: str = '') -> Site:
             drawing = with_own_footprints(written, Path(source).parent)
             text = (read_text(Path(source), 'site file') if drawing is written
                     else _as_text(drawing))
-            return replace(_build(drawing, site_id), source=packed(text))
+            folder = Path(source).parent.resolve()
+            return replace(_build(with_absolute_paths(drawing, folder), site_id),
+                           source=packed(text), folder=folder)
+
+
+def content_of(site: Site) -> dict:
+    """Return the mapping that a site was loaded from, with paths that work from anywhere."""
+    return with_absolute_paths(drawing_in(unpacked(site.source)), site.folder or Path())
 
 
 def packed(text: str) -> bytes:
@@ -135,7 +144,8 @@ def read_site(path) -> dict:
     """Return the mapping in a site file, not checked; raises SiteError that names the file."""
     written = _read_site(path)
     with errors_in(f'the site file {Path(path)}: '):
-        return with_own_footprints(written, Path(path).parent)
+        folder = Path(path).parent
+        return with_absolute_paths(with_own_footprints(written, folder), folder)
 
 
 def _read_site(path) -> dict:
@@ -236,6 +246,9 @@ def _build(drawing, site_id) -> Site:
     if devices:
         site = _with_devices(site, devices)
     site = replace(site, origins=origins_of(part(drawing, 'levels', dict), devices))
+    site = replace(site, free_m=free_widths_of(part(drawing, 'edges', list), names),
+                   building=building_of(drawing.get('building'), {
+                       level for device in devices for level, _ in device.levels}))
     handovers = handovers_of(drawn_devices, site.places)
     if handovers:
         site = replace(site, handovers=handovers, hash=bits_of((site.hash, tuple(

@@ -7,6 +7,7 @@ from enum import IntEnum
 from fnmatch import fnmatchcase
 from functools import cached_property
 from math import inf
+from pathlib import Path
 from typing import Dict, FrozenSet, Iterable, Mapping, Optional, Tuple
 
 import numpy as np
@@ -144,6 +145,24 @@ class Curve:
         return f'{self.nodes[0]} - {self.nodes[-1]}'
 
 
+@dataclass(frozen=True)
+class LevelFiles:
+    """
+    The building on one level: the YAML files of its Nav2 map and of its filter masks.
+
+    keep_out_areas: polygons in site coordinates [m]. A value of the speed mask means the limit
+    `speed_base + speed_multiplier * value`, in percent of the maximum speed or in m/s.
+    """
+
+    map: Path
+    keepout: Optional[Path] = None
+    speed: Optional[Path] = None
+    keep_out_areas: Tuple[Tuple[Tuple[float, float], ...], ...] = ()
+    speed_base: float = 100.0
+    speed_multiplier: float = -1.0
+    speed_in_percent: bool = True
+
+
 def with_curves(nodes: FrozenSet[int], curves: Tuple[Curve, ...],
                 names: Tuple[str, ...]) -> FrozenSet[int]:
     """Return some nodes, and those of all curves that have both ends among them."""
@@ -235,6 +254,11 @@ class Site:
     panel_areas: Mapping[str, str] = field(default_factory=dict)  # of panels that watch one
     # While a fleet switches versions: the site as it is drawn next, with node ids of its own.
     following: Optional['Site'] = field(default=None, repr=False)
+    # The maps of the building by level, or under None for the whole site.
+    building: Mapping[Optional[str], LevelFiles] = field(default_factory=dict, repr=False)
+    # Free width to the left and right of a lane's center line, where the site states it [m].
+    free_m: Mapping[Tuple[int, int], Tuple[float, float]] = field(default_factory=dict, repr=False)
+    folder: Optional[Path] = field(default=None, repr=False)  # of its file, if it came from one
 
     @property
     def has_polygons(self) -> bool:

@@ -273,6 +273,7 @@ class _Merged:
             speeds={(one.ids[a], one.ids[b]): speed_mps for one in (self._old, self._new)
                     for (a, b), speed_mps in one.plain.speeds.items()
                     if one is drawn or (one.ids[a], one.ids[b]) not in drawn.arcs},
+            free_m={(drawn.ids[a], drawn.ids[b]): sides for (a, b), sides in plain.free_m.items()},
             only={drawn.ids[node]: kinds for node, kinds in plain.only.items()},
             driving={kind: rules.renumbered(drawn.ids, self._xy)
                      for kind, rules in plain.driving.items()},

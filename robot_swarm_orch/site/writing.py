@@ -16,6 +16,7 @@ _WHAT = {
     'zone_size_m': 'side of the squares in which neighboring robots exchange state [m]',
     'pass_cost_s': 'routing penalty for crossing a station [s]',
     'against_cost_s': 'routing penalty per edge against the direction of its lane [s]',
+    'building': 'Nav2 map and masks, relative to this file, and keep-out areas [m]',
     'nodes': 'where robots stop and turn: [x, y] in the map frame [m]',
     'edges': 'lanes between two nodes; third item: both (default) or oneway',
     'places': 'name: [kind, node]; kinds: storage, station, charger, parking',

@@ -13,7 +13,7 @@ from robot_swarm_orch.sim.hardware.lidars import LidarSetup
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.loading import drawing_in, unpacked
+from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.site.writing import plain
 from robot_swarm_orch.types import Order, OrderState
 from robot_swarm_orch.util.documents import Document, Json
@@ -145,7 +145,7 @@ class Scenario:
     def to_dict(self) -> Document:
         """Return a new mapping that `load_scenario` accepts, with the site inline."""
         return {'name': self.name, 'seed': self.seed, **json.loads(self._source),
-                'site': drawing_in(unpacked(self.site.source))}
+                'site': content_of(self.site)}
 
     def to_yaml(self) -> str:
         """Return the text of a self-contained scenario file."""

@@ -16,7 +16,7 @@ from robot_swarm_orch.domain.orders import Order, OrderState
 from robot_swarm_orch.sim.scenarios.parse_orders import FIELD_KEYS, parse_order
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.loading import drawing_in, unpacked
+from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.util.merge_patch import apply_patch
 from robot_swarm_orch.util.sections import parameter_names, Section
 
@@ -90,7 +90,7 @@ def _argument(section: Section, descriptor: Descriptor, argument: Argument,
             argument.kind is Kind.ROBOTS and isinstance(value, list)):
         return list(section.texts(key))
     if argument.kind is Kind.SITE_FILE and isinstance(value, dict):
-        return json.dumps(apply_patch(drawing_in(unpacked(first_site.source)), value))
+        return json.dumps(apply_patch(content_of(first_site), value))
     return plain_argument(section, key, descriptor, argument)
 
 

@@ -10,8 +10,9 @@ from typing import Iterable, Mapping, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
+from robot_swarm_orch.site.building import with_absolute_paths
 from robot_swarm_orch.site.changes import changes_between
-from robot_swarm_orch.site.loading import drawing_in, packed, unpacked
+from robot_swarm_orch.site.loading import content_of, packed
 from robot_swarm_orch.site.versions import first_drawing, next_drawing
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import located
@@ -38,7 +39,7 @@ def parse_site(key: str, given: Json, folder: Path) -> Site:
         raise ConfigError(f'{key} is {"missing" if given is None else shown(given)}: it must be '
                           'the path of a site file, or its content')
     with located(key):
-        return load_site(given)
+        return load_site(with_absolute_paths(given, folder))
 
 
 def parse_changes(first: Site, events: Iterable[Section], folder: Path,
@@ -49,7 +50,7 @@ def parse_changes(first: Site, events: Iterable[Section], folder: Path,
                                  if 'change_site' in one), key=lambda pair: pair[0]):
         with section.locating():
             site = parse_site('change_site', section.values['change_site'], folder)
-            content = section.values['change_site'] = drawing_in(unpacked(site.source))
+            content = section.values['change_site'] = content_of(site)
             before = now or first_drawing(first)
             now = next_drawing(before, packed(json.dumps(content)), robots)
             changes.append((at_s, changes_between(before, now).new))
