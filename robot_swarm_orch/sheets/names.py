@@ -80,6 +80,8 @@ PLACES = Vocabulary({
     'x': 'x',
     'y': 'y',
     'node': 'node knoten noeud nodo knooppunt wezel',
+    'heading': 'heading yaw theta orientation ausrichtung orientacion orientamento',
 }, {'name': _NUMBERS | {'place', 'platz'}, 'x': _METRES, 'y': _METRES,
-    'node': _NUMBERS | {'name'}}, 'Name, Kind, X, Y, Node')
+    'node': _NUMBERS | {'name'},
+    'heading': frozenset('in deg degrees grad rad radians'.split())}, 'Name, Kind, X, Y, Node')
 """Places of a site."""

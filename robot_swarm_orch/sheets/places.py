@@ -1,12 +1,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Converts table rows to site places, each at the given node or the nearest one.
+Converts table rows to site places, each at a node or at its own coordinates.
 
 A table that `swarm map places SITE --out FILE` wrote says nothing new of its own site.
 """
 
-from math import hypot
+from math import degrees, dist
 from typing import Dict, Iterable, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
@@ -33,6 +33,28 @@ KINDS = {
 
 _KINDS = {word: kind for kind, words in KINDS.items() for word in words.split()}
 _AXES = ('x', 'y')
+_NUMBERS = (*_AXES, 'heading')
+
+EXACT_M = 0.01
+"""A place that is this close to its coordinates is where it was put."""
+
+
+class PlaceRow(NamedTuple):
+    """What a row says. point: [m; map frame]. yaw_deg: the heading of a robot at the place."""
+
+    row: int
+    name: str
+    kind: PlaceKind
+    point: Tuple[float, float]
+    yaw_deg: Optional[float] = None
+
+
+class PlaceTable(NamedTuple):
+    """The valid rows of a table, what is wrong with the others, and notes on how it was read."""
+
+    rows: Tuple[PlaceRow, ...]
+    problems: Tuple[Problem, ...]
+    remarks: Tuple[str, ...]
 
 
 class Placed(NamedTuple):
@@ -43,6 +65,7 @@ class Placed(NamedTuple):
     kind: PlaceKind
     node: str
     away_m: Optional[float]
+    yaw_deg: Optional[float] = None
 
 
 class NewPlaces(NamedTuple):
@@ -51,16 +74,47 @@ class NewPlaces(NamedTuple):
     places: Tuple[Placed, ...]
     problems: Tuple[Problem, ...]
     remarks: Tuple[str, ...]
+    without_node: Tuple[PlaceRow, ...] = ()
 
 
-def read_places(path: str, site: Site, within_m: float, sheet: str = '', encoding: str = ''
-                ) -> NewPlaces:
+def read_place_rows(path: str, sheet: str = '', encoding: str = '') -> PlaceTable:
+    """Return the places of a table by their coordinates; raises ConfigError for another table."""
+    listing = _open(path, sheet, encoding)
+    listing.need(*_AXES)
+    reader, rows = _Cells(listing), []
+    for row, cells in listing.rows():
+        name, kind, point, yaw_deg = reader.read(row, cells)
+        if not cells.keys() >= set(_AXES):
+            listing.wrong(row, '', 'the location is missing: enter x and y')
+        if row not in listing.wrong_fields and kind is not None and point is not None:
+            rows.append(PlaceRow(row, name, kind, point, yaw_deg))
+    if not rows and not listing.problems:
+        raise ConfigError(listing.idle('place'))
+    return PlaceTable(tuple(rows), tuple(listing.problems), tuple(listing.remarks('a place')))
+
+
+def read_places(path: str, site: Site, within_m: Optional[float], sheet: str = '',
+                encoding: str = '') -> NewPlaces:
     """
     Return what the table in a file adds to a site; ConfigError says why it can't be one of places.
 
-    within_m: farther from its node a place may not lie. sheet, encoding: see `read_table`.
+    within_m: farther from its node a place may not lie; with None it stays at its coordinates, and
+    is listed as `without_node` if there is none. sheet, encoding: see `read_table`.
     """
-    listing = Listing(path, PLACES, ('name', 'kind'), frozenset(_AXES), sheet, encoding)
+    listing = _open(path, sheet, encoding)
+    reader = _Reader(listing, site, within_m)
+    found = [one for row, cells in listing.rows() for one in [reader.placed(row, cells)] if one]
+    if not (found or reader.without_node or reader.known or listing.problems):
+        raise ConfigError(listing.idle('place'))
+    remarks = listing.remarks('a place')
+    if reader.known:
+        remarks.append(f'already on the site, unchanged: {reader.known}')
+    return NewPlaces(tuple(found), tuple(listing.problems), tuple(remarks),
+                     tuple(reader.without_node))
+
+
+def _open(path: str, sheet: str, encoding: str) -> Listing:
+    listing = Listing(path, PLACES, ('name', 'kind'), frozenset(_NUMBERS), sheet, encoding)
     if 'node' not in listing.columns:
         listing.need(*_AXES)
     for axis in _AXES:
@@ -69,52 +123,27 @@ def read_places(path: str, site: Site, within_m: float, sheet: str = '', encodin
             raise ConfigError(f'{path}: the column {listing.columns[axis].name!r} is in {unit}, '
                               'but coordinates must be in meters: convert it and put m in the '
                               'header')
-    reader = _Reader(listing, site, within_m)
-    found = [one for row, cells in listing.rows() for one in [reader.placed(row, cells)] if one]
-    if not found and not reader.known and not listing.problems:
-        raise ConfigError(listing.idle('place'))
-    remarks = listing.remarks('a place')
-    if reader.known:
-        remarks.append(f'already on the site, unchanged: {reader.known}')
-    return NewPlaces(tuple(found), tuple(listing.problems), tuple(remarks))
+    return listing
 
 
-class _Reader:
-    """Finds the nodes of rows."""
+class _Cells:
+    """Reads the cells that need no site."""
 
-    def __init__(self, listing: Listing, site: Site, within_m: float):
-        """Know where the nodes are, and what is at them."""
-        self._listing, self._site, self._within_m = listing, site, within_m
-        self._number = {name: number for number, name in enumerate(site.node_names)}
-        self._style = values.style_of(
-            cell for axis in _AXES if axis in listing.columns for cell in listing.cells(axis))
-        self._at: Dict[int, str] = {place.node: f'{name!r} of the site'
-                                    for name, place in site.places.items()}
+    def __init__(self, listing: Listing):
+        self._listing = listing
+        self._style = values.style_of(cell for field in _NUMBERS if field in listing.columns
+                                      for cell in listing.cells(field))
         self._rows: Dict[str, int] = {}  # name -> its row
-        self.known = 0
 
-    def placed(self, row: int, cells: Dict[str, str]) -> Optional[Placed]:
-        """Return the place of a row, None if the site has it, or if something is wrong."""
+    def read(self, row: int, cells: Dict[str, str]) -> Tuple[
+            str, Optional[PlaceKind], Optional[Tuple[float, float]], Optional[float]]:
+        """Return name, kind, position and heading, and note what is wrong with them."""
         name, kind, point = cells.get('name', ''), self._kind(row, cells), self._point(row, cells)
         if not name:
             self._listing.wrong(row, 'name', 'the cell is empty')
-        node = self._node(row, cells, point)
-        if row in self._listing.wrong_fields or kind is None or node is None:
-            return None
-        first = self._rows.setdefault(name, row)
-        if first != row:
+        elif (first := self._rows.setdefault(name, row)) != row:
             self._listing.wrong(row, 'name', f'{name} is also in row {first}')
-            return None
-        there = self._site.places.get(name)
-        if there is not None and (there.kind, there.node) == (kind, node):
-            self.known += 1
-            return None
-        self._check_free(row, name, node)
-        if row in self._listing.wrong_fields:
-            return None
-        x_m, y_m = self._site.xy[node]
-        return Placed(row, name, kind, self._site.node_names[node],
-                      hypot(point[0] - x_m, point[1] - y_m) if point else None)
+        return name, kind, point, self._yaw_deg(row, cells)
 
     def _kind(self, row: int, cells: Dict[str, str]) -> Optional[PlaceKind]:
         kind = _KINDS.get(plain(cells.get('kind', '')).replace(' ', ''))
@@ -139,6 +168,50 @@ class _Reader:
                     self._listing.wrong(row, axis, str(error))
         return (point[0], point[1]) if len(point) == 2 else None
 
+    def _yaw_deg(self, row: int, cells: Dict[str, str]) -> Optional[float]:
+        if 'heading' not in cells:
+            return None
+        try:
+            yaw = values.number(cells['heading'], self._style)
+        except ValueError as error:
+            self._listing.wrong(row, 'heading', str(error))
+            return None
+        is_radians = {'rad', 'radians'} & set(plain(self._listing.columns['heading'].name).split())
+        return round(degrees(yaw), 2) if is_radians else yaw
+
+
+class _Reader:
+    """Finds the nodes of rows."""
+
+    def __init__(self, listing: Listing, site: Site, within_m: Optional[float]):
+        """Know where the nodes are, and what is at them."""
+        self._listing, self._site, self._within_m = listing, site, within_m
+        self._number = {name: number for number, name in enumerate(site.node_names)}
+        self._at: Dict[int, str] = {place.node: f'{name!r} of the site'
+                                    for name, place in site.places.items()}
+        self._cells = _Cells(listing)
+        self.known = 0
+        self.without_node: List[PlaceRow] = []
+
+    def placed(self, row: int, cells: Dict[str, str]) -> Optional[Placed]:
+        """Return the place of a row; None if the site has it, it has no node, or it is wrong."""
+        name, kind, point, yaw_deg = self._cells.read(row, cells)
+        node = self._node(row, cells, point)
+        if row in self._listing.wrong_fields or kind is None:
+            return None
+        there = self._site.places.get(name)
+        if there is not None and (there.kind, there.node) == (kind, node):
+            self.known += 1
+            return None
+        self._check_free(row, name, node)
+        if row in self._listing.wrong_fields:
+            return None
+        if node is None:
+            self.without_node += [PlaceRow(row, name, kind, point, yaw_deg)] if point else []
+            return None
+        return Placed(row, name, kind, self._site.node_names[node],
+                      dist(point, self._site.xy[node]) if point else None, yaw_deg)
+
     def _node(self, row: int, cells: Dict[str, str], point: Optional[Tuple[float, float]]
               ) -> Optional[int]:
         """Return the node that a row names, else the nearest one, if it is near enough."""
@@ -152,20 +225,26 @@ class _Reader:
                 self._listing.wrong(row, '', 'the location is missing: enter a node, or x and y')
             return self._number.get(name)
         node = self._number[name] if name else self._site.node_near(*point)
-        away_m = hypot(*(self._site.xy[node] - point))
+        away_m = dist(point, self._site.xy[node])
+        if self._within_m is None:
+            if name and away_m > EXACT_M:
+                self._listing.wrong(row, '', f'its node {name} is {away_m:.2f} m away: give '
+                                    'either the node or x and y, or pass --snap')
+            return node if away_m <= EXACT_M else None
         if away_m > self._within_m:
             self._listing.wrong(row, '', f'{"its" if name else "the nearest"} node '
                                 f'{self._site.node_names[node]} is {away_m:.2f} m away, more than '
                                 f'{self._within_m:g} m: correct it, or raise --within')
         return node
 
-    def _check_free(self, row: int, name: str, node: int) -> None:
+    def _check_free(self, row: int, name: str, node: Optional[int]) -> None:
         """Note whether the site has another place of this name, or another one at this node."""
         known = self._site.places.get(name)
         if known is not None:
             self._listing.wrong(
                 row, 'name', f'the site already has {name} as {known.kind.name.lower()} at node '
                 f'{self._site.node_names[known.node]}: change it there, or rename this one')
+        if known is not None or node is None:
             return
         there = self._at.setdefault(node, f'{name!r} of row {row}')
         if there != f'{name!r} of row {row}':
