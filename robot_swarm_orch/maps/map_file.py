@@ -88,6 +88,16 @@ class Floor:
         inside = (row >= 0) & (row < rows) & (column >= 0) & (column < columns)
         return picture[row.clip(0, rows - 1), column.clip(0, columns - 1)] & inside
 
+    def near(self, picture: np.ndarray, x: np.ndarray, y: np.ndarray,
+             reach_m: float) -> Tuple[np.ndarray, np.ndarray]:
+        """Return the middles of a picture's set pixels in a box around points (own frame)."""
+        (bottom, top), (left, right) = self.pixels(
+            np.array([x.min() - reach_m, x.max() + reach_m]),
+            np.array([y.min() - reach_m, y.max() + reach_m]))
+        top, left = max(top, 0), max(left, 0)
+        rows, columns = picture[top:max(bottom + 1, 0), left:max(right + 1, 0)].nonzero()
+        return self.middles(rows + top, columns + left)
+
     def to_map(self, x: Values, y: Values) -> Tuple[Values, Values]:
         """Return points of the floor's own frame in the map frame [m]."""
         x0, y0, yaw = self.origin

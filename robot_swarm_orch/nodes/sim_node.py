@@ -18,6 +18,7 @@ import time
 from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -181,7 +182,10 @@ class SimNode(Host):
         with self._pace:
             site = self._site_watch.look(now_s)
             if site is not None:
-                self._world.change_site(site)
+                try:
+                    self._world.change_site(site)
+                except SiteError as error:
+                    self.get_logger().error(f'the simulated walls stay as they were: {error}')
                 if self._doors is not None:
                     self._doors.change_site(site)
             self._glance.look()

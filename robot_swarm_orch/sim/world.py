@@ -28,6 +28,7 @@ import numpy as np
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
 from robot_swarm_orch.sim.hardware.bodies import clearances
@@ -36,6 +37,7 @@ from robot_swarm_orch.sim.hardware.obstacles import LASER_HEIGHT_M, Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Mover, Pallet, PalletOptions, Pallets, Spot
 from robot_swarm_orch.sim.hardware.payload import PayloadDevice
 from robot_swarm_orch.sim.hardware.physics import DRIVES, PHYSICS
+from robot_swarm_orch.sim.hardware.pose_bias import PoseBias
 from robot_swarm_orch.sim.hardware.scanner import Scanner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadReading, LoadRequest, Motion, Odometry, Pose, Scan
@@ -89,6 +91,9 @@ class WorldOptions:
     model_robots: int = param(1, 'number of robots, from r001 on, that are gazebo_model', 1, 1000)
     model_lidar: bool = param(
         True, 'render the lidar of gazebo_model; false: compute its scans from the site file')
+    pose_bias_m: float = param(
+        0.0, 'size of a localization error that robots do not know of, and whose direction turns '
+        'slowly as they drive [m]', 0.0, 1.0)
 
     def __post_init__(self):
         """Check ranges and names."""
@@ -193,7 +198,7 @@ class World:
         """Set up everything that changes while the world runs."""
         site, placement, seed, obstacles = self._initial
         config, options, pallets = self.config, self.options, self._pallet_options
-        self.site = site
+        self.site, self.floors = site, tuple(read_building(site).values())
         self.time_s = 0.0
         self.truth = Truth()
         self.pallets = Pallets(site.storage, pallets) if pallets else None
@@ -205,6 +210,9 @@ class World:
         poses = np.column_stack([site.xy[nodes], np.arctan2(out[:, 1], out[:, 0])])
         for index, (robot, node) in enumerate(placement if site.driving else ()):
             poses[index, 2] = site.driving_of(robot).fixed_yaws.get(node, poses[index, 2])
+        self._bias = PoseBias(options.pose_bias_m, count, seed) if options.pose_bias_m else None
+        self._pose_error = self._bias.error_m() if self._bias else np.zeros((2, count))
+        poses[:, :2] -= self._pose_error.T  # each robot has parked by its own estimate
         self.bodies = make_bodies(site, config, options, poses, seed,
                                   dict(zip(self.robots, self.radii_m.tolist())))
         if self._configs:
@@ -220,7 +228,6 @@ class World:
         self._watch_s = -inf  # no watchdog changes its state until then
         self._coming = []  # heap of (due, count, robot, v, w, age)
         self._count = 0
-        self._pose_error = np.zeros((2, count))
         self._moving = np.zeros(count, dtype=bool)
         self._alive = [False] * count
         self._renew_scanners()
@@ -302,7 +309,9 @@ class World:
                            for thing in self.obstacles if thing.is_there(self.time_s)])
         for _ in range(parts):
             self._step(dt / parts)
-        if self.options.pose_noise_m:
+        if self._bias:
+            self._pose_error = next(self._noise) + self._bias.error_m()
+        elif self.options.pose_noise_m:
             self._pose_error = next(self._noise)
         self._work()
         if self.options.physics == 'gazebo':
@@ -374,7 +383,12 @@ class World:
         self._at_chargers = self._find_at_chargers()
 
     def change_site(self, site: Site) -> None:
-        """Rebuild the hall: places and racks are where another version of the site has them."""
+        """
+        Rebuild the hall: places, racks and walls are where another version of the site has them.
+
+        Raises SiteError if a new map cannot be read; only the walls stay as they were then.
+        """
+        has_new_walls = (site.building, site.origins) != (self.site.building, self.site.origins)
         self.site, self._chargers = site, self._chargers_of(site)
         if self.pallets is not None:
             self.pallets.change_slots(site.storage)
@@ -382,11 +396,16 @@ class World:
             if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
                 self._footprints[index] = site.polygon_of(robot)
                 self.radii_m[index] = site.footprint_of(robot)
-        self._renew_scanners()
+        try:
+            if has_new_walls:
+                self.floors = tuple(read_building(site, self._initial[0].folder).values())
+        finally:
+            self._renew_scanners()
 
     def _renew_scanners(self) -> None:
         """Let lidars of any number of beams and any range see the site as it is now."""
-        self._scanner_of = cache(partial(Scanner, self.site.racks, self.radii_m))
+        self._scanner_of = cache(partial(Scanner, self.site.racks, self.radii_m,
+                                         floors=self.floors))
         self._scanner = self._scanner_of(self.options.beams, self.options.scan_range_m)
 
     def _find_at_chargers(self):
@@ -435,6 +454,8 @@ class World:
             self._watch()
         ways = bodies.advance(dt, self._target_v, self._target_w)
         self.truth.driven_m += sum(ways.tolist())
+        if self._bias:
+            self._bias.advance(ways)
         self.battery = self.battery.copy()
         _drain(self.battery, bodies.v, bodies.w, self._at_chargers, self._capacities,
                3600.0 * options.drive_hours, 3600.0 * options.charge_hours, dt)

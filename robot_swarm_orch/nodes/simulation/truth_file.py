@@ -9,8 +9,8 @@ Each line has `t`, the fleet's clock [s] (simulation time, or the steady clock),
     moves, rests   robot                             speed above, or no longer above, 0.02
     pick_started, pick, drop_started, drop           robot, order, place, action
     watchdog       robot                             a moving base heard no cmd_vel in time
-    overlap        robots [a, b], gap_m              a contact began; with polygon footprints
-                                                     gap_m is 0, and b may name a rack
+    overlap        robots [a, b], gap_m              a contact began; b may be a rack or a wall:
+                                                     gap_m is 0 then, and with polygon footprints
     positions      xy [[x, y], ...]                  each second, in the order of `start`
     gap            lines                             so many were dropped while the disk was full
     end            overlaps                          the simulation ended in good order
@@ -24,6 +24,7 @@ import time
 from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
+from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.util.error_messages import file_errors
 
@@ -44,6 +45,7 @@ class TruthFile:
         self._world, self._now_s = world, now_s
         self._judge = OverlapJudge(world.robots, world.radii_m)
         self._polygons = PolygonContactChecker() if world.site.has_polygons else None
+        self._walls = WallContactChecker()
         self._positions_s = 0.0
         self._file = None
         self._pending, self._dropped = bytearray(), 0
@@ -60,7 +62,7 @@ class TruthFile:
     @property
     def overlaps(self) -> int:
         """Return how many contacts began so far."""
-        return len((self._polygons or self._judge).violations)
+        return len((self._polygons or self._judge).violations) + len(self._walls.violations)
 
     def step(self, now_s: float) -> None:
         """Write down what happened in the step that ended now."""
@@ -68,7 +70,8 @@ class TruthFile:
         lines = [self._line(happening, now_s - world.time_s) for happening in world.drain()]
         contacts = (self._judge.feed(world.time_s, world.x, world.y) if self._polygons is None
                     else [(*pair, 0.0) for pair in self._polygons.feed(world.time_s, world)])
-        for first, second, gap_m in contacts:
+        walls = [(*pair, 0.0) for pair in self._walls.feed(world.time_s, world)]
+        for first, second, gap_m in (*contacts, *walls):
             lines.append({'t': now_s, 'event': 'overlap', 'robots': [first, second],
                           'gap_m': round(gap_m, 4)})
         if now_s - self._positions_s >= POSITIONS_PERIOD_S:

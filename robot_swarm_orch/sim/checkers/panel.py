@@ -8,6 +8,7 @@ from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
 from robot_swarm_orch.sim.checkers.heading_checks import HeadingChecker
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
+from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
 from robot_swarm_orch.site.node_names import with_node_names
 from robot_swarm_orch.types import incarnation_of, STANDSTILL
 
@@ -27,6 +28,7 @@ class Judges:
         self.cluster = cluster
         self.overlap = OverlapJudge(cluster.world.robots, cluster.world.radii_m)
         self.polygons = PolygonContactChecker() if cluster.site.has_polygons else None
+        self.walls = WallContactChecker()
         self.inside = InsideJudge(cluster.site)
         self.hold = HoldJudge()
         self.order = OrderJudge()
@@ -67,6 +69,8 @@ class Judges:
             self.overlap.feed(now_s, x, y)
         else:
             self.polygons.feed(now_s, world)
+        if world.floors:
+            self.walls.feed(now_s, world)
         if doors.doors:
             self.door.feed(now_s, [(door.name, door.where, door.opened)
                                    for door in doors.doors.values()], world.robots, x, y)

@@ -5,18 +5,20 @@
 from math import cos, hypot, inf, pi, sin
 
 import numpy as np
+from robot_swarm_orch.sim.hardware.wall_rays import wall_ranges
 from robot_swarm_orch.util.compiled import compiled, IS_COMPILED
 
 
 class Scanner:
     """Scanners of one kind, one at the centre of each robot, with beams evenly around."""
 
-    def __init__(self, boxes, radius_m: float, beams: int, range_m: float):
+    def __init__(self, boxes, radius_m: float, beams: int, range_m: float, floors=()):
         """
         Know the boxes (M, 4) [x min, y min, x max, y max; m].
 
-        radius_m: of all robots, or of each.
+        radius_m: of all robots, or of each. floors: of the building, whose walls are seen too.
         """
+        self._floors = floors
         self._boxes = np.array(boxes, dtype=float, order='C').reshape(-1, 4)
         self._radius = radius_m
         self._range = range_m
@@ -59,6 +61,9 @@ class Scanner:
             if len(near):
                 _lower(result, near, _circle(gap_x[near], gap_y[near], radius,
                                              beam[0, near], beam[1, near]))
+        for floor in self._floors:
+            np.minimum(result, wall_ranges(floor, x[chosen], y[chosen], yaw[chosen, None]
+                                           + self._angles, self._range), out=result)
         result[result > self._range] = np.inf
         return result
 
