@@ -310,7 +310,7 @@ class World:
         for _ in range(parts):
             self._step(dt / parts)
         if self._bias:
-            self._pose_error = next(self._noise) + self._bias.error_m()
+            self._pose_error = self._bias.error_m(next(self._noise))
         elif self.options.pose_noise_m:
             self._pose_error = next(self._noise)
         self._work()

@@ -5,6 +5,7 @@
 from math import pi
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 _FULL_TURN_M = (30.0, 60.0)
 
@@ -22,6 +23,7 @@ class PoseBias:
         """Turn each bias by the distance that its robot has driven."""
         self._angles += self._rates * driven_m
 
-    def error_m(self) -> np.ndarray:
-        """Return the estimated minus the true positions, (2, robots)."""
-        return self._size_m * np.array([np.cos(self._angles), np.sin(self._angles)])
+    def error_m(self, noise_m: ArrayLike = 0.0) -> np.ndarray:
+        """Return estimated minus true positions (2, robots): with noise, but within the size."""
+        error = self._size_m * np.array([np.cos(self._angles), np.sin(self._angles)]) + noise_m
+        return np.asarray(error * self._size_m / np.maximum(np.hypot(*error), self._size_m))
