@@ -48,6 +48,7 @@ from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -66,12 +67,13 @@ class Gateway:
     def __init__(self, port: FleetPort, site: Site, config: GatewayConfig,
                  count: Callable[[str], None] = lambda name: None,
                  site_word: Callable[[], Optional[SiteWord]] = lambda: None,
-                 sensors: SensorSources = SensorSources(), links: LinkSource = no_links, **clocks):
+                 sensors: SensorSources = SensorSources(), links: LinkSource = no_links,
+                 site_file: Optional[str] = None, **clocks):
         """
         Build it. Raises ConfigError.
 
         site_word: returns the leader's newest word on the fleet's site. clocks: `clock` and
-        `wall_clock` for the Gate.
+        `wall_clock` for the Gate. site_file: the maps that it names may be shown.
         """
         self._site_word, self._sensors, self._links = site_word, sensors, links
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
@@ -93,6 +95,7 @@ class Gateway:
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
         self._editor_files = EditorFiles(Path(config.data_dir) / 'editor')
+        self._maps = MapStore(str(self._editor_files.folder / 'maps'), site_file)
         self.names = Names(site, port)
         self.app = self._application(config, self.names)
         if config.desk:

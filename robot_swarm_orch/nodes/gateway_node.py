@@ -76,7 +76,8 @@ class GatewayNode(Host):
             self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)
             self._gateway = Gateway(self._desk, self.site, self._config, count=self._count,
                                     site_word=lambda: watch.word, sensors=sensors,
-                                    links=lambda: links.look(time.monotonic()))
+                                    links=lambda: links.look(time.monotonic()),
+                                    site_file=site_file or None)
             return self._gateway
         self._server = WebServer(make, self._config)
         self.resources.callback(self._server.stop)

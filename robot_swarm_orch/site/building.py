@@ -43,7 +43,7 @@ def building_of(given: Json, levels: Optional[Collection[str]] = None
 
 def with_absolute_paths(site: Mapping[str, Json], folder: Path) -> Document:
     """Return the content of a site file in a folder, with paths that work from anywhere."""
-    return _with_paths(site, lambda path: os.path.abspath(folder.resolve() / path))
+    return with_paths(site, lambda path: os.path.abspath(folder.resolve() / path))
 
 
 def with_relative_paths(site: Mapping[str, Json], folder: Path) -> Document:
@@ -52,10 +52,10 @@ def with_relative_paths(site: Mapping[str, Json], folder: Path) -> Document:
         if not path.is_absolute():
             return str(path)
         return os.path.relpath(path.parent.resolve() / path.name, folder.resolve())
-    return _with_paths(site, relative)
+    return with_paths(site, relative)
 
 
-def _with_paths(site: Mapping[str, Json], convert: Callable[[Path], str]) -> Document:
+def with_paths(site: Mapping[str, Json], convert: Callable[[Path], str]) -> Document:
     """Convert each path of the building; what is malformed stays for the loader to report."""
     def converted(entry: Mapping[str, Json]) -> Document:
         return {key: convert(_path(value)) if key in FILE_KEYS and _is_path(value) else value
