@@ -71,7 +71,7 @@ class Drive:
         self._base, self._recording, self._report, self._show = base, recording, report, show
         self._now_s = base.step(STANDSTILL)
         self._known, self._watchdog_s = _WORST, _WATCHDOG_MAX_S
-        self._is_turned = False
+        self._is_turned, recording.is_test_drive = False, True
         self._use_parameters()
 
     def run(self, speed_mps: float) -> None:

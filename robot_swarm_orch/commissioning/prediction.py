@@ -4,7 +4,7 @@
 Predicts the first drive: replays a recording through the edge node's range input and limiter.
 
 At each tick the robot is where it was recorded, and asks to drive straight on. The replay is open
-loop: a stop does not change what follows.
+loop: a stop does not change what follows. Ticks in a recording gap are not counted.
 """
 
 from bisect import bisect_left
@@ -13,9 +13,10 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from enum import Enum
 from math import inf
-from typing import Any, Callable, Iterator, List, Optional, Sequence, Tuple
+from typing import Callable, Iterator, List, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.commissioning.gaps import check_gaps, recording_gaps
 from robot_swarm_orch.commissioning.motion_checks import sample
 from robot_swarm_orch.commissioning.recording import Lidar, RangePath, RawScan, Recording
 from robot_swarm_orch.commissioning.report import Report, rounded_down
@@ -30,7 +31,6 @@ from scipy.spatial import cKDTree
 
 _HELD_MPS, _WANTED_MPS = 0.01, 0.2
 _PAUSE_S = 1.0  # without any message for so long, the recorder was not recording
-_GAP_NEAR_S = 5.0  # queues of different depths overflow so far apart
 _STRAY_M = 0.04
 _SAME_M = 0.1  # echoes of consecutive scans that are this close are of one object
 # Stops a minute and share of the time, without an obstacle: a good robot, and one that can work.
@@ -47,7 +47,6 @@ class Cause(Enum):
     FROZEN = 'frozen scan', "restart the lidar's driver"
     NO_SCAN = 'no scan', "check the lidar's driver, and record on the robot, not over Wi-Fi"
     NO_ODOMETRY = 'no odometry', "check the base's driver, and record on the robot"
-    GAP = 'recording gap', 'record on the robot, not over Wi-Fi'
 
     def __init__(self, label: str, remedy: str):
         """Name the parts of the value."""
@@ -94,6 +93,8 @@ class _OpenRoad(Limiter):
 def check_prediction(recording: Recording, report: Report,
                      show: Callable[[str], None]) -> Prediction:
     """Add the finding on how often the robot would stop; filter stray returns if that helps."""
+    if recording.is_bag:
+        check_gaps(recording, report)
     found = predict(recording, report, show)
     for name, value_for, text in (
             ('stray_m', lambda *_: _STRAY_M, 'a very narrow object must repeat to count'),
@@ -125,7 +126,7 @@ def _body_range_m(lidar: Lidar, recording: Recording) -> float:
 def _judge(found: Prediction, report: Report) -> None:
     if not found.ticks:
         return report.fail('stops', 'odometry and scans do not overlap in time', 'record longer')
-    faults = [cause for cause in Cause if cause not in (Cause.OBSTACLE, Cause.GAP)]
+    faults = [cause for cause in Cause if cause is not Cause.OBSTACLE]
     rate, share = found.rates(*faults)
     text = (f'in a replay of {found.duration_s:.0f} s, the robot stops {rate:.1f} times a minute '
             'because of its sensors') + ''.join(
@@ -140,8 +141,6 @@ def _judge(found: Prediction, report: Report) -> None:
         return report.fail('stops', text, remedy)
     if rate >= _GOOD[0] or share >= _GOOD[1]:
         return report.warn('stops', text, remedy)
-    if found.rates(Cause.GAP)[1] > _WORKS[1]:
-        return report.warn('stops', text, Cause.GAP.remedy)
     return report.ok('stops', text)
 
 
@@ -151,9 +150,12 @@ def predict(recording: Recording, report: Report, show: Callable[[str], None]) -
     path, config = recording.edge_node({**report.parameters, **recording.lidar_parameters(True)})
     limiter, echoes_only = _OpenRoad(config), _OpenRoad(replace(config, scan_required=False))
     found, was_held = Prediction(config.tick_s), False
+    gaps = recording_gaps(recording, report)
     for count, (at_s, situation, motion) in enumerate(_ticks(recording, path, config)):
         if count % 3000 == 0:
             show('replaying through the safety limiter' + f', at {at_s:.0f} s' * bool(count))
+        if any(start_s < situation.control_s < end_s for start_s, end_s in gaps):
+            continue
         cause = _cause(situation, limiter, echoes_only, recording)
         found.ticks[cause] += 1
         found.driving_ticks[cause] += motion.speed_mps > 0.05
@@ -204,8 +206,6 @@ def _cause(situation: Situation, limiter: Limiter, echoes_only: Limiter,
     safety, scan = limiter.limit(situation), situation.scan
     if safety.speed_limit_mps >= _HELD_MPS:
         return None
-    if safety.reason != Reason.SCAN and _is_gap(recording, situation.control_s, limiter.config):
-        return Cause.GAP
     if safety.reason == Reason.STALE_ODOM:
         return Cause.NO_ODOMETRY
     if scan is None or safety.reason == Reason.STALE_SCAN:
@@ -216,16 +216,6 @@ def _cause(situation: Situation, limiter: Limiter, echoes_only: Limiter,
     is_real = echoes_only.limit(situation).speed_limit_mps < _HELD_MPS
     situation.scan = scan
     return Cause.OBSTACLE if is_real else Cause.STRAY
-
-
-def _is_gap(recording: Recording, now_s: float, config: RobotConfig) -> bool:
-    """Return whether the recording lacks odometry and scans together, within a few seconds."""
-    def has_gap(items: Sequence[Any]) -> bool:
-        first, end = (bisect_left(items, now_s + offset_s, key=lambda one: one.taken_s)
-                      for offset_s in (-_GAP_NEAR_S, _GAP_NEAR_S))
-        periods_s = np.diff([one.taken_s for one in items[max(0, first - 1):end + 1]])
-        return bool((periods_s > config.odometry_stale_s).any())
-    return has_gap(recording.odometry) and has_gap(recording.scans)
 
 
 def _repeated_echoes(scan: Scan, recording: Recording) -> Scan:

@@ -130,6 +130,7 @@ class Recording:
     is_bag: bool = False
     lists_lidars: bool = False  # the file that is updated has `range_sensors`
     edge_node: Optional[Callable[[Mapping[str, Json]], Tuple[RangePath, RobotConfig]]] = None
+    is_test_drive: bool = False
 
     def age_s(self, stream: Stream) -> float:
         """Return the age of messages on arrival; in a bag, whose clock may differ, relatively."""

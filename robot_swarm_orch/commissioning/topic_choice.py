@@ -53,8 +53,8 @@ def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace
         found = [name for name in of_type(kind, usual) if key != 'pose'
                  or name.endswith(usual) or frames.get(name, 'map') == 'map']
         names[key] = absolute(given.get(key) or next(iter(found), usual))
-    if 'scan' in given:
-        return names, list(dict.fromkeys(map(absolute, given['scan'].split(','))))
+    if listed := given.get('scan', '').replace(',', ' ').split():
+        return names, list(dict.fromkeys(map(absolute, listed)))
     lidars = of_type(SCAN, 'scan') or of_type(CLOUD, 'points') or [absolute('scan')]
     if not frames and absolute('scan') in lidars:
         return names, [absolute('scan')]

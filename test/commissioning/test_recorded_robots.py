@@ -178,7 +178,43 @@ def test_a_lidar_that_keeps_falling_silent_fails_but_a_gap_in_the_recording_does
     done = check(one for one in messages if one[0] != '/scan' or one[2] % 2.0 < 0.8)
     assert done.code == 1 and 'no scan' in done.text
     done = check(one for one in messages if not 161.0 < one[2] < 162.4)
-    assert done.code == 0 and 'recording gap' in done.text
+    assert done.code == 0 and '1 recording gap, 1.4 s in all' in done.text and done.drives
+
+
+@pytest.mark.parametrize('topic, cause', [('/scan', 'no scan'), ('/odom', 'no odometry')])
+def test_a_hole_in_one_topic_is_a_recording_gap_only_if_a_backlog_follows(check, topic, cause):
+    kept = [one for one in tour(TOUR, Sensor()) if one[0] != topic or not 161.0 < one[2] < 163.0]
+    done = check(one for one in kept if not 161.0 < one[2] < 161.6)  # the other's hole is short
+    assert done.code == 1 and cause in done.text
+    done = check((name, msg, max(at_s, 164.0 + 1e-4 * at_s) if name == topic and at_s > 162.0
+                  else at_s) for name, msg, at_s in kept)
+    assert done.drives and '1 recording gap, 2.0 s in all' in done.text
+
+
+def test_a_lidar_that_dies_and_stamps_that_jump_back_are_reported(check):
+    messages = list(tour(3 * REST, Sensor()))
+    done = check(one for one in messages if one[0] != '/scan' or one[2] < 162.0)
+    assert '/scan falls silent 4 s before' in done.text
+    done = check([*messages, *((*one[:2], one[2] + 6.0) for one in messages[:42])], '--update')
+    assert 'the stamps on /scan jump back, so 25%' in done.text
+
+
+def test_near_misses_in_the_arguments_are_accepted_and_cmd_vel_is_remapped(check, tmp_path):
+    bag = write_bag(tmp_path / 'a', tour(REST, Sensor()))
+    assert 'Leave out --update' in check(bag, '--update').text
+    done = check(bag / 'metadata.yaml', '--scan-topic', 'scan, ')
+    assert done.drives and 'scan_topic:=/scan cmd_vel_topic:=/cmd_vel' in done.text
+
+
+def test_an_update_takes_the_footprint_and_a_low_top_speed_from_the_file(tmp_path, capsys):
+    out, bag = tmp_path / 'r1.yaml', write_bag(tmp_path / 'a', tour(REST, Sensor()))
+    command = ['robot', 'check', 'r1', '--out', str(out)]
+    assert main(command) == 2 and 'give --footprint' in capsys.readouterr().err
+    shutil.copy(CONFIG / 'turtlebot3_burger.yaml', out)
+    assert main([*command, '--update', '--bag', str(bag)]) == 0
+    assert read_parameters(out)['footprint_radius_m'] == 0.13
+    assert main([*command, '--update', '--drive']) == 2  # it is not confirmed
+    assert 'at up to 0.22 m/s' in capsys.readouterr().out
 
 
 @pytest.mark.parametrize('is_upside_down', [False, True])

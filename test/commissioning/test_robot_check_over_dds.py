@@ -56,8 +56,8 @@ def test_why_names_the_missing_odometry_of_a_new_turtlebot(new_fleet):
     fleet.run('edge', 'edge_node', ['--ros-args', '-r', '__ns:=/r001', '--params-file',
                                     str(MOCK.parents[1] / 'config' / 'turtlebot3_burger.yaml')])
     fleet.until_said('edge', '/r001/odom')
-    fleet.until(lambda: '/r001/odom' in fleet.cli('why', 'r001', '--site', 'warehouse').stdout,
-                'it names the topic')
+    done = fleet.cli('why', 'r001', '--site', 'warehouse', '--timeout', '10')
+    assert done.returncode == 0 and '/r001/odom' in done.stdout, done.stdout + done.stderr
 
 
 def test_a_drive_needs_confirmation_and_a_signal_stops_the_robot(new_fleet):

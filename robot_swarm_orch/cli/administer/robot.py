@@ -25,16 +25,17 @@ def add_robot(verbs: Subcommands) -> None:
     command = add_command(acts, 'check', _check, _HELP, raw=True,
                           summary='check and measure a robot, and write its parameter file')
     command.add_argument('robot', metavar='ROBOT', help='robot ID, the namespace of its topics')
-    command.add_argument('--footprint', type=a_positive, required=True, metavar='METERS',
-                         help='radius of the loaded robot around its center of rotation')
+    command.add_argument('--footprint', type=a_positive, metavar='METERS',
+                         help='radius of the loaded robot around its center of rotation '
+                         '(required, unless --update finds it in the file)')
     source = command.add_mutually_exclusive_group()
     source.add_argument('--drive', action='store_true', help='let the robot drive and brake')
     source.add_argument('--bag', default='', metavar='PATH',
                         help='check a .db3, .mcap or ROS 1 .bag file, or a folder of them, '
                         'instead of a live robot')
-    command.add_argument('--speed', type=a_positive, default=0.3, metavar='M/S',
+    command.add_argument('--speed', type=a_positive, metavar='M/S',
                          help='top speed of the drive, and of the robot in the fleet (default: '
-                         '%(default)g)')
+                         '0.3, or a lower one in the file of --update)')
     command.add_argument('--yes', action='store_true', help='drive without asking first')
     command.add_argument('--out', default='', metavar='YAML',
                          help='parameter file to write, with a picture beside it (default: '

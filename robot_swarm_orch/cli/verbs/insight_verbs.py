@@ -20,12 +20,13 @@ from robot_swarm_orch.insight.link_checks import link_rows, link_table
 from robot_swarm_orch.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.insight.orders import explain_order, unknown_subject
 from robot_swarm_orch.insight.why import Answer, explain, explain_fleet
+from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import (
     client_node, other_middleware, relayed_robots, sites_on)
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
-from robot_swarm_orch.nodes.messages.wire_checks import is_id
+from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.telemetry.crashes import Crash, FOLDER, found_in
 from robot_swarm_orch.util.spelling import meant
 
@@ -34,6 +35,7 @@ _LIMITERS_S, _ROUNDS = 1.5, 5
 _ELSEWHERE_S = 1.5
 # Within this time each process has told its health, and two programs of one name their reports.
 _HEALTH_S, _TWINS_S = 2.2, 0.8
+_DIAGNOSTICS_S = 15.0  # a discovered node that sends none for so long hangs, or is of another site
 _SETTINGS = ('queue_bound', 'data_dir')
 
 
@@ -44,7 +46,7 @@ def explain_subject(client: FleetClient, options) -> int:
     picture = lookout.picture()
     _check_heard(client, picture, options)
     answer = (explain_fleet(picture, bool(picture.processes)) if options.subject is None
-              else _answer(lookout, options))
+              else _answer(client, lookout, options))
     for _ in range(_ROUNDS):
         if not lookout.follow(answer.unheard):
             break
@@ -72,7 +74,7 @@ def _listen(lookout, for_s, at_least_s) -> None:
     lookout.listen(for_s, lambda: lookout.is_complete() and lookout.listens_s() >= at_least_s)
 
 
-def _answer(lookout, options) -> Answer:
+def _answer(client, lookout, options) -> Answer:
     """Return the first answer: about the robot of this name, else about the order."""
     subject, picture = options.subject, lookout.picture()
     if picture.is_known(subject) and not options.order:
@@ -87,12 +89,23 @@ def _answer(lookout, options) -> Answer:
         if answer.causes[0].kind != 'unknown' or options.order:
             return answer
     robot = meant(subject, picture.robots())
-    # A robot without a position never reports. Only its periodic diagnostics show it, and its
-    # node may be discovered seconds after the leader.
-    if lookout.listen(_HEALTH_S + (0.0 if robot else options.timeout),
-                      lambda: lookout.has_diagnosed(subject)):
+    if _finds_edge_node(client, lookout, subject, _HEALTH_S + (0.0 if robot else options.timeout)):
         robot = subject
     return _of_robot(lookout, robot) if robot else unknown_subject(lookout.picture(), subject)
+
+
+def _finds_edge_node(client: FleetClient, lookout: Lookout, robot: str, timeout_s: float) -> bool:
+    """
+    Return whether a robot's diagnostics arrive: without a position, it sends no reports.
+
+    The timeout is for discovering its node. Once that is in the graph, its diagnostics are due.
+    """
+    def is_discovered() -> bool:
+        return bool(client.node.count_publishers(f'/{robot}/{topics.SAFETY_STATE.name()}'))
+    if is_robot_id(robot):
+        lookout.listen(timeout_s, lambda: lookout.has_diagnosed(robot) or is_discovered())
+        lookout.listen(_DIAGNOSTICS_S, lambda: lookout.has_diagnosed(robot) or not is_discovered())
+    return lookout.has_diagnosed(robot)
 
 
 def _ask_about_rescue(lookout: Lookout, order_id: str, timeout_s: float) -> None:

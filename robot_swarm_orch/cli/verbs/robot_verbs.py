@@ -8,7 +8,7 @@ from dataclasses import asdict
 from pathlib import Path
 import signal
 import sys
-from typing import Iterator
+from typing import Iterator, Mapping
 
 from rclpy.parameter import Parameter
 from robot_swarm_orch.commissioning.drive import Drive, ROOM_M, run_length_m
@@ -25,10 +25,12 @@ from robot_swarm_orch.nodes.commissioning.live_robot import LiveRobot
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.robot.assumptions import CONFIRMABLE
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.spelling import is_ros_name
 
 _ENDING = signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGTSTP
+_SPEED_MPS = 0.3
 
 
 def check_robot(options: argparse.Namespace) -> int:
@@ -36,18 +38,21 @@ def check_robot(options: argparse.Namespace) -> int:
     robot = options.robot.strip('/')
     check(is_ros_name(robot), f'{robot!r} is not a robot ID: use a letter, then letters, digits '
           'and single underscores')
-    RobotConfig(footprint_radius_m=options.footprint, speed_mps=options.speed)  # in their ranges
     out = Path(options.out or f'{robot}.yaml')
     check(out.parent.is_dir(), f'cannot write {out}: its folder does not exist')
     check(options.update or not out.exists(),
           f'{out} exists: use --update to change it, or --out for another file')
-    earlier = read_parameters(out) if options.update else None
+    check(out.exists() or not options.update,
+          f'cannot update {out}: it does not exist. Leave out --update, or name it with --out')
+    earlier = read_parameters(out) if options.update else {}
+    _complete(options, earlier)
     recorder = Recorder(robot, options.footprint, {key: name for key, name in (
         ('odom', options.odom_topic), ('scan', options.scan_topic), ('pose', options.pose_topic),
         ('robot_map', options.map_topic)) if name}, earlier)
     report = Report(_show_finding, earlier)
     if options.bag:
-        read_bag(Path(options.bag), recorder, _show_progress)
+        bag = Path(options.bag)
+        read_bag(bag.parent if bag.name == 'metadata.yaml' else bag, recorder, _show_progress)
         _show_progress('examining the scans')
         check_sensors(recorder.recording, report)
     else:
@@ -64,8 +69,19 @@ def check_robot(options: argparse.Namespace) -> int:
     if error_m := report.parameters.get('position_error_m'):
         print(f'Import its map with at least --footprint-radius {options.footprint:g} '
               f'--pose-error {error_m:g}.')
-    _show_remappings(recorder)
+    _show_remappings(recorder, options.cmd_vel_topic)
     return 0
+
+
+def _complete(options: argparse.Namespace, earlier: Mapping[str, Json]) -> None:
+    """Take the footprint and the speed that were not given from the file; raises ConfigError."""
+    options.footprint = options.footprint or earlier.get('footprint_radius_m')
+    check(isinstance(options.footprint, (int, float)),
+          'give --footprint: the radius of the loaded robot in meters')
+    top_mps = earlier.get('speed_mps', _SPEED_MPS)
+    check(isinstance(top_mps, (int, float)), 'speed_mps in the parameter file must be a number')
+    options.speed = options.speed or min(_SPEED_MPS, top_mps)
+    RobotConfig(footprint_radius_m=options.footprint, speed_mps=options.speed)  # in their ranges
 
 
 def _check_recording(recorder: Recorder, report: Report, picture: Path) -> None:
@@ -86,14 +102,17 @@ def _check_recording(recorder: Recorder, report: Report, picture: Path) -> None:
             print(f'{picture} was not drawn: {error}')
 
 
-def _show_remappings(recorder: Recorder) -> None:
+def _show_remappings(recorder: Recorder, cmd_vel: str) -> None:
     streams = recorder.recording.streams
     keys = {'odom': 'odom', 'pose': 'pose', 'map': 'robot_map', 'battery_state': 'battery_state'}
     if recorder.recording.lidars[0].topic == 'scan':
         keys['scan'] = 'scan'
-    if arguments := [f'{usual}_topic:={name}' for usual, key in keys.items()
-                     for name in [streams[key].name.removeprefix(f'/{recorder.robot}/')]
-                     if streams[key].times_s and name != usual]:
+    names = {usual: streams[key].name for usual, key in keys.items() if streams[key].times_s}
+    namespace = recorder.names['robot_tf'].removesuffix('tf')
+    names['cmd_vel'] = cmd_vel if cmd_vel.startswith('/') else namespace + cmd_vel
+    own = f'/{recorder.robot}/'
+    if arguments := [f'{usual}_topic:={name.removeprefix(own)}' for usual, name in names.items()
+                     if name != own + usual]:
         print(f'Start robot.launch.py with {" ".join(arguments)}')
 
 
