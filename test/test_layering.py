@@ -43,7 +43,7 @@ ALLOWED = {
     'edge': {'routing'},
     'capacity': {'routing'},
     'commissioning': {'edge', 'insight'},
-    'maps': {'routing'},
+    'maps': {'edge', 'routing'},
     'perception': {'routing'},
     'plugins': {'bringup'},
     'coordinator': {'plugins', 'raft', 'routing'},

@@ -88,7 +88,7 @@ def draw_floor(floor: Floor, spacing_m: float, radius_m: float,
     need(area_m2 < _NODES_MAX * spacing_m ** 2, f'{area_m2:.0f} m2 of free floor would need about '
          f'{area_m2 / spacing_m ** 2:.0f} nodes: check the resolution ({floor.resolution_m:g} m '
          'per pixel), or use a larger --spacing')
-    layout, turn_rad = _Layout(floor, 0.0, spacing_m, radius_m), _turn_of_walls(floor)
+    layout, turn_rad = _Layout(floor, 0.0, spacing_m, radius_m), turn_of_walls(floor)
     if abs(turn_rad) > radians(0.5):
         turned = _Layout(floor, turn_rad, spacing_m, radius_m)
         if turned.largest > _TURNED_GAIN * layout.largest:
@@ -113,7 +113,7 @@ def draw_floor(floor: Floor, spacing_m: float, radius_m: float,
     return drawing
 
 
-def _turn_of_walls(floor):
+def turn_of_walls(floor: Floor) -> float:
     """Return by how much the walls are turned against the picture's edges, within 45 deg [rad]."""
     import cv2
     edges = cv2.morphologyEx(floor.free.view(np.uint8), cv2.MORPH_GRADIENT,

@@ -4,11 +4,12 @@
 
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Iterable, Iterator, List, Optional, Tuple, TYPE_CHECKING
+from typing import Iterable, Iterator, List, Optional, Sequence, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
+from robot_swarm_orch.maps.findings import draw_findings, Finding
 from robot_swarm_orch.maps.vehicle_picture import draw_vehicle_rules
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
@@ -27,7 +28,8 @@ _ARROWS_MAX = 4000  # beyond this many streets arrows are only a blot
 
 
 def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = '',
-                 walls: Optional[Walls] = None, site: Optional[Site] = None) -> None:
+                 walls: Optional[Walls] = None, site: Optional[Site] = None,
+                 findings: Sequence[Finding] = ()) -> None:
     """
     Draw a site's mapping, checked or not, into an image file; `wrong` names nodes to mark.
 
@@ -38,6 +40,7 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
         draw_roadmap(axes, mapping, wrong, walls)
         if site is not None:
             draw_vehicle_rules(axes, site)
+        draw_findings(axes, findings)
         axes.set_title(title or str(mapping.get('name', '')))
 
 

@@ -1,0 +1,94 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds racks of which a lidar has mapped only the legs.
+
+A frame is two neighboring legs, or one thin plate. Two equal frames that face each other enclose
+a bay. Tables look the same, and are as much in the way.
+"""
+
+from dataclasses import replace
+from typing import List, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.maps.findings import coordinates, Finding, Point
+from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.util.graphs import components
+from scipy.spatial import cKDTree
+
+_LEG_M = 0.3  # the thickest leg, as a map shows it
+_DEPTH_MIN_M, _DEPTH_MAX_M = 0.4, 1.5
+_BAY_MAX_M = 3.0
+_TOLERANCE_M = 0.13
+
+
+def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, List[Finding]]:
+    """Return the floor with suspected racks kept out of. A bay with a place in it is no rack."""
+    import cv2
+    spots = [floor.from_map(*place) for place in places]
+    bays = [bay for bay in _bays(_frames(floor)).astype(np.float32)
+            if all(cv2.pointPolygonTest(bay, spot, False) < 0 for spot in spots)]
+    if not bays:
+        return floor, []
+    mask = np.zeros_like(floor.free) if floor.keep_out is None else floor.keep_out.copy()
+    for bay in bays:
+        corners = np.column_stack(floor.pixels(*bay.T)[::-1]).astype(np.int32)
+        cv2.fillConvexPoly(mask.view(np.uint8), corners, (1,))
+    outlines = np.stack(floor.to_map(*np.array(bays, dtype=float).T)).T
+    near = cKDTree(outlines.mean(axis=1)).query_pairs(2.0 * _BAY_MAX_M)
+    group = components(len(bays), sorted(near))
+    return replace(floor, keep_out=mask), [
+        _finding(outlines[group == label]) for label in np.unique(group)]
+
+
+def _finding(bays: np.ndarray) -> Finding:
+    x, y = bays[len(bays) // 2].mean(axis=0).tolist()
+    return Finding(
+        'rack', (x, y), f'lanes avoid what looks like rack or table legs at {coordinates((x, y))}',
+        'cover the real racks with keep-out areas; if robots may drive there, pass --no-racks',
+        tuple(tuple(map(tuple, bay)) for bay in bays.round(2).tolist()))
+
+
+def _frames(floor: Floor) -> np.ndarray:
+    """Return both ends of each frame, (N, 2, 2) [m; the floor's own frame]."""
+    import cv2
+    _, labels, boxes, _ = cv2.connectedComponentsWithStats((~floor.free).view(np.uint8))
+    is_small = boxes[:, 2:4].max(axis=1) * floor.resolution_m <= _DEPTH_MAX_M
+    if floor.occupied is not None:  # specks of unknown floor are no legs
+        is_small &= np.bincount(labels[floor.occupied], minlength=len(boxes)) > 0
+    legs, frames = [], []
+    for label in np.flatnonzero(is_small):
+        left, top, width, height, _ = boxes[label]
+        rows, columns = np.nonzero(labels[top:top + height, left:left + width] == label)
+        dots = np.column_stack(floor.middles(rows + top, columns + left))
+        middle, sides, degrees = cv2.minAreaRect(dots.astype(np.float32))
+        if max(sides) <= _LEG_M:
+            legs.append(middle)
+        elif min(sides) <= _LEG_M / 2.0 and max(sides) >= _DEPTH_MIN_M:
+            angle = np.radians(degrees + 90.0 * (sides[1] > sides[0]))
+            half = max(sides) / 2.0 * np.array([np.cos(angle), np.sin(angle)])
+            frames.append([middle - half, middle + half])
+    return np.concatenate([np.reshape(frames, (-1, 2, 2)), _pairs(np.reshape(legs, (-1, 2)))])
+
+
+def _pairs(legs: np.ndarray) -> np.ndarray:
+    """Pair each leg with its nearest neighbors; the others are across an aisle."""
+    pairs = cKDTree(legs).query_pairs(_DEPTH_MAX_M, output_type='ndarray')
+    apart_m = np.hypot(*(legs[pairs[:, 0]] - legs[pairs[:, 1]]).T)
+    pairs, apart_m = pairs[apart_m >= _DEPTH_MIN_M], apart_m[apart_m >= _DEPTH_MIN_M]
+    nearest_m = np.full(len(legs), np.inf)
+    np.minimum.at(nearest_m, pairs.ravel(), apart_m.repeat(2))
+    return legs[pairs[apart_m <= nearest_m[pairs].max(axis=1) + _TOLERANCE_M]]
+
+
+def _bays(frames: np.ndarray) -> np.ndarray:
+    """Return the corners of the rectangles that two frames form, (N, 4, 2)."""
+    middle, along = frames.mean(axis=1), frames[:, 1] - frames[:, 0]
+    one, two = cKDTree(middle).query_pairs(_BAY_MAX_M, output_type='ndarray').T
+    other = along[two] * np.where((along[one] * along[two]).sum(axis=1) < 0, -1, 1)[:, None]
+    side, across = (along[one] + other) / 2.0, middle[two] - middle[one]
+    width_m = np.hypot(*across.T)
+    fits = ((np.hypot(*(along[one] - other).T) <= 1.5 * _TOLERANCE_M) & (width_m >= _DEPTH_MIN_M)
+            & (abs((side * across).sum(axis=1)) <= _TOLERANCE_M * width_m * np.hypot(*side.T)))
+    return np.stack([frames[one, 0], frames[one, 1], middle[two] + other / 2.0,
+                     middle[two] - other / 2.0], axis=1)[fits]

@@ -1,0 +1,19 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Generates a roadmap around given places on an occupancy map.
+
+In reading order:
+
+    generator.py    the entry point, and the order of the steps
+    model.py        its arguments and results
+    draft.py        what stays of the site so far
+    space.py        distances to walls, in a frame along the building
+    tracks.py       straight lines along the aisles
+    candidates.py   many possible nodes and lanes, with their costs
+    network.py      the chosen lanes; each rules out the candidates that would be too close
+    search.py       the cheapest route over chosen and possible lanes
+    traffic.py      which routes are built; sidings.py adds parking and passing bays
+    finishing.py    straightens and divides the lanes; output.py writes the site
+    diagnosis.py    why a place or room is out of reach
+"""

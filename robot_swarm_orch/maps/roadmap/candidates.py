@@ -1,0 +1,142 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Possible nodes and lanes. All keep clear of walls, but not yet of each other.
+
+Costs are in meters of driving. They prefer lanes that follow the building, stay away from walls,
+and keep to the right where that leaves room for the opposite direction.
+"""
+
+from math import cos, radians, sin
+from typing import Dict, NamedTuple, Optional
+
+import numpy as np
+from robot_swarm_orch.maps.roadmap.space import EPSILON_M, left_of, lengths, Space
+from robot_swarm_orch.maps.roadmap.tracks import track_points
+from scipy.spatial import cKDTree
+
+ALONG_X, ALONG_Y, SLANTED = 1, 2, 0
+LENGTH_MAX_GAPS = 3.0
+_SLANTED_MAX_GAPS = 2.3
+_SLANTED_MAX = 150_000
+_COMFORT_M = 0.35  # more room than this beyond the clearance is no better
+# Costs per meter. Driving on a lane that exists costs 1.
+_NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _SLANT, _DIAGONAL = 1.3, 0.7, 0.5, 0.05, 0.1, 0.4
+_OFF_HEADING_GAPS = 2.0
+
+
+class Candidates(NamedTuple):
+    """
+    Points (N, 2), and lanes as pairs of them (M, 2).
+
+    costs: (M, 2), forwards and backwards. axes: `axes_of` the lanes. near_points, near_lanes:
+    indexes of the points, and of the middles of the lanes.
+    """
+
+    points: np.ndarray
+    lanes: np.ndarray
+    costs: np.ndarray
+    axes: np.ndarray
+    near_points: cKDTree
+    near_lanes: cKDTree
+
+
+def axes_of(vectors: np.ndarray) -> np.ndarray:
+    """Return ALONG_X, ALONG_Y or SLANTED for vectors (..., 2)."""
+    is_zero = abs(vectors) < EPSILON_M
+    return np.where(is_zero[..., 1], ALONG_X, np.where(is_zero[..., 0], ALONG_Y, SLANTED))
+
+
+def find_candidates(space: Space, nodes: np.ndarray, places: Dict[int, Optional[float]],
+                    extra: np.ndarray) -> Candidates:
+    """
+    Return candidates whose first points are `nodes`, and which include the points `extra`.
+
+    places: the nodes that are places, with their headings [deg; map frame].
+    """
+    anchors = nodes[list(places)]
+    facing = {node: np.array([cos(radians(yaw) - space.yaw_rad),
+                              sin(radians(yaw) - space.yaw_rad)])
+              for node, yaw in places.items() if yaw is not None}
+    through = _through_cells(space, anchors)
+    approaches = [nodes[node] - gaps * space.gap_m * ahead
+                  for node, ahead in facing.items() for gaps in (1.01, 1.5)]
+    essential = np.vstack([extra, _medial_axis(space), *approaches])
+    points = np.vstack([essential, track_points(space, through, anchors)])
+    chosen = np.sort(np.unique(points.round(7), axis=0, return_index=True)[1])
+    chosen = chosen[(space.room_m(points[chosen]) >= space.side_m)
+                    & (cKDTree(nodes).query(points[chosen])[0] >= space.gap_m)]
+    points = np.vstack([nodes, points[chosen]])
+    tree = cKDTree(points)
+    lanes = _lanes(space, tree, len(nodes), len(nodes) + int((chosen < len(essential)).sum()))
+    starts, ends = points[lanes[:, 0]], points[lanes[:, 1]]
+    costs = _costs(space, through, starts, ends)
+    for node, ahead in facing.items():
+        own = np.flatnonzero(lanes[:, 0] == node)
+        inwards = starts[own] - ends[own]
+        off = 1.0 - inwards @ ahead / lengths(inwards)
+        costs[own] += _OFF_HEADING_GAPS * space.gap_m * off.clip(max=1.0)[:, None]
+    return Candidates(points, lanes, costs, axes_of(ends - starts), tree,
+                      cKDTree((starts + ends) / 2.0, balanced_tree=False))
+
+
+def _through_cells(space: Space, places: np.ndarray) -> np.ndarray:
+    """Return the cells where a robot is clear of walls, and of robots that stand at places."""
+    import cv2
+    cells = space.grid >= space.side_m
+    for x, y in (places / space.step_m).round().astype(int).tolist():
+        cv2.circle(cells.view(np.uint8), (x, y), round(space.gap_m / space.step_m), (0,), -1)
+    return cells
+
+
+def _medial_axis(space: Space) -> np.ndarray:
+    """Return points midway between walls; they lead through doors and bends at any angle."""
+    room = space.grid[1:-1, 1:-1]
+    is_ridge = np.zeros(room.shape, bool)
+    for one, two in ((space.grid[:-2, 1:-1], space.grid[2:, 1:-1]),
+                     (space.grid[1:-1, :-2], space.grid[1:-1, 2:])):
+        is_ridge |= (room >= one) & (room >= two) & (2 * room - one - two > 0.25 * space.step_m)
+    rows, columns = np.nonzero(is_ridge & (room >= space.side_m)
+                               & (room < space.side_m + space.gap_m))
+    widest_first = np.argsort(-room[rows, columns], kind='stable')
+    points = (np.column_stack([columns, rows])[widest_first] + 1) * space.step_m
+    return points[np.unique(points // (0.4 * space.gap_m), axis=0, return_index=True)[1]]
+
+
+def _lanes(space: Space, tree: cKDTree, nodes: int, essential: int) -> np.ndarray:
+    """Return drivable pairs; on a large floor, slanted ones mostly at the first points."""
+    points = tree.data
+    pairs = tree.query_pairs(LENGTH_MAX_GAPS * space.gap_m, output_type='ndarray').astype(np.int32)
+    found, ranks = [], []
+    for some in np.array_split(pairs, len(pairs) // 500_000 + 1):
+        vectors = points[some[:, 1]] - points[some[:, 0]]
+        gaps = lengths(vectors) / space.gap_m
+        is_needed = (axes_of(vectors) != SLANTED) | (some[:, 0] < nodes)
+        fits = (gaps >= 1.0) & (is_needed | (gaps <= _SLANTED_MAX_GAPS))
+        found.append(some[fits])
+        ranks.append(np.where(is_needed | (some[:, 1] < essential), 0, 1)[fits])
+    pairs, is_optional = np.concatenate(found), np.concatenate(ranks) > 0
+    optional = pairs[is_optional]
+    room_m = space.room_m(points) + space.gap_m * (np.arange(len(points)) >= essential)
+    tightest = np.argsort(room_m[optional].sum(axis=1), kind='stable')[:_SLANTED_MAX]
+    pairs = np.concatenate([pairs[~is_optional], optional[tightest]])
+    pairs = pairs[np.lexsort(pairs.T[::-1])]
+    return pairs[space.are_drivable(points[pairs[:, 0]], points[pairs[:, 1]])]
+
+
+def _costs(space: Space, through: np.ndarray, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+    """Return the costs of new lanes, forwards and backwards."""
+    vectors = ends - starts
+    left = left_of(vectors)
+    spare_m = np.array([space.at(space.grid, starts + part * vectors)
+                        for part in (0.0, 0.25, 0.5, 0.75, 1.0)]) - space.side_m
+    rate = (_NEW + _NEAR_WALL * ((1.0 - spare_m / _COMFORT_M).clip(min=0.0) ** 2).mean(axis=0)
+            + _SLANT * (axes_of(vectors) == SLANTED) + _DIAGONAL * 2.0 * abs(left.prod(axis=1)))
+    middles = starts + vectors / 2.0
+    on_left = np.column_stack([np.logical_and.accumulate([
+        space.at(through, middles + side * quarter / 4.0 * space.gap_m * left)
+        for quarter in range(1, 9)]).sum(axis=0) / 4.0 for side in (1, -1)])
+    on_right = on_left[:, ::-1]  # both in gaps
+    return lengths(vectors)[:, None] * (
+        rate[:, None] + _WRONG_SIDE * ((on_left < 1.0) & (on_left + on_right >= 1.0))
+        + _LEFT_HALF * (on_left < on_right))

@@ -1,0 +1,157 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The site so far, and what stays of it.
+
+Everything stays, and with it every edit by hand. Only generated nodes, known by their names, and
+their lanes give way to walls, keep-out areas and new places.
+"""
+
+from copy import deepcopy
+from math import isfinite
+import re
+from typing import Collection, Dict, Iterator, List, Mapping, Optional, Sequence, Set
+
+import numpy as np
+from robot_swarm_orch.maps.drawing import need
+from robot_swarm_orch.maps.findings import Point
+from robot_swarm_orch.maps.roadmap.model import PlacePose
+from robot_swarm_orch.maps.roadmap.space import lengths, Space
+from robot_swarm_orch.site.curves import is_curved
+from robot_swarm_orch.site.format import (
+    check_known, kind_of, listed, matching, number_in, part, places_of, point_of)
+from robot_swarm_orch.site.lock_sets import point_segment_m
+from robot_swarm_orch.util.documents import Json
+
+NODE_PREFIX = 'wp'
+_is_generated = re.compile(NODE_PREFIX + r'\d+').fullmatch
+_TOLERANCE_M = 0.002
+
+
+class Draft:
+    """
+    A site that need not be valid.
+
+    nodes, edges, places, headings: as in a site file. rest: its other keys. referenced: the names
+    that those mention.
+    """
+
+    def __init__(self, site: Mapping[str, Json], places: Sequence[PlacePose]):
+        """Add places to a copy of a site, or move them; raises SiteError for what is malformed."""
+        site = deepcopy(site)
+        self.nodes: Dict[str, Point] = {str(name): point_of(name, point)
+                                        for name, point in part(site, 'nodes', dict).items()}
+        self.edges: List[List[Json]] = []
+        for row in part(site, 'edges', list):
+            need(isinstance(row, (list, tuple)) and len(row) >= 2,
+                 f'edge {row!r} must be a list such as [a, b]')
+            self.edges.append([str(row[0]), str(row[1]), *row[2:]])
+        check_known(sorted(self.with_lanes()), self.nodes, 'lanes end at the unknown nodes')
+        names = list(self.nodes)
+        self.places: Dict[str, List[str]] = {
+            name: [place.kind.name.lower(), names[place.node]]
+            for name, place in places_of(part(site, 'places', dict), names).items()}
+        self.headings: List[Json] = part(site, 'headings', list)
+        need(all(isinstance(entry, dict) for entry in self.headings),
+             'each entry of headings must be like {places: [dock_1], yaw_deg: 90}')
+        self.rest = {key: value for key, value in site.items()
+                     if key not in ('nodes', 'edges', 'places', 'headings')}
+        self.referenced = set(_words(self.rest))
+        for place in places:
+            self._put(place)
+        for name, point in self.nodes.items():
+            need(all(map(isfinite, point)), f'{name} is at {point}: give its position in meters')
+
+    def with_lanes(self) -> Set[str]:
+        """Return the nodes that have a lane."""
+        return {name for row in self.edges for name in row[:2]}
+
+    def generated(self) -> Set[str]:
+        """Return the generated nodes that nothing but lanes refers to."""
+        return (set(filter(_is_generated, self.nodes)) - self.referenced
+                - {node for _, node in self.places.values()})
+
+    def yaws_deg(self) -> Dict[str, Optional[float]]:
+        """Return the heading at the node of each place."""
+        yaws = {name: number_in('headings', entry, 'yaw_deg', 0.0, -360.0, 360.0)
+                for entry in self.headings for pattern in listed(entry.get('places', []))
+                for name in ([pattern] if pattern in self.places
+                             else matching('headings', [pattern], self.places))}
+        return {node: yaws.get(name) for name, (_, node) in self.places.items()}
+
+    def may_split(self, row: Sequence[Json]) -> bool:
+        """Return whether a junction may be put on a lane."""
+        return not is_curved(row) and not self.referenced.issuperset(row[:2])
+
+    def remove_nodes(self, names: Collection[str]) -> None:
+        """Remove nodes with their lanes and places."""
+        self.nodes = {name: at for name, at in self.nodes.items() if name not in names}
+        self.edges = [row for row in self.edges if row[0] not in names and row[1] not in names]
+        for place in [place for place, (_, node) in self.places.items() if node in names]:
+            self.remove_place(place)
+
+    def remove_place(self, place: str) -> None:
+        """Remove a place with its heading; its node stays."""
+        del self.places[place]
+        self._remove_heading(place)
+
+    def clear_walls(self, space: Space) -> None:
+        """Remove the generated lanes that are too close to a wall or keep-out area."""
+        generated = self.generated()
+        self.edges = [
+            row for row in self.edges if generated.isdisjoint(row[:2]) or is_curved(row)
+            or space.least_room_m(*(space.from_map(self.nodes[name]) for name in row[:2]))
+            >= space.side_m - _TOLERANCE_M]
+        self.remove_nodes(generated - self.with_lanes())
+
+    def clear_places(self, gap_m: float) -> None:
+        """Remove the generated nodes and lanes that are too close to a place."""
+        generated, near_m = self.generated(), gap_m - 5e-4
+        names = np.array([node for _, node in self.places.values()])
+        at = np.array([self.nodes[name] for name in names])
+        self.remove_nodes({name for name in generated
+                           if lengths(at - self.nodes[name]).min() < near_m})
+        self.edges = [
+            row for row in self.edges if generated.isdisjoint(row[:2]) or is_curved(row)
+            or set(row[:2]).issuperset(names[point_segment_m(
+                at, np.array(self.nodes[row[0]]), np.array(self.nodes[row[1]])) < near_m])]
+        self.remove_nodes(generated - self.with_lanes())
+
+    def _put(self, place: PlacePose) -> None:
+        node, at = place.name, (float(place.x_m), float(place.y_m))
+        if place.name in self.places:
+            node = self.places[place.name][1]
+            if lengths(np.subtract(self.nodes[node], at)) > _TOLERANCE_M:
+                self.edges = [row for row in self.edges if node not in row[:2]]
+            else:
+                at = self.nodes[node]
+        else:
+            while node in self.nodes:
+                node += '_'
+        self.nodes[node] = at
+        known_deg = self.yaws_deg()[node] if place.name in self.places else None
+        self.places[place.name] = [kind_of(place.name, place.kind).name.lower(), node]
+        if place.yaw_deg not in (None, known_deg):
+            self._remove_heading(place.name)
+            self.headings.append({'places': [place.name], 'yaw_deg': place.yaw_deg})
+
+    def _remove_heading(self, place: str) -> None:
+        for entry in list(self.headings):
+            names = listed(entry.get('places', []))
+            if names == (place,):
+                self.headings.remove(entry)
+            elif place in names:
+                entry['places'] = [name for name in names if name != place]
+
+
+def is_two_way(row: Sequence[Json]) -> bool:
+    """Return whether an entry of `edges` may be driven in both directions."""
+    return len(row) < 3 or str(row[2]).lower() != 'oneway'
+
+
+def _words(value: Json) -> Iterator[str]:
+    if isinstance(value, (dict, list, tuple)):
+        for item in value.values() if isinstance(value, dict) else value:
+            yield from _words(item)
+    else:
+        yield str(value)

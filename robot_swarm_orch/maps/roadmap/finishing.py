@@ -1,0 +1,80 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Straightens the lanes of a network, and divides them so that robots can follow each other."""
+
+from itertools import pairwise
+from typing import Dict, List
+
+import numpy as np
+from robot_swarm_orch.maps.roadmap.candidates import axes_of, SLANTED
+from robot_swarm_orch.maps.roadmap.network import are_crossing, Lane, Network, Pair
+from robot_swarm_orch.maps.roadmap.space import EPSILON_M, lengths
+from robot_swarm_orch.site.lock_sets import point_segment_m
+
+_LANE_GAPS, _LANE_MIN_M = 1.3, 1.6  # the least length of the parts of a divided lane
+_SPARE_M = 0.15  # straightening may bring a lane this near to its clearance
+
+
+class Layout:
+    """The final nodes and lanes. Changes keep the distances that `Network` keeps."""
+
+    def __init__(self, network: Network, is_joined: np.ndarray, given: int):
+        """Finish the joined part of a network; its first `given` nodes stay as they are."""
+        self.points = network.points.copy()
+        self.lanes: Dict[Pair, Lane] = {pair: lane for pair, lane in network.lanes.items()
+                                        if is_joined[list(pair)].all()}
+        self._space, self._is_place = network.space, network.is_place
+        self._near_m = network.space.gap_m - EPSILON_M
+        while sum(self._remove_bend(node) for node in self.nodes() if node >= given):
+            pass
+        for pair in [pair for pair, lane in self.lanes.items() if lane.row is None]:
+            self._divide(*pair)
+
+    def nodes(self) -> List[int]:
+        """Return the nodes that have lanes."""
+        return sorted({node for pair in self.lanes for node in pair})
+
+    def _remove_bend(self, node: int) -> bool:
+        """Replace a node's two lanes with one, unless they form a corner along the walls."""
+        own = sorted((pair for pair in self.lanes if node in pair), key=lambda p: p[0] == node)
+        if len(own) != 2 or self._is_place[node]:
+            return False
+        first, second = (self.lanes[pair] for pair in own)
+        a, b = (sum(pair) - node for pair in own)
+        start, bend, end = self.points[[a, node, b]]
+        axes = axes_of(np.array([bend - start, end - bend]))
+        if (first.is_two_way != second.is_two_way or (first.row, second.row) != (None, None)
+                or SLANTED not in axes and axes[0] != axes[1]
+                or (a, b) in self.lanes or (b, a) in self.lanes):
+            return False
+        space = self._space
+        room_m = min(space.least_room_m(start, bend), space.least_room_m(bend, end),
+                     space.side_m + _SPARE_M)
+        if space.least_room_m(start, end) < room_m - 0.02 or not self._fits(a, b, node):
+            return False
+        for pair in own:
+            del self.lanes[pair]
+        self.lanes[a, b] = first
+        return True
+
+    def _fits(self, a: int, b: int, without: int) -> bool:
+        """Return whether a lane is clear of walls, and of all nodes and lanes but one node's."""
+        start, end = self.points[[a, b]]
+        others = self.points[[node for node in self.nodes() if node not in (a, b, without)]]
+        lanes = self.points[np.array(list(self.lanes))]
+        return bool((point_segment_m(others, start, end) >= self._near_m).all()
+                    and not are_crossing(start, end, lanes[:, 0], lanes[:, 1]).any()
+                    and self._space.are_drivable(start[None], end[None])[0])
+
+    def _divide(self, a: int, b: int) -> None:
+        start, end = self.points[[a, b]]
+        count = int(lengths(end - start) / max(_LANE_GAPS * self._near_m, _LANE_MIN_M))
+        if count < 2:
+            return
+        lane = self.lanes.pop((a, b))
+        stops = np.linspace(start, end, count + 1)[1:-1]
+        others = self.points[np.array(list(self.lanes), dtype=int).reshape(-1, 2)]
+        away_m = point_segment_m(stops[:, None], others[None, :, 0], others[None, :, 1])
+        first = len(self.points)
+        self.points = np.vstack([self.points, stops[(away_m >= self._near_m).all(axis=1)]])
+        self.lanes.update(dict.fromkeys(pairwise([a, *range(first, len(self.points)), b]), lane))

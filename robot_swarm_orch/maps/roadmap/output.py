@@ -1,0 +1,51 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Turns a finished layout into the content of a site file."""
+
+from itertools import count
+from math import floor, inf
+from typing import List, Optional, Sequence
+
+from robot_swarm_orch.maps.building import lane_speed_mps
+from robot_swarm_orch.maps.findings import Point
+from robot_swarm_orch.maps.roadmap.draft import Draft, NODE_PREFIX
+from robot_swarm_orch.maps.roadmap.finishing import Layout
+from robot_swarm_orch.maps.roadmap.space import Space
+from robot_swarm_orch.site.curves import is_curved
+from robot_swarm_orch.site.format import number_or_nan
+from robot_swarm_orch.util.documents import Document, Json
+
+
+def site_mapping(draft: Draft, space: Space, layout: Layout, parking: Sequence[int]) -> Document:
+    """Return the site of a layout whose first nodes are those of the draft."""
+    names, at, places = dict(enumerate(draft.nodes)), dict(draft.nodes), dict(draft.places)
+    unused = {prefix: (name for name in map((prefix + '{}').format, count(1))
+                       if name not in at and name not in places)
+              for prefix in (NODE_PREFIX, 'park_')}
+    for node in dict.fromkeys([*parking, *(node for pair in layout.lanes for node in pair)]):
+        if node not in names:
+            name = names[node] = next(unused['park_' if node in parking else NODE_PREFIX])
+            at[name] = space.to_map(layout.points[node])
+            if node in parking:
+                places[name] = ['parking', name]
+    edges = [[names[a], names[b], *_options(space, at[names[a]], at[names[b]], lane.is_two_way,
+                                            None if lane.row is None else draft.edges[lane.row])]
+             for (a, b), lane in layout.lanes.items()]
+    used = {name for row in edges for name in row[:2]}
+    return {**draft.rest, 'nodes': {name: list(at[name]) for name in at if name in used},
+            'edges': edges, 'places': places,
+            **({'headings': draft.headings} if draft.headings else {})}
+
+
+def _options(space: Space, a: Point, b: Point, is_two_way: bool,
+             before: Optional[List[Json]]) -> List[Json]:
+    """Return direction, speed limit and free width of a lane; before: its row in the draft."""
+    if before is not None and is_curved(before):
+        return before[2:]
+    limits = [number_or_nan(item) for item in (before or [])[3:] if not isinstance(item, dict)]
+    speed_mps = min([*limits, lane_speed_mps(space.floor, a, b)])
+    start, end = space.from_map(a), space.from_map(b)
+    free_m = [max(0, floor(100.0 * width_m)) / 100.0
+              for width_m in (space.free_m(start, end), space.free_m(end, start))]
+    return ['both' if is_two_way else 'oneway', *[speed_mps] * (speed_mps != inf),
+            {'free_m': free_m}]

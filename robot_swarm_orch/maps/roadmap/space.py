@@ -1,0 +1,123 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Distances to walls, in a frame whose axes follow the building."""
+
+from dataclasses import replace
+from math import cos, sin, sqrt
+
+import numpy as np
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.safety import wall_clearance_m
+from robot_swarm_orch.maps.drawing import need
+from robot_swarm_orch.maps.findings import Point
+from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.maps.occupancy import turn_of_walls
+from scipy.ndimage import map_coordinates
+
+AREA_MAX_M2 = 100_000
+"""The most free floor that a roadmap is generated for."""
+
+EPSILON_M = 1e-6
+_CELLS_MAX = 3_000_000
+_STEP_MIN_M = 0.03
+_ROUNDING_M = 3e-4  # site files have coordinates to 0.1 mm
+_FREE_MAX_M = 5.0
+
+
+def lengths(vectors: np.ndarray) -> np.ndarray:
+    """Return the lengths of vectors (..., 2)."""
+    return np.hypot(vectors[..., 0], vectors[..., 1])
+
+
+def left_of(vectors: np.ndarray) -> np.ndarray:
+    """Return the unit vectors that point to the left of vectors (..., 2)."""
+    return vectors[..., ::-1] * (-1.0, 1.0) / lengths(vectors)[..., None]
+
+
+class Space:
+    """
+    The floor as robots of one size can use it. Unknown and keep-out floor count as walls.
+
+    gap_m: the least distance between two robots. side_m, ahead_m: from a robot to a wall beside
+    it, and to one that it drives towards. grid: `room_m` at multiples of `step_m`, as [y, x].
+    """
+
+    def __init__(self, floor: Floor, robot: RobotConfig):
+        """Measure a floor; raises SiteError if it is too large, or all kept out of."""
+        import cv2
+        self.floor = floor
+        self.gap_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m) + _ROUNDING_M
+        self.side_m = wall_clearance_m(robot)
+        self.ahead_m = wall_clearance_m(robot, is_ahead=True)
+        drivable = floor.drivable
+        self.area_m2 = np.count_nonzero(drivable) * floor.resolution_m ** 2
+        need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
+        need(self.area_m2 <= AREA_MAX_M2, f'the map has {self.area_m2:,.0f} m2 of free floor, and '
+             f'the limit is {AREA_MAX_M2:,}: check its resolution, or crop it')
+        self._room_m = replace(floor, free=drivable).room_m()
+        self._room_m -= sqrt(0.5) * floor.resolution_m  # to a pixel's corner
+        turn = turn_of_walls(floor)
+        self.yaw_rad = turn + floor.origin[2]
+        self._axes = np.array([[cos(turn), sin(turn)], [-sin(turn), cos(turn)]])
+        columns, rows = np.concatenate(cv2.findContours(
+            drivable.view(np.uint8), cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_SIMPLE)[0])[:, 0].T
+        outline = np.column_stack(floor.middles(rows, columns)) @ self._axes.T
+        self._corner, size = outline.min(axis=0), np.ptp(outline, axis=0)
+        self.step_m = max(_STEP_MIN_M, sqrt(size.prod() / _CELLS_MAX))
+        xs, ys = (np.arange(0.0, side + self.step_m, self.step_m) for side in size)
+        self.grid = np.array([self.room_m(np.column_stack([xs, np.full_like(xs, y)])) for y in ys])
+
+    def from_map(self, point: Point) -> np.ndarray:
+        """Return a point of the map frame in this one."""
+        return self._axes @ self.floor.from_map(*point) - self._corner
+
+    def to_map(self, point: np.ndarray) -> Point:
+        """Return a point in the map frame, rounded for a site file."""
+        x, y = self.floor.to_map(*((point + self._corner) @ self._axes))
+        return round(float(x), 4) + 0.0, round(float(y), 4) + 0.0
+
+    def room_m(self, points: np.ndarray) -> np.ndarray:
+        """Return the distance from points (..., 2) to the nearest wall."""
+        x, y = ((points.reshape(-1, 2) + self._corner) @ self._axes).T / self.floor.resolution_m
+        return map_coordinates(self._room_m, [len(self._room_m) - 0.5 - y, x - 0.5],
+                               order=1).reshape(points.shape[:-1])
+
+    def at(self, cells: np.ndarray, points: np.ndarray) -> np.ndarray:
+        """Return the values nearest to points (..., 2) of an array like `grid`."""
+        index = (points / self.step_m + 0.5).astype(int)
+        return cells[index[..., 1].clip(0, cells.shape[0] - 1),
+                     index[..., 0].clip(0, cells.shape[1] - 1)]
+
+    def least_room_m(self, start: np.ndarray, end: np.ndarray) -> float:
+        """Return the distance from a lane to the nearest wall."""
+        count = int(lengths(end - start) / _STEP_MIN_M) + 2
+        return float(self.room_m(np.linspace(start, end, count)).min())
+
+    def are_drivable(self, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+        """Return for lanes (N, 2) whether the limiter lets a robot drive them to either end."""
+        length_m = lengths(ends - starts).clip(min=EPSILON_M)
+        along, beyond_m = (ends - starts) / length_m[:, None], self.ahead_m - self.side_m
+        reach_m = self._reach_m(starts - beyond_m * along, along, length_m + 2.0 * beyond_m,
+                                self.side_m)
+        return np.isinf(reach_m)
+
+    def free_m(self, start: np.ndarray, end: np.ndarray) -> float:
+        """Return the width of the free strip to the left of a lane."""
+        pixel_m = self.floor.resolution_m
+        points = np.linspace(start, end, int(lengths(end - start) / pixel_m) + 2)
+        reach_m = self._reach_m(points, np.broadcast_to(left_of(end - start), points.shape),
+                                np.full(len(points), _FREE_MAX_M), pixel_m / 2.0 + _STEP_MIN_M)
+        return max(min(float(reach_m.min()), _FREE_MAX_M), float(self.room_m(points).min()))
+
+    def _reach_m(self, starts: np.ndarray, along: np.ndarray, limit_m: np.ndarray,
+                 radius_m: float) -> np.ndarray:
+        """Return where discs that move along rays first touch a wall; inf if not by the limit."""
+        reach_m, moving = np.zeros(len(starts)), np.arange(len(starts))
+        while len(moving):
+            so_far_m = reach_m[moving]
+            spare_m = self.room_m(starts[moving] + so_far_m[:, None] * along[moving]) - radius_m
+            is_free, is_done = spare_m >= 0.0, so_far_m >= limit_m[moving]
+            next_m = np.minimum(so_far_m + spare_m.clip(min=_STEP_MIN_M), limit_m[moving])
+            reach_m[moving[is_free]] = np.where(is_done, np.inf, next_m)[is_free]
+            moving = moving[is_free & ~is_done]
+        return reach_m
