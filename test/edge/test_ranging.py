@@ -105,6 +105,14 @@ def test_a_cover_stops_the_robot_until_it_is_removed(name, beams):
     assert lidar.speeds(1) == [1.0] and lidar.sensor.fault is None
 
 
+def test_a_cover_that_slips_partly_off_still_stops_the_robot():
+    lidar = Lidar(no_echo=('inf',))
+    lidar.speeds(10)
+    lidar.speeds(10, slice(90, 270), inf)
+    assert max(lidar.speeds(10, slice(90, 210), inf, STANDSTILL)) == 0.0
+    assert lidar.speeds(1) == [1.0]
+
+
 def test_a_cover_that_was_there_at_the_start_is_found_by_its_share_its_width_or_a_turn():
     assert limit(Lidar(no_echo=('inf',)).scan(slice(None), inf)).stopped
     cover = slice(150, 210), inf

@@ -37,6 +37,12 @@ class _Loss(NamedTuple):
     lost: np.ndarray    # those of them that had one
     until_s: float
     is_back: np.ndarray  # for each of `lost`, whether it has had an echo since
+    bins_min: float  # fewer would not have counted as a loss
+
+    def is_over(self) -> bool:
+        """Return whether echoes are back, and no part that is a loss by itself remains."""
+        return bool(self.is_back.mean() >= _BACK) and not circular_runs(
+            np.append(~self.is_back, False), self.bins_min)
 
 
 def circular_runs(is_set: np.ndarray, length_min: float) -> List[np.ndarray]:
@@ -97,7 +103,7 @@ class CoverMonitor:
         for loss in self._losses:
             loss.is_back[has_echo[loss.lost]] = True
         self._losses = [loss for loss in self._losses
-                        if self._now_s < loss.until_s and loss.is_back.mean() < _BACK]
+                        if self._now_s < loss.until_s and not loss.is_over()]
         turn_rad = motion.yaw_rate_radps * passed_s
         self._heading_rad += turn_rad
         self._turn_radps = max(abs(motion.yaw_rate_radps),
@@ -121,11 +127,13 @@ class CoverMonitor:
 
     def _note_loss(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray) -> None:
         """Remember a sector without echoes if it has lost more than the robot's turn explains."""
-        if len(lost) * _BIN_DEG < _LOST_DEG + degrees(self._turn_radps) * _MEMORY_S:
+        bins_min = (_LOST_DEG + degrees(self._turn_radps) * _MEMORY_S) / _BIN_DEG
+        if len(lost) < bins_min:
             return
         hold_s = (_GONE_S if self._could_have_gone(sector, lost, before_m)
                   else self._model.lost_echo_s or inf)
-        self._losses.append(_Loss(sector, lost, self._now_s + hold_s, np.zeros(len(lost), bool)))
+        self._losses.append(
+            _Loss(sector, lost, self._now_s + hold_s, np.zeros(len(lost), bool), bins_min))
         self._echo_share[lost] = 0.0
 
     def _could_have_gone(self, sector: np.ndarray, lost: np.ndarray, before_m: np.ndarray) -> bool:
