@@ -138,6 +138,17 @@ def test_the_edge_node_does_not_turn_a_docking_polygon_into_a_lidar_point():
             for rate in (0.5, -0.5)] == [0.0, -0.5]
 
 
+@pytest.mark.parametrize('beside_m, rate_radps', [(inf, 0.5), (np.nan, 0.0)])
+def test_the_edge_node_does_not_turn_a_docking_polygon_into_unseen_floor(beside_m, rate_radps):
+    site, ranges = load_site({**bays(3.0), 'no_turn': []}), np.full(360, inf)
+    limiter = DockingLimiter(RobotConfig(footprint_radius_m=1.08), site, 'r1')
+    limiter.enter(site.docks['shelf'], True)
+    ranges[20:110] = beside_m
+    scan = Scan(ranges, 0.0, pi / 180, 8.0, 0.0)
+    assert limiter.steer(Motion(0.0, 0.5), 0.0, scan) == Motion(0.0, rate_radps)
+    assert limiter.steer(Motion(-0.1, 0.05), 0.0, scan) == Motion(-0.1, 0.05)
+
+
 @pytest.mark.extended
 def test_two_forklifts_dock_side_by_side():
     result = run_scenario(load_scenario({

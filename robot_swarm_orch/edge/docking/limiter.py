@@ -32,7 +32,7 @@ class DockingLimiter(PolygonLimiter):
             self._envelope, self._rest_yaw_rad(yaw_rad, rate_radps, self.react_s), MEASURED_SHARE)
 
     def steer(self, motion: Motion, yaw_rad: float, scan: Optional[Scan]) -> Motion:
-        """Return a motion that turns neither out of the envelope nor into a point of a scan."""
+        """Return a motion that turns within the envelope, and only where a scan shows room."""
         self._rates = [inf, inf]
         if not self.may_turn:
             self._rates = [stoppable_speed_mps(
@@ -41,4 +41,6 @@ class DockingLimiter(PolygonLimiter):
         if scan is not None and self._polygon:
             x, y = self._points(scan, np.asarray(scan.ranges_m))
             self._avoid_turning_into(x + 1j * y)
+            if self.may_turn and not motion.speed_mps and self._blind_from_m(scan) < inf:
+                self._rates = [0.0, 0.0]
         return self.limit_turn(motion)
