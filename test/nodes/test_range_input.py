@@ -29,6 +29,7 @@ SCENE = np.array([*((3.0 * np.cos(a), 3.0 * np.sin(a), 0.0) for a in np.linspace
 def range_input(*entries, **options):
     tf = RobotTransforms()
     tf.shared.add('base_link', 'tilted', (*PLACE, *TILT.as_quat()), None)
+    tf.shared.add('odom', 'base_link', (5.0, 0.0, 0.0, 0.0, 0.0, 0.0, 1.0), 1.0)
     return RangeInput(EdgeParams(range_sensors=entries, **options), RobotConfig(), 'base_link',
                       lambda: tf)
 
@@ -95,3 +96,32 @@ def test_a_wrong_entry_is_explained(entry, error):
 def test_two_lidars_cannot_share_a_mount():
     with pytest.raises(ConfigError, match='laser_x_m cannot hold for several'):
         range_input('a', 'b', laser_x_m=0.3)
+
+
+def test_a_cloud_in_a_frame_away_from_the_robot_is_rejected():
+    """Seen from that frame's origin, a post behind the robot would hide a leg ahead."""
+    points = [(3.0, 0.0, 0.5), (6.0, 0.0, 0.5)]
+    with pytest.raises(WireError, match="'odom' is 5.0 m from"):
+        range_input('points type=cloud').receive('points', cloud(points, 'odom'), STANDSTILL, 0.0)
+
+
+def test_a_cloud_of_unknown_height_is_rejected():
+    """Taken for 0, it would make everything below the lidar count as floor."""
+    ranges, data = range_input('points type=cloud x_m=0.2'), cloud(SCENE - PLACE, 'other')
+    assert ranges.receive('points', data, STANDSTILL, 0.0) is None
+    with pytest.raises(WireError, match='laser_z_m'):
+        ranges.receive('points', data, STANDSTILL, 5.0)
+
+
+def test_the_merged_scan_is_new_only_when_a_sensor_has_sent_or_failed():
+    """The map match counts scans, and must not count one on every tick."""
+    ranges = range_input('a type=cloud', 'b type=cloud')
+    for topic in 'ab':
+        ranges.receive(topic, cloud(SCENE), STANDSTILL, 0.0)
+    first = ranges.scan(0.0, STANDSTILL)
+    assert ranges.scan(0.1, STANDSTILL) is first
+    header = Header(frame_id='tilted')
+    header.stamp.nanosec = 300_000_000
+    newer = ranges.receive('b', cloud(SCENE, header=header), STANDSTILL, 0.3)
+    assert ranges.scan(0.3, STANDSTILL).taken_s == pytest.approx(0.3)
+    assert ranges.scan(0.6, STANDSTILL) is newer

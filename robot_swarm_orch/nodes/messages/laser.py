@@ -138,5 +138,9 @@ class Laser:
         pose = self.mounting.find_in_space(msg.header.frame_id, now_s)
         if pose is None:
             return None
+        if (away_m := hypot(*pose[:2])) > self._keeps_clear_m:
+            refuse(msg, 'header', f'the frame {msg.header.frame_id[:40]!r} is {away_m:.1f} m from '
+                   "the robot's center, outside its footprint: send the cloud in the lidar's "
+                   'frame, or correct the mount or footprint_radius_m')
         self.pose = LaserPose(pose[0], pose[1], yaw_of(pose[3:]))
         return self.sensor.read_cloud(read_points(msg), pose, seconds_of(msg.header.stamp), motion)

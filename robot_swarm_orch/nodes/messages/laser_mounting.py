@@ -93,14 +93,15 @@ class LaserMounting:
                           else self._transforms().pose_in(self._base, frame))
         except ConfigError:
             found = None
+        if found is None and not self._z_m:  # without its height, low obstacles look like floor
+            self._wait_for_tf(_CLOUD, frame, now_s)
+            return None
         if self._stated is None:
-            if found is None:
-                self._wait_for_tf(_CLOUD, frame, now_s)
             return found
         if found is not None and found is not IDENTITY:
             self._compare(self._stated, (found[0], found[1], found[3:]), _CLOUD)
         x_m, y_m, yaw_rad, is_upside_down = self._stated
-        z_m = self._z_m or (found or IDENTITY)[2]
+        z_m = self._z_m or found[2]
         return compose(planar(x_m, y_m, yaw_rad), (
             0.0, 0.0, z_m, float(is_upside_down), 0.0, 0.0, float(not is_upside_down)))
 
@@ -112,8 +113,9 @@ class LaserMounting:
             return
         cause = (f'TF does not connect the frame {frame[:30]!r} to {self._base}. Publish that '
                  'transform' if frame else 'frame_id is empty. Set it in the driver')
+        height = ', laser_z_m' if message is _CLOUD else ''
         refuse(message, 'header', f'{cause}, or state the lidar mount with laser_from_tf: false, '
-               'laser_x_m, laser_y_m and laser_yaw_rad')
+               f'laser_x_m, laser_y_m{height} and laser_yaw_rad')
 
     def _compare(self, stated: LaserPose, found: Mounting, message: object = _SCAN) -> None:
         """Reject a scan if TF contradicts a parameter left at its default; else only warn."""

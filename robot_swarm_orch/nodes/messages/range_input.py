@@ -3,7 +3,7 @@
 """The path from the messages of all range sensors to the one scan that the limiter reads."""
 
 from math import inf
-from typing import Any, Callable, Dict, Iterator, Optional
+from typing import Any, Callable, Dict, Iterator, List, Optional
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -30,6 +30,8 @@ class RangeInput:
                                clear_m, entry.is_cloud) for entry in sensor_entries(options)}
         self.rejected: Dict[str, str] = {}
         self._scans: Dict[str, Scan] = {}
+        self._merged: Optional[Scan] = None
+        self._were_usable: List[bool] = []  # for each scan, when they were merged
 
     def receive(self, topic: str, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
         """Take a serialized message; return its scan, or None while waiting for TF."""
@@ -41,18 +43,21 @@ class RangeInput:
             self.rejected[topic] = str(error)
             raise
         if scan is not None:
-            self._scans[topic] = scan
+            self._scans[topic], self._merged = scan, None
             self.rejected.pop(topic, None)
         return scan
 
     def scan(self, control_s: float, motion: Motion) -> Optional[Scan]:
-        """Return the merged scan for a tick."""
+        """Return the merged scan for a tick; the same object until a sensor sends or fails."""
         scans, stale_s = self._scans.values(), self._config.scan_stale_s
         if not self._config.scan_required:  # the limiter would ignore what a failure leaves unseen
             for scan in scans:
                 if not is_usable(scan, control_s, stale_s):
                     return scan
-        return merge(scans, control_s, stale_s, motion)
+        are_usable = [is_usable(scan, control_s, stale_s) for scan in scans]
+        if self._merged is None or are_usable != self._were_usable:
+            self._merged, self._were_usable = merge(scans, control_s, stale_s, motion), are_usable
+        return self._merged
 
     def warnings(self, control_s: float) -> Iterator[str]:
         """Yield what is wrong with single sensors, since the robot may still be driving."""
