@@ -174,9 +174,10 @@ class Why(ReasonTable):
                       'is stopped: its laser scanner is frozen',
                       'restart the lidar and its driver', _MAINTENANCE)
     SCAN_BLIND = Row(
-        ERROR, '{gait}: its lidar has no returns ahead, neither free space nor an obstacle '
-        '({detail})', 'cannot see ahead: its laser scanner may be dirty',
-        'clean the lidar, and check that it faces the driving direction', 'clean the scanner')
+        ERROR, '{gait}: where it must drive or turn, its lidar sees neither free space nor an '
+        'obstacle ({detail})', 'cannot see its way: its laser scanner may be dirty',
+        'clean the lidar, and check that it faces the driving direction; a polygon robot must '
+        'see all around to turn', 'clean the scanner')
     SCAN_SHORT_RANGE = SCAN_BLIND.variant(
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
