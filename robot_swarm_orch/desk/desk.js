@@ -4,13 +4,16 @@
 import { Acts } from './acts.js';
 import { Alerts } from './alerts.js';
 import { showBanners } from './banners.js';
+import { Building } from './building.js';
 import { Camera } from './camera.js';
 import { cardOf } from './card.js';
 import { Closures } from './closures.js';
 import { byId, lasting, note, refill } from './dom.js';
 import { Fleet } from './fleet.js';
+import { symbolScale } from './ground.js';
 import { showHead } from './head.js';
 import { Incidents } from './incidents.js';
+import { labelAt } from './label_layout.js';
 import { showLegend } from './legend.js';
 import { Refused } from './link.js';
 import { LISTS } from './lists.js';
@@ -100,6 +103,8 @@ export class Desk {
     this.map = map;
     this.camera = new Camera(map, floor.plan.bounds);
     this.painter = new Painter(this);
+    this.building = new Building(link, floor);
+    this.building.addEventListener('change', () => this.showBuilding());
     this.camera.addEventListener('pick', (event) => this.pick(/** @type {CustomEvent} */ (event).detail));
     this.past.addEventListener('change', () => {
       [this.why, this.page, this.whyAt] = [null, null, 0];  // they are of another time
@@ -202,15 +207,16 @@ export class Desk {
 
   /** A click on the map. @param {{at: [number, number], touch: boolean}} where */
   pick({ at: [x, y], touch }) {
-    const reach = Math.max(1, (touch ? 24 : 12) / this.camera.scale);
+    const reach = Math.max(symbolScale(this), (touch ? 24 : 12) / this.camera.scale);
     if (this.pointer.click(x, y, reach)) return;
     if (this.side) {
       this.side.pickAt(x, y, reach);
       return;
     }
-    const near = this.fleet.at(x, y, reach);
+    const place = labelAt(this.painter.ground.names, ...this.camera.toScreen(x, y));
+    const near = this.painter.robotAt(this.fleet, x, y) ?? (place ? null : this.fleet.at(x, y, reach));
     const robot = near && !this.incidents.isAway(near.name) && near;
-    const node = robot ? -1 : this.floor.nearest(x, y, reach);
+    const node = place ? this.floor.find(place) : this.floor.nearest(x, y, reach);
     if (robot) this.choose({ robot: robot.name });
     else this.choose(node < 0 ? null : { place: this.floor.nameOf(node) });
   }
@@ -277,7 +283,7 @@ export class Desk {
     const palette = paletteOf(applyTheme());
     const colors = { ...palette, storage: palette.mark };  // here brown means a load
     this.painter.use(colors);
-    showLegend(colors);
+    showLegend(colors, this.building.plans);
   }
 
   toggleTheme() {
@@ -298,6 +304,13 @@ export class Desk {
     if (!this.map.clientWidth) return;  // another page is shown
     this.camera.margin = { top: 8, right: 8, bottom: 14, left: 8 };
     this.painter.resize();
+  }
+
+  showBuilding() {
+    this.painter.ground.plans = this.building.plans;
+    this.camera.bounds = this.building.bounds;
+    this.theme();
+    this.resize();
   }
 
   refresh() {
@@ -353,7 +366,7 @@ export class Desk {
       way: this.wayOf(chosen), chain: this.chain(),
       overlay: { key: `${closures.changes} ${past.isPast || stock.changes} ${wifi.changes}`, blocks: closures.blocks,
         paused: closures.paused, occupied: past.isPast ? null : stock.occupied, gaps: wifi.gaps },
-      draft: this.pointer.draft ?? [], heat: this.heat,
+      draft: this.pointer.draft ?? [], heat: this.heat, now: performance.now() / 1000,
     };
   }
 
@@ -415,6 +428,7 @@ export class Desk {
 
   /** @param {number} now */
   showTexts(now) {
+    this.building.update();
     this.incidents.poll.update();
     this.side?.update?.();
     showHead(this, now);

@@ -9,7 +9,7 @@ import { matches } from './glob.js';
  * @typedef {{name: string, hash: string, revision?: string, bounds: [number, number, number, number],
  *   footprint_radius_m: number, nodes: [number, number][], node_names: string[],
  *   streets: [number, number, 0 | 1][], places: Place[], racks: [number, number, number, number][],
- *   areas: Area[], aisles: Area[], floors?: Area[], footprints?: Footprint[],
+ *   areas: Area[], aisles: Area[], floors?: Area[], footprints?: Footprint[], levels?: string[],
  *   free_zones: {zone: string, polygon: [number, number][]}[]}} Plan  as GET /site tells it
  * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
  *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons

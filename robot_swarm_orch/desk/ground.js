@@ -1,6 +1,8 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { drawThemedPlan } from './floor_plan.js';
+import { boxAround, BoxIndex, fontSize, layOutLabels, leaderLine } from './label_layout.js';
 import { beside, shape } from './shape.js';
 
 /**
@@ -11,13 +13,20 @@ import { beside, shape } from './shape.js';
  * @typedef {import('./palette.js').Palette} Palette
  */
 
-// Pixels to a metre from which places show their names, and streets their direction.
-const NAMES_FROM = { station: 7.5, charger: 22, parking: 22, storage: 52 };
-const MARKS_FROM = 7;
+// How many font sizes long a metre must be for places to show their names.
+const NAMES_FROM = { station: 0.7, charger: 2.2, parking: 3, storage: 4.7 };
+const FEW_PLACES = 40;  // so few show their names at any zoom, except for parking places
+const MARKS_FROM = 7;   // pixels to a metre from which streets show their direction
 /** Half the side of each kind of place [m]. @type {[import('./floor.js').Place['kind'], number][]} */
 const SIZES = [['storage', 0.22], ['parking', 0.62], ['charger', 0.62], ['station', 0.75]];
 /** The sign on a charger: colour alone does not tell. */
 const BOLT = [[0.12, 0.4], [-0.15, -0.05], [0.15, 0.05], [-0.12, -0.4]];
+
+/** The factor by which symbols and lines shrink on a site of small robots, as far as they stay visible.
+ * @param {{camera: Camera, floor: Floor}} view */
+export function symbolScale({ camera, floor }) {
+  return Math.min(1, Math.max(floor.plan.footprint_radius_m / 0.6, 7 / camera.scale));
+}
 
 export class Ground {
   /** @param {Camera} camera @param {Floor} floor */
@@ -29,6 +38,14 @@ export class Ground {
     this.colors = /** @type {Palette} */ ({});
     /** Draws on the bare floor, in metres. @type {((pen: CanvasRenderingContext2D) => void) | null} */
     this.beneath = null;
+    /** @type {import('./floor_plan.js').Plan[]} */
+    this.plans = [];
+    /** The names of places. @type {Map<string, import('./label_layout.js').Label>} */
+    this.names = new Map();
+    this.namesScale = 0;
+    /** Where those names and the places are on the screen. */
+    this.nameBoxes = new BoxIndex();
+    this.placeBoxes = new BoxIndex();
   }
 
   /** @param {Palette} colors @param {number} ratio device pixels to one of the page */
@@ -40,11 +57,12 @@ export class Ground {
     pen.fillStyle = colors.ground;
     pen.fillRect(0, 0, this.canvas.width, this.canvas.height);
     camera.aim(pen, ratio);
-    shape(pen).boxes([plan.bounds], 1).fill(colors.floor);
+    if (!this.plans.some(({ cells }) => cells)) shape(pen).boxes([plan.bounds], 1).fill(colors.floor);
+    for (const one of this.plans) drawThemedPlan(pen, one, colors, camera.scale);
     this.beneath?.(pen);
     for (const zone of plan.free_zones) shape(pen).polygon(zone.polygon).fill(colors.station, 0.12);
     pen.lineCap = 'round';
-    shape(pen).lanes(floor, plan.streets).stroke(colors.street, Math.max(0.12, 1 / camera.scale));
+    shape(pen).lanes(floor, plan.streets).stroke(colors.street, Math.max(0.12 * symbolScale(this), 1 / camera.scale));
     if (camera.scale > MARKS_FROM) this.drawMarks(pen);
     shape(pen).boxes(plan.racks, 0.15).fill(colors.rack).stroke(colors.rackEdge, 1 / camera.scale);
     this.drawPlaces(pen);
@@ -55,43 +73,62 @@ export class Ground {
   /** Mark the direction of one-way streets. @param {CanvasRenderingContext2D} pen */
   drawMarks(pen) {
     const { nodes, plan } = this.floor;
+    const unit = symbolScale(this);
     const arrows = plan.streets.filter(([, , both]) => !both).map(([a, b]) => {
       const [[ax, ay], [bx, by]] = [nodes[a], nodes[b]];
-      const length = Math.hypot(bx - ax, by - ay);
+      const length = Math.hypot(bx - ax, by - ay) / unit;
       const [middle, along] = [[(ax + bx) / 2, (ay + by) / 2], [(bx - ax) / length, (by - ay) / length]];
       return [beside(middle, along, -0.15, 0.2), beside(middle, along, 0.15), beside(middle, along, -0.15, -0.2)];
     });
-    shape(pen).lines(arrows).stroke(this.colors.mark, Math.max(0.07, 1 / this.camera.scale));
+    shape(pen).lines(arrows).stroke(this.colors.mark, Math.max(0.07 * unit, 1 / this.camera.scale));
   }
 
   /** @param {CanvasRenderingContext2D} pen */
   drawPlaces(pen) {
     const { floor, colors } = this;
+    const unit = symbolScale(this);
     const pointsOf = (/** @type {string} */ kind) => floor.plan.places.filter((place) => place.kind === kind).map(
       ({ node }) => floor.nodes[node] ?? [NaN, NaN]);
     for (const [kind, half] of SIZES) {
-      shape(pen).squares(pointsOf(kind), half, 0.3 * half).fill(colors[kind], kind === 'station' ? 0.9 : 0.65);
+      shape(pen).squares(pointsOf(kind), half * unit, 0.3 * half * unit)
+        .fill(colors[kind], kind === 'station' ? 0.9 : 0.65);
     }
-    shape(pen).lines(pointsOf('charger').map(([x, y]) => BOLT.map(([dx, dy]) => [x + dx, y + dy])))
-      .stroke(colors.floor, 0.12);
+    shape(pen).lines(pointsOf('charger').map(([x, y]) => BOLT.map(([dx, dy]) => [x + dx * unit, y + dy * unit])))
+      .stroke(colors.floor, 0.12 * unit);
   }
 
   /** @param {CanvasRenderingContext2D} pen */
   drawPlaceNames(pen) {
     const { camera, floor, colors } = this;
-    if (camera.scale < NAMES_FROM.station) return;
-    pen.textAlign = 'center';
-    pen.textBaseline = 'bottom';
-    pen.fillStyle = colors.faint;
-    const size = Math.max(9, Math.min(15, 0.75 * camera.scale));
-    pen.font = `500 ${size}px system-ui, sans-serif`;
-    for (const place of floor.plan.places) {
-      if (camera.scale < NAMES_FROM[place.kind]) continue;
-      const [x, y] = camera.toScreen(...floor.nodes[place.node]);
-      const half = place.kind === 'storage' ? 0.3 : 0.85;
-      if (x > -80 && x < camera.width + 80 && y > -20 && y < camera.height + 40) {
-        pen.fillText(place.place, x, y - half * camera.scale);
-      }
+    const { width, height } = camera;
+    pen.save();
+    const scale = camera.scale * symbolScale(this);
+    const size = Math.max(fontSize(camera) - 2, Math.min(fontSize(camera) + 1, 0.75 * camera.scale));
+    Object.assign(pen, { textAlign: 'center', textBaseline: 'top', fillStyle: colors.name, lineJoin: 'round',
+      font: `500 ${size}px system-ui, sans-serif` });
+    const places = SIZES.flatMap(([kind, half]) => floor.plan.places.filter((place) => place.kind === kind).map(
+      ({ place: name, node }) => {
+        const [x, y] = camera.toScreen(...floor.nodes[node] ?? [NaN, NaN]);
+        return { name, kind, x, y, radius: half * scale };
+      })).filter(({ x, y }) => x > 0 && x < width && y > 0 && y < height).reverse();
+    const areFew = floor.plan.places.length <= FEW_PLACES;
+    const items = places.filter(({ kind }) => scale >= NAMES_FROM[kind] * fontSize(camera)
+      || (areFew && kind !== 'parking')).map(
+      (place) => ({ ...place, radius: 0.75 * scale, width: pen.measureText(place.name).width + size / 2,
+        height: size }));
+    const symbols = places.map(boxAround);
+    [this.placeBoxes, this.nameBoxes] = [new BoxIndex(symbols), new BoxIndex()];
+    if (scale !== this.namesScale) this.names.clear();  // while the map is only moved, they keep their positions
+    this.namesScale = scale;
+    this.names = layOutLabels(items, { width, height, symbols, avoided: this.placeBoxes }, this.names, Infinity);
+    for (const [name, { item, box }] of this.names) {
+      if (!box) continue;
+      const [x, y] = [(box[0] + box[2]) / 2, box[1]];
+      this.nameBoxes.add(box);
+      shape(pen).lines([leaderLine(item, box)]).stroke(colors.faint, 1);
+      if (this.plans.length) Object.assign(pen, { strokeStyle: colors.floor, lineWidth: 3 }).strokeText(name, x, y);
+      pen.fillText(name, x, y);
     }
+    pen.restore();
   }
 }

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { symbolScale } from './ground.js';
 import { HUES } from './palette.js';
 import { shape } from './shape.js';
 
@@ -41,11 +42,12 @@ export class Holds {
   /** @param {Robot[]} robots @param {number} hue @param {boolean} isSolid @param {number} alpha */
   stroke(robots, hue, isSolid, alpha) {
     const { floor } = this;
+    const unit = symbolScale(this);
     // Reserved nodes come in any order, and wanted ones in the order of driving.
     const pairs = robots.flatMap(({ facts: { held, wanted } }) => (isSolid
       ? held.flatMap((node, index) => held.slice(index + 1).map((other) => [node, other]))
       : wanted.map((node, index) => [wanted[index - 1] ?? held.at(-1), node])));
     shape(this.pen).lanes(floor, pairs.filter(([a, b]) => floor.isStreet(a, b)))
-      .stroke(HUES[hue], isSolid ? 0.36 : 0.2, { alpha, dash: isSolid ? [] : [0.25, 0.25] });
+      .stroke(HUES[hue], (isSolid ? 0.36 : 0.2) * unit, { alpha, dash: isSolid ? [] : [0.25 * unit, 0.25 * unit] });
   }
 }

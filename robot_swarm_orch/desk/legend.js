@@ -16,12 +16,14 @@ const ENTRIES = [
   ['Parking', 'place', 'parking'], ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'],
   ['Closed or blocked', 'band', 'blocked'], ['Paused', 'band', 'warning'],
 ];
+const BUILDING = [['Wall', 'route', 'wall'], ['Keep-out', 'area', 'keepOut'], ['Speed limit', 'area', 'slow']];
 
-/** @param {Palette} colors */
-export function showLegend(colors) {
+/** @param {Palette} colors @param {import('./floor_plan.js').Plan[]} plans */
+export function showLegend(colors, plans) {
+  const building = BUILDING.filter(([, , kind]) => plans.some(({ cells }) => cells?.kinds.includes(kind)));
   const list = byId('legend-entries', HTMLUListElement);
   list.style.setProperty('--load', colors.load);
-  list.replaceChildren(...ENTRIES.map(([words, shape, color]) => {
+  list.replaceChildren(...[...ENTRIES, ...building].map(([words, shape, color]) => {
     const swatch = el('i', { 'data-shape': shape });
     swatch.style.color = paint(colors, color);
     return el('li', {}, swatch, words);

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { symbolScale } from './ground.js';
 import { shape } from './shape.js';
 import { drawGaps } from './wifi.js';
 
@@ -22,12 +23,12 @@ function band({ pen, floor, camera }, nodes, lanes, color) {
     ([, next]) => inside.has(next));
   pen.lineCap = 'round';
   shape(pen).dots(floor, nodes).lanes(floor, [...inner, ...lanes])
-    .stroke(color, Math.max(BAND_M, 9 / camera.scale), { alpha: 0.35 });
+    .stroke(color, Math.max(BAND_M * symbolScale({ camera, floor }), 9 / camera.scale), { alpha: 0.35 });
 }
 
 /** A no-entry sign, readable at any zoom. @param {Ground} ground @param {number[]} at */
-function sign({ pen, camera, colors }, [x, y]) {
-  const radius = Math.max(0.5, 7 / camera.scale);
+function sign({ pen, camera, floor, colors }, [x, y]) {
+  const radius = Math.max(0.5 * symbolScale({ camera, floor }), 7 / camera.scale);
   shape(pen).circles([[x, y]], radius).fill(colors.blocked);
   pen.fillStyle = colors.halo;
   pen.fillRect(x - 0.65 * radius, y - 0.17 * radius, 1.3 * radius, 0.34 * radius);
@@ -43,7 +44,7 @@ export function drawOverlay(ground, { blocks, paused, occupied, gaps }, ratio) {
     lanes: block.streets.map(([a, b]) => /** @type {[number, number]} */ ([floor.find(a), floor.find(b)])),
   }));
   for (const { nodes, lanes } of closed) band(ground, nodes, nodes.length ? [] : lanes, colors.blocked);
-  const half = Math.max(0.4, 2.5 / camera.scale);
+  const half = Math.max(0.4 * symbolScale(ground), 2.5 / camera.scale);
   const loads = [...occupied?.keys() ?? []].map((name) => floor.nodes[floor.find(name)] ?? [NaN, NaN]);
   shape(pen).squares(loads, half, 0.25 * half).fill(colors.load);
   drawGaps(ground, gaps);

@@ -1,11 +1,14 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { symbolScale } from './ground.js';
 import { Holds } from './holds.js';
+import { labelAt } from './label_layout.js';
 import { MapView } from './map_view.js';
 import { drawOverlay } from './overlay.js';
 import { colorOf, severityOf } from './pages/robot_state.js';
 import { HUES, paint } from './palette.js';
+import { RobotLabels } from './robot_labels.js';
 import { beside, shape } from './shape.js';
 import { Stamps } from './stamps.js';
 
@@ -16,17 +19,13 @@ import { Stamps } from './stamps.js';
  * @typedef {import('./fleet.js').Fleet} Fleet
  * @typedef {import('./fleet.js').Robot} Robot
  * @typedef {{chosen: Robot | null, place: number, way: number[], chain: [number, number][][],
- *   overlay?: import('./overlay.js').Overlay, draft: number[],
+ *   overlay?: import('./overlay.js').Overlay, draft: number[], now: number,
  *   heat: Float32Array | null}} Scene  what is to be seen besides robots and floor
  */
 
-const NAMES_FROM = 9;       // pixels to a metre from which robots show their names
-const NAMES_AT_MOST = 250;  // of more robots at once nobody could read them
-const NAMES_APART = 14;     // pixels to a metre from which the names of many robots do not overlap
-const FEW = 40;
-const ALWAYS_NAMED = 12;    // so few robots show their names at any zoom
 const JITTER_PX = 0.75;     // a stopped robot is not drawn anew for so little noise in its pose
 const SMALLEST_PX = 3.2;    // radius of a robot however far away
+const SMALL_FLEET = 20;     // up to so many robots are drawn larger from far away
 
 export class Painter extends MapView {
   /** @param {import('./desk.js').Desk} desk */
@@ -37,6 +36,7 @@ export class Painter extends MapView {
     this.holds = new Holds(desk.camera, desk.floor);
     this.layers.push(this.holds.canvas);
     this.stamps = new Stamps();
+    this.labels = new RobotLabels(this);
     /** @type {Map<Robot, {color: string, severity: number}>} */
     this.looks = new Map();
     /** The frame of the fleet that the holds and looks are of, what they were, and how often they have changed. */
@@ -49,7 +49,6 @@ export class Painter extends MapView {
 
   /** @param {Fleet} fleet @param {Scene} scene */
   draw(fleet, scene) {
-    const { pen } = this;
     const isOutdated = this.isOutdated(scene.overlay?.key);
     if (isOutdated) {
       this.ground.draw(this.colors, this.ratio);
@@ -63,7 +62,7 @@ export class Painter extends MapView {
       this.takeStates(seen, chosen, isOutdated);
     }
     const hasChanged = this.hasChanged([this.changes, seen.length, place, way, chain, draft, !heat]);
-    if (!hasChanged && !heat && !this.haveMoved(seen)) return;
+    if (!hasChanged && !heat && scene.now < this.labels.dueAt && !this.haveMoved(seen)) return;
     this.poses = seen.map(({ nowX, nowY, nowYaw }) => [nowX, nowY, nowYaw]);
     this.copy(this.ground.canvas);
     if (heat) this.drawHeat(heat);
@@ -72,7 +71,6 @@ export class Painter extends MapView {
     if (scene.way.length > 1) this.drawWay(scene);
     this.drawChain(scene.chain);
     this.drawBodies(seen, scene);
-    pen.setTransform(this.ratio, 0, 0, this.ratio, 0, 0);
     this.drawNames(seen, scene);
   }
 
@@ -105,6 +103,33 @@ export class Painter extends MapView {
       && robot.nowX > x0 && robot.nowX < x1 && robot.nowY > y0 && robot.nowY < y1);
   }
 
+  /** The radius of a robot that is drawn as a disc [m]. */
+  get radius() {
+    const smallest = SMALLEST_PX * (this.desk.fleet.robots.length > SMALL_FLEET ? 1 : 1.5);
+    return Math.max(0.9 * this.floor.plan.footprint_radius_m, smallest / this.camera.scale);
+  }
+
+  /** The footprint of a robot that is drawn in its true shape. @param {Robot} robot */
+  footprintOf(robot) {
+    return this.radius * this.camera.scale > 2 * SMALLEST_PX ? this.floor.footprintOf(robot.name) : undefined;
+  }
+
+  /** The robot whose label or body is at a point [m]. @param {Fleet} fleet @param {number} x @param {number} y */
+  robotAt(fleet, x, y) {
+    const name = labelAt(this.labels.layout, ...this.camera.toScreen(x, y));
+    if (name) return fleet.byName.get(name);
+    const gap = (/** @type {Robot} */ robot) => Math.hypot(robot.nowX - x, robot.nowY - y);
+    return this.seen(fleet).sort((one, two) => gap(one) - gap(two)).find((robot) => {
+      const footprint = this.footprintOf(robot);
+      const corners = footprint?.[robot.facts.carrying ? 'loaded' : 'empty'];
+      if (!corners) return gap(robot) <= (footprint?.radius_m ?? this.radius);
+      const [ahead, left] = beside(
+        [0, 0], [Math.cos(robot.nowYaw), -Math.sin(robot.nowYaw)], x - robot.nowX, y - robot.nowY);
+      this.pen.resetTransform();
+      return shape(this.pen).polygon(corners).pen.isPointInPath(ahead, left);
+    });
+  }
+
   // -- what changes -----------------------------------------------------------------------------
 
   /** Where robots wait: a warm spot on each node. @param {Float32Array} heat 0 to 1 a node */
@@ -113,7 +138,7 @@ export class Painter extends MapView {
     heat.forEach((value, node) => {
       if (value < 0.02) return;
       const [x, y] = floor.nodes[node];
-      const radius = 1.1 + 1.4 * value;
+      const radius = (1.1 + 1.4 * value) * symbolScale(this);
       const glow = pen.createRadialGradient(x, y, 0, x, y, radius);
       glow.addColorStop(0, `hsla(${45 - 45 * value}, 95%, 52%, ${0.25 + 0.6 * value})`);
       glow.addColorStop(1, `hsla(${45 - 45 * value}, 95%, 52%, 0)`);
@@ -126,7 +151,7 @@ export class Painter extends MapView {
   drawDraft({ draft }) {
     const { pen, floor, colors } = this;
     const lanes = draft.slice(1).map((node, index) => [draft[index], node]).filter(([a, b]) => floor.isStreet(a, b));
-    shape(pen).dots(floor, draft).lanes(floor, lanes).stroke(colors.blocked, 1, { alpha: 0.45 });
+    shape(pen).dots(floor, draft).lanes(floor, lanes).stroke(colors.blocked, symbolScale(this), { alpha: 0.45 });
   }
 
   /** The chosen robot's way to its goal. @param {Scene} scene */
@@ -134,19 +159,21 @@ export class Painter extends MapView {
     const { pen, floor, colors } = this;
     const color = chosen ? HUES[chosen.number % HUES.length] : colors.ink;
     const points = way.map((node) => floor.nodes[node]);
-    shape(pen).lines([points]).stroke(color, 0.14, { alpha: 0.9 });
-    shape(pen).circles(points.slice(-1), 0.4).fill(color);
-    shape(pen).circles(points.slice(-1), 0.8).stroke(color, 0.14);
+    const unit = symbolScale(this);
+    shape(pen).lines([points]).stroke(color, 0.14 * unit, { alpha: 0.9 });
+    shape(pen).circles(points.slice(-1), 0.4 * unit).fill(color);
+    shape(pen).circles(points.slice(-1), 0.8 * unit).stroke(color, 0.14 * unit);
   }
 
   /** Who waits for whom. @param {[number, number][][]} chain pairs of points */
   drawChain(chain) {
     const { pen, colors } = this;
+    const unit = symbolScale(this);
     for (const [from, to] of chain) {
-      const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
+      const length = Math.hypot(to[0] - from[0], to[1] - from[1]) / unit;
       if (length < 0.5) continue;
       const along = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
-      shape(pen).lines([[beside(from, along, 0.9), beside(to, along, -1.5)]]).stroke(colors.warning, 0.25);
+      shape(pen).lines([[beside(from, along, 0.9), beside(to, along, -1.5)]]).stroke(colors.warning, 0.25 * unit);
       shape(pen).polygon([beside(to, along, -0.9), beside(to, along, -1.8, 0.5), beside(to, along, -1.8, -0.5)])
         .fill(colors.warning);
     }
@@ -154,13 +181,11 @@ export class Painter extends MapView {
 
   /** @param {Robot[]} robots @param {Scene} scene */
   drawBodies(robots, { chosen, place }) {
-    const { pen, colors, camera, floor, ratio, stamps } = this;
-    const radius = Math.max(0.9 * floor.plan.footprint_radius_m, SMALLEST_PX / camera.scale);
+    const { pen, colors, camera, floor, ratio, stamps, radius } = this;
     stamps.use(colors, radius * camera.scale * ratio);
     pen.setTransform(1, 0, 0, 1, 0, 0);
-    const hasPolygons = Boolean(floor.plan.footprints) && radius * camera.scale > 2 * SMALLEST_PX;
     for (const robot of robots) {
-      const footprint = hasPolygons && floor.footprintOf(robot.name);
+      const footprint = this.footprintOf(robot);
       if (footprint) {
         this.drawFootprint(robot, footprint);
         continue;
@@ -172,7 +197,7 @@ export class Painter extends MapView {
     camera.aim(pen, ratio);
     this.drawAlarms(robots, radius);
     const at = chosen?.isPlaced ? [chosen.nowX, chosen.nowY] : floor.nodes[place];
-    if (at) shape(pen).circles([at], 1.6 * radius).stroke(colors.chosen, Math.max(0.16, 2.5 / camera.scale));
+    if (at) shape(pen).circles([at], 1.6 * radius).stroke(colors.chosen, Math.max(radius / 4, 2.5 / camera.scale));
   }
 
   /** Draw a body in its true shape and size.
@@ -200,8 +225,8 @@ export class Painter extends MapView {
       const { severity } = this.lookOf(robot);
       if (!severity) continue;
       shape(pen).circles([[robot.nowX, robot.nowY]], 1.45 * radius).stroke(
-        severity > 1 ? colors.severe : colors.warning, Math.max(0.2, 2.5 / camera.scale),
-        { dash: severity > 1 ? [] : [0.5, 0.3] });
+        severity > 1 ? colors.severe : colors.warning, Math.max(0.3 * radius, 2.5 / camera.scale),
+        { dash: severity > 1 ? [] : [0.8 * radius, 0.5 * radius] });
     }
   }
 
@@ -216,25 +241,15 @@ export class Painter extends MapView {
   }
 
   /** @param {Robot[]} robots @param {Scene} scene */
-  drawNames(robots, { chosen }) {
-    const { pen, camera, colors } = this;
-    pen.textAlign = 'center';
-    pen.textBaseline = 'middle';
-    const size = Math.min(14, 0.62 * camera.scale);
-    pen.font = `600 ${Math.max(11, size)}px system-ui, sans-serif`;
-    const isCrowded = robots.length > NAMES_AT_MOST
-      || (robots.length > ALWAYS_NAMED && camera.scale < (robots.length > FEW ? NAMES_APART : NAMES_FROM));
-    for (const robot of robots) {
-      const { severity } = this.lookOf(robot);
-      if (isCrowded && robot !== chosen && severity !== 2) continue;
+  drawNames(robots, { chosen, now }) {
+    const { camera } = this;
+    this.labels.draw(robots.map((robot) => {
       const [x, y] = camera.toScreen(robot.nowX, robot.nowY);
-      const inside = camera.scale > 4 * NAMES_FROM;
-      const below = inside ? 0 : 1.3 * camera.scale + 8;
-      pen.lineWidth = 3;
-      pen.strokeStyle = inside ? this.lookOf(robot).color : colors.halo;
-      pen.strokeText(robot.name, x, y + below);
-      pen.fillStyle = inside ? colors.onBody : severity === 2 ? colors.severe : colors.ink;
-      pen.fillText(robot.name, x, y + below);
-    }
+      const { severity } = this.lookOf(robot);
+      const hasRing = robot === chosen || severity > 0;
+      const radius = hasRing ? 1.7 * this.radius : this.footprintOf(robot)?.radius_m ?? 1.35 * this.radius;
+      return { name: robot.name, x, y, radius: radius * camera.scale, isChosen: robot === chosen,
+        isSevere: severity > 1 };
+    }), now);
   }
 }

@@ -22,10 +22,9 @@ export function followSite(desk) {
 /** Replace the floor, and drop what was derived from the old one. Node numbers stay valid.
  * @param {import('./desk.js').Desk} desk @param {import('./floor.js').Plan} plan */
 function showSite(desk, plan) {
-  const { camera, choice, floor, router } = desk;
+  const { choice, floor, router } = desk;
   Object.assign(floor, new Floor(plan));  // all parts of the page share this object
-  camera.bounds = plan.bounds;
-  desk.resize();
+  desk.showBuilding();
   desk.pointer.leave();
   desk.closures.key = desk.sought.key = '';
   desk.heat &&= new Float32Array(floor.nodes.length);
@@ -37,7 +36,6 @@ function showSite(desk, plan) {
   router.mounted.delete('stock');  // it lists the places when it is mounted
   document.getElementById('page-stock')?.remove();
   if (router.name === 'stock') router.follow();
-  desk.painter.use(desk.painter.colors);
   desk.refresh();
   note('The site has changed');
 }

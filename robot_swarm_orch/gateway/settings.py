@@ -185,8 +185,8 @@ class GatewayConfig:
         '', 'directory through which the web UI injects faults; set by `swarm demo`; empty: not a '
         'demo')
     floor_plans: tuple = param(
-        (), "Nav2 maps to draw beneath a robot's laser points: one map.yaml, or LEVEL=map.yaml "
-        'for each level; empty: the floor plan chosen in the site editor')
+        (), 'Nav2 maps to draw in the web UI: one map.yaml, or LEVEL=map.yaml for each level; '
+        "empty: the site's building, or else the floor plan chosen in the site editor")
 
     def __post_init__(self):
         """Check ranges and relations; a gateway without keys must not be reached from outside."""

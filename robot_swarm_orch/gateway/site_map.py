@@ -19,6 +19,7 @@ def tell_site(site: Site) -> Document:
     real = range(site.real_count)
     return {
         **({'footprints': _footprints(site)} if site.has_polygons else {}),
+        **({'levels': sorted(set(site.levels.values()))} if site.levels else {}),
         'name': site.name, 'hash': f'{site.hash:016x}',
         'bounds': [round(value, 3) for value in site.bounds],
         'footprint_radius_m': site.footprint_radius_m,

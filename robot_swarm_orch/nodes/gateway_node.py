@@ -19,7 +19,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
-from robot_swarm_orch.maps.floor_plans import read_floor_plans
+from robot_swarm_orch.maps.floor_plans import BuildingPlans, read_floor_plans
 from robot_swarm_orch.nodes.client.link_feed import LinkFeed
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
@@ -28,6 +28,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.missing_packages import importing
 
@@ -69,8 +70,10 @@ class GatewayNode(Host):
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         site_file = self.shared.site_file
+        maps = MapStore(str(Path(self._config.data_dir, 'editor', 'maps')), site_file or None)
         sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
-                                (EditorFiles.beside(Path(site_file)),) if site_file else ())
+                                (EditorFiles.beside(Path(site_file)),) if site_file else (),
+                                BuildingPlans(maps.path).plan)
 
         def make(loop):
             self._desk = self._radio.open_port(loop, self._config, news_s=NEWS_S)

@@ -15,6 +15,7 @@ from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.gateway.app import Gateway
+from robot_swarm_orch.gateway.routes.sensor_views import SensorSources
 from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.sim.cluster import COARSE_STEP_S
@@ -115,9 +116,11 @@ class LiveFleet(VirtualFleet):
 class ServedFleet:
     """A live fleet behind a gateway on a port of this machine; a context manager."""
 
-    def __init__(self, robots=4, speed=3.0, port=0, fleet=None, **options):
+    def __init__(self, robots=4, speed=3.0, port=0, fleet=None, sensors=SensorSources(),
+                 **options):
         """Start all of it; `fleet`: one that goes on behind a new gateway."""
         self.fleet = fleet or LiveFleet(robots, speed)
+        self._sensors = sensors
         config = GatewayConfig(port=port, **{'local_role': 'admin', **options})
         self._server = WebServer(lambda loop: self._make(loop, config), config)
         self.desk = None
@@ -128,7 +131,7 @@ class ServedFleet:
                          fleet_clock=lambda: fleet.epoch_s + fleet.clock(),
                          timeout_clock=fleet.simulator and time.monotonic,
                          simulation=fleet.simulation)
-        gateway = self.gateway = Gateway(self.desk, HALL, config)
+        gateway = self.gateway = Gateway(self.desk, fleet.site, config, sensors=self._sensors)
         fleet.attach(self.desk)
         self._turning = loop.create_task(fleet.run())
         return gateway

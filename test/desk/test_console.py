@@ -180,12 +180,9 @@ def test_a_page_opens_at_its_top_and_a_small_fleet_is_named_on_the_map(desk):
     desk.set_viewport_size({'width': 390, 'height': 500})
     assert desk.evaluate("""() => {
       const { painter, camera, fleet } = desk;
-      const names = [];
       camera.scale = 2;
-      painter.pen.fillText = (text) => names.push(text);
-      painter.drawNames(fleet.robots, { chosen: null });
-      delete painter.pen.fillText;
-      return names.sort();
+      painter.draw(fleet, desk.scene());
+      return [...painter.labels.layout].filter(([, { box }]) => box).map(([name]) => name).sort();
     }""") == ['r001', 'r002']
     for name in ('robots', 'stock'):
         desk.locator(f'#nav-{name}').click()

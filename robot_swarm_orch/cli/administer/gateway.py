@@ -39,8 +39,8 @@ def add_gateway(verbs) -> None:
     add('--data-dir', default='', metavar='DIR', help='directory for users, sessions and other '
         'stored data (default: robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
     add('--floor-plan', action='append', metavar='[LEVEL=]MAP.yaml', help='Nav2 map to draw '
-        "beneath a robot's laser points; repeat it for each level (default: the floor plan chosen "
-        'in the site editor)')
+        "in the web UI; repeat it for each level (default: the site's building, or else the floor "
+        'plan chosen in the site editor)')
     add('--params-file', default='', metavar='YAML', help='additional parameters in the format of '
         'config/gateway.yaml (default: none)')
 

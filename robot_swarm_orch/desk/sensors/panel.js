@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, refill, useStyle } from '../dom.js';
-import { fetchPlan } from '../floor_plan.js';
 import { Poll } from '../poll.js';
 import { Picture } from './picture.js';
 import { statusOf } from './status.js';
@@ -11,7 +10,6 @@ import { statusOf } from './status.js';
 
 const PAUSE_MS = 100;  // after a response; the page's updates set the rate
 const TIMEOUT_MS = 10e3;
-const PLAN_RETRY_MS = 10e3;
 const SPANS_M = [5, 10, 25, 50];
 const LEGEND = /** @type {const} */ ([['points', 'Laser points'], ['area', 'Reserved area'], ['pose', 'Robot']]);
 
@@ -30,8 +28,6 @@ export class SensorPanel {
     /** @type {import('./status.js').Sensors} */
     this.sensors = { status: 'asking', view: null };
     this.receivedMs = 0;
-    /** By level. @type {Map<string, {plan: import('../floor_plan.js').Plan | null, note: string}>} */
-    this.plans = new Map();
     this.zoom = 1;
     this.picture = new Picture(desk.floor);
     this.head = el('div', { className: 'head' });
@@ -61,19 +57,12 @@ export class SensorPanel {
     this.draw();
   }
 
-  /** The floor plan of a level, as far as it has loaded. @param {string} level */
+  /** The floor plan of a level, as far as it has loaded. @param {string | null} level */
   planOf(level) {
-    const { plans } = this;
-    if (!plans.has(level)) {
-      plans.set(level, { plan: null, note: '' });
-      fetchPlan(this.link, `/site/plan?level=${encodeURIComponent(level)}`).then(
-        (plan) => plans.set(level, { plan, note: plan ? '' : 'No scanned floor plan is set up' }),
-        () => {
-          plans.set(level, { plan: null, note: 'The floor plan could not be loaded' });
-          setTimeout(() => plans.delete(level), PLAN_RETRY_MS);
-        });
-    }
-    return plans.get(level);
+    const { byLevel, plans, error } = this.desk.building;
+    const plan = level ? byLevel.get(level) : plans[0] ?? byLevel.get(null);
+    if (plan === undefined && error) return { note: 'The floor plan could not be loaded' };
+    return { plan, note: plan === null ? 'No scanned floor plan is set up' : null };
   }
 
   /** @param {string} sign @param {string} label @param {number} step */
@@ -87,7 +76,7 @@ export class SensorPanel {
   draw() {
     const { picture, sensors: { view } } = this;
     const { label, old, notes } = statusOf(this.sensors, (performance.now() - this.receivedMs) / 1000);
-    const floor = view?.pose && this.planOf(view.level ?? '');
+    const floor = view?.pose && this.planOf(view.level ?? null);
     const tone = Object.values(old).includes(true) ? 'warn' : 'good';
     refill(this.head, [el('h3', {}, 'What it sees'), ...view ? [
       el('span', { className: 'pill', 'data-state': tone }, label),

@@ -3,7 +3,6 @@
 
 import { Camera } from '../camera.js';
 import { el } from '../dom.js';
-import { drawPlan } from '../floor_plan.js';
 import { Ground } from '../ground.js';
 import { paletteOf } from '../palette.js';
 import { beside, shape } from '../shape.js';
@@ -41,7 +40,7 @@ export class Picture {
     const ratio = window.devicePixelRatio;
     Object.assign(canvas, { width: Math.round(width * ratio), height: Math.round(height * ratio) });
     Object.assign(camera, { x, y, width, height, scale: Math.min(width, height) / span });
-    if (view.pose) this.drawFloor(plan, colors, isDark);
+    if (view.pose) this.drawFloor(plan, colors);
     else shape(pen).boxes([[0, 0, canvas.width, canvas.height]]).fill(colors.ground);
     camera.aim(pen, ratio);
     const area = (view.pose && view.reserved_area) ?? [];
@@ -52,16 +51,10 @@ export class Picture {
     this.drawScale(span / 5, colors);
   }
 
-  /** @param {import('../floor_plan.js').Plan | null} plan @param {Palette} colors @param {boolean} isDark */
-  drawFloor(plan, colors, isDark) {
-    const { ground, camera } = this;
-    ground.beneath = plan && ((pen) => {
-      pen.save();
-      pen.imageSmoothingEnabled = plan.scale * camera.scale < 1;
-      if (isDark && plan.picture) pen.filter = 'invert(1)';
-      drawPlan(pen, plan, colors.ink, camera.scale);
-      pen.restore();
-    });
+  /** @param {import('../floor_plan.js').Plan | null} plan @param {Palette} colors */
+  drawFloor(plan, colors) {
+    const { ground } = this;
+    ground.plans = plan ? [plan] : [];
     // Drawn racks must not hide the scanned ones, and green means reserved here.
     ground.draw({ ...colors, ground: colors.floor, station: colors.mark, rack: plan ? 'transparent' : colors.rack },
       window.devicePixelRatio);

@@ -1,18 +1,20 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Routes for what a robot sees, and for the floor plan that the web UI draws beneath it."""
+"""Routes for what a robot sees, and for the floor plans that the web UI draws."""
 
 import asyncio
 from contextlib import suppress
 from dataclasses import dataclass, field
 import json
-from typing import Callable, Mapping, Tuple
+from typing import Callable, Mapping, Optional, Tuple
 
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.domain.sensor_views import PERIOD_S, Reception
+from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.gateway.middleware.api import Api, in_path
 from robot_swarm_orch.gateway.names import Names
+from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import ROBOT_ID
 from robot_swarm_orch.gateway.schemas.sensor_views import tell_sensor_view, ToldSensors
 from robot_swarm_orch.site import Site
@@ -32,11 +34,13 @@ class SensorSources:
 
     look: returns what was received from a robot, and asks it for more. plans: those of the
     parameter `floor_plans`, by level. folders: where else the editor may have stored a plan.
+    building: returns the plan of a level from the site's `building`.
     """
 
     look: Callable[[str], Reception] = lambda robot: Reception()
     plans: Mapping[str, Document] = field(default_factory=dict)
     folders: Tuple[EditorFiles, ...] = ()
+    building: Callable[[Site, str], Optional[Document]] = lambda site, level: None
 
     def plan(self, site: Site, level: str, own: EditorFiles) -> bytes:
         """Return the floor plan of a level as JSON, b'' if there is none; reads files."""
@@ -44,6 +48,8 @@ class SensorSources:
             if plan := self.plans.get(name):
                 x_m, y_m = site.origins.get(name, (0.0, 0.0))
                 return json.dumps({**plan, 'x': plan['x'] + x_m, 'y': plan['y'] + y_m}).encode()
+        if plan := self.building(site, level):
+            return json.dumps(plan).encode()
         for files in (own, *self.folders):
             with suppress(OSError):
                 if stored := files.plan(site.name):
@@ -74,8 +80,11 @@ def add_sensor_routes(app: Api, port: FleetPort, names: Names, sources: SensorSo
     @app.serve('GET /site/plan', 'viewer')
     async def get_level_plan(level: str = '') -> Response:
         """Get the floor plan of a level, as desk/floor_plan.js reads it; empty without one."""
-        return Response(await run_in_threadpool(sources.plan, names.site, level, files),
-                        media_type='application/octet-stream')
+        try:
+            plan = await run_in_threadpool(sources.plan, names.site, level, files)
+        except (ConfigError, SiteError) as error:
+            raise Problem('conflict', f'cannot show the building: {error}') from error
+        return Response(plan, media_type='application/octet-stream')
 
 
 async def _why_silent(port: FleetPort, robot: str, got: Reception) -> str:
