@@ -35,8 +35,9 @@ BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'descri
         'simtime', 'stops')
 # What each other unit may import, besides those.
 ALLOWED = {
-    **dict.fromkeys(('client', 'devices', 'raft', 'routing', 'security', 'sheets', 'telemetry',
-                     'viz'), set()),
+    **dict.fromkeys(('client', 'devices', 'raft', 'routing', 'security', 'sheets', 'telemetry'),
+                    set()),
+    'viz': {'maps'},
     'bringup': {'viz'},
     'link': {'security'},
     'insight': {'link'},

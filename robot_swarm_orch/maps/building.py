@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 from math import ceil, dist, inf
+from os.path import abspath
 from pathlib import Path
 from typing import Dict, Optional, Sequence, Tuple
 
@@ -17,6 +18,9 @@ from robot_swarm_orch.util.missing_packages import importing, pip_install
 Building = Dict[Optional[str], Floor]
 """The floors in site coordinates: by level, or under None for the whole site."""
 
+OTHER_BUILDING = ("the fleet's site has another `building` than site_file, whose walls stay in "
+                  'use here: restart this node with the new site file')
+
 _LETHAL = 100  # Nav2 treats lower values of a keep-out mask as passable
 
 
@@ -28,6 +32,14 @@ def read_building(site: Site, folder: Optional[Path] = None) -> Building:
     """
     return {level: read_level(files, site.origins.get(level or '', (0.0, 0.0)), folder)
             for level, files in site.building.items()}
+
+
+def has_other_building(received: Site, own: Site) -> bool:
+    """Return whether a site from the fleet, whose paths are never opened, differs in its maps."""
+    def maps(site: Site) -> Dict[Optional[str], object]:
+        return {level: (abspath((own.folder or Path()) / files.map), site.origins.get(level or ''))
+                for level, files in site.building.items()}
+    return maps(received) != maps(own)
 
 
 def read_level(files: LevelFiles, origin: Tuple[float, float] = (0.0, 0.0),

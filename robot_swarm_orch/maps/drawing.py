@@ -59,6 +59,12 @@ class Walls:
     grey: np.ndarray
     corners: Tuple[Tuple[float, float], ...]
 
+    @property
+    def outline(self) -> Tuple[Tuple[float, float], ...]:
+        """Return all four corners [m]."""
+        left, right, top = self.corners
+        return left, right, (right[0] + top[0] - left[0], right[1] + top[1] - left[1]), top
+
 
 @dataclass
 class Drawing:

@@ -28,6 +28,7 @@ PIXELS_MAX = 150_000_000
 _UNKNOWN, _OFF = 50, 4
 _SEEN_PIXELS = 2000  # walls are kept for pictures in so many columns and rows at most
 _WALL, _GREY, _FLOOR = 0, 205, 255
+_FAINT = 1  # below occupied_thresh, but darker than unknown: most walls of a greyscale map
 _YES, _NO = ('1', '1.0', 'true', 'yes', 'on'), ('0', '0.0', 'false', 'no', 'off')
 
 Values = TypeVar('Values', float, np.ndarray)
@@ -117,7 +118,8 @@ def read_floor(path: Union[str, Path], wall_pixels: int = _SEEN_PIXELS) -> Floor
     seen = _image(_beside(path, str(told['image'])), _meanings(path, told), _GREY)
     free = seen == _FLOOR
     need(free.any(), f'{path}: no pixel is free: check free_thresh, negate and the image')
-    floor = Floor(free, resolution_m, _origin(path, told), occupied=seen == _WALL)
+    floor = Floor(free, resolution_m, _origin(path, told), occupied=seen <= _FAINT)
+    seen[seen == _FAINT] = _GREY
     return replace(floor, walls=_walls(floor, seen, wall_pixels))
 
 
@@ -151,13 +153,14 @@ def _origin(path: Path, told: dict) -> Tuple[float, float, float]:
 
 
 def _meanings(path: Path, told: dict) -> np.ndarray:
-    """Return what each grey value from 0 to 255 means: _WALL, _GREY or _FLOOR."""
+    """Return what each grey value from 0 to 255 means: _WALL, _FAINT, _GREY or _FLOOR."""
     mode = told.get('mode', 'trinary')
     need(str(mode).lower() in ('trinary', 'scale'),
          f'{path}: mode is {mode!r}: only trinary and scale are supported')
     dark, free, occupied = _darkness(path, told)
-    return np.where((dark <= free) & (dark < _UNKNOWN - _OFF), _FLOOR,
-                    np.where(dark >= occupied, _WALL, _GREY)).astype(np.uint8)
+    return np.select([(dark <= free) & (dark < _UNKNOWN - _OFF), dark >= occupied,
+                      dark > max(free, _UNKNOWN + _OFF)],
+                     [_FLOOR, _WALL, _FAINT], _GREY).astype(np.uint8)
 
 
 def _mask_values(path: Path, told: dict) -> np.ndarray:

@@ -4,10 +4,12 @@
 
 from itertools import count
 from math import atan2, hypot
-from typing import List, Tuple
+from typing import Iterable, List, Tuple
 
+import numpy as np
 from robot_swarm_orch.maps.drawing import Transform, Walls
 from robot_swarm_orch.maps.lane_extraction import runs_in
+from robot_swarm_orch.maps.map_file import Floor
 
 Box = Tuple[float, float, float, float, float]  # middle x, y, yaw, length, width [m, m, rad, m, m]
 _WALL = 64  # what is darker is a wall, not unknown floor
@@ -22,6 +24,17 @@ def wall_boxes(walls: Walls) -> List[Box]:
     return [(*frame.apply(0.5 * (first + end), -0.5 * (top + bottom)), yaw,
              (end - first) * pixel_m, (bottom - top) * pixel_m)
             for top, bottom, first, end in _merged(walls)]
+
+
+def building_boxes(floors: Iterable[Floor]) -> List[Box]:
+    """Return boxes that cover the occupied pixels of floors, at their full resolution."""
+    boxes = []
+    for floor in floors:
+        assert floor.occupied is not None
+        width_m, height_m = floor.size_m
+        boxes += wall_boxes(Walls(~floor.occupied * np.uint8(255), (
+            floor.to_map(0.0, 0.0), floor.to_map(width_m, 0.0), floor.to_map(0.0, height_m))))
+    return boxes
 
 
 def _merged(walls: Walls) -> List[Tuple[int, int, int, int]]:

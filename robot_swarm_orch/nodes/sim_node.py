@@ -18,7 +18,7 @@ import time
 from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.building import has_other_building, OTHER_BUILDING
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -182,10 +182,9 @@ class SimNode(Host):
         with self._pace:
             site = self._site_watch.look(now_s)
             if site is not None:
-                try:
-                    self._world.change_site(site)
-                except SiteError as error:
-                    self.get_logger().error(f'the simulated walls stay as they were: {error}')
+                self._world.change_site(site)
+                if has_other_building(site, self.site):
+                    self.get_logger().warning(OTHER_BUILDING)
                 if self._doors is not None:
                     self._doors.change_site(site)
             self._glance.look()

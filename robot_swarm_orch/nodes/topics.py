@@ -397,7 +397,7 @@ ROADMAP = _fleet(
     'Markers of lanes and places, published once. Latched for viewers that start later.')
 MAP = _fleet(
     'map', 'nav_msgs/msg/OccupancyGrid', 'viz -> RViz, Foxglove', _latched(1),
-    'Occupancy grid of racks and lanes, published once. Latched, as is usual for ROS maps.')
+    'Occupancy grid of walls, racks and lanes, published once. Latched, as is usual for maps.')
 TF = Topic(
     'tf', '/tf', 'tf2_msgs/msg/TFMessage', 'viz -> all', _reliable(100),
     'The simulator publishes `map -> <robot>/odom -> <robot>/base_link` and the moving joints of '

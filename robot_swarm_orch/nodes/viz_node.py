@@ -12,6 +12,8 @@ import time
 
 from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.building import has_other_building, OTHER_BUILDING, read_building
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, write_grid
@@ -24,8 +26,9 @@ from robot_swarm_orch.nodes.viz_focus import FocusMarkers
 from robot_swarm_orch.nodes.viz_goal import GoalTool
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.util.missing_packages import importing
+from robot_swarm_orch.viz.building import building_grid
 from robot_swarm_orch.viz.focus import Focus
-from robot_swarm_orch.viz.roadmap import occupancy, roadmap
+from robot_swarm_orch.viz.roadmap import roadmap
 from robot_swarm_orch.viz.scene import Scene
 from robot_swarm_orch.viz.settings import VizParams
 
@@ -46,6 +49,11 @@ class VizNode(Host):
         super().__init__('viz')
         self._options = declare(self, VizParams)
         self._tf_type = _tf_type() if self._options.publish_tf else None
+        self._own_site, self._floors = self.site, ()
+        try:
+            self._floors = tuple(read_building(self.site).values())
+        except SiteError as error:
+            self.get_logger().error(f'the map is shown without walls: {error}')
 
     def build(self) -> None:
         """Make the scene and the publishers, and say what stands still."""
@@ -69,7 +77,8 @@ class VizNode(Host):
         self._due_s, self._left_s, self._stamp_ns = 0.0, None, 0
         self._scene_s = self.metrics.histogram('scene_s')
         self.wire.set_time(self.ros_ns())
-        self._map_out.send(write_grid(occupancy(self.site, options.map_resolution_m), header))
+        self._map_out.send(write_grid(
+            building_grid(self.site, self._floors, options.map_resolution_m), header))
         self._roadmap_out.send(MarkerWriter(header).write(roadmap(self.site)))
         self._site_watch = SiteWatch(endpoints, self._node, self.wire, self.site)
         self.pulse = Pulse(min(self._period_s, READ_PERIOD_S), self._step)
@@ -82,6 +91,8 @@ class VizNode(Host):
         now_s, fleet_s = time.monotonic(), self.clock.now_s()
         site = self._site_watch.look(now_s)
         if site is not None:
+            if has_other_building(site, self._own_site):
+                self.get_logger().warning(OTHER_BUILDING)
             self.change_site(site)
             return
         if self._goal_tool is not None and self.active:

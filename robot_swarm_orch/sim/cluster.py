@@ -530,6 +530,7 @@ class Cluster:
             site = self.atlas.charts_of(outputs.site).now.site
             if site is not self.world.site and name == self.leader():
                 self.world.change_site(site)
+                self.world.change_walls(site)
                 self.doors.change_site(site)
             self._send(self.robots, name, ('site', outputs.site))
         if self.overhear is not None:

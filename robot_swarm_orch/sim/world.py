@@ -383,12 +383,7 @@ class World:
         self._at_chargers = self._find_at_chargers()
 
     def change_site(self, site: Site) -> None:
-        """
-        Rebuild the hall: places, racks and walls are where another version of the site has them.
-
-        Raises SiteError if a new map cannot be read; only the walls stay as they were then.
-        """
-        has_new_walls = (site.building, site.origins) != (self.site.building, self.site.origins)
+        """Rebuild the hall: places and racks are where another version of the site has them."""
         self.site, self._chargers = site, self._chargers_of(site)
         if self.pallets is not None:
             self.pallets.change_slots(site.storage)
@@ -396,11 +391,12 @@ class World:
             if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
                 self._footprints[index] = site.polygon_of(robot)
                 self.radii_m[index] = site.footprint_of(robot)
-        try:
-            if has_new_walls:
-                self.floors = tuple(read_building(site, self._initial[0].folder).values())
-        finally:
-            self._renew_scanners()
+        self._renew_scanners()
+
+    def change_walls(self, site: Site) -> None:
+        """Read the building of another version of the site, whose paths must be trusted."""
+        self.floors = tuple(read_building(site, self._initial[0].folder).values())
+        self._renew_scanners()
 
     def _renew_scanners(self) -> None:
         """Let lidars of any number of beams and any range see the site as it is now."""

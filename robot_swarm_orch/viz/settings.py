@@ -14,7 +14,8 @@ class VizParams:
     rate_hz: float = param(5.0, 'markers and transforms per second, while subscribed to', 0.2,
                            30.0)
     routes: bool = param(True, "draw the route from each robot's horizon to its goal")
-    map_resolution_m: float = param(0.25, 'cell size of the map [m]', 0.02, 5.0)
+    map_resolution_m: float = param(
+        0.25, "cell size of the map; finer if the site's building is [m]", 0.02, 5.0)
     forget_s: float = param(
         10.0, 'time after which an offline robot that is not enrolled is removed [s]', 1.0, 3600.0)
     publish_tf: bool = param(

@@ -35,7 +35,7 @@ def add_gazebo(verbs: Subcommands) -> None:
     add('--robots', type=a_count, default=0, metavar='N',
         help='number of robot bodies to add, without wheels or motors (default: none)')
     add('--walls', default='', metavar='MAP.yaml',
-        help='add the walls of the Nav2 map that the site was imported from (default: none)')
+        help="take the walls from this Nav2 map (default: the site's `building`)")
     add('--models', default='', metavar='SDF',
         help='add the robot models in this file, which Gazebo simulates itself (default: none)')
     add('--physics-step', type=a_positive, default=0.004, metavar='SECONDS',
@@ -55,8 +55,9 @@ def add_gazebo(verbs: Subcommands) -> None:
 
 def _world(options: argparse.Namespace) -> int:
     """Write the world of a site."""
+    from robot_swarm_orch.maps.building import read_building
     from robot_swarm_orch.maps.map_file import read_floor
-    from robot_swarm_orch.maps.wall_boxes import wall_boxes
+    from robot_swarm_orch.maps.wall_boxes import building_boxes
     from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
     from robot_swarm_orch.sim.gazebo.world import models_of, world_sdf
     from robot_swarm_orch.sim.hardware.gazebo_bodies import hull_of
@@ -64,8 +65,8 @@ def _world(options: argparse.Namespace) -> int:
     site = load_site(options.site_file or default_site_file())
     robots = {robot: (*site.xy[node].tolist(), 0.0)
               for robot, node in site.place_robots(options.robots)}
-    drawn = read_floor(options.walls).walls if options.walls else None
-    walls = wall_boxes(drawn) if drawn else []
+    walls = building_boxes([read_floor(options.walls)] if options.walls
+                           else read_building(site).values())
     hulls = {robot: hull_of(Chassis(site.footprint_of(robot) or RobotConfig().footprint_radius_m,
                                     site.polygon_of(robot))) for robot in robots}
     out = Path(options.out)

@@ -19,6 +19,8 @@ import xml.etree.ElementTree as ElementTree
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.description.files import parse_xml
+from robot_swarm_orch.maps.building import read_building
+from robot_swarm_orch.maps.wall_boxes import building_boxes
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.server import ROBOTS
 from robot_swarm_orch.sim.gazebo.visuals import palette, props
@@ -76,7 +78,7 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hulls: Mapping[
               step_s: float, walls: Iterable[Sequence[float]] = (), pace: float = 1.0,
               more: str = '', assets: Optional[Assets] = None, has_lidars: bool = False) -> str:
     """
-    Return the text of a world file.
+    Return the text of a world file. Without `walls`, it has those of the site's building.
 
     robots, hulls: pose (x, y, yaw) [m, m, rad] and body by name. step_s: of the physics. walls:
     boxes as middle x, y, yaw, length and width. pace: how much faster than real time Gazebo lets
@@ -84,7 +86,8 @@ def world_sdf(site: Site, robots: Mapping[str, Sequence[float]], hulls: Mapping[
     the mesh files go; by default they last as long as this process. has_lidars: leave out the
     equipment, which rendered lidars would see although the site does not have it.
     """
-    assets, walls = assets or temporary_assets(), list(walls)
+    assets = assets or temporary_assets()
+    walls = list(walls) or building_boxes(read_building(site).values())
     systems = ''.join(f'<plugin filename="gz-sim-{name}-system" name="gz::sim::systems::{kind}"/>'
                       for name, kind in _SYSTEMS)
     return (

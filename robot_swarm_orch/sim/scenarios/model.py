@@ -148,7 +148,7 @@ class Scenario:
                 'site': content_of(self.site)}
 
     def to_yaml(self) -> str:
-        """Return the text of a self-contained scenario file."""
+        """Return the text of a scenario file that needs no other files but maps and models."""
         return ''.join(_block(key, value, '') for key, value in self.to_dict().items())
 
 
