@@ -41,14 +41,16 @@ def write_map(path, *boxes, size_m=0.05, origin=(0.0, 0.0, 0.0), more=''):
         x0, y0, x1, y1 = (round(value / size_m) for value in box)
         image[y0:y1, x0:x1] = grey
     cv2.imwrite(str(path.with_suffix('.png')), image[::-1])
-    path.write_text(f'image: {path.stem}.png\nresolution: {size_m}\norigin: {list(origin)}\n{more}')
+    path.write_text(
+        f'image: {path.stem}.png\nresolution: {size_m}\norigin: {list(origin)}\n{more}')
     return str(path)
 
 
 def write_site(folder, *boxes, masks=(), **keys):
     write_map(folder / 'map.yaml', *boxes)
     path = folder / 'site.yaml'
-    path.write_text(site_text({**LANE, 'building': {'map': 'map.yaml', **dict(masks)}, **keys}, ()))
+    path.write_text(site_text(
+        {**LANE, 'building': {'map': 'map.yaml', **dict(masks)}, **keys}, ()))
     return path
 
 
@@ -59,7 +61,7 @@ def world_of(site, **options):
 def drive(site, **keys):
     return run_scenario(load_scenario({
         'site': str(site), 'robots': 1, 'duration_s': 15,
-        'orders': [{'kind': 'goto', 'place': 'B'}], **keys}))
+        'orders': [{'kind': 'go', 'place': 'B'}], **keys}))
 
 
 def test_a_site_loads_without_its_maps_and_keeps_its_hash_but_is_not_simulated(tmp_path):

@@ -39,6 +39,7 @@ from robot_swarm_orch.site.vehicles.outlines import convex_hull
 from robot_swarm_orch.util.error_messages import explained
 
 _RACK_VARIANTS = 5  # of each size, with different stock
+_WALL_BOXES_MAX = 200  # more become one mesh: Gazebo takes minutes to load thousands of shapes
 _BASE_Z_M = 0.15  # of the main link of a robot on wheels
 _PRISM_Z_M, _PRISM_CLEARANCE_M = 0.3, 0.06  # of a hovering prism: its lowest middle, its underside
 # Contacts at a prism's upper or lower edge would tip a hovering robot, and nothing would right it.
@@ -173,9 +174,11 @@ def _walls(boxes: Sequence[Sequence[float]], assets: Assets) -> str:
     for x, y, yaw, length, width in boxes:
         mesh.box(palette.WALL, (0.0, 0.0, 0.5 * RACK_HEIGHT_M), (length, width, RACK_HEIGHT_M),
                  frame(x, y, 0.0, yaw))
-    return sdf.static_model('walls', [
-        *(_block(f'wall{number}', box) for number, box in enumerate(boxes)),
-        sdf.visual('walls', assets.mesh('walls', mesh))])
+    shape = assets.mesh('walls', mesh)
+    bodies = ([sdf.collision('walls_body', shape, sdf.pose((0.0, 0.0, 0.0)),
+                             sdf.surface(_TOUCHES_ALL))] if len(boxes) > _WALL_BOXES_MAX
+              else [_block(f'wall{number}', box) for number, box in enumerate(boxes)])
+    return sdf.static_model('walls', [*bodies, sdf.visual('walls', shape)])
 
 
 def _block(name: str, box: Sequence[float]) -> str:
