@@ -48,7 +48,7 @@ def draw_findings(axes: 'Axes', findings: Sequence[Finding]) -> None:
                           bbox={'boxstyle': 'round,pad=0.2', 'color': color})
     lines = numbered(findings)
     if len(lines) > _CAPTIONS_MAX:
-        lines[_CAPTIONS_MAX:] = ['The top of the site file lists the others.']
+        lines[_CAPTIONS_MAX:] = [f'... and {len(lines) - _CAPTIONS_MAX} more']
     if lines:
         axes.figure.supxlabel('\n'.join(lines), x=0.01, ha='left', fontsize=8, wrap=True,
                               parse_math=False)

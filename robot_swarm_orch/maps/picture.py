@@ -10,6 +10,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
 from robot_swarm_orch.maps.findings import draw_findings, Finding
+from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.maps.vehicle_picture import draw_vehicle_rules
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
@@ -29,15 +30,16 @@ _ARROWS_MAX = 4000  # beyond this many streets arrows are only a blot
 
 def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = '',
                  walls: Optional[Walls] = None, site: Optional[Site] = None,
-                 findings: Sequence[Finding] = ()) -> None:
+                 findings: Sequence[Finding] = (), floors: Iterable[Floor] = ()) -> None:
     """
     Draw a site's mapping, checked or not, into an image file; `wrong` names nodes to mark.
 
     walls: the floor plan to draw behind. site: the mapping as loaded, for its headings and docks.
+    floors: of its building, drawn with their masks.
     What is malformed is not drawn. Raises ImportError, saying what to install.
     """
     with _picture(path) as axes:
-        draw_roadmap(axes, mapping, wrong, walls)
+        draw_roadmap(axes, mapping, wrong, walls, floors)
         if site is not None:
             draw_vehicle_rules(axes, site)
         draw_findings(axes, findings)
@@ -66,7 +68,7 @@ def _show(axes: 'Axes', points: np.ndarray) -> None:
 
 
 def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
-                 walls: Optional[Walls] = None) -> None:
+                 walls: Optional[Walls] = None, floors: Iterable[Floor] = ()) -> None:
     """Draw a site's mapping as `draw_mapping` does."""
     from matplotlib.collections import LineCollection
     from matplotlib.patches import Rectangle
@@ -76,8 +78,12 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
              for edge in mapping.get('edges', ())
              if str(edge[0]) in nodes and str(edge[1]) in nodes]
     xs, ys = zip(*nodes.values())
-    if walls is not None:
-        _draw_walls(axes, walls)
+    plans = [walls] if walls is not None else []
+    for floor in floors:
+        _draw_masks(axes, floor)
+        plans += [floor.walls] if walls is None and floor.walls else []
+    for plan in plans:
+        _draw_image(axes, plan.grey, plan.corners, cmap='gray', vmin=-160, vmax=255, zorder=-1)
     for x0, y0, x1, y1 in mapping.get('racks', ()):
         axes.add_patch(Rectangle((x0, y0), x1 - x0, y1 - y0, color='#cfc6b8', zorder=0))
     for is_one_way, colour in ((False, '#90a4ae'), (True, '#455a64')):
@@ -102,7 +108,7 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
     if at:
         axes.scatter(*zip(*at), s=140, facecolors='none', edgecolors='red', linewidths=2.0,
                      zorder=4, label=f'{len(at)} invalid')
-    _show(axes, np.vstack([[*nodes.values(), *_corners(walls)], *curves]))
+    _show(axes, np.vstack([[*nodes.values()], *(plan.outline for plan in plans), *curves]))
 
 
 def _as_driven(mapping: dict) -> Tuple[dict, List[np.ndarray]]:
@@ -145,19 +151,24 @@ def _draw_changes(axes: 'Axes', changes: Changes) -> None:
     _show(axes, np.vstack([old.xy[list(old.points)], new.xy[list(new.points)]]))
 
 
-def _corners(walls):
-    """Return the four corners of the walls' picture [m], none without walls."""
-    if walls is None:
-        return []
-    left, right, top = walls.corners
-    return [left, right, top, (right[0] + top[0] - left[0], right[1] + top[1] - left[1])]
+def _draw_masks(axes: 'Axes', floor: Floor) -> None:
+    """Tint the free floor that is kept out of, or has a speed limit."""
+    (width_m, height_m), every = floor.size_m, 1 + max(floor.free.shape) // 2000
+    corners = floor.to_map(0.0, 0.0), floor.to_map(width_m, 0.0), floor.to_map(0.0, height_m)
+    slow = None if floor.speed_mps is None else np.isfinite(floor.speed_mps)
+    for mask, color, label in ((slow, (255, 200, 0, 70), 'speed limit'),
+                               (floor.keep_out, (230, 60, 60, 80), 'keep-out')):
+        if mask is not None:
+            tint = (mask & floor.free)[::every, ::every, None] * np.array(color, np.uint8)
+            _draw_image(axes, tint, corners, zorder=-0.5)
+            if label not in axes.get_legend_handles_labels()[1]:
+                axes.fill([], [], color=np.divide(color, 255), label=label)
 
 
-def _draw_walls(axes, walls):
-    """Put the walls where they are, however they are turned."""
+def _draw_image(axes, image, corners, **style):
+    """Put an image between its corners, as `Walls` has them, however they are turned."""
     from matplotlib.transforms import Affine2D
-    (x, y), (right_x, right_y), (top_x, top_y) = walls.corners
+    (x, y), (right_x, right_y), (top_x, top_y) = corners
     where = Affine2D.from_values(right_x - x, right_y - y, top_x - x, top_y - y, x, y)
-    picture = axes.imshow(walls.grey, cmap='gray', vmin=-160, vmax=255, extent=(0, 1, 0, 1),
-                          interpolation='nearest', zorder=-1)
+    picture = axes.imshow(image, extent=(0, 1, 0, 1), interpolation='nearest', **style)
     picture.set_transform(where + axes.transData)

@@ -5,6 +5,7 @@
 from pathlib import Path
 from typing import Any, Sequence, Tuple
 
+from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.picture import draw_roadmap
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
@@ -23,7 +24,8 @@ def draw_result(result: Document, drawing: Document, path: Path) -> None:
                 (('wait_s', 'mean'), ('wait_p95_s', '95th percentile')))
     axes['wait'].set_xlim(axes['rate'].get_xlim())
     on_nodes = {name: place for name, place in drawing['places'].items() if len(place) == 2}
-    draw_roadmap(axes['map'], {**drawing, 'places': on_nodes})
+    draw_roadmap(axes['map'], {**drawing, 'places': on_nodes},
+                 floors=read_building(load_site(drawing)).values())
     if result['bottleneck']:
         _draw_bottleneck(axes['map'], drawing, result['bottleneck'])
     figure.suptitle(result['verdict'], wrap=True, parse_math=False)

@@ -61,7 +61,7 @@ def world_of(site, **options):
 def drive(site, **keys):
     return run_scenario(load_scenario({
         'site': str(site), 'robots': 1, 'duration_s': 15,
-        'orders': [{'kind': 'go', 'place': 'B'}], **keys}))
+        'orders': [{'kind': 'go', 'drop': 'B'}], **keys}))
 
 
 def test_a_site_loads_without_its_maps_and_keeps_its_hash_but_is_not_simulated(tmp_path):

@@ -19,11 +19,14 @@ from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.cli.tables import add_reading, lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps import report
+from robot_swarm_orch.maps.building import read_building
+from robot_swarm_orch.maps.building_check import check_building
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.drawing import KINDS, read_point, read_rule, Transform
+from robot_swarm_orch.maps.findings import numbered
 from robot_swarm_orch.maps.fitting_radius import read_with_fitting_radius
 from robot_swarm_orch.maps.importer import (
-    format_of, FORMATS, ImportOptions, OPEN_RMF, read_any, written)
+    format_of, FORMATS, ImportOptions, OPEN_RMF, read_any, SITE, written)
 from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimport_note
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
@@ -65,6 +68,7 @@ nodes they pass through, and self-loops are removed. LIF trajectories and
 GeoJSON polylines become curved lanes; malformed curves become straight. See
 docs/how_to/sites.md for what to check afterwards."""
 _NOTE_MAX = 500
+_FINDINGS_MAX = 100
 _reader = partial(argument_type, problem='{text!r}: {error}')
 _FLEET_HELP = ('check that a fleet of N robots can always resolve its deadlocks, and say what to '
                'add otherwise; with --scenario, use its first N robots (default: no such check)')
@@ -135,8 +139,8 @@ def _add_reading(act, is_check=False):
         help='assign a kind to the nodes or stations whose names match, such as dock_*=station; '
         f'kinds: {", ".join(KINDS)}; may be repeated, the first match wins')
     add('--walls', default='', metavar='MAP.yaml',
-        help='draw the walls of this Nav2 map behind the lanes (default: FILE, if it is a Nav2 '
-        'map)')
+        help='Nav2 map to draw behind the lanes and to check them against (default: the '
+        '`building` of a site, or FILE if it is a Nav2 map)')
     add('--inside', type=_reader(read_point), default=None, metavar='X,Y',
         help='for a floor plan with disconnected parts: a point in the part to import, in meters '
         '(default: the largest part)')
@@ -195,6 +199,7 @@ def _check(options) -> int:
     found = _found(options)
     try:
         site = _checked(options, found)
+        floors = _floors(options, site)
     except SiteError as error:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
@@ -204,14 +209,37 @@ def _check(options) -> int:
     progress = report.progress(site, robots) if robots else None
     print('progress guarantee: not checked; pass --robots N' if progress is None
           else '\n  '.join((progress.text, *progress.advice)))
-    if options.picture:
-        _draw(found, site, options.picture, wrong=() if progress is None else progress.nodes)
+    findings = check_building(site, floors) if floors else []
+    if floors:
+        print(_building_report(findings))
+    # Released versions exited 0 whatever --walls or an imported map showed.
+    fails = bool(findings) and not options.walls and SITE == (
+        options.format or format_of(options.file))
+    if options.picture or fails:
+        path = options.picture or f'{Path(options.file).name}.wrong.png'
+        draw_mapping(found.mapping, path, () if progress is None else progress.nodes, '',
+                     found.walls, site, findings[:_FINDINGS_MAX], floors.values())
+        print(f'image written to {path}')
     # With --scenario, released versions took --robots and exited 0 for every valid map.
-    return int(progress is not None and not progress.holds and not options.scenario)
+    return int(fails or progress is not None and not progress.holds and not options.scenario)
 
 
-def _draw(found, site, path, out=None, wrong=()):
-    draw_mapping(found.mapping, path, wrong, walls=found.walls, site=site)
+def _floors(options, site):
+    """Return the building of a site, or the map of --walls in its place."""
+    return {None: read_floor(options.walls)} if options.walls else read_building(site)
+
+
+def _building_report(findings) -> str:
+    if not findings:
+        return 'building: all lanes and nodes are clear of the walls and obey the masks'
+    more = len(findings) - _FINDINGS_MAX
+    return '\n  '.join(['building: the roadmap does not fit', *numbered(findings[:_FINDINGS_MAX]),
+                        *([f'... and {more} more'] if more > 0 else [])])
+
+
+def _draw(found, site, path, out=None):
+    draw_mapping(found.mapping, path, walls=found.walls, site=site,
+                 floors=read_building(site).values())
     print(f'image written to {path}', file=out)
 
 

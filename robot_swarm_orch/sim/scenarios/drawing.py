@@ -11,6 +11,7 @@ from typing import Dict, Iterable, List, Sequence, Set, Tuple, TYPE_CHECKING, Un
 import warnings
 
 import numpy as np
+from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.picture import draw_roadmap
 from robot_swarm_orch.sim.scenarios.result import Frame, headline, Result, SYNTHETIC
 from robot_swarm_orch.site.loading import drawing_in, unpacked, written_out
@@ -86,7 +87,8 @@ def _finish(figure: 'Figure', timelines: Sequence['Axes'], result: Result) -> No
 
 def _draw_site(axes: 'Axes', result: Result) -> None:
     site = result.scenario.site
-    draw_roadmap(axes, written_out(drawing_in(unpacked(site.source))))
+    draw_roadmap(axes, written_out(drawing_in(unpacked(site.source))),
+                 floors=read_building(site).values())
     names = {place.node: name for name, place in site.places.items()
              if len(site.places) <= _PLACE_LABELS_MAX}
     if len(site.points) <= _PLACE_LABELS_MAX:  # `swarm why` names nodes
