@@ -175,3 +175,8 @@ def test_a_mistake_in_a_scenario_is_explained(lidars, keys, message):
 def test_a_mistake_in_lidar_faults_is_explained(text, message):
     with pytest.raises(ConfigError, match=message):
         parse_outages([text], parse_lidars(['lds02']), ['r001'])
+
+
+def test_a_run_that_fails_on_an_empty_floor_says_what_the_lidar_needs():
+    result = prepare('lds01', site={**AISLE, 'racks': []}, duration_s=5).finish()
+    assert 'the site needs `racks`' in result.summary()

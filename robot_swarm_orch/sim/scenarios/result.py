@@ -184,6 +184,10 @@ def _summary(result: Result) -> Iterator[str]:
         yield from _part('Robots', [
             f'{robot.why} [near {robot.near}, battery {100.0 * robot.battery:.0f} %]'
             for robot in sorted(result.robots, key=lambda robot: -robot.waited_s)])
+        profiled = {robot.name for robot in result.scenario.script.robots if robot.lidars}
+        if any(robot.name in profiled and 'lidar' in robot.why for robot in result.robots):
+            yield ('A 2D lidar with almost no echo counts as covered: the site needs `racks` or '
+                   'walls within its range.')
     if result.events_skipped:
         yield (f'The run ended before {result.events_skipped} of the events; --full runs to '
                'duration_s.')
