@@ -205,3 +205,14 @@ def test_gazebo_and_rviz_have_the_walls_where_the_map_has_them(tmp_path):
     assert list(map(float, wall.text.split()[:2])) == pytest.approx([6.025, 2.0])
     cells = building_grid(site, read_building(site).values(), 0.25).cells
     assert (cells[60, 120], cells[60, 40], cells[60, 100]) == (100, KEEP_OUT, 0)
+
+
+def test_a_wall_beside_a_gentle_bend_before_a_corner_does_not_stop_a_robot(tmp_path):
+    site = write_site(tmp_path, (0, 0, 8, 0.5, 0), pose_error_m=0.05, footprint_radius_m=0.37,
+                      nodes={'a': [1, 1], 'bend': [3, 1], 'corner': [4, 1.08], 'b': [4, 3]},
+                      edges=[['a', 'bend'], ['bend', 'corner'], ['corner', 'b']])
+    assert drive(site, lidar=True).passed
+    for x_m, driven_m in ((2.8, 1.0), (3.9, 2.0)):  # an obstacle on either lane still stops it
+        write_map(tmp_path / 'map.yaml', (x_m, 0.8, x_m + 0.1, 1.3, 0))
+        result = drive(site, lidar=True, duration_s=7)
+        assert not result.violations and driven_m < result.driven_m < x_m - 1.37

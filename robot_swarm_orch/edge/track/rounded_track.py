@@ -28,12 +28,13 @@ _BEGINS_MPS = 0.05
 _STANDS_S = 1.0
 # A robot that faces along a curve within this angle has come by it [rad].
 _ALONG_RAD = 1.0
+_IN_LINE_M = 0.001
 
 
 class RoundBase(Base):
     """A run whose first bend is driven round; its straight part reaches on to the next one."""
 
-    __slots__ = ('corner', 'lead_m', '_asked', '_told')
+    __slots__ = ('corner', 'lead_m', '_bent_lead', '_asked', '_told')
 
     def __init__(self, run: Base, corner: Corner, number: int):
         """Go on from a run that was to end at the corner after its edge `number`."""
@@ -41,6 +42,10 @@ class RoundBase(Base):
         self.edges = run.edges
         self.corner: Corner = corner
         self.lead_m = straight_section(run.edges[:number])[1]
+        # The corner takes the way to it for a straight line, which gentle bends leave.
+        self._bent_lead = run.edges[:number] if any(
+            abs(corner.before.left_m(edge.x_m, edge.y_m)) > _IN_LINE_M
+            for edge in run.edges[:number]) else ()
         self.straight_m += self.lead_m + corner.before.length_m - corner.shorter_m
         self._asked = (nan, nan)  # the last point: most are asked about several times in a row
 
@@ -81,8 +86,19 @@ class RoundBase(Base):
 
     def room_m(self, pose: Pose, x_m: np.ndarray, y_m: np.ndarray, gap_m: float) -> float:
         """Return how far to go until one of some points, given from here, is nearer than a gap."""
-        return self.corner.room_m(self.spot(pose.x_m, pose.y_m).way_m, x_m + pose.x_m,
-                                  y_m + pose.y_m, gap_m)
+        way_m, x_m, y_m = self.spot(pose.x_m, pose.y_m).way_m, x_m + pose.x_m, y_m + pose.y_m
+        if not self._bent_lead:
+            return self.corner.room_m(way_m, x_m, y_m, gap_m)
+        here_m = way_m + self.lead_m  # from the start of each edge in turn
+        for edge in self._bent_lead:
+            x, y = x_m - edge.x_m, y_m - edge.y_m
+            along, left = x * edge.ux + y * edge.uy, y * edge.ux - x * edge.uy
+            hit = (np.abs(left) < gap_m) & (along > max(here_m, 0.0))
+            meets_m = float((along[hit] - np.sqrt(gap_m ** 2 - left[hit] ** 2)).min(initial=inf))
+            if meets_m <= edge.length_m:
+                return meets_m - here_m
+            here_m -= edge.length_m
+        return self.corner.room_m(0.0, x_m, y_m, gap_m) - way_m
 
 
 class RoundTrack(Track):
