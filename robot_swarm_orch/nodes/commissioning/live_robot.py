@@ -93,7 +93,8 @@ class LiveRobot:
         check(any(stream.name in published for key, stream in streams.items()
                   if key not in ('tf', 'tf_static')),
               f'nothing is published on {recorder.names["odom"]} or the other topics of this robot'
-              + (f', but on {", ".join(others[:8])}: check the robot ID' if others
+              + (f', but on {", ".join(others[:8])}: check the robot ID, or name the topics '
+                 'with --odom-topic, --scan-topic and so on' if others
                  else ': start its drivers, and check ROS_DOMAIN_ID'))
         for _ in range(round(10.0 * _LISTEN_S)):
             self._record(0.1)
