@@ -307,7 +307,7 @@ class Leader:
         if missed:
             decided.append(events.DeadlinesMissed(missed))
         decided += self._containment.run('repetition', self._drop_dispatch, self._repeat) or ()
-        decided += self.changing.due()
+        decided += self.changing.due(lambda number: self.reports.is_quiet(now_s, number))
         acks = self.commanding.acks
         if acks:
             decided += [acks[robot] for robot in sorted(acks)]

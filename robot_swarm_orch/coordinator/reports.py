@@ -14,7 +14,7 @@ at the moment it began to lead. The same rule holds for clearing a robot away.
 
 from math import inf
 
-from robot_swarm_orch.coordinator.state.keeper import NOBODY
+from robot_swarm_orch.coordinator.state.keeper import ABSENT, NOBODY
 from robot_swarm_orch.domain.order_reasons import Bar
 from robot_swarm_orch.domain.robot_reasons import JoinRefusal
 from robot_swarm_orch.types import Grant, GrantStatus, incarnation_of, Mode, Reason
@@ -104,18 +104,21 @@ class ReportBook:
             self._answer(now_s, report, GrantStatus.UNENROLLED if report.mode == Mode.JOINING
                          else GrantStatus.FENCED, 'an operator must enrol it first')
             return None
+        joining, is_absent = report.mode == Mode.JOINING, keeper.boots[number] == ABSENT
+        self.has_stranger |= is_absent  # it may have missed versions that have the same hash
+        if not joining and report.boot_id != keeper.boots[number]:
+            self._answer(now_s, report, GrantStatus.FENCED, 'the site changed while it was offline'
+                         if is_absent else 'another boot replaced it')
+            return None
+        # After an undo, the hash of the coming version can also be that of a version long past.
         if report.site_hash != keeper.site_hash and (
-                report.site_hash not in self._state.versions.hashes(keeper)):
+                is_absent or report.site_hash not in self._state.versions.hashes(keeper)):
             self.has_stranger = True
             self._answer(now_s, report, GrantStatus.REFUSED,
                          JoinRefusal.OTHER_ROADMAP(theirs=report.site_hash, ours=keeper.site_hash))
             return None
-        joining = report.mode == Mode.JOINING
         if report.boot_id != keeper.boots[number]:
-            if joining:
-                self._join(now_s, number, heard, report)
-            else:
-                self._answer(now_s, report, GrantStatus.FENCED, 'another boot replaced it')
+            self._join(now_s, number, heard, report)
             return None
         incarnation = keeper.incarnations[number]
         if not joining and incarnation_of(report.seq) != incarnation:
@@ -171,17 +174,20 @@ class ReportBook:
         if last_s is None and len(self._answered) >= _STRANGERS:
             self._answered.clear()
         self._answered[report.robot] = now_s
-        keeper = self._keeper
+        # A robot ignores answers for a site version that it does not know. A fence names no node.
+        site_hash = report.site_hash if status == GrantStatus.FENCED else self._keeper.site_hash
         self.refusals.append(Grant(
-            report.robot, report.boot_id, keeper.site_hash, self._term, 0, 0, (), status,
+            report.robot, report.boot_id, site_hash, self._term, 0, 0, (), status,
             self._state.index, reason=f'{report.robot}: {reason}'))
 
     # What is known
 
     def registered(self, now_s, name):
         """Note that a boot was registered: its robot was heard a moment ago."""
-        self._of(self._keeper.numbers[name]).heard_s = now_s
-        self.boots.pop(name, None)
+        number = self._keeper.numbers[name]
+        if self._keeper.boots[number] != ABSENT:
+            self._of(number).heard_s = now_s
+            self.boots.pop(name, None)
 
     def report_of(self, number):
         """Return the newest report that counts, or None."""

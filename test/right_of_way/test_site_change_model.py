@@ -6,6 +6,7 @@ A change of the site in small: a search through everything that can happen to tw
 The real acts of the log (`coordinator/state/site_versions.py`) and the rule by which robots go
 over (`VersionCache`) run against a network that keeps every word for ever and may deliver any, at
 any time, or never. While a robot drives by the old version, none may drive on the new streets.
+The exception is a fenced robot whose nodes the change does not affect: it gets no other nodes.
 """
 
 from collections import deque
@@ -14,8 +15,9 @@ from types import SimpleNamespace
 from typing import NamedTuple
 
 import pytest
+from robot_swarm_orch.coordinator.site_changes import fence_unaffected
 from robot_swarm_orch.coordinator.state import events, robot_events, site_versions
-from robot_swarm_orch.coordinator.state.keeper import Keeper
+from robot_swarm_orch.coordinator.state.keeper import ABSENT, Keeper
 from robot_swarm_orch.coordinator.state.records import Effects, RobotRecord
 from robot_swarm_orch.coordinator.state.site_versions import Versions
 from robot_swarm_orch.edge.site_versions import SiteVersion, VersionCache
@@ -27,7 +29,7 @@ OLD, SHARED, NEW = (SimpleNamespace(name=name, hash=number)
 NAMES = ('r0', 'r1')
 SITES = {'old': OLD, 'shared': SHARED, 'new': NEW}
 BOOTS_IN_ALL = 4
-BOOTS = (3, 2)  # r0 may begin anew; what holds of it holds of r1
+FENCED_INCARNATIONS = 3  # enough to fence a robot, let it in, and fence it again
 FIRST, SECOND = Drawing(b'1', count=2), Drawing(b'2', count=2)
 
 
@@ -52,9 +54,12 @@ class State(NamedTuple):
 class Rules:
     """The product as it is."""
 
+    boots = (3, 2)  # r0 may begin anew; what holds of it holds of r1
+    offline = {}    # robots that the leader may take for offline -> why the change affects each
     joins_anew = True
     shape_that_comes = SHARED
 
+    fence = staticmethod(fence_unaffected)
     open_up = staticmethod(site_versions.open_up)
     register_boot = staticmethod(robot_events.register_boot)
 
@@ -62,6 +67,13 @@ class Rules:
     def taken(robot, boot_id, boots):
         """Return what the log notes of a robot that has gone over."""
         return ((robot, boot_id),)
+
+
+class WithOfflineRobot(Rules):
+    """The leader may take r0 for offline at any moment, rightly or not."""
+
+    boots = (2, 1)
+    offline = {'r0': None}
 
 
 def log_of(plain):
@@ -102,9 +114,14 @@ def stage_of(log):
     return 'new' if number else 'told' if is_told else 'old'
 
 
+def boots_of(state):
+    """Return the registered boots. A fence counts as 0, so that the fenced boot may ask again."""
+    return [0 if boot_id == ABSENT else boot_id for boot_id in state.log[0][5]]
+
+
 def tidy(state):
     """Leave out reports that can never again matter: the log's boots only grow."""
-    boots = state.log[0][5]
+    boots = boots_of(state)
     return state._replace(reports=frozenset(
         report for report in state.reports if report[1] >= boots[report[0]] and (
             report[2] == Mode.JOINING or report[3] == NEW.hash)))
@@ -118,7 +135,13 @@ def after_log(rules, state):
             yield what, state._replace(log=log, words=state.words | {stage_of(log)})
     yield from done('the fleet is told', site_versions.tell, events.SiteTold())
     yield from done('the new version is open', rules.open_up, events.SiteOpened())
-    boots = state.log[0][5]
+    if stage_of(state.log) == 'told' and state.log[0][6][0] <= FENCED_INCARNATIONS:
+        log = state.log
+        for event in rules.fence(rules.offline):
+            log = applied(log, site_versions.take if isinstance(event, events.SiteTaken)
+                          else rules.register_boot, event)
+        yield 'the change goes on without offline robots', state._replace(log=log)
+    boots = boots_of(state)
     for robot, boot_id, mode, site_hash in state.reports:
         name = NAMES[robot]
         if mode == Mode.JOINING and boots[robot] < boot_id:
@@ -149,7 +172,7 @@ def after_robot(rules, state, number):
         if chart is not None and robot.boot_id + is_anew <= BOOTS_IN_ALL:
             yield (f'{NAMES[number]} goes by {chart.site.name}', now(robot._replace(
                 site=chart.site.name, boot_id=robot.boot_id + is_anew)))
-    if robot.boot_id < BOOTS[number]:
+    if robot.boot_id < rules.boots[number]:
         fresh = robot._replace(boot_id=robot.boot_id + 1, mode=Mode.JOINING)
         yield f'{NAMES[number]} is fenced', now(fresh)
         yield f'{NAMES[number]} starts anew', now(fresh._replace(site='old', heard=''))
@@ -157,9 +180,12 @@ def after_robot(rules, state, number):
         yield f'{NAMES[number]} joins', now(robot._replace(mode=Mode.AUTOMATIC))
 
 
-def harm(state):
+def harm(rules, state):
     """Return whether one robot may drive on new streets while another knows nothing of them."""
-    driving = {robot.site for robot in state.robots if robot.mode == Mode.AUTOMATIC}
+    unaffected = {name for name, why in rules.offline.items() if why is None}
+    driving = {robot.site for name, robot, boot_id in zip(NAMES, state.robots, boots_of(state))
+               if robot.mode == Mode.AUTOMATIC
+               and (robot.boot_id == boot_id or name not in unaffected)}
     return {'old', 'new'} <= driving
 
 
@@ -169,7 +195,7 @@ def search(rules):
     came, queue, ended = {first: None}, deque([first]), False
     while queue:
         state = queue.popleft()
-        if harm(state):
+        if harm(rules, state):
             way = []
             while came[state] is not None:
                 what, state = came[state]
@@ -216,3 +242,20 @@ def register_any(state, event, effects):
 def test_each_rule_is_needed(broken):
     _, way, _ = search(type('Broken', (Rules,), broken))
     assert way is not None
+
+
+@pytest.mark.parametrize('why', [None, 'moves its node'])
+def test_a_robot_that_was_taken_for_offline_never_drives_by_the_old_site_after_the_change(why):
+    _, way, ended = search(type('Offline', (WithOfflineRobot,), {'offline': {'r0': why}}))
+    assert way is None, '\n'.join(way)
+    assert ended
+
+
+@pytest.mark.parametrize('broken', [
+    {'fence': staticmethod(lambda offline: [events.SiteTaken((('r0', 1),))])},
+    {'offline': {'r0': 'moves its node'},
+     'fence': staticmethod(lambda offline: fence_unaffected(dict.fromkeys(offline)))},
+], ids=['it is not fenced', 'an affected robot is left behind'])
+def test_each_rule_for_offline_robots_is_needed(broken):
+    _, way, _ = search(type('Broken', (WithOfflineRobot,), broken))
+    assert 'the change goes on without offline robots' in way

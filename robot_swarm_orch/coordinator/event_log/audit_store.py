@@ -17,6 +17,7 @@ from typing import Any, Dict, Iterable, List, Mapping, Optional, Tuple
 from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Applied
 from robot_swarm_orch.coordinator.event_log.wording import who_of
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.keeper import ABSENT
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, NoteResult, NoteTopic, record_subject, ROUTINE, stop_subject,
     StopNote, subject_in)
@@ -191,6 +192,8 @@ def _record(entry: Applied, position: int, event: Any) -> Optional[AuditRecord]:
     if category is None or isinstance(event, events.CommandAcked) and (
             event.outcome in (Outcome.DONE, Outcome.REJECTED) or event.reason == 'cancelled'):
         return None
+    if isinstance(event, events.BootRegistered) and event.boot_id == ABSENT:
+        return None  # nothing has started
     robot = getattr(event, 'robot', '') or getattr(event, 'only_robot', '')
     if isinstance(event, events.PauseSet) and robot:
         category = 'robots'

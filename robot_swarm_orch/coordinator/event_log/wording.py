@@ -12,6 +12,7 @@ import json
 from typing import Dict, NamedTuple
 
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.coordinator.state.keeper import ABSENT
 from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
@@ -243,7 +244,9 @@ _ABOUT_NODES = {
 
 _WORDS = {
     events.SiteLaid: lambda e: f'the roadmap is initialized: {e.node_count} nodes',
-    events.BootRegistered: lambda e: f'{e.robot} has started',
+    events.BootRegistered: lambda e: (
+        f'{e.robot} is offline, and must load the new site before it moves' if e.boot_id == ABSENT
+        else f'{e.robot} has started'),
     events.RobotLost: lambda e: f'{e.robot} timed out and is marked as lost',
     events.RobotFound: lambda e: f'{e.robot} is back online',
     events.OrderPlaced: _placed,
@@ -317,7 +320,8 @@ _WORDS = {
         f'{len(e.closing)} lanes' + (f', and the places {_named(e.places)}' if e.places else '')),
     events.SiteTold: lambda e: 'the site change is sent to the robots',
     events.SiteTaken: lambda e: (
-        f'switched to the new site version: {_named(robot for robot, _ in e.robots)}'),
+        ('not affected by' if any(boot == ABSENT for _, boot in e.robots) else 'switched to')
+        + f' the new site version: {_named(robot for robot, _ in e.robots)}'),
     events.SiteOpened: lambda e: 'all robots have the new site version: it is active',
     events.PlacesRenamed: lambda e: 'renamed to match the site file: ' + _named(
         f'{before} is {name}' for before, name in e.places + e.areas),

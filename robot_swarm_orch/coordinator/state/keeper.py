@@ -38,6 +38,9 @@ from robot_swarm_orch.types import first_seq, incarnation_of
 NOBODY = 0
 """The boot id of a robot that has no registered boot."""
 
+ABSENT = (1 << 63) - 1
+"""The boot id that a leader registers to fence an offline robot, which keeps its nodes."""
+
 
 class Keeper:
     """
@@ -126,6 +129,10 @@ class Keeper:
     def nodes_of(self, number):
         """Return all nodes that a robot owns, ascending."""
         return tuple(sorted(self.owned[number]))
+
+    def reserved_by(self, number: int) -> set:
+        """Return the nodes that a robot's body may be in: those that it owns or is heir of."""
+        return self.owned[number].union(self.awaited.get(number, ()))
 
     # Heirs
 

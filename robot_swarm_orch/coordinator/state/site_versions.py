@@ -9,13 +9,14 @@ comes, and each goes over by itself once it is on what both versions have. *Take
 for as long as its program runs. *Opened*: all have, and no body lies on what goes; from now on the
 new streets are driven. `site/versions.py` says why nobody touches anybody meanwhile.
 
-A robot that is silent, or can't leave what goes, holds the last step up, and is named. No time
+An offline robot that the change does not affect is fenced instead (`site_changes.py`). Any other
+robot that is offline, or can't leave what goes, holds the last step up, and is named. No time
 limit takes its place: a person clears it, or brings it out.
 """
 
 from dataclasses import dataclass, field
 from typing import (
-    Dict, FrozenSet, Iterator, List, NamedTuple, Optional, Protocol, Set, Tuple, Union)
+    Dict, FrozenSet, Iterator, List, Mapping, NamedTuple, Optional, Protocol, Set, Tuple, Union)
 
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
@@ -173,27 +174,39 @@ def places_of(order: OrderRecord) -> Set[str]:
     return found
 
 
-def in_the_way(state: Fleet) -> List[str]:
-    """Return in sentences what keeps a change of the site from the next step."""
+def in_the_way(state: Fleet, affected: Optional[Mapping[str, Optional[str]]] = None
+               ) -> List[str]:
+    """
+    Return in sentences what keeps a change of the site from the next step.
+
+    affected: what the change does to each offline robot, if the caller knows; None for nothing.
+    """
     versions = state.versions
     if versions.coming is None:
         return []
     if not versions.is_told:
         orders = list(orders_there(state))
         return [f'orders use affected places: {_named(orders)}'] if orders else []
-    return list(_robots_in_the_way(state, versions.coming))
+    return list(_robots_in_the_way(state, versions.coming, affected or {}))
 
 
-def _robots_in_the_way(state: Fleet, coming: events.SiteProposed) -> Iterator[str]:
+def _robots_in_the_way(state: Fleet, coming: events.SiteProposed,
+                       affected: Mapping[str, Optional[str]]) -> Iterator[str]:
     """Yield whoever still keeps to the version in force, or lies where it ends."""
     keeper, versions = state.keeper, state.versions
     gone = frozenset(coming.gone)
     for number, name in enumerate(keeper.names):
         boot_id = keeper.boots[number]
         if keeper.enrolled[number] and boot_id != NOBODY:
-            if versions.taken.get(name) != boot_id:
-                yield (f'{name} is offline: start it, or switch it off and clear it'
-                       if state.robots[name].lost else f'{name} has not switched yet')
+            if versions.taken.get(name) == boot_id:
+                continue
+            if state.robots[name].lost:
+                why = f', and the change {affected[name]}' if affected.get(name) else ''
+                yield f'{name} is offline{why}: start it, or switch it off and clear it'
+            elif gone.isdisjoint(keeper.owned[number]):
+                yield f'{name} has not switched yet'
+            else:
+                yield f'{name} has not switched yet: it must first leave the nodes that change'
         elif not gone.isdisjoint(keeper.owned[number]):
             yield f'{name} is enrolled where the site changes, and has never joined'
     for node in sorted(gone.intersection(keeper.blocked)):

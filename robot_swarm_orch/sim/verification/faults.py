@@ -65,6 +65,8 @@ KINDS = {
     'wipe_disk': 'kill a coordinator and restart it under the same name with an empty disk',
     'replace': 'kill a coordinator permanently and replace it through a membership change',
     'change_site': 'switch the fleet to a changed site',
+    'miss_site_change': 'change the site while a robot is killed, frozen or cut off, until '
+    '`spell` after it counts as lost',
     'alarm': 'send all robots to refuges, for `spell`',
     'wrong_clocks': 'set the ROS time of every machine wrong, also at the start of the run',
     'jump_coordinator_time': "make a coordinator's ROS time jump backward or forward",
@@ -77,7 +79,8 @@ KINDS = {
 """Every kind of fault; `down`, `outage`, `frozen` and `spell` are ranges of `FaultOptions`."""
 
 PROFILES = {
-    'mixed': tuple(kind for kind in KINDS if kind != 'alarm' and kind not in OPERATIONS),
+    'mixed': tuple(kind for kind in KINDS
+                   if kind not in ('alarm', 'miss_site_change', *OPERATIONS)),
     'elections': ('crash_leader', 'crash_voter', 'flap_leaders', 'crash_at_write',
                   'isolate_leader', 'one_way',
                   'freeze_leader', 'storm'),
@@ -99,7 +102,7 @@ PROFILES = {
     'names': ('second_program', 'second_base', 'refuse_words', 'crash_robot', 'freeze_robot',
               'cut_robots', 'crash_leader'),
     'sites': ('change_site', 'crash_leader', 'crash_coordinator', 'crash_robot', 'freeze_robot',
-              'cut_robots', 'hold_words', 'isolate_leader', 'storm'),
+              'cut_robots', 'hold_words', 'isolate_leader', 'storm', 'miss_site_change'),
     'outages': ('crash_majority', 'isolate_leader', 'split', 'rolling_restart'),
     'alarms': ('alarm', 'crash_leader', 'crash_majority', 'crash_robot', 'freeze_robot',
                'cut_robots', 'hold_words', 'storm'),
@@ -110,6 +113,7 @@ PROFILES = {
 """The kinds of fault that a profile is about."""
 
 _EMPHASIS = {'recovery': ('strand', 'clear'), 'late_processes': ('delay_robots',),
+             'sites': ('miss_site_change',),
              'operators': ('manual',)}  # kinds that no seed of the profile leaves out
 
 ASKED_FOR = frozenset(('alarms', 'stops'))
@@ -211,7 +215,8 @@ _LASTS = {'crash_majority': 'outage_s', 'freeze_leader': 'frozen_s',
           'stale_odometry': 'spell_s', 'stale_scan': 'spell_s', 'second_program': 'spell_s',
           'second_base': 'spell_s', 'refuse_words': 'spell_s', 'set_sensor_clock': 'spell_s',
           'alarm': 'spell_s', 'delay_robots': 'spell_s', 'delay_coordinator': 'spell_s',
-          'pause': 'spell_s', 'drain': 'spell_s', 'block': 'spell_s', 'occupy': 'spell_s'}
+          'pause': 'spell_s', 'drain': 'spell_s', 'block': 'spell_s', 'occupy': 'spell_s',
+          'miss_site_change': 'spell_s'}
 _SIZES = {'slow_disk': 'sync_s', 'jump_ros_time': 'jump_s', 'set_sensor_clock': 'jump_s',
           'hold_words': 'hold_ratio', 'second_base': 'apart_m', 'jump_coordinator_time': 'jump_s',
           'delay_robots': 'late_s', 'delay_coordinator': 'late_s'}

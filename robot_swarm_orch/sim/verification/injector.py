@@ -335,6 +335,23 @@ class Injector:
         self.console.send(SiteChange(self._edits.text))
         return '; '.join(filter(None, words))
 
+    def _miss_site_change(self, fault, rng):
+        """Ask for a change, and keep a robot offline for long enough to be left behind."""
+        cluster, robot = self.cluster, self._a_robot(rng)
+        if not (words := self._change_site(fault, rng)):
+            return ''
+        name, how = robot.name, rng.choice(('killed', 'frozen', 'cut off'))
+        lasts_s = self.console.leader().config.robot_silent_s + fault.lasts_s
+        if how == 'killed':
+            cluster.kill_robot(name)
+            self._later(lasts_s, lambda: self._reboot(name))
+        elif how == 'frozen':
+            robot.frozen_until_s = cluster.now_s + lasts_s
+        else:
+            self.links.cut((), [pair for host in sorted(cluster.hosts)
+                                for pair in ((host, name), (name, host))], lasts_s)
+        return f'{name} is {how} for {lasts_s:.2f} s; {words}'
+
     # People
 
     def _alarm(self, fault, rng):
