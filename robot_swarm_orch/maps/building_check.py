@@ -46,6 +46,12 @@ def check_building(site: Site, floors: Building) -> List[Finding]:
     return list(found.values())
 
 
+def check_spots(site: Site, floor: Floor, spots: List[Spot]) -> List[Finding]:
+    """Return the findings at some nodes and lanes of one floor."""
+    check = _FloorCheck(site, floor)
+    return [finding for spot in spots for finding in (*check.walls(spot), *check.masks(spot))]
+
+
 class _FloorCheck:
     """The checks on one floor."""
 

@@ -25,7 +25,8 @@ def add(tmp_path, capsys):
 
 
 def test_a_place_is_at_the_nearest_node_or_at_the_one_that_is_named(add):
-    status, lines, out = add('Name;Art;X [m];Y [m];Knoten\n010;Lager;2,2;0,3;\nA;Station;;;a3\n')
+    status, lines, out = add('Name;Art;X [m];Y [m];Knoten\n010;Lager;2,2;0,3;\nA;Station;;;a3\n',
+                             HALL, '--snap')
     assert status == 0 and lines[:3] == [
         'row  name  kind     node  distance [m]', '2    010   storage  a2    0.36',
         '3    A     station  a3    -']
@@ -80,7 +81,7 @@ def test_a_site_made_of_measures_is_written_out(add):
     ('new,station,about 2,0,', "X: 'about 2' is not a number"),
     (',station,,,a3', 'Name: the cell is empty')])
 def test_what_is_in_the_way_is_named_with_its_row_and_nothing_is_written(add, row, words):
-    status, lines, out = add(f'Name,Kind,X,Y,Node\nfirst,storage,,,a2\n{row}\n')
+    status, lines, out = add(f'Name,Kind,X,Y,Node\nfirst,storage,,,a2\n{row}\n', HALL, '--snap')
     wrong = [line for line in lines if line.startswith('error: row 3')]
     assert status == 1 and len(wrong) == 1 and words in wrong[0] and not out.exists()
 
@@ -91,7 +92,7 @@ def test_what_is_in_the_way_is_named_with_its_row_and_nothing_is_written(add, ro
     'Nombre;Tipo;X (m);Y (m)\n010;Almacén;4,0;-0,25\n',
     'Nazwa;Rodzaj;X;Y\n010;Magazyn;4,0;-2,5E-1\n'])
 def test_points_are_read_as_each_country_writes_them(add, text):
-    status, lines, _ = add(text)
+    status, lines, _ = add(text, HALL, '--within', '1')
     assert status == 0 and lines[1] == '2    010   storage  a3    0.25'
 
 

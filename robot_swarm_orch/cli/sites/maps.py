@@ -14,10 +14,11 @@ from textwrap import shorten
 
 from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
+from robot_swarm_orch.cli.sites.added_places import add_places
 from robot_swarm_orch.cli.sites.map_editor import add_edit
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
-from robot_swarm_orch.cli.tables import add_reading, lines_of, notes_of, sum_of
-from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.cli.tables import add_reading
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.building_check import check_building
@@ -31,11 +32,9 @@ from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimpor
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
-from robot_swarm_orch.sheets.places import COLUMNS, read_places, rows_of
+from robot_swarm_orch.sheets.places import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.checks import TooClose
-from robot_swarm_orch.site.editing import edited_text
-from robot_swarm_orch.util.text_files import read_text
 
 _HELP = """\
 Inspect, validate, import, draw and edit site roadmaps. FILE is a site file or
@@ -98,10 +97,12 @@ def add_map(verbs) -> None:
                         help='write the places to a new .xlsx or .csv file; with --add, write the '
                         'extended site file')
     places.add_argument('--add', default='', metavar='TABLE',
-                        help='read more places from a CSV or XLSX file (name, kind, and x and y '
-                        'or node) and show their nodes')
+                        help='read more places from a CSV or XLSX file (name, kind, x and y or '
+                        'node, and optionally heading), and connect each where it is')
+    places.add_argument('--snap', action='store_true', help='with --add: move each place to the '
+                        'nearest node, and leave the lanes as they are')
     places.add_argument('--within', type=a_positive, default=0.0, metavar='METERS',
-                        help='with --add: maximum distance from x and y to a node, in meters '
+                        help='implies --snap: maximum distance from x and y to a node, in meters '
                         '(default: the minimum distance between two robots)')
     add_reading(places.add_argument)
     export = add_command(acts, 'export', _export, summary='convert a map to a LIF layout')
@@ -253,7 +254,7 @@ def _places(options) -> int:
     found = _found(options)
     site = _checked(options, found)
     if options.add:
-        return _add_places(options, found, site)
+        return add_places(options, found, site)
     width = max(map(len, site.places), default=0)
     places = sorted(site.places.values(), key=lambda place: (place.kind, place.name))
     if options.out:
@@ -264,34 +265,6 @@ def _places(options) -> int:
         x_m, y_m = site.xy[place.node]
         print(f'{place.name:{width}}  {place.kind.name.lower():8}  x {x_m:8.2f}  y {y_m:8.2f}  '
               f'node {site.node_names[place.node]}')
-    return 0
-
-
-def _add_places(options, found, site) -> int:
-    """Show what a table adds to a site, and write the site with it if nothing is wrong."""
-    if options.out and not options.out.lower().endswith(('.yaml', '.yml')):
-        raise ConfigError(f'--add writes a site file: --out {options.out} must end in .yaml')
-    new = read_places(options.add, site, options.within or site.clearance_m, options.sheet,
-                      options.encoding)
-    print('\n'.join([
-        *lines_of(('name', 'kind', 'node', 'distance [m]'), [one.row for one in new.places],
-                  [(one.name, one.kind.name.lower(), one.node,
-                    '' if one.away_m is None else f'{one.away_m:.2f}') for one in new.places],
-                  3),
-        *notes_of(new.remarks, new.problems),
-        sum_of('new places', len(new.places), new.problems)]))
-    if new.problems:
-        return 1
-    if options.out:
-        added = {one.name: [one.kind.name.lower(), one.node] for one in new.places}
-        longer = {**found.mapping, 'places': {**(found.mapping.get('places') or {}), **added}}
-        checked_site(longer, options.add)
-        text = edited_text(read_text(options.file, 'site file'), longer, [
-            f'Made from {Path(options.file).name} and {Path(options.add).name} by `swarm map '
-            'places SITE --add TABLE`; docs/reference/site_format.md explains the keys.',
-            *found.remarks])
-        _write(options, text)
-        print(f'{options.out}: {len(longer["places"])} places')
     return 0
 
 
