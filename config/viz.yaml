@@ -37,7 +37,7 @@
     # Content and rate of the visualization for RViz and Foxglove.
     rate_hz: 5.0  # markers and transforms per second, while subscribed to; 0.2 to 30.0
     routes: true  # draw the route from each robot's horizon to its goal
-    map_resolution_m: 0.25  # cell size of the map [m]; 0.02 to 5.0
+    map_resolution_m: 0.25  # cell size of the map; finer if the site's building is [m]; 0.02 to 5.0
     forget_s: 10.0  # time after which an offline robot that is not enrolled is removed [s]; 1.0 to 3600.0
     publish_tf: false  # publish robots' poses on /tf; on real robots localization does that
     map_frame: 'map'  # frame of markers, map and transforms
