@@ -53,9 +53,10 @@ export class Building extends EventTarget {
     if (error instanceof Refused && !this.error) note(error.message, true);
     this.error = error;
     const plans = [...byLevel.values()].filter((plan) => plan !== null);
-    const hadNone = !this.plans.length;
+    const before = this.plans;
     this.plans = [...new Map(plans.map((plan) => [`${cornersOf(plan)} ${plan.image?.size}`, plan])).values()];
-    if (plans.length || !hadNone) this.dispatchEvent(new Event('change'));
+    const isSame = before.length === this.plans.length && before.every((plan) => this.plans.includes(plan));
+    if (!isSame) this.dispatchEvent(new Event('change'));
   }
 
   /** What the map shows at first: the lanes, and the building up to twice their extent around them.
