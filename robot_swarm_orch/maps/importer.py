@@ -3,24 +3,32 @@
 """From a file of any known format to a site: which format it has, and how it is read."""
 
 from dataclasses import dataclass
-from math import ceil
+from math import ceil, inf
 from pathlib import Path
 from typing import List, NamedTuple, Optional, Tuple
 
+import numpy as np
+from robot_swarm_orch.edge.safety import wall_clearance_m
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.building import lane_speed_mps, read_level
 from robot_swarm_orch.maps.drawing import Drawing, Transform, Walls
+from robot_swarm_orch.maps.findings import Finding, numbered
 from robot_swarm_orch.maps.graph.pipeline import site_mapping
 from robot_swarm_orch.maps.graph.rules import as_identifier
 from robot_swarm_orch.maps.json_files import read_json
 from robot_swarm_orch.maps.lif import read_layout
 from robot_swarm_orch.maps.movingai import draw_grid, read_map, read_scenario
 from robot_swarm_orch.maps.nav2_route import read_graph
-from robot_swarm_orch.maps.occupancy import draw_floor, read_floor
+from robot_swarm_orch.maps.occupancy import draw_floor
 from robot_swarm_orch.maps.open_rmf.building import read_building
 from robot_swarm_orch.maps.opentcs.plant_model import read_plant_model
+from robot_swarm_orch.maps.rack_legs import without_racks
+from robot_swarm_orch.maps.roadmap.diagnosis import Access
+from robot_swarm_orch.maps.roadmap.space import robot_of, Space
 from robot_swarm_orch.maps.robot_types import only_for, with_fleets
 from robot_swarm_orch.maps.unsupported_formats import stranger
 from robot_swarm_orch.site import read_site, written_out
+from robot_swarm_orch.site.building import building_of
 from robot_swarm_orch.site.writing import site_text
 from robot_swarm_orch.util.yaml_files import read_yaml
 
@@ -34,7 +42,8 @@ _USED_BY = {'name': (*_GRIDS, *_GRAPHS), 'spacing': _GRIDS, 'transform': (*_GRID
             'kind': (*_GRIDS, *_GRAPHS), 'inside': (NAV2_MAP,), 'scenario': (MOVINGAI,),
             'robots': (MOVINGAI,), 'layout': (LIF,), 'vehicle_type': _GRAPHS, 'straight': _GRAPHS,
             'fleet': _GRAPHS, 'no_repair': _GRAPHS, 'max_speed': (NAV2_ROUTE,),
-            'lane_length': _GRAPHS}
+            'lane_length': _GRAPHS, 'keepout': (NAV2_MAP,), 'speed_mask': (NAV2_MAP,),
+            'no_racks': (NAV2_MAP,)}
 
 
 @dataclass(frozen=True)
@@ -58,6 +67,9 @@ class ImportOptions:
     no_repair: bool = False  # nodes that are too close stay as they are
     max_speed: float = 0.0  # [m/s] of which Nav2's speed limits are percentages; 0: the default
     lane_length: float = 0.0  # [m] of the parts into which long lanes are split; 0: they are not
+    keepout: Optional[str] = None     # Nav2 keep-out mask of an occupancy grid
+    speed_mask: Optional[str] = None  # its Nav2 speed mask
+    no_racks: bool = False  # lanes may pass between what looks like rack legs
 
     @property
     def chosen_spacing_m(self) -> float:
@@ -72,6 +84,7 @@ class Found(NamedTuple):
     mapping: dict
     remarks: List[str]
     walls: Optional[Walls] = None  # of the floor that it was made from
+    findings: Tuple[Finding, ...] = ()  # to mark in a picture; the remarks have their text
 
 
 def format_of(path) -> str:
@@ -126,6 +139,8 @@ def read_any(path, options: ImportOptions) -> Found:
         raise SiteError(f'{path}: only graphs can be scaled, because scaling a grid would change '
                         'the distance of lanes from walls; use --spacing, or change the '
                         'resolution of the map')
+    if kind == NAV2_MAP:
+        return _read_grid(path, options)
     drawing = _read_drawing(path, kind, options)
     if options.straight and drawing.curves:
         drawing.remarks.append(f'{len(drawing.curves)} curved lanes are driven straight: add '
@@ -143,14 +158,43 @@ def read_any(path, options: ImportOptions) -> Found:
     return Found(mapping, drawing.remarks, drawing.walls)
 
 
+def empty_site(path: Path, options: ImportOptions) -> dict:
+    """Return a site without nodes whose building is a Nav2 map."""
+    files = {'map': path, 'keepout': options.keepout, 'speed': options.speed_mask}
+    return {'name': options.name or _site_name(path),
+            'footprint_radius_m': options.footprint_radius, 'pose_error_m': options.pose_error,
+            'building': {key: str(Path(file).absolute()) for key, file in files.items() if file}}
+
+
+def _read_grid(path: Path, options: ImportOptions) -> Found:
+    """Return a grid of lanes over all the free floor of a Nav2 map."""
+    site = empty_site(path, options)
+    floor = read_level(building_of(site['building'])[None])
+    floor, findings = (floor, []) if options.no_racks else without_racks(floor)
+    robot = robot_of(site)
+    drawing = draw_floor(floor, options.chosen_spacing_m, wall_clearance_m(robot), options.inside,
+                         wall_clearance_m(robot, is_ahead=True))
+    space, at = Space(floor, robot), drawing.nodes
+    findings += Access(space, np.array([space.from_map(point) for point in at.values()])).rooms()
+    if options.transform is not None:
+        drawing, findings = drawing.moved(options.transform), []
+        del site['building']
+        drawing.remarks.append('the site has no building, because its frame is not that of the '
+                               "map: change the map's origin instead of using --transform")
+    drawing = drawing.named(options.kind)
+    site.update(drawing.mapping(site['name'], options.footprint_radius, options.pose_error))
+    for row in site['edges']:
+        speed_mps = lane_speed_mps(floor, at[row[0]], at[row[1]])
+        if speed_mps < inf:
+            row[2:] = ['both', speed_mps]
+    return Found(site, drawing.remarks + numbered(findings), drawing.walls, tuple(findings))
+
+
 def _read_drawing(path, kind, options) -> Drawing:
     if kind == MOVINGAI:
         grid = read_map(path)
         pairs = read_scenario(options.scenario, grid.size) if options.scenario else ()
         return draw_grid(grid, options.chosen_spacing_m, pairs, options.robots)
-    if kind == NAV2_MAP:
-        return draw_floor(read_floor(path), options.chosen_spacing_m,
-                          options.footprint_radius + options.pose_error, options.inside)
     if kind == LIF:
         return read_layout(path, options.layout, options.vehicle_type, whole=True)
     if kind == NAV2_ROUTE:

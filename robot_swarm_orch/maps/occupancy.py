@@ -9,6 +9,7 @@ together one is kept: the one that somebody points into, or else the largest, bu
 surroundings of a building in a drawn plan.
 """
 
+from dataclasses import replace
 from math import ceil, cos, hypot, radians, sin
 from typing import Optional, Tuple
 
@@ -22,7 +23,7 @@ __all__ = ['draw_floor', 'Floor', 'read_floor']
 
 _STEP_M = 0.05  # lanes are tried at such distances, if pixels are not larger
 _NODES_MAX = 300_000
-_TURNED_GAIN = 1.05  # so many times the nodes must a turned roadmap have to be preferred
+_TURNED_GAIN = 0.8  # a roadmap along the walls is preferred if it has this share of the nodes
 _BUILDING = 0.05  # a closed part with so large a share of its surroundings' nodes is a building
 _WALL_DOTS = 20_000  # as many dots tell how walls run
 _FLOOR_DOTS = 200_000  # as many dots tell how much of the floor is reached
@@ -31,7 +32,8 @@ _FLOOR_DOTS = 200_000  # as many dots tell how much of the floor is reached
 class _Layout:
     """Nodes and streets on a floor: a mesh of cells over it, parallel to the walls."""
 
-    def __init__(self, floor: Floor, turn_rad: float, spacing_m: float, radius_m: float):
+    def __init__(self, floor: Floor, turn_rad: float, spacing_m: float, radius_m: float,
+                 ahead_m: float):
         """Lay streets over a floor; see `draw_floor`."""
         self.floor, self._turn = floor, (cos(turn_rad), sin(turn_rad))
         self.step_m = floor.resolution_m * max(1, int(_STEP_M / floor.resolution_m + 1e-9))
@@ -44,11 +46,25 @@ class _Layout:
         # Between cells a robot may be half a diagonal off their middles, and so in a pixel.
         need_m = hypot(radius_m + hypot(0.5, 0.5) * floor.resolution_m,
                        hypot(0.5, 0.5) * self.step_m)
-        cells, self.streets = roadmap(self._sampled(floor.room_m() >= need_m),
+        cells, self.streets = roadmap(self._usable(need_m, max(0.0, ahead_m - radius_m)),
                                       ceil(spacing_m / self.step_m - 1e-9))
         self.cells = np.asarray(cells, dtype=int).reshape(-1, 2)
         self.points = np.stack(self._points(*self.cells.T), axis=1)
         self.part = parts(len(cells), self.streets)
+
+    def _usable(self, side_m, more_m):
+        """Return the cells with `more_m` to spare all round, or along a narrow passage."""
+        import cv2
+        room_m = self.floor.room_m()
+        usable = self._sampled(room_m >= side_m + more_m)
+        if not more_m:
+            return usable
+        passable = self._sampled(room_m >= side_m).view(np.uint8)
+        reach = ceil(more_m / self.step_m)
+        along, across = np.ones((1, 2 * reach + 1), 'u1'), np.ones((2 * reach + 5, 1), 'u1')
+        return usable | np.logical_or(*(
+            cv2.erode(passable, one) > cv2.dilate(usable.view(np.uint8), two)
+            for one, two in ((along, across), (along.T, across.T))))
 
     def _points(self, column, row):
         """Return x and y of cells in the floor's own frame [m]."""
@@ -76,21 +92,23 @@ class _Layout:
 
 
 def draw_floor(floor: Floor, spacing_m: float, radius_m: float,
-               inside: Optional[Tuple[float, float]] = None) -> Drawing:
+               inside: Optional[Tuple[float, float]] = None, ahead_m: float = 0.0) -> Drawing:
     """
     Return streets over a floor.
 
     spacing_m: between neighbouring nodes, or more. radius_m: of the robot with its errors; a
     street keeps this far from what is not free. inside: a point [m; map frame] of the part to
-    take. Raises SiteError where nothing fits.
+    take. ahead_m: the distance from walls that robots drive towards, if larger.
+    Raises SiteError where nothing fits.
     """
     area_m2 = float(np.count_nonzero(floor.free)) * floor.resolution_m ** 2
     need(area_m2 < _NODES_MAX * spacing_m ** 2, f'{area_m2:.0f} m2 of free floor would need about '
          f'{area_m2 / spacing_m ** 2:.0f} nodes: check the resolution ({floor.resolution_m:g} m '
          'per pixel), or use a larger --spacing')
-    layout, turn_rad = _Layout(floor, 0.0, spacing_m, radius_m), turn_of_walls(floor)
+    floor = replace(floor, free=floor.drivable)
+    layout, turn_rad = _Layout(floor, 0.0, spacing_m, radius_m, ahead_m), turn_of_walls(floor)
     if abs(turn_rad) > radians(0.5):
-        turned = _Layout(floor, turn_rad, spacing_m, radius_m)
+        turned = _Layout(floor, turn_rad, spacing_m, radius_m, ahead_m)
         if turned.largest > _TURNED_GAIN * layout.largest:
             layout = turned
     need(layout.streets, f'a robot with a radius of {radius_m:.2f} m fits nowhere on this floor: '

@@ -18,7 +18,7 @@ from scipy.spatial import cKDTree
 
 _LEG_M = 0.3  # the thickest leg, as a map shows it
 _DEPTH_MIN_M, _DEPTH_MAX_M = 0.4, 1.5
-_BAY_MAX_M = 3.0
+_BAY_MAX_M, _BAY_MAX_DEPTHS = 3.0, 4.0
 _TOLERANCE_M = 0.13
 
 
@@ -26,8 +26,9 @@ def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, Li
     """Return the floor with suspected racks kept out of. A bay with a place in it is no rack."""
     import cv2
     spots = [floor.from_map(*place) for place in places]
-    bays = [bay for bay in _bays(_frames(floor)).astype(np.float32)
-            if all(cv2.pointPolygonTest(bay, spot, False) < 0 for spot in spots)]
+    bays = [bay for bay in _with_end_bays(floor, _bays(_frames(floor))).astype(np.float32)
+            if _is_empty(floor, bay)
+            and all(cv2.pointPolygonTest(bay, spot, False) < 0 for spot in spots)]
     if not bays:
         return floor, []
     mask = np.zeros_like(floor.free) if floor.keep_out is None else floor.keep_out.copy()
@@ -39,6 +40,11 @@ def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, Li
     group = components(len(bays), sorted(near))
     return replace(floor, keep_out=mask), [
         _finding(outlines[group == label]) for label in np.unique(group)]
+
+
+def _is_empty(floor: Floor, bay: np.ndarray) -> bool:
+    inside = np.linspace(np.linspace(bay[0], bay[1], 10), np.linspace(bay[3], bay[2], 10), 16)
+    return bool(floor.at(floor.free, *inside[1:-1, 1:-1].T).mean() >= 0.9)
 
 
 def _finding(bays: np.ndarray) -> Finding:
@@ -81,6 +87,19 @@ def _pairs(legs: np.ndarray) -> np.ndarray:
     return legs[pairs[apart_m <= nearest_m[pairs].max(axis=1) + _TOLERANCE_M]]
 
 
+def _with_end_bays(floor: Floor, bays: np.ndarray) -> np.ndarray:
+    """Add the bays whose last frame stands at a wall, and so is not seen by itself."""
+    if floor.occupied is None or not len(bays):
+        return bays
+    both = np.concatenate([bays, bays[:, ::-1]])
+    following = both + (both[:, 2:].mean(axis=1) - both[:, :2].mean(axis=1))[:, None]
+    steps = np.linspace(-0.5, 0.5, 7) * _TOLERANCE_M
+    around = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+    has_legs = floor.at(floor.occupied, *(following[:, 2:, None] + around).T).any(axis=0)
+    is_new = cKDTree(bays.mean(axis=1)).query(following.mean(axis=1))[0] > _DEPTH_MIN_M
+    return np.concatenate([bays, following[has_legs.all(axis=0) & is_new]])
+
+
 def _bays(frames: np.ndarray) -> np.ndarray:
     """Return the corners of the rectangles that two frames form, (N, 4, 2)."""
     middle, along = frames.mean(axis=1), frames[:, 1] - frames[:, 0]
@@ -89,6 +108,7 @@ def _bays(frames: np.ndarray) -> np.ndarray:
     side, across = (along[one] + other) / 2.0, middle[two] - middle[one]
     width_m = np.hypot(*across.T)
     fits = ((np.hypot(*(along[one] - other).T) <= 1.5 * _TOLERANCE_M) & (width_m >= _DEPTH_MIN_M)
+            & (width_m <= _BAY_MAX_DEPTHS * np.hypot(*side.T))
             & (abs((side * across).sum(axis=1)) <= _TOLERANCE_M * width_m * np.hypot(*side.T)))
     return np.stack([frames[one, 0], frames[one, 1], middle[two] + other / 2.0,
                      middle[two] - other / 2.0], axis=1)[fits]

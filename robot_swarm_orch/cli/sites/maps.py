@@ -16,6 +16,7 @@ from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.added_places import add_places
 from robot_swarm_orch.cli.sites.map_editor import add_edit
+from robot_swarm_orch.cli.sites.map_generation import add_generation, generated, regenerated_text
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.cli.tables import add_reading
 from robot_swarm_orch.errors import SiteError
@@ -34,6 +35,7 @@ from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
 from robot_swarm_orch.sheets.places import COLUMNS, rows_of
 from robot_swarm_orch.sheets.writing import write_table
+from robot_swarm_orch.site.building import with_relative_paths
 from robot_swarm_orch.site.checks import TooClose
 
 _HELP = """\
@@ -44,9 +46,9 @@ nav2_route graph (.geojson), a LIF layout (.json), an Open-RMF building map
 docs/reference/site_format.md for the formats and checks."""
 _IMPORT_FORMATS = """\
 formats, and what is imported:
-  nav2_map    Nav2 occupancy grid, map.yaml. Two-way lanes along walls and
-              through aisles, clear of occupied and unknown cells. Only the
-              largest connected part is kept, or the one around --inside X,Y.
+  nav2_map    Nav2 occupancy grid, map.yaml. With --places, the lanes and
+              parking that those places need. Without, a grid of two-way lanes
+              on the largest connected part, or the one around --inside X,Y.
   nav2_route  nav2_route GeoJSON, in meters. Its nodes and directed edges. Node
               metadata: kind (makes a place), yaw, level. Edge metadata:
               vehicle_types, drive, door.
@@ -92,6 +94,7 @@ def add_map(verbs) -> None:
     take.add_argument('--picture', default='', metavar='IMAGE',
                       help='also draw the site to this file (default: YAML.png when importing a '
                       'floor plan)')
+    add_generation(take)
     places = add_command(acts, 'places', _places, summary='list the places that orders can use')
     places.add_argument('--out', default='', metavar='FILE',
                         help='write the places to a new .xlsx or .csv file; with --add, write the '
@@ -145,10 +148,15 @@ def _add_reading(act, is_check=False):
     add('--inside', type=_reader(read_point), default=None, metavar='X,Y',
         help='for a floor plan with disconnected parts: a point in the part to import, in meters '
         '(default: the largest part)')
+    add('--keepout', metavar='MASK.yaml', help='for a Nav2 map: its keep-out mask')
+    add('--speed-mask', metavar='MASK.yaml', help='for a Nav2 map: its speed mask')
+    add('--no-racks', action='store_true', help='for a Nav2 map: allow lanes between what looks '
+        'like the legs of racks or tables')
     add('--scenario', default='', metavar='SCEN', help='scenario file for a MovingAI map: starts '
         'become parking places, goals alternate between storage and stations (default: none)')
     add('--robots', type=a_count, default=0, metavar='N', help=_FLEET_HELP if is_check
-        else 'use only the first N robots of the scenario (default: all)')
+        else 'use only the first N robots of the scenario (default: all); in an import with '
+        '--places, the fleet that needs parking (default: 1)')
     add('--layout', default='', metavar='ID',
         help='for a LIF file with several layouts: the layout ID, a level ID (all its layouts) or '
         'a mapId (the nodes on that map)')
@@ -177,7 +185,9 @@ def _found(options):
         del given['footprint_radius']
         if not options.fleet and given['format'] == OPEN_RMF:
             read = read_with_fitting_radius
-    found = read(options.file, ImportOptions(**given))
+    reading = ImportOptions(**given)
+    found = (generated(options, reading) if getattr(options, 'places', None)
+             else read(options.file, reading))
     return found._replace(walls=read_floor(options.walls).walls) if options.walls else found
 
 
@@ -239,7 +249,7 @@ def _building_report(findings) -> str:
 
 
 def _draw(found, site, path, out=None):
-    draw_mapping(found.mapping, path, walls=found.walls, site=site,
+    draw_mapping(found.mapping, path, walls=found.walls, site=site, findings=found.findings,
                  floors=read_building(site).values())
     print(f'image written to {path}', file=out)
 
@@ -269,9 +279,19 @@ def _places(options) -> int:
 
 
 def _import(options) -> int:
+    if options.start_over and not options.places:
+        raise ConfigError('--start-over needs --places')
     found = _found(options)
     site = _checked(options, found)
-    text = written(found.mapping, options.file, found.remarks)
+    mapping = found.mapping
+    if options.walls and 'building' not in mapping:
+        mapping = {**mapping, 'building': {'map': str(Path(options.walls).absolute())}}
+    if options.out:
+        mapping = with_relative_paths(mapping, Path(options.out).parent)
+    if options.places and (options.format or format_of(options.file)) == SITE:
+        text = regenerated_text(options.file, mapping, found.remarks)
+    else:
+        text = written(mapping, options.file, found.remarks)
     _write(options, text)
     for remark in found.remarks:
         short = shorten(remark, _NOTE_MAX, placeholder=' ... (the site file has the full list)')
@@ -281,7 +301,7 @@ def _import(options) -> int:
               f'lanes, {len(found.mapping["places"])} places')
     if options.picture or options.out and found.walls is not None:
         _draw(found, site, options.picture or f'{options.out}.png', _beside(options))
-    return 0
+    return int(any(finding.kind in ('place', 'fleet') for finding in found.findings))
 
 
 def _export(options: argparse.Namespace) -> int:

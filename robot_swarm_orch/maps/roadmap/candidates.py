@@ -13,6 +13,7 @@ from typing import Dict, NamedTuple, Optional
 import numpy as np
 from robot_swarm_orch.maps.roadmap.space import EPSILON_M, left_of, lengths, Space
 from robot_swarm_orch.maps.roadmap.tracks import track_points
+from scipy.ndimage import gaussian_filter
 from scipy.spatial import cKDTree
 
 ALONG_X, ALONG_Y, SLANTED = 1, 2, 0
@@ -20,8 +21,11 @@ LENGTH_MAX_GAPS = 3.0
 _SLANTED_MAX_GAPS = 2.3
 _SLANTED_MAX = 150_000
 _COMFORT_M = 0.35  # more room than this beyond the clearance is no better
+_SPARE_M = 0.04  # with less, localization errors make robots brake
+_WALLS_WITHIN_M = 2.5
 # Costs per meter. Driving on a lane that exists costs 1.
-_NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _SLANT, _DIAGONAL = 1.3, 0.7, 0.5, 0.05, 0.1, 0.4
+_NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _TIGHT = 1.3, 0.6, 0.5, 0.05, 3.0
+_SLANT, _OFF_WALLS = 1.2, 0.5
 _OFF_HEADING_GAPS = 2.0
 
 
@@ -124,15 +128,29 @@ def _lanes(space: Space, tree: cKDTree, nodes: int, essential: int) -> np.ndarra
     return pairs[space.are_drivable(points[pairs[:, 0]], points[pairs[:, 1]])]
 
 
+def _direction_costs(space: Space, middles: np.ndarray, vectors: np.ndarray) -> np.ndarray:
+    """Return costs per meter that favor the axes, or nearby walls where a wing is at an angle."""
+    every = max(1, round(0.15 / space.step_m))
+    room = np.pad(space.grid[::every, ::every], (0, 1))
+    dy, dx = np.gradient(gaussian_filter(room, 1.0), every * space.step_m)
+    # The fourth power makes the four directions of a rectangular room one.
+    walls = space.at(gaussian_filter((dx + 1j * dy) ** 4, _WALLS_WITHIN_M / every / space.step_m),
+                     middles / every)
+    is_angled = (abs(np.angle(walls)) / 4.0 > radians(6.0)) & (abs(walls) > 0.02)
+    off_rad = abs(np.angle((vectors @ (1.0, 1j)) ** 4 * walls.conj())) / 4.0
+    return np.where(is_angled, _OFF_WALLS * (off_rad / radians(15.0)).clip(max=2.0),
+                    _SLANT * (axes_of(vectors) == SLANTED))
+
+
 def _costs(space: Space, through: np.ndarray, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
     """Return the costs of new lanes, forwards and backwards."""
     vectors = ends - starts
-    left = left_of(vectors)
+    left, middles = left_of(vectors), starts + vectors / 2.0
     spare_m = np.array([space.at(space.grid, starts + part * vectors)
                         for part in (0.0, 0.25, 0.5, 0.75, 1.0)]) - space.side_m
     rate = (_NEW + _NEAR_WALL * ((1.0 - spare_m / _COMFORT_M).clip(min=0.0) ** 2).mean(axis=0)
-            + _SLANT * (axes_of(vectors) == SLANTED) + _DIAGONAL * 2.0 * abs(left.prod(axis=1)))
-    middles = starts + vectors / 2.0
+            + _TIGHT * (spare_m.min(axis=0) < _SPARE_M)
+            + _direction_costs(space, middles, vectors))
     on_left = np.column_stack([np.logical_and.accumulate([
         space.at(through, middles + side * quarter / 4.0 * space.gap_m * left)
         for quarter in range(1, 9)]).sum(axis=0) / 4.0 for side in (1, -1)])

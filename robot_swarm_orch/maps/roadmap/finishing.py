@@ -12,7 +12,14 @@ from robot_swarm_orch.maps.roadmap.space import EPSILON_M, lengths
 from robot_swarm_orch.site.lock_sets import point_segment_m
 
 _LANE_GAPS, _LANE_MIN_M = 1.3, 1.6  # the least length of the parts of a divided lane
+_SLOPE_MAX = 0.12
 _SPARE_M = 0.15  # straightening may bring a lane this near to its clearance
+
+
+def _is_corner(one: np.ndarray, two: np.ndarray) -> bool:
+    """Return whether cutting a bend would turn a lane along the building into a diagonal."""
+    is_aligned = axes_of(max(one, two, key=lambda lane: float(lengths(lane)))) != SLANTED
+    return bool(is_aligned and abs(one + two).min() > _SLOPE_MAX * abs(one + two).max())
 
 
 class Layout:
@@ -42,9 +49,8 @@ class Layout:
         first, second = (self.lanes[pair] for pair in own)
         a, b = (sum(pair) - node for pair in own)
         start, bend, end = self.points[[a, node, b]]
-        axes = axes_of(np.array([bend - start, end - bend]))
         if (first.is_two_way != second.is_two_way or (first.row, second.row) != (None, None)
-                or SLANTED not in axes and axes[0] != axes[1]
+                or _is_corner(bend - start, end - bend)
                 or (a, b) in self.lanes or (b, a) in self.lanes):
             return False
         space = self._space

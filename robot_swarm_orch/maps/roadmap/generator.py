@@ -5,7 +5,6 @@
 from typing import Callable, List, Mapping, NamedTuple, Sequence
 
 import numpy as np
-from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import coordinates, Finding
 from robot_swarm_orch.maps.map_file import Floor
@@ -20,11 +19,14 @@ from robot_swarm_orch.maps.roadmap.model import PlacePose, Roadmap
 from robot_swarm_orch.maps.roadmap.network import Network
 from robot_swarm_orch.maps.roadmap.output import site_mapping
 from robot_swarm_orch.maps.roadmap.sidings import add_parking, add_passing_bays
-from robot_swarm_orch.maps.roadmap.space import lengths, Space
+from robot_swarm_orch.maps.roadmap.space import lengths, robot_of, Space
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.format import errors_in, number_of, part
+from robot_swarm_orch.site.format import part
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.wording import counted
+
+AREA_MAX_M2 = 100_000
+"""The most free floor that a roadmap is generated for."""
 
 _ATTEMPTS = 3
 
@@ -54,10 +56,13 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
         'lanes are generated for one level without free zones: add lifts and zones afterwards')
     draft = Draft(site, places)
     need(draft.places, 'lanes are generated between places: add some first')
+    area_m2 = np.count_nonzero(floor.free) * floor.resolution_m ** 2
+    need(area_m2 <= AREA_MAX_M2, f'the map has {area_m2:,.0f} m2 of free floor, and '
+         f'the limit is {AREA_MAX_M2:,}: check its resolution, or crop it')
     progress('measuring the floor')
     spots = [draft.nodes[node] for _, node in draft.places.values()]
     masked, racks = without_racks(floor, spots) if avoid_racks else (floor, [])
-    space = Space(masked, _robot(site))
+    space = Space(masked, robot_of(site))
     if not keep_lanes:
         draft.remove_nodes(draft.generated())
     lanes_before = len(draft.edges)
@@ -75,14 +80,6 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     mapping = site_mapping(draft, space, layout, best.parking)
     findings += [*_check_fleet(mapping, robots), *racks, *access.rooms()]
     return Roadmap(mapping, tuple(dict.fromkeys(findings)))
-
-
-def _robot(site: Mapping[str, Json]) -> RobotConfig:
-    default = RobotConfig()
-    with errors_in('the robots of the site: '):
-        return RobotConfig(
-            footprint_radius_m=number_of(site, 'footprint_radius_m', default.footprint_radius_m),
-            position_error_m=number_of(site, 'pose_error_m', default.position_error_m))
 
 
 def _need_site(is_possible: bool, findings: Sequence[Finding]) -> None:

@@ -17,9 +17,9 @@ from robot_swarm_orch.maps.roadmap.space import lengths
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
 
-_AGAINST, _TWO_WAY = 3.0, 1.25  # per meter
-_TURN_M, _BEND_M, _JUNCTION_M = 1.5, 0.4, 0.5
-_THROUGH_PLACE_M, _SECOND_ENTRANCE_M = 25.0, 8.0
+_AGAINST, _TWO_WAY = 4.0, 1.7  # per meter
+_TURN_M, _BEND_M, _JUNCTION_M = 1.5, 0.4, 0.8
+_THROUGH_PLACE_M, _SECOND_ENTRANCE_M = 70.0, 50.0
 _ATTEMPTS = 30
 _DETOUR, _DETOUR_GAPS = 1.5, 12.0  # limits of the first search on a large floor
 _LARGE = 10_000  # points

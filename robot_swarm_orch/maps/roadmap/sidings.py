@@ -36,7 +36,7 @@ def add_passing_bays(network: Network) -> None:
     gap_m = network.space.gap_m
     passing = [network.points[node]
                for node, near in adjacency(list(network.lanes), both_ways=True).items()
-               if len(near) == 1 or sum(not network.is_place[other] for other in near) > 2]
+               if len(near) > 2]
     for (a, b), lane in list(network.lanes.items()):
         if not lane.is_two_way or lane.row is not None:
             continue

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Distances to walls, in a frame whose axes follow the building."""
 
-from dataclasses import replace
-from math import cos, sin, sqrt
+from math import ceil, cos, sin, sqrt
+from typing import Mapping, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -12,13 +12,12 @@ from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import Point
 from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.maps.occupancy import turn_of_walls
+from robot_swarm_orch.site.format import errors_in, number_of
+from robot_swarm_orch.util.documents import Json
 from scipy.ndimage import map_coordinates
 
-AREA_MAX_M2 = 100_000
-"""The most free floor that a roadmap is generated for."""
-
 EPSILON_M = 1e-6
-_CELLS_MAX = 3_000_000
+_CELLS_MAX, _CORNERS_MAX = 3_000_000, 16_000_000
 _STEP_MIN_M = 0.03
 _ROUNDING_M = 3e-4  # site files have coordinates to 0.1 mm
 _FREE_MAX_M = 5.0
@@ -34,6 +33,27 @@ def left_of(vectors: np.ndarray) -> np.ndarray:
     return vectors[..., ::-1] * (-1.0, 1.0) / lengths(vectors)[..., None]
 
 
+def robot_of(site: Mapping[str, Json]) -> RobotConfig:
+    """Return a robot of the size that the content of a site file allows."""
+    default = RobotConfig()
+    with errors_in('the robots of the site: '):
+        return RobotConfig(
+            footprint_radius_m=number_of(site, 'footprint_radius_m', default.footprint_radius_m),
+            position_error_m=number_of(site, 'pose_error_m', default.position_error_m))
+
+
+def _distances(free: np.ndarray, pixel_m: float) -> Tuple[np.ndarray, float]:
+    """Return exact distances to walls at the corners of divided pixels, and their pitch [m]."""
+    import cv2
+    parts = max(1, min(ceil(pixel_m / _STEP_MIN_M), int(sqrt(_CORNERS_MAX / free.size))))
+    free = np.pad(free.repeat(parts, axis=0).repeat(parts, axis=1), 1)
+    corners = free[1:, 1:] & free[1:, :-1] & free[:-1, 1:] & free[:-1, :-1]
+    room: np.ndarray = cv2.distanceTransform(corners.view('u1'), cv2.DIST_L2,
+                                             cv2.DIST_MASK_PRECISE)
+    room *= pixel_m / parts
+    return room, pixel_m / parts
+
+
 class Space:
     """
     The floor as robots of one size can use it. Unknown and keep-out floor count as walls.
@@ -43,7 +63,7 @@ class Space:
     """
 
     def __init__(self, floor: Floor, robot: RobotConfig):
-        """Measure a floor; raises SiteError if it is too large, or all kept out of."""
+        """Measure a floor; raises SiteError if it is all kept out of."""
         import cv2
         self.floor = floor
         self.gap_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m) + _ROUNDING_M
@@ -52,10 +72,8 @@ class Space:
         drivable = floor.drivable
         self.area_m2 = np.count_nonzero(drivable) * floor.resolution_m ** 2
         need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
-        need(self.area_m2 <= AREA_MAX_M2, f'the map has {self.area_m2:,.0f} m2 of free floor, and '
-             f'the limit is {AREA_MAX_M2:,}: check its resolution, or crop it')
-        self._room_m = replace(floor, free=drivable).room_m()
-        self._room_m -= sqrt(0.5) * floor.resolution_m  # to a pixel's corner
+        self._room_m, self._pitch_m = _distances(drivable, floor.resolution_m)
+        self._room_m -= self._pitch_m ** 2 / (4.0 * self.side_m)  # error of interpolation
         turn = turn_of_walls(floor)
         self.yaw_rad = turn + floor.origin[2]
         self._axes = np.array([[cos(turn), sin(turn)], [-sin(turn), cos(turn)]])
@@ -78,8 +96,8 @@ class Space:
 
     def room_m(self, points: np.ndarray) -> np.ndarray:
         """Return the distance from points (..., 2) to the nearest wall."""
-        x, y = ((points.reshape(-1, 2) + self._corner) @ self._axes).T / self.floor.resolution_m
-        return map_coordinates(self._room_m, [len(self._room_m) - 0.5 - y, x - 0.5],
+        x, y = ((points.reshape(-1, 2) + self._corner) @ self._axes).T / self._pitch_m
+        return map_coordinates(self._room_m, [len(self._room_m) - 1 - y, x],
                                order=1).reshape(points.shape[:-1])
 
     def at(self, cells: np.ndarray, points: np.ndarray) -> np.ndarray:
@@ -106,7 +124,7 @@ class Space:
         pixel_m = self.floor.resolution_m
         points = np.linspace(start, end, int(lengths(end - start) / pixel_m) + 2)
         reach_m = self._reach_m(points, np.broadcast_to(left_of(end - start), points.shape),
-                                np.full(len(points), _FREE_MAX_M), pixel_m / 2.0 + _STEP_MIN_M)
+                                np.full(len(points), _FREE_MAX_M), max(pixel_m, _STEP_MIN_M))
         return max(min(float(reach_m.min()), _FREE_MAX_M), float(self.room_m(points).min()))
 
     def _reach_m(self, starts: np.ndarray, along: np.ndarray, limit_m: np.ndarray,

@@ -55,13 +55,14 @@ def connect(network: Network, a: int, b: int, is_single_lane: bool = False) -> b
 
 
 def connect_all(network: Network, nodes: Sequence[int], is_single_lane: bool) -> None:
-    """Join each node, in this order, to the nearest one that is joined already."""
-    for node in nodes:
+    """Join each node, in this order, to the rest. The first ones lay the long main lanes."""
+    for number, node in enumerate(nodes):
         is_joined = joined(network, nodes)
         if not is_joined[node]:
-            others = np.array(nodes)[is_joined[list(nodes)]]
-            nearest = others[lengths(network.points[others] - network.points[node]).argmin()]
-            connect(network, int(nearest), node, is_single_lane)
+            others = np.array(nodes)[is_joined[list(nodes)]][:_HUBS_MAX]
+            away_m = lengths(network.points[others] - network.points[node])
+            hub = others[away_m.argmax() if number < _HUBS_MAX else away_m.argmin()]
+            connect(network, int(hub), node, is_single_lane)
 
 
 def add_shortcuts(network: Network, places: Sequence[int], new: Collection[int]) -> None:

@@ -1,0 +1,82 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The part of `swarm map import` that generates a roadmap around the places of a table."""
+
+import argparse
+from pathlib import Path
+import re
+import sys
+from typing import List
+
+from robot_swarm_orch.cli.tables import add_reading, notes_of
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.maps.building import read_level
+from robot_swarm_orch.maps.drawing import need
+from robot_swarm_orch.maps.findings import numbered
+from robot_swarm_orch.maps.importer import empty_site, Found, ImportOptions, NAV2_MAP, SITE
+from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
+from robot_swarm_orch.maps.roadmap.model import PlacePose
+from robot_swarm_orch.sheets.places import read_place_rows
+from robot_swarm_orch.site import read_site, written_out
+from robot_swarm_orch.site.building import building_of
+from robot_swarm_orch.site.editing import edited_text
+from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.text_files import read_text
+
+_FOR_SITES = ('format', 'robots', 'no_racks')
+_FOR_MAPS = (*_FOR_SITES, 'name', 'footprint_radius', 'pose_error', 'keepout', 'speed_mask')
+
+
+def add_generation(command: argparse.ArgumentParser) -> None:
+    """Add the options that select and control the generator."""
+    add = command.add_argument
+    add('--places', metavar='TABLE', help='generate lanes around the places in this CSV or XLSX '
+        'file (name, kind, x, y, and optionally heading). FILE is a Nav2 map, or a site with a '
+        'building, whose lanes stay. Exit status 1 if a place is left out or the fleet does not '
+        'fit')
+    add('--start-over', action='store_true',
+        help='with --places and a site: discard the lanes that were generated before')
+    add_reading(add)
+
+
+def generated(options: argparse.Namespace, reading: ImportOptions) -> Found:
+    """Return the roadmap for the file and table that the options name."""
+    site = _site_so_far(Path(options.file), reading)
+    building = building_of(site.get('building'))
+    need(None in building, f'{options.file}: --places needs the map of a single level: add '
+         '`building: {map: map.yaml}` to the site')
+    places = _places(options)
+    floor = read_level(building[None])
+    mapping, findings = generate_roadmap(
+        site, floor, places, reading.robots or 1, not reading.no_racks, not options.start_over,
+        lambda step: print(f'{step} ...', file=sys.stderr))
+    return Found(mapping, numbered(findings), floor.walls, findings)
+
+
+def regenerated_text(path: str, mapping: Document, remarks: List[str]) -> str:
+    """Return a site file with new content and findings; its other comments stay."""
+    text = re.sub(r'(?m)^# \[\d+\] .*\n', '', read_text(path, 'site file'))
+    return ''.join(f'# {remark}\n' for remark in remarks) + edited_text(text, mapping)
+
+
+def _site_so_far(path: Path, reading: ImportOptions) -> Document:
+    need(reading.format in (NAV2_MAP, SITE), f'{path}: --places needs a Nav2 map or a site; add '
+         'places to other maps with `swarm map places --add`')
+    is_site = reading.format == SITE
+    for name, default in vars(ImportOptions()).items():
+        value = getattr(reading, name)
+        need(name in (_FOR_SITES if is_site else _FOR_MAPS) or not value or value == default,
+             f'{path}: --{name.replace("_", "-")} does not apply with --places: '
+             + ('edit the site file instead' if name in _FOR_MAPS else 'leave it out'))
+    return written_out(read_site(path)) if is_site else empty_site(path, reading)
+
+
+def _places(options: argparse.Namespace) -> List[PlacePose]:
+    table = read_place_rows(options.places, options.sheet, options.encoding)
+    notes = notes_of(table.remarks, table.problems)
+    if table.problems:
+        raise ConfigError('\n'.join([f'{options.places}: correct these rows', *notes]))
+    for note in notes:
+        print(note, file=sys.stderr)
+    return [PlacePose(row.name, row.kind.name.lower(), *row.point, row.yaw_deg)
+            for row in table.rows if row.point is not None]
