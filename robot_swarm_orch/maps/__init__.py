@@ -7,6 +7,7 @@ Map importers: each reader converts one format into a `Drawing`, an unvalidated 
     map_file.py     Nav2 occupancy grids (map.yaml and its image)
     building.py     the maps and masks that a site names; building_check.py checks lanes on them
     occupancy.py    streets for the free floor of such a grid; lane_extraction.py lays them
+    roadmap/        lanes around given places on such a grid; rack_legs.py finds racks in it
     nav2_route.py   GeoJSON graphs of nav2_route
     lif.py          Layout Interchange Format of VDMA (LIF), as VDA 5050 fleets exchange it
     open_rmf/       building maps of Open-RMF; opentcs/ has plant models of openTCS
