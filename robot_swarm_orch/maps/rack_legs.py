@@ -23,14 +23,20 @@ _TOLERANCE_M = 0.13
 
 
 def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, List[Finding]]:
-    """Return the floor with suspected racks kept out of. A bay with a place in it is no rack."""
+    """Return the floor with suspected racks kept out of. A bay with a place in it stays open."""
     import cv2
-    spots = [floor.from_map(*place) for place in places]
-    bays = [bay for bay in _with_end_bays(floor, _bays(_frames(floor))).astype(np.float32)
-            if _is_empty(floor, bay)
-            and all(cv2.pointPolygonTest(bay, spot, False) < 0 for spot in spots)]
+    spots = {place: floor.from_map(*place) for place in places}
+    bays, entered = [], []
+    for bay in _with_end_bays(floor, _bays(_frames(floor))).astype(np.float32):
+        if not _is_empty(floor, bay):
+            continue
+        inside = [at for at, spot in spots.items() if cv2.pointPolygonTest(bay, spot, False) >= 0]
+        entered += [Finding('rack', at, f'the place at {coordinates(at)} seems to be under a rack '
+                            'or table', 'move it, unless robots fit there') for at in inside]
+        if not inside:
+            bays.append(bay)
     if not bays:
-        return floor, []
+        return floor, entered
     mask = np.zeros_like(floor.free) if floor.keep_out is None else floor.keep_out.copy()
     for bay in bays:
         corners = np.column_stack(floor.pixels(*bay.T)[::-1]).astype(np.int32)
@@ -38,7 +44,7 @@ def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, Li
     outlines = np.stack(floor.to_map(*np.array(bays, dtype=float).T)).T
     near = cKDTree(outlines.mean(axis=1)).query_pairs(2.0 * _BAY_MAX_M)
     group = components(len(bays), sorted(near))
-    return replace(floor, keep_out=mask), [
+    return replace(floor, keep_out=mask), entered + [
         _finding(outlines[group == label]) for label in np.unique(group)]
 
 

@@ -115,6 +115,8 @@ def test_a_floor_is_drawn_with_its_walls_behind_the_streets(tmp_path, capsys):
     assert status == 0 and 'written to site.yaml.png' in text
     assert 'of the free floor is farther than 1.75 m from any lane' in text
     assert dark('hall.png') > 0.1 and dark('site.yaml.png') > 0.1
+    site = Path('site.yaml')
+    site.write_text(re.sub(r'building:.*\n.*\n', '', site.read_text()))
     said(capsys, 'show', 'site.yaml', '--out', 'bare.png')
     assert dark('bare.png') < 0.05
     said(capsys, 'show', 'site.yaml', '--walls', floor, '--out', 'walls.png')
@@ -124,7 +126,7 @@ def test_a_floor_is_drawn_with_its_walls_behind_the_streets(tmp_path, capsys):
 def test_what_people_should_know_stands_beside_a_site_on_standard_output(tmp_path, capsys):
     assert cli.main(['map', 'import', str(saved(tmp_path, hall())), '--inside', '-2,6']) == 0
     told = capsys.readouterr()
-    assert 'note: 0% of the free floor' in told.err and 'note:' not in told.out
+    assert 'note: 18% of the free floor' in told.err and 'note:' not in told.out
     (tmp_path / 'site.yaml').write_text(told.out)
     assert load_site(tmp_path / 'site.yaml').real_count > 20
 

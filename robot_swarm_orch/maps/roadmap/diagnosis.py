@@ -51,7 +51,7 @@ def check_place(space: Space, floor: Floor, name: str, at: Point,
 def _disc(radius_m: float, step_m: float) -> np.ndarray:
     """Return offsets that fill a disc, the shortest first."""
     steps = np.arange(-int(radius_m / step_m), int(radius_m / step_m) + 1) * step_m
-    offsets = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
+    offsets: np.ndarray = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     offsets = offsets[lengths(offsets) <= radius_m]
     return offsets[np.argsort(lengths(offsets), kind='stable')]
 

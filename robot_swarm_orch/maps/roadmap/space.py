@@ -19,7 +19,6 @@ from scipy.ndimage import map_coordinates
 EPSILON_M = 1e-6
 _CELLS_MAX, _CORNERS_MAX = 3_000_000, 16_000_000
 _STEP_MIN_M = 0.03
-_ROUNDING_M = 3e-4  # site files have coordinates to 0.1 mm
 _FREE_MAX_M = 5.0
 
 
@@ -66,11 +65,12 @@ class Space:
         """Measure a floor; raises SiteError if it is all kept out of."""
         import cv2
         self.floor = floor
-        self.gap_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m) + _ROUNDING_M
+        # Robots stop within their goal tolerance, not exactly on a node.
+        self.gap_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m) + robot.arrive_m
         self.side_m = wall_clearance_m(robot)
         self.ahead_m = wall_clearance_m(robot, is_ahead=True)
         drivable = floor.drivable
-        self.area_m2 = np.count_nonzero(drivable) * floor.resolution_m ** 2
+        self.area_m2 = int(np.count_nonzero(drivable)) * floor.resolution_m ** 2
         need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
         self._room_m, self._pitch_m = _distances(drivable, floor.resolution_m)
         self._room_m -= self._pitch_m ** 2 / (4.0 * self.side_m)  # error of interpolation

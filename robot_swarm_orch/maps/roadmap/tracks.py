@@ -85,7 +85,7 @@ def _aisles(free: np.ndarray, gap: int) -> Iterator[Tuple[int, int, int, float]]
 def _points(tracks: List[_Track], crossing: List[_Track], gap_m: float) -> np.ndarray:
     """Return (along, across) of the ends and crossings of tracks, at most a gap apart."""
     across, starts, ends = np.reshape(crossing, (-1, 3)).T
-    found = [np.zeros((0, 2))]
+    found: List[np.ndarray] = [np.zeros((0, 2))]
     for at, start, end in tracks:
         stops = np.unique([start, end, *across[
             (starts <= at) & (at <= ends) & (start <= across) & (across <= end)]])
