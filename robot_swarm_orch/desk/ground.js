@@ -36,8 +36,6 @@ export class Ground {
     this.canvas = document.createElement('canvas');
     this.pen = /** @type {CanvasRenderingContext2D} */ (this.canvas.getContext('2d', { alpha: false }));
     this.colors = /** @type {Palette} */ ({});
-    /** Draws on the bare floor, in metres. @type {((pen: CanvasRenderingContext2D) => void) | null} */
-    this.beneath = null;
     /** @type {import('./floor_plan.js').Plan[]} */
     this.plans = [];
     /** The names of places. @type {Map<string, import('./label_layout.js').Label>} */
@@ -59,7 +57,6 @@ export class Ground {
     camera.aim(pen, ratio);
     if (!this.plans.some(({ cells }) => cells)) shape(pen).boxes([plan.bounds], 1).fill(colors.floor);
     for (const one of this.plans) drawThemedPlan(pen, one, colors, camera.scale);
-    this.beneath?.(pen);
     for (const zone of plan.free_zones) shape(pen).polygon(zone.polygon).fill(colors.station, 0.12);
     pen.lineCap = 'round';
     shape(pen).lanes(floor, plan.streets).stroke(colors.street, Math.max(0.12 * symbolScale(this), 1 / camera.scale));

@@ -99,7 +99,8 @@ class Gateway:
         self.names = Names(site, port)
         self.app = self._application(config, self.names)
         if config.desk:
-            site_editor.add_draft_routes(self.app, self.studio, files=self._editor_files)
+            site_editor.add_draft_routes(self.app, self.studio, files=self._editor_files,
+                                         maps=self._maps)
         self.asgi = Shield(self.app, config)
 
     def _application(self, config, names):

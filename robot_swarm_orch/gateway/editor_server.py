@@ -10,7 +10,7 @@ it does before a fleet.
 import asyncio
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import AsyncIterator, Tuple
+from typing import AsyncIterator, Dict, Optional, Tuple
 
 from fastapi.responses import JSONResponse, Response
 from robot_swarm_orch.gateway.app import add_refusals
@@ -23,12 +23,14 @@ from robot_swarm_orch.gateway.routes.site_editor import (
 from robot_swarm_orch.gateway.routes.web_ui import add_page
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
+from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.text_files import read_text
 
 BODY_BYTES_MAX = 16 * 2 ** 20
 WORKER_MEMORY_MB = 3000  # no emergency stop depends on this process
+WORKER_S = 120.0
 
 
 class _NoFleet:
@@ -42,11 +44,17 @@ class _NoFleet:
 class EditorServer:
     """An application that edits one file; `server.WebServer` serves it."""
 
-    def __init__(self, path: Path, port: int, compute: SizingCompute = SizingCompute(2)):
-        """Edit a file, which need not be there yet. Raises ConfigError if it can't be read."""
+    def __init__(self, path: Path, port: int, compute: SizingCompute = SizingCompute(2),
+                 building: Optional[Dict[str, str]] = None):
+        """
+        Edit a file, which need not be there yet. Raises ConfigError if it can't be read.
+
+        building: a map to give to the site until it is saved, as the site's key would have it.
+        """
         self.config = GatewayConfig(port=port, local_role='admin', body_max_bytes=BODY_BYTES_MAX)
-        self._path, self._studio = path, SiteWorkers(WORKER_MEMORY_MB)
-        self._compute = compute
+        self._path, self._studio = path, SiteWorkers(WORKER_MEMORY_MB, WORKER_S, gives_way=False)
+        self._compute, self._building = compute, building
+        self._maps = MapStore(str(path.parent), str(path), tuple((building or {}).values()))
         self._file()
         self._app = self._application()
         self.asgi = Shield(self._app, self.config)
@@ -54,7 +62,7 @@ class EditorServer:
     def _file(self) -> SiteFile:
         """Return the file as it is now."""
         text = read_text(self._path, 'site file') if self._path.exists() else ''
-        return SiteFile(self._path.name, text, can_save=True)
+        return SiteFile(self._path.name, text, can_save=True, building=self._building)
 
     def _application(self) -> Api:
         @asynccontextmanager
@@ -64,13 +72,14 @@ class EditorServer:
         app = Api(Gate(self.config, None, _NoFleet()), life)
         add_page(app)
         add_draft_routes(app, self._studio, self._file, EditorFiles.beside(self._path),
-                         self._compute)
+                         self._compute, self._maps)
 
         @app.serve(f'POST {PATH}/save', 'admin')
         async def save(given: GivenFile) -> Response:
             """Write the drawing into its file, and return the text."""
-            answer = await self._studio.ask(do='write', **dict(given))
+            answer = await self._studio.ask(do='write', maps=self._maps, **dict(given))
             await asyncio.get_running_loop().run_in_executor(None, self._write, answer['text'])
+            self._building = None
             return JSONResponse({**answer, 'name': str(self._path)})
         add_refusals(app)
         return app

@@ -43,11 +43,12 @@ class Refused(Problem):
 class _Worker:
     """One process, and a thread that starts it, talks to it and reaps it; all of those block."""
 
-    def __init__(self, memory_mb: int):
+    def __init__(self, memory_mb: int, gives_way: bool = True):
         """Start it."""
         self._thread = ThreadPoolExecutor(1, 'gateway-worker', PRECEDENCE.mark_bulk_thread)
+        arguments = command(memory_mb) if gives_way else command(memory_mb, niceness=0)
         self._process = self._thread.submit(
-            subprocess.Popen, command(memory_mb), stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+            subprocess.Popen, arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
             env=environment(memory_mb))
         self._is_ended = False
 
@@ -99,9 +100,13 @@ class SiteWorkers:
     """The worker processes of one gateway."""
 
     def __init__(self, memory_mb: int = GatewayConfig.worker_memory_mb,
-                 answer_s: float = GatewayConfig.worker_s):
-        """Start none yet. memory_mb: for all workers together. answer_s: for a short question."""
-        self._memory_mb, self._answer_s = memory_mb, answer_s
+                 answer_s: float = GatewayConfig.worker_s, gives_way: bool = True):
+        """
+        Start none yet. memory_mb: for all workers together. answer_s: for a short question.
+
+        gives_way: workers run at a low priority, so that they cannot delay a stop.
+        """
+        self._memory_mb, self._answer_s, self._gives_way = memory_mb, answer_s, gives_way
         self._worker: Optional[_Worker] = None
         self._turn, self._waiting = asyncio.Lock(), 0
         self._trying: Optional[_Worker] = None
@@ -110,7 +115,7 @@ class SiteWorkers:
         """Start the worker for short questions, so that its first answer comes sooner."""
         if self._worker is None or not self._worker.is_alive:
             self._end()
-            self._worker = _Worker(self._memory_mb)
+            self._worker = _Worker(self._memory_mb, self._gives_way)
 
     async def ask(self, **question: Json) -> Told:
         """Return the answer to a question, which must be a small one; raise Problem."""
@@ -144,7 +149,7 @@ class SiteWorkers:
         if self._trying is not None:
             raise Problem('conflict', 'a site simulation is already running: wait for it to '
                           'finish, or stop it')
-        worker = self._trying = _Worker(self._memory_mb)
+        worker = self._trying = _Worker(self._memory_mb, self._gives_way)
         until_s = time.monotonic() + within_s
         try:
             answer = json.loads(await self._answer(worker, question, within_s))

@@ -201,7 +201,7 @@ def _beside(path: Path, name: str) -> Path:
                         file.name for file in beside.values() if file != path]))
 
 
-def _check_size(path: Path) -> None:
+def check_size(path: Path) -> None:
     """Raise SiteError for an image whose header announces too many pixels; decode nothing."""
     from PIL import Image  # Matplotlib requires it
     try:
@@ -220,7 +220,7 @@ def _check_size(path: Path) -> None:
 def _image(path: Path, meanings: np.ndarray, unknown: int) -> np.ndarray:
     """Return what the pixels of an image file mean, (rows, columns); transparent ones: unknown."""
     import cv2
-    _check_size(path)
+    check_size(path)
     with explained(f'{path}: OpenCV cannot read this image', cv2.error, kind=SiteError):
         image: Optional[np.ndarray] = cv2.imread(str(path), cv2.IMREAD_UNCHANGED)
     if image is None or image.dtype not in (np.uint8, np.uint16):

@@ -3,8 +3,8 @@
 """
 Simulates a draft site in virtual time: orders per hour, and where robots wait.
 
-Robots have no lasers here and one coordinator leads them: that is faster, and what a street takes
-stays the same.
+One coordinator leads the robots, and they have lidars only if the site has a building: that is
+faster, and what a street takes stays the same.
 """
 
 from collections import defaultdict
@@ -23,6 +23,9 @@ _FEW = 12  # orders that must be done before a rate means anything
 _STUCK_S = 180.0
 _GHOST_S = 1800.0
 
+Frame = Tuple[float, List[List[float]]]
+"""A time [s], and the true x, y and yaw of each robot."""
+
 
 class Tried(NamedTuple):
     """What is known of a hall after some time."""
@@ -36,29 +39,41 @@ class Tried(NamedTuple):
     waiting_share: float              # of the robots' time
     stuck: int                        # robots that have not got on for minutes
     without_traffic: Optional[float]  # orders an hour if nobody was in anybody's way; at the end
+    frames: Tuple[Frame, ...] = ()    # since the previous report
+    contacts: Optional[int] = None    # with the walls; None without a building
 
 
 def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION_S,
             settle_s: float = SETTLE_S) -> Iterator[Tried]:
     """Let robots carry orders through a hall; tell every few seconds how it goes."""
-    robot = RobotConfig(scan_required=False, footprint_radius_m=site.footprint_radius_m,
+    has_walls = bool(site.building)
+    robot = RobotConfig(scan_required=has_walls, footprint_radius_m=site.footprint_radius_m,
                         position_error_m=site.pose_error_m)
     cluster = Cluster(site, robots, seed, ClusterOptions(
-        robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=False,
+        robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=has_walls,
         step_s=COARSE_STEP_S))
     waits: Dict[int, float] = defaultdict(float)
     told_s = 0.0
+    frames: List[Frame] = []
     while cluster.now_s < duration_s - _SLICE_S / 2:
         cluster.run(_SLICE_S)
+        frames.append(_frame(cluster))
         if cluster.now_s > settle_s:
             for one in cluster.robots.values():
                 if one.report is not None and is_waiting(one.report):
                     waits[one.report.held[0]] += _SLICE_S
         if cluster.now_s - told_s >= _TOLD_S - _SLICE_S / 2:
             told_s = cluster.now_s
-            yield _tell(cluster, waits, settle_s)
+            yield _tell(cluster, waits, settle_s)._replace(frames=tuple(frames))
+            frames.clear()
     yield _tell(cluster, waits, settle_s)._replace(
         without_traffic=orders_per_hour_ghost(site, robots, seed, _GHOST_S))
+
+
+def _frame(cluster: Cluster) -> Frame:
+    bodies = cluster.world.bodies
+    return round(cluster.now_s, 2), [[round(float(value), 2) for value in pose]
+                                     for pose in zip(bodies.x, bodies.y, bodies.yaw)]
 
 
 def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
@@ -73,7 +88,8 @@ def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
         cluster.now_s, done, 3600.0 * done / counted_s if done >= _FEW else None, dict(waits),
         name, most_s / total_s if total_s else 0.0,
         total_s / (counted_s * len(cluster.robots)) if counted_s > 0.0 else 0.0,
-        len(cluster.stuck(_STUCK_S)), None)
+        len(cluster.stuck(_STUCK_S)), None,
+        contacts=len(cluster.judges.walls.violations) if cluster.site.building else None)
 
 
 def bottleneck_of(site: Site, waits: Dict[int, float]) -> Tuple[str, List[int]]:

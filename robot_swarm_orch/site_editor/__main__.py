@@ -4,11 +4,16 @@
 Serves requests about site drafts, one JSON line each, on standard input and output.
 
     {"do": "read", "text"}                       {"site"}: a site file as a drawing, written out
-    {"do": "check", "site", "robots"}            {"flaws", "facts", "hints", "progress"}
+    {"do": "check", "site", "robots"}            {"flaws", "facts", "hints", "progress", ...}
     {"do": "write", "site", "text", "renamed"}   {"text"}: the file with the drawing in it
     {"do": "plan", "now", "text", "robots"}      {"changes", "places"}: what a site file changes
     {"do": "try", "site", "robots"}              many answers, the last of them has `is_over`
     {"do": "size", "site", "settings", "orders"} likewise; see `sizing/sweep.py`
+    {"do": "generate", "site", "robots", ...}    likewise; the last has {"site", "findings"}
+    {"do": "upload", "name", "text", "image"}    {"reference"}: stores a Nav2 map or mask
+    {"do": "building", "site"}                   {"plans"}: its maps, to be drawn
+
+The server adds "maps", the fields of a `MapStore`. No other file that a site names is opened.
 
 What cannot be done is answered with {"refused": why}. The process ends with its standard input,
 and when a question takes longer than its `within_s`. Its arguments are a memory limit [MB] and a
@@ -16,6 +21,7 @@ niceness.
 """
 
 from base64 import b64decode
+from contextlib import contextmanager
 import json
 import os
 from pathlib import Path
@@ -34,9 +40,11 @@ from robot_swarm_orch.site.changes import changes_between, in_words
 from robot_swarm_orch.site.drafts import judge
 from robot_swarm_orch.site.editing import drawing_in, edited_text
 from robot_swarm_orch.site.loading import packed
+from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.site.versions import next_drawing
 from robot_swarm_orch.util.codec import unpack
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.missing_packages import importing, pip_install
 
 MEMORY_BYTES_MAX = 3 * 2 ** 30
 _RAY_BYTES_MAX = 2 ** 46  # Ray maps its whole object store
@@ -56,7 +64,14 @@ def read(asked: Answer) -> Iterator[Answer]:
 def check(asked: Answer) -> Iterator[Answer]:
     """Say all that is wrong with a drawing, or what is on it and what would help."""
     site, flaws = judge(asked['site'])
+    conflicts = []
+    if site and site.building:
+        with _image_libraries():
+            from robot_swarm_orch.maps.building_check import check_building
+            from robot_swarm_orch.site_editor.building import floors_of
+            conflicts = check_building(site, floors_of(asked['site'], _maps(asked)))
     yield {'flaws': [flaw._asdict() for flaw in flaws],
+           'building': [conflict._asdict() for conflict in conflicts],
            'facts': report.facts(site) if site else [],
            'hints': report.hints(site) if site else [],
            'progress': _progress(site, asked.get('robots', 0)) if site else None}
@@ -74,6 +89,8 @@ def _progress(site: Site, robots: int) -> Answer:
 
 def write(asked: Answer) -> Iterator[Answer]:
     """Put a drawing into the text of its file."""
+    if 'maps' in asked:  # the server's own file, whose paths are trusted from then on
+        _maps(asked).resolved(asked['site'])
     yield {'text': edited_text(asked.get('text', ''), asked['site'], [_HEAD],
                                asked.get('renamed'))}
 
@@ -86,9 +103,38 @@ def plan(asked: Answer) -> Iterator[Answer]:
     yield {'changes': in_words(changes), 'places': list(changes.places)}
 
 
+def upload(asked: Answer) -> Iterator[Answer]:
+    """Store a Nav2 map or mask."""
+    folder = _maps(asked).folder
+    if folder is None:
+        raise ConfigError('this server stores no maps: use `swarm map edit`')
+    with _image_libraries():
+        from robot_swarm_orch.site_editor.uploads import receive
+        answer = receive(asked, Path(folder))
+    yield answer
+
+
+def building(asked: Answer) -> Iterator[Answer]:
+    """Render the maps of a draft."""
+    with _image_libraries():
+        from robot_swarm_orch.maps.floor_plans import plan_of
+        from robot_swarm_orch.site_editor.building import floors_of
+        plans = [plan_of(floor) for floor in floors_of(asked['site'], _maps(asked)).values()]
+    yield {'plans': plans}
+
+
+def generate(asked: Answer) -> Iterator[Answer]:
+    """Generate lanes around the places of a draft."""
+    with _image_libraries():
+        from robot_swarm_orch.site_editor.lanes import with_lanes
+        answer = with_lanes(asked, _maps(asked), lambda stage: print(
+            json.dumps({'stage': stage, 'is_over': False}), flush=True))
+    yield {**answer, 'is_over': True}
+
+
 def attempt(asked: Answer) -> Iterator[Answer]:
     """Let robots drive on a drawing."""
-    site = load_site(asked['site'])
+    site = load_site(_maps(asked).resolved(asked['site']))
     # The compiler of the route search maps far more than it uses. Gateways watch what is used.
     _allow(MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
     from robot_swarm_orch.sim.site_trial import (  # half of the package
@@ -104,6 +150,7 @@ def attempt(asked: Answer) -> Iterator[Answer]:
 
 def size(asked: Answer) -> Iterator[Answer]:
     """Find the fleet for a demand; `workers` and `ray` are the server's, not the page's."""
+    asked['site'].pop('building', None)  # sizing simulates no lidars
     load_site(asked['site'])  # under the memory limit
     _allow(_RAY_BYTES_MAX if asked['ray'] else
            MEMORY_BYTES_MAX + resource.getrlimit(resource.RLIMIT_AS)[0])
@@ -133,7 +180,29 @@ def size(asked: Answer) -> Iterator[Answer]:
 
 
 ACTS: Dict[str, Callable[[Answer], Iterator[Answer]]] = {
-    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt, 'size': size}
+    'read': read, 'check': check, 'write': write, 'plan': plan, 'try': attempt, 'size': size,
+    'upload': upload, 'building': building, 'generate': generate}
+
+
+def _maps(asked: Answer) -> MapStore:
+    return MapStore(*asked.get('maps', ()))
+
+
+@contextmanager
+def _image_libraries() -> Iterator[None]:
+    """Make room for OpenCV, which maps far more than it uses. The server watches what is used."""
+    def unused_bytes() -> int:
+        memory = psutil.Process().memory_info()
+        return int(memory.vms - memory.rss)
+    limit = resource.getrlimit(resource.RLIMIT_AS)[0]
+    budget = limit - unused_bytes()
+    _allow(limit + MEMORY_BYTES_MAX)
+    try:
+        with importing('maps need OpenCV and Pillow: '
+                       + pip_install('opencv-python-headless pillow')):
+            yield
+    finally:
+        _allow(budget + unused_bytes())
 
 
 def _allow(address_bytes: int) -> None:

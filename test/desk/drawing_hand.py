@@ -23,13 +23,13 @@ def tutorial():
 class Hand:
     """Draws into a site file with mouse and keyboard; a context manager."""
 
-    def __init__(self, page, path: Path, *compute):
-        """Edit a file; compute: where sizing runs, if not as usual."""
-        self.page, self.path, self._compute = page, path, compute
+    def __init__(self, page, path: Path, *options):
+        """Edit a file; options: further arguments of `EditorServer`."""
+        self.page, self.path, self._options = page, path, options
 
     def __enter__(self):
         """Serve the editor and open it."""
-        board = EditorServer(self.path, 0, *self._compute)
+        board = EditorServer(self.path, 0, *self._options)
         self._server = WebServer(lambda loop: board, board.config)
         self._server.start()
         if self.page is not None:

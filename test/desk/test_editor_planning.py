@@ -133,7 +133,7 @@ def test_lanes_are_checked_against_a_floor_plan_that_is_there_again(page, hand, 
     beneath(page, [tmp_path / 'map.yaml', tmp_path / 'map.pgm'])
     check = page.locator('#plan-check')
     expect(check).to_contain_text('1 lane is too close')
-    page.evaluate('planStore.pending')
+    hand.saved()
     hand.open()
     assert plan(page, 'x', 'scale', 'width') == [-5, 0.05, 200]
     hand.press('Select these lanes')

@@ -18,7 +18,8 @@ PUBLIC = {
     'GET /desk', 'GET /desk/', 'GET /desk/{name:path}', 'GET /session', 'POST /session',
     'DELETE /session', 'GET /oidc-login', 'GET /oidc-callback'}
 CHANGE_NOTHING = {
-    'POST /drafts/check', 'POST /drafts/read', 'POST /drafts/write', 'POST /order-sheets/export'}
+    'POST /drafts/building', 'POST /drafts/check', 'POST /drafts/read', 'POST /drafts/write',
+    'POST /order-sheets/export'}
 """Routes other than GET that a viewer may call."""
 FOR_ADMINS = {'POST /emergency-stop/release', 'POST /robots/{robot}/clear'}
 SOCKETS = {'/ws'}

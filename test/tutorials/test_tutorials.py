@@ -4,7 +4,7 @@
 The commands in docs/tutorials work and print what the pages show.
 
 test/nodes/test_nav2_shaped_robot.py runs the Nav2 tutorial, and test/desk/test_editor.py performs
-the browser steps of draw_a_site.md.
+the browser steps of draw_a_site.md. test/desk/test_editor_maps.py does so for from_a_map.md.
 """
 
 import json
@@ -12,6 +12,10 @@ import shutil
 
 from demo_failures import CPU_TIMES, failures_but
 import pytest
+from robot_swarm_orch.maps.map_file import read_floor
+from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
+from robot_swarm_orch.maps.roadmap.model import PlacePose
+from robot_swarm_orch.site.writing import site_text
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
@@ -61,6 +65,19 @@ def test_draw_a_site(tmp_path):
     """The demo warehouse stands in for the reader's drawing."""
     shutil.copy(ROOT / 'config' / 'site.yaml', tmp_path / 'my_site.yaml')
     follow('draw_a_site', tmp_path)
+    assert read_report(tmp_path)['orders_accepted'] > 0
+
+
+@pytest.mark.extended
+def test_from_a_map(tmp_path):
+    """A generated site stands in for the reader's clicks."""
+    path = 'examples/workshop_map/map.yaml'
+    roadmap = generate_roadmap(
+        {'footprint_radius_m': 0.35, 'building': {'map': path}}, read_floor(ROOT / path),
+        [PlacePose('shelf', 'storage', 7.0, 12.9), PlacePose('bench', 'station', 21.8, 6.0, 0.0)],
+        robots=3)
+    (tmp_path / 'workshop.yaml').write_text(site_text(roadmap.mapping, ()))
+    follow('from_a_map', tmp_path)
     assert read_report(tmp_path)['orders_accepted'] > 0
 
 

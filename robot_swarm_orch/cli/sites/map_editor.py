@@ -5,6 +5,7 @@
 import argparse
 from pathlib import Path
 import time
+from typing import Dict, Optional
 import webbrowser
 
 from robot_swarm_orch.cli.arguments import a_count
@@ -13,6 +14,7 @@ from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.util.missing_packages import importing
+from robot_swarm_orch.util.yaml_files import read_yaml
 
 _LOOK_S = 0.5
 
@@ -25,7 +27,10 @@ def add_edit(acts: Subcommands) -> None:
                       'plans and the results of simulations are kept beside it, in SITE.editor/. '
                       'See docs/how_to/sites.md.')
     act.add_argument('file', nargs='?', default='site.yaml', metavar='SITE.yaml',
-                     help='site file to edit or create (default: %(default)s)')
+                     help='site file to edit or create, or the map.yaml of a Nav2 map to start '
+                     'from (default: %(default)s)')
+    act.add_argument('--out', metavar='SITE.yaml',
+                     help='site file to edit or create for a Nav2 map (default: site.yaml)')
     act.add_argument('--port', type=int, default=0, help='port to listen on (default: a free '
                      'port)')
     act.add_argument('--no-browser', '--no-open', action='store_true', help='print the URL '
@@ -34,6 +39,29 @@ def add_edit(acts: Subcommands) -> None:
                      help='number of processes for fleet sizing (default: %(default)s)')
     act.add_argument('--ray', default='', metavar='ADDRESS',
                      help='run fleet sizing on a Ray cluster, as `swarm size` can')
+
+
+def _is_map(path: Path) -> bool:
+    try:
+        content = read_yaml(path, 'map')
+    except ConfigError:  # a new site, or one whose error the editor shows
+        return False
+    return isinstance(content, dict) and 'image' in content
+
+
+def _building_in(path: Path, out: Path) -> Optional[Dict[str, str]]:
+    """Return the key `building` for the site file `out`; None if `path` is no Nav2 map."""
+    if not _is_map(path):
+        return None
+    from robot_swarm_orch.maps.building import read_level
+    from robot_swarm_orch.site.building import with_relative_paths
+    from robot_swarm_orch.site.model import LevelFiles
+    if _is_map(out) or out.suffix.lower() not in ('.yaml', '.yml') or not out.parent.is_dir():
+        raise ConfigError(f'cannot save the site as {out}: give --out a .yaml file that is not a '
+                          'map, in a folder that exists')
+    read_level(LevelFiles(path))
+    site = with_relative_paths({'building': {'map': str(path.absolute())}}, out.parent)
+    return dict(site['building'])
 
 
 def _edit(options: argparse.Namespace) -> int:
@@ -46,7 +74,14 @@ def _edit(options: argparse.Namespace) -> int:
     if path.suffix.lower() not in ('.yaml', '.yml'):
         raise ConfigError(f'{path} is not a site file (.yaml): convert it with `swarm map import '
                           f'{path} --out site.yaml`')
-    board = EditorServer(path, options.port, SizingCompute(options.workers, options.ray))
+    out = Path(options.out or 'site.yaml')
+    building = _building_in(path, out)
+    if building:
+        path = out
+    elif options.out:
+        raise ConfigError(f'--out needs a Nav2 map to start from, but {path} '
+                          + ('has no `image`' if path.exists() else 'does not exist'))
+    board = EditorServer(path, options.port, SizingCompute(options.workers, options.ray), building)
     server = WebServer(lambda loop: board, board.config)
     server.start()
     url = f'{server.url}/desk/editor/'

@@ -2,17 +2,21 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, byId, chooseFiles, el, field, note, pair, selectField } from '../dom.js';
-import { drawPlan, pathOf } from '../floor_plan.js';
+import { pathOf, planOf } from '../floor_plan.js';
+import { showRefusal } from '../link.js';
+import { beside } from '../shape.js';
 import { rounded } from './drawing.js';
 import { readDxf } from './dxf.js';
-import { distance, rectOf } from './geometry.js';
+import { cornersOf, distance, rectOf } from './geometry.js';
+import { isYaml, uploadMaps } from './map_files.js';
 
 /**
- * The plan beneath a drawing: a picture, the map of a laser as Nav2 saves it, or a DXF. It is there to draw on, and
- * no part of the site. The event `change` follows each change.
+ * The plan beneath a drawing. A Nav2 map becomes the site's `building`, and the server renders it with its masks.
+ * A picture or DXF is only traced, and is no part of the site. The event `change` follows each change.
  *
  * @typedef {import('./drawing.js').Point} Point
  * @typedef {import('../floor_plan.js').Plan} Plan
+ * @typedef {import('./map_files.js').Role} Role
  */
 
 /** A map of Nav2 as a picture: it saves PGM, which browsers do not show. @param {ArrayBuffer} data */
@@ -39,23 +43,104 @@ function pngOf(pixels) {
   }));
 }
 
+/** The corners of a plan in the site. @param {Plan} plan */
+function outlineOf({ x, y, turn, width, height, scale }) {
+  return /** @type {Point[]} */ (cornersOf([0, 0, width * scale, height * scale]).map(
+    ([ahead, left]) => beside([x, y], [Math.cos(turn), Math.sin(turn)], ahead, left)));
+}
+
 export class Backdrop extends EventTarget {
-  /** @param {import('./editor.js').Editor} editor */
-  constructor(editor) {
+  /** @param {import('./editor.js').Editor} editor @param {import('../link.js').Link} link */
+  constructor(editor, link) {
     super();
     this.editor = editor;
+    this.link = link;
     /** @type {Plan | null} */
-    this.plan = null;
-    editor.view.ground.beneath = (pen) => this.draw(pen);
+    this.traced = null;
+    /** The levels of the building. @type {Plan[]} */
+    this.floors = [];
+    /** The keys of the site that they show, as JSON; null without a building. @type {string | null} */
+    this.source = null;
+    editor.addEventListener('change', () => this.follow());
   }
 
-  /** @param {CanvasRenderingContext2D} pen in metres */
-  draw(pen) {
-    if (this.plan) drawPlan(pen, this.plan, this.editor.view.colors.faint, this.editor.hand.scale);
+  /** The plan that is shown; of several levels, the first. @returns {Plan | null} */
+  get plan() {
+    return this.floors[0] ?? this.traced;
+  }
+
+  /** Show the building that the drawing refers to. */
+  async follow() {
+    const { drawing } = this.editor;
+    const site = { building: drawing.mapping('building'), levels: drawing.mapping('levels') };
+    const source = drawing.hasBuilding ? JSON.stringify(site) : null;
+    if (source === this.source) return;
+    this.source = source;
+    if (source) note('Loading the map …');
+    const answer = source ? await this.link.call('POST', '/drafts/building', { site }).catch(showRefusal) : null;
+    const floors = await Promise.all(/** @type {any[]} */ (answer?.plans ?? []).map(planOf));
+    if (source !== this.source) return;
+    this.floors = floors;
+    this.fit();
+    if (answer) note(`Map loaded: ${floors.map(({ width, height, scale }) => [width, height].map(
+      (side) => Math.round(side * scale)).join(' × ')).join(', ')} m`);
+    this.put(this.traced);
+  }
+
+  /** Zoom to the building and all that is drawn. */
+  fit() {
+    const drawn = this.editor.drawing.bounds();
+    if (!this.floors.length) return;
+    this.editor.fit(rectOf([...this.floors.flatMap(outlineOf), ...(drawn ? cornersOf(drawn) : [])]));
+  }
+
+  /** Add masks to the building, or replace or remove its map. */
+  async changeBuilding() {
+    const { editor } = this;
+    const building = editor.drawing.mapping('building');
+    const roles = [['keepout', 'keep-out mask'], ['speed', 'speed mask'], ['map', 'map']];
+    const present = roles.filter(([key]) => building[key]);
+    const refusal = editor.drawing.whyNoMap();
+    const given = await ask('Floor plan', [
+      ...present.map(([key, words]) => el('p', {}, `The ${words} is ${building[key]}`)),
+      el('p', {}, refusal ?? 'To load a map or mask, select its YAML file together with its image.'),
+      selectField('Action', refusal ? [['', 'keep'], ['remove map', 'remove all maps']] : [
+        ...roles.map(([key, words]) => [`load ${key}`, `${building[key] ? 'replace the' : 'add a'} ${words}`]),
+        ...present.map(([key, words]) => [`remove ${key}`, `remove the ${words}`])], { name: 'then' })], 'Apply');
+    const [action, role] = given?.then.split(' ') ?? [];
+    if (action === 'load') this.chooseMaps(/** @type {Role} */ (role), (maps) => this.use(maps));
+    if (action !== 'remove') return;
+    editor.change((drawing) => {
+      drawing.putEntry('building', role, undefined);
+      if (role !== 'map') return;
+      drawing.put('facts', 'building', undefined);
+      drawing.update('areas', drawing.areas.keys(), (area) => (area.keepOut ? undefined : area));
+    });
+  }
+
+  /** @param {Role | undefined} role @param {(maps: object) => void} take gets the keys for `building` */
+  chooseMaps(role, take) {
+    chooseFiles({ multiple: true, accept: 'image/*,.pgm,.yaml,.yml' }, (files) => this.upload(files, role).then(
+      take, (error) => note(error.message, true)));
+  }
+
+  /** @param {File[]} files @param {Role} [role] */
+  upload(files, role) {
+    note('Uploading the map …');
+    return uploadMaps(this.link, files, role);
+  }
+
+  /** @param {object} maps keys for `building` */
+  use(maps) {
+    this.editor.change((drawing) => drawing.setMaps(maps));
   }
 
   /** Put a plan beneath, or move the one that is there. */
   async change() {
+    if (this.editor.drawing.hasBuilding) {
+      await this.changeBuilding();
+      return;
+    }
     if (!this.plan) {
       this.choose();
       return;
@@ -81,38 +166,26 @@ export class Backdrop extends EventTarget {
 
   /** @param {File[]} files a picture, a DXF, or a map.yaml with its picture */
   async read(files) {
-    const map = files.find((file) => /\.ya?ml$/i.test(file.name));
-    const file = files.find((one) => one !== map);
+    const [file] = files;
     try {
-      if (!file) throw new Error('Select the map image together with its map.yaml');
-      if (/\.dxf$/i.test(file.name)) this.lay(await file.text());
-      else await this.show(file, map ? await map.text() : '');
+      if (files.some(isYaml)) this.use(await this.upload(files));
+      else if (/\.dxf$/i.test(file.name)) this.lay(await file.text());
+      else await this.show(file);
     } catch (error) {
       note(error instanceof Error ? error.message : String(error), true);
     }
   }
 
-  /** @param {File} file @param {string} map the text of a map.yaml, '' without */
-  async show(file, map) {
+  /** @param {File} file */
+  async show(file) {
     const image = /\.pgm$/i.test(file.name) ? await pngOf(readPgm(await file.arrayBuffer())) : file;
     const picture = await createImageBitmap(image).catch(() => {
       throw new Error(`This browser cannot display ${file.name}: save it as PNG`);
     });
     const { width, height } = picture;
     const [left, bottom, right] = this.editor.hall;
-    const scale = Number(/^resolution:\s*([\d.eE+-]+)/m.exec(map)?.[1]);
-    const origin = /^origin:\s*\[([^\]]*)\]/m.exec(map)?.[1].split(',').map(Number)
-      ?? [...map.matchAll(/^\s*-\s*([\d.eE+-]+)\s*$/gm)].map((found) => Number(found[1]));
-    if (map && (!(scale > 0) || !(origin.length >= 2))) throw new Error('map.yaml needs resolution and origin');
-    if (map) {
-      this.put({ picture, image, width, height, x: origin[0], y: origin[1], turn: origin[2] ?? 0, scale });
-      if (!this.editor.drawing.nodes.size) {
-        this.editor.fit([origin[0], origin[1], origin[0] + scale * width, origin[1] + scale * height]);
-      }
-    } else {
-      this.put({ picture, image, width, height, x: left, y: bottom, turn: 0, scale: (right - left) / width });
-      this.measure();
-    }
+    this.put({ picture, image, width, height, x: left, y: bottom, turn: 0, scale: (right - left) / width });
+    this.measure();
   }
 
   /** Lay the lines of a DXF beneath. @param {string} text */
@@ -145,9 +218,10 @@ export class Backdrop extends EventTarget {
 
   /** @param {Plan | null} plan */
   put(plan) {
-    this.plan = plan;
+    this.traced = plan;
+    this.editor.view.ground.plans = this.floors.length || !plan ? this.floors : [plan];
     this.editor.version += 1;
-    byId('plan', HTMLButtonElement).setAttribute('aria-pressed', String(plan !== null));
+    byId('plan', HTMLButtonElement).setAttribute('aria-pressed', String(this.plan !== null));
     this.dispatchEvent(new Event('change'));
   }
 }

@@ -175,6 +175,7 @@ function nodeCard(editor, name) {
 
 /** @param {Editor} editor @param {string} name */
 function areaCard(editor, name) {
+  if (editor.drawing.areas.get(name)?.keepOut) return [el('h2', {}, 'Keep-out area')];
   const set = (/** @type {number} */ most) => editor.change((paper) => {
     const area = { ...paper.areas.get(name), robots_max: Math.round(most) };
     if (most < 1) delete (/** @type {any} */ (area).robots_max);

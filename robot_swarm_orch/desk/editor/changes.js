@@ -112,8 +112,8 @@ export function direct(drawing, keys, way) {
   for (const key of keys) {
     const street = drawing.streets.get(key);
     if (!street) continue;
-    const { a, b, both, speed, curve } = street;
-    if (way !== 'turn') drawing.put('streets', key, { a, b, both: way === 'both', speed, curve });
+    const { a, b, both, speed, curve, free } = street;
+    if (way !== 'turn') drawing.put('streets', key, { a, b, both: way === 'both', speed, curve, free });
     else if (!both) drawing.put('streets', key, { a: b, b: a, both, speed, curve: curve && reversed(curve) });
     if (way === 'oneway' && both) keepOneWayRules(drawing, a, b, false);
     if (way === 'turn' && !both) keepOneWayRules(drawing, b, a, true);

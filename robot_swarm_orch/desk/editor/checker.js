@@ -12,10 +12,18 @@ import { only } from './choosing.js';
  *
  * @typedef {{text: string, nodes: string[]}} Flaw
  * @typedef {{robots: number, holds: boolean, text: string, advice: string[], nodes: string[]}} Progress
- * @typedef {{flaws: Flaw[], facts: string[], hints: string[], progress?: Progress | null}} Verdict
+ * @typedef {{flaws: Flaw[], facts: string[], hints: string[], progress?: Progress | null,
+ *   building?: import('./roadmap.js').Finding[]}} Verdict
  */
 
 const SETTLE_MS = 150;
+
+/** @param {import('./drawing.js').Drawing} drawing @returns {Flaw[]} */
+function placesWithoutLanes(drawing) {
+  const connected = new Set([...drawing.streets.values()].flatMap(({ a, b }) => [a, b]));
+  return [...drawing.places].filter(([, { node }]) => node && !connected.has(node)).map(
+    ([name, { node }]) => ({ text: `${name} has no lane: generate the lanes again, or delete it`, nodes: [node] }));
+}
 
 export class Checker {
   /** @param {import('./editor.js').Editor} editor @param {import('../link.js').Link} link */
@@ -38,6 +46,13 @@ export class Checker {
     return this.timer || this.isAsking || !this.verdict ? null : this.verdict.flaws.length === 0;
   }
 
+  /** Why there is nothing to check yet; null if there is. */
+  get whyNoCheck() {
+    const { drawing } = this.editor;
+    if (drawing.hasBuilding && !drawing.streets.size) return 'No lanes yet';
+    return drawing.nodes.size < 2 ? 'Nothing is drawn yet' : null;
+  }
+
   wait() {
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.ask(), SETTLE_MS);
@@ -52,8 +67,13 @@ export class Checker {
       return;
     }
     const { drawing } = this.editor;
-    if (drawing.nodes.size < 2) {
+    if (this.whyNoCheck) {
       this.take({ flaws: [], facts: [], hints: [] });
+      return;
+    }
+    const loose = drawing.hasBuilding ? placesWithoutLanes(drawing) : [];
+    if (loose.length) {
+      this.take({ flaws: loose, facts: [], hints: [] });
       return;
     }
     this.isAsking = true;
@@ -83,8 +103,7 @@ export class Checker {
     const state = this.isSound;
     list.dataset.state = state === null ? 'asking' : state ? 'good' : 'bad';
     const { flaws, facts, hints } = this.verdict ?? { flaws: [], facts: [], hints: [] };
-    const words = this.editor.drawing.nodes.size < 2 ? 'Nothing is drawn yet' : flaws.length ? 'Errors'
-      : state ? 'The site is valid' : 'Checking …';
+    const words = this.whyNoCheck ?? (flaws.length ? 'Errors' : state ? 'The site is valid' : 'Checking …');
     refill(list, [
       el('h2', {}, words),
       ...flaws.map((flaw) => el('button', {

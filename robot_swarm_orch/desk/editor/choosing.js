@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { merge, remove, shift } from './changes.js';
-import { beside, contains, cornersOf, distance, rectOf, sidesOf } from './geometry.js';
+import { beside, contains, cornersOf, distance, isInside, rectOf, sidesOf } from './geometry.js';
 import { nodeNear, pointOf, streetNear } from './laying.js';
 
 /**
@@ -41,7 +41,7 @@ export function lyingAt(drawing, point, reach) {
   const area = [...drawing.areas].find(([, { polygon }]) => sidesOf(polygon ?? []).some(([from, to]) => {
     const [along, aside] = beside(from, to, point);
     return along >= 0 && along <= (distance(from, to) || 1) && aside < reach;
-  }));
+  })) ?? [...drawing.areas].find(([, { polygon, keepOut }]) => keepOut && isInside(point, polygon ?? []));
   return only('areas', area ? [area[0]] : []);
 }
 

@@ -82,9 +82,10 @@ export function paste(drawing, sheet, dx, dy) {
   for (const [x0, y0, x1, y1] of sheet.racks) {
     made.racks.add(drawing.addRack([rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]));
   }
-  for (const [area, { polygon = [], robots_max: most }] of sheet.areas) {
-    const name = freeName(drawing.areas, 'area_');
-    drawing.put('areas', name, { polygon: shiftedPoints(polygon, dx, dy), ...(most && { robots_max: most }) });
+  for (const [area, { polygon = [], robots_max: most, keepOut }] of sheet.areas) {
+    const name = freeName(drawing.areas, keepOut ? 'keep-out ' : 'area_');
+    drawing.put('areas', name, {
+      polygon: shiftedPoints(polygon, dx, dy), ...(most && { robots_max: most }), ...(keepOut && { keepOut }) });
     made.areas.add(name);
     copies.areas.set(area, name);
   }

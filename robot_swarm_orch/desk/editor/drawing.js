@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { cornersOf, rectOf } from './geometry.js';
+import { levelsOf, withKeepOut, withoutKeepOut } from './keep_out.js';
 
 /**
  * A site on paper: what its file says, in parts that change one entry at a time, so that each step can
@@ -10,14 +11,17 @@ import { cornersOf, rectOf } from './geometry.js';
  * @typedef {[number, number]} Point  metres, x to the right and y upwards
  * @typedef {{x: number, y: number, was?: string}} Node  was: its name in the file
  * @typedef {import('./curves.js').Curve} Curve
- * @typedef {{a: string, b: string, both: boolean, speed?: number, back?: {speed?: number}, curve?: Curve}} Street
+ * @typedef {{sides: number[], ends: string}} Free  the free width beside a lane, and where the lane was measured
+ * @typedef {{a: string, b: string, both: boolean, speed?: number, free?: Free, back?: {speed?: number, free?: Free},
+ *   curve?: Curve}} Street
  *   from a to b, and back if both; speed: its limit [m/s]; back: the file has a row of its own for the way back, with
  *   that limit
  * @typedef {'storage' | 'station' | 'charger' | 'parking'} Kind
  * @typedef {{kind: Kind, node: string, was?: string} | {kind: Kind, node: '', spot: any[], was?: string}} Place
  *   spot: of a place in a free zone, as the file has it
  * @typedef {[number, number, number, number]} Rack  left, bottom, right, top
- * @typedef {{polygon?: Point[], nodes?: string[], robots_max?: number, was?: string}} Area
+ * @typedef {{polygon?: Point[], nodes?: string[], robots_max?: number, was?: string,
+ *   keepOut?: {level: string | null}}} Area
  * @typedef {{nodes: Map<string, Node>, streets: Map<string, Street>, places: Map<string, Place>,
  *   racks: Map<string, Rack>, areas: Map<string, Area>, facts: Map<string, any>}} Parts
  *   facts: all other keys of the file
@@ -119,6 +123,14 @@ export class Drawing extends EventTarget {
     this.putFact(key, after, this.mapping(key));
   }
 
+  /** Set the map or masks of the building. @param {object} references @returns {string | undefined} why not */
+  setMaps(references) {
+    const before = this.mapping('building');
+    const refusal = (this.hasBuilding || !('map' in references)) && this.whyNoMap();
+    if (!refusal) this.putFact('building', { ...before, ...references }, before);
+    return refusal || undefined;
+  }
+
   /** End a step: what was put since the last one is undone together. */
   commit() {
     if (!this.step.length) return;
@@ -167,9 +179,12 @@ export class Drawing extends EventTarget {
     for (const part of Object.values(parts)) part.clear();
     for (const [name, [x, y]] of Object.entries(site.nodes ?? {})) parts.nodes.set(name, { x: +x, y: +y, was: name });
     for (const edge of site.edges ?? []) {
-      const curve = edge.at(-1)?.constructor === Object ? edge.at(-1) : undefined;
-      const [a, b, way, speed] = curve ? edge.slice(0, -1) : edge;
-      const limit = speed === undefined ? {} : { speed: Number(speed) };
+      const options = edge.at(-1)?.constructor === Object ? edge.at(-1) : undefined;
+      const [a, b, way, speed] = options ? edge.slice(0, -1) : edge;
+      const { free_m: sides, ...shape } = options ?? {};
+      const curve = Object.keys(shape).length ? shape : undefined;
+      const limit = { ...(speed !== undefined && { speed: Number(speed) }),
+        ...(sides && { free: { sides, ends: this.course(String(a), String(b), curve) } }) };
       if (curve) {
         this.addStreet({ a: String(a), b: String(b), both: way !== 'oneway', ...limit, curve });
         continue;
@@ -190,6 +205,9 @@ export class Drawing extends EventTarget {
       parts.areas.set(name, { ...area, ...(area.nodes && { nodes: listOf(area.nodes) }), was: name });
     }
     for (const [key, value] of Object.entries(site)) if (!DRAWN.includes(key)) parts.facts.set(key, value);
+    const [building, keepOut] = withoutKeepOut(site.building);
+    if (building) parts.facts.set('building', building);
+    keepOut.forEach((area, index) => parts.areas.set(`keep-out ${index + 1}`, area));
     this.isNew = parts.nodes.size === 0;
     this.step = [];
     this.countsBefore = { ...this.counts };
@@ -199,19 +217,49 @@ export class Drawing extends EventTarget {
     this.dispatchEvent(new Event('change'));
   }
 
+  /** Become another site, in one step that can be undone. @param {Record<string, any>} site */
+  replace(site) {
+    const next = new Drawing();
+    next.counts = this.counts;
+    next.open(site);
+    for (const part of /** @type {(keyof Parts)[]} */ (Object.keys(this.parts))) {
+      for (const key of new Set([...this.parts[part].keys(), ...next.parts[part].keys()])) {
+        const [before, after] = [this.parts[part].get(key), next.parts[part].get(key)];
+        if (part !== 'facts' && after?.was) after.was = before?.was;
+        if (!isSame(before, after)) this.put(part, key, after);
+      }
+    }
+    this.commit();
+  }
+
+  /** A text that changes when a lane is moved or bent. @param {string} a @param {string} b @param {Curve} [curve] */
+  course(a, b, curve) {
+    return JSON.stringify([[a, b].map((name) => [this.nodes.get(name)?.x, this.nodes.get(name)?.y]), curve]);
+  }
+
+  /** The rows of a lane in the file. Its free width is left out once it has moved.
+   * @param {Street} street @returns {any[][]} */
+  rowsOf({ a, b, both, speed, free, back, curve }) {
+    if (back) {
+      return [{ a, b, speed, free }, { a: b, b: a, ...back }].flatMap((one) => this.rowsOf({ ...one, both: false }));
+    }
+    const options = { ...curve, ...(free && free.ends === this.course(a, b, curve) && { free_m: free.sides }) };
+    return [[...row(a, b, both, speed), ...(Object.keys(options).length ? [options] : [])]];
+  }
+
   /** What the file is to say. @returns {Record<string, any>} */
   site() {
     const { nodes, streets, places, racks, areas, facts } = this.parts;
     return {
       ...Object.fromEntries(facts),
+      ...(this.hasBuilding && { building: withKeepOut(facts.get('building'), [...areas.values()]) }),
       nodes: Object.fromEntries([...nodes].map(([name, { x, y }]) => [name, [x, y]])),
-      edges: [...streets.values()].flatMap(({ a, b, both, speed, back, curve }) => (
-        back ? [row(a, b, false, speed), row(b, a, false, back.speed)]
-          : [[...row(a, b, both, speed), ...(curve ? [curve] : [])]])),
+      edges: [...streets.values()].flatMap((street) => this.rowsOf(street)),
       places: Object.fromEntries([...places].map(([name, place]) => [
         name, 'spot' in place ? place.spot : [place.kind, place.node]])),
       racks: [...racks.values()],
-      areas: Object.fromEntries([...areas].map(([name, area]) => [name, { ...area, was: undefined }])),
+      areas: Object.fromEntries([...areas].filter(([, area]) => !area.keepOut).map(
+        ([name, area]) => [name, { ...area, was: undefined }])),
     };
   }
 
@@ -270,9 +318,24 @@ export class Drawing extends EventTarget {
     return [...this.streets].filter(([, { a, b }]) => a === node || b === node).map(([key]) => key);
   }
 
+  get hasBuilding() { return levelsOf(this.mapping('building')).length > 0; }
+
+  /** Why keep-out areas and lane generation are not available; null if they are. */
+  whyNoMap() {
+    if (!this.hasBuilding) return 'Load a Nav2 map first: press "Floor plan", and select map.yaml with its image';
+    return typeof this.mapping('building').map === 'string' ? null
+      : 'This site has a map for each level. The editor shows them, but cannot change them or generate their lanes.';
+  }
+
+  /** Of the largest robot [m]. @returns {number} */
+  get radius() { return this.parts.facts.get('footprint_radius_m') ?? 0.75; }
+
+  /** @returns {number} */
+  get poseError() { return this.parts.facts.get('pose_error_m') ?? 0.1; }
+
   /** How far apart two robots stand that do not touch [m]. */
   get clearance() {
-    return 2 * ((this.parts.facts.get('footprint_radius_m') ?? 0.75) + (this.parts.facts.get('pose_error_m') ?? 0.1));
+    return 2 * (this.radius + this.poseError);
   }
 
   /** Left, bottom, right and top of all that is drawn; null if nothing is. @returns {Rack | null} */

@@ -12,6 +12,7 @@ import { Drawing } from './drawing.js';
 import { cornersOf, distance, rectOf } from './geometry.js';
 import { Hand } from './hand.js';
 import { streetNear } from './laying.js';
+import { Playback } from './playback.js';
 import { removedReferences } from './references.js';
 import { snapped } from './snap.js';
 import { TOOLS, USUAL } from './tools.js';
@@ -28,6 +29,7 @@ import { View } from './view.js';
  */
 
 const REACH_PX = { mouse: 10, touch: 22 };
+const MAP_GRID_M = 0.1;  // walls do not follow the spacing of nodes
 
 export class Editor extends EventTarget {
   constructor() {
@@ -48,6 +50,9 @@ export class Editor extends EventTarget {
     this.bottleneck = null;
     /** Points at which lanes come too close to a line of the floor plan. @type {Point[]} */
     this.conflicts = [];
+    /** What the lane generator could not do. @type {import('./roadmap.js').Finding[]} */
+    this.findings = [];
+    this.playback = new Playback();
     /** Where a line or rectangle begins, and where the pointer is now. @type {Point | null} */
     this.from = null;
     /** @type {Point | null} */
@@ -78,11 +83,16 @@ export class Editor extends EventTarget {
     return REACH_PX[isTouch ? 'touch' : 'mouse'] / this.hand.scale;
   }
 
+  /** The step to which points snap [m]. */
+  get grid() {
+    return this.drawing.hasBuilding ? MAP_GRID_M : this.how.spacing;
+  }
+
   /** @param {Touch} touch @returns {Point} */
   snap(touch) {
     const reach = Math.min(this.reach(touch), 0.45 * this.how.spacing);
-    const isFree = touch.isFree || this.tool === 'measure';
-    return snapped(this.drawing, touch.at, { grid: this.how.spacing, reach, from: this.from, isFree });
+    const isFree = touch.isFree || TOOLS[this.tool]?.isExact;
+    return snapped(this.drawing, touch.at, { grid: this.grid, reach, from: this.from, isFree });
   }
 
   /** @param {Touch} touch */
@@ -123,6 +133,11 @@ export class Editor extends EventTarget {
       const { from } = this;
       const [to, isFirst] = [this.snap(touch), this.pressed.isClick && from === this.aim];
       this.aim = to;
+      if (from && TOOLS[this.tool].shape === 'pose') {
+        this.lay(from, this.pressed.isClick ? from : to);
+        this.from = null;
+        return;
+      }
       if (isFirst || !from) return;  // the second click ends it
       if (from[0] === to[0] && from[1] === to[1]) {
         this.onLeave();
@@ -176,7 +191,7 @@ export class Editor extends EventTarget {
     this.words = '';
     if (this.drawing.step.length) {
       if (this.tool !== 'street') note(words);
-      const area = this.drawing.step.find((change) => change.part === 'areas');
+      const area = this.drawing.step.find((change) => change.part === 'areas' && !change.after.keepOut);
       this.drawing.commit();
       if (area) this.take('', only('areas', [area.key]));
     } else {
@@ -196,6 +211,11 @@ export class Editor extends EventTarget {
   /** Take a tool in hand; '' to choose and move. @param {string} tool
    * @param {import('./changes.js').Choice} [choice] */
   take(tool, choice = nothing()) {
+    const refusal = TOOLS[tool]?.needsMap && this.drawing.whyNoMap();
+    if (refusal) {
+      note(refusal, true);
+      return;
+    }
     this.onLeave();
     this.tool = tool;
     this.view.canvas.dataset.mode = tool ? 'draw' : 'choose';
@@ -222,7 +242,7 @@ export class Editor extends EventTarget {
     const step = steps[event.key];
     if (!step || !sizeOf(this.choice) || event.ctrlKey || event.metaKey) return false;
     event.preventDefault();
-    const by = event.shiftKey ? 0.1 : this.how.spacing;
+    const by = event.shiftKey ? 0.1 : this.grid;
     this.change((drawing) => move(drawing, this.choice, by * step[0], by * step[1]));
     return true;
   }
@@ -286,8 +306,9 @@ export class Editor extends EventTarget {
       this.hand.step(at);
       const isRect = this.pull === 'box' || (this.tool && TOOLS[this.tool].shape === 'rect');
       this.view.draw(this.drawing, this.hall, `${this.version}`, {
-        choice: this.choice, wrong: this.wrong, heat: this.heat, grid: this.how.spacing,
-        bottleneck: this.bottleneck, conflicts: this.conflicts,
+        choice: this.choice, wrong: this.wrong, heat: this.heat, grid: this.grid,
+        bottleneck: this.bottleneck, conflicts: this.conflicts, findings: this.findings,
+        robots: this.playback.poses(at),
         aim: this.tool ? this.aim : null, from: this.tool ? this.from : null,
         words: [(this.aim ?? []).join(' | '), this.from && this.words].filter(Boolean).join(': '),
         box: isRect && this.from && this.aim ? rectOf([this.from, this.aim]) : null });

@@ -1,12 +1,15 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ask, byId, chooseFiles, download, el, field, note, pair } from '../dom.js';
+import { ask, button, byId, chooseFiles, download, el, field, note, pair } from '../dom.js';
 import { showRefusal } from '../link.js';
+import { applyFleet, fleetFields } from './fleet_fields.js';
+import { downloadMaps } from './map_files.js';
 
 /**
  * The site file: begun, opened and saved. With `swarm map edit` it is written where it lies, else downloaded.
  * Its text is kept, so that comments and order stay as people wrote them. The event `open` follows another site.
+ * The event `map` asks for a Nav2 map to start from.
  *
  * @typedef {import('./editor.js').Editor} Editor
  */
@@ -27,20 +30,25 @@ export class SiteFile extends EventTarget {
   }
 
   /** Begin with what the gateway has, or with an empty page.
-   * @param {{name: string, text: string, can_save: boolean}} first the answer of GET /drafts */
-  async begin({ name, text, can_save: canSave }) {
+   * @param {{name: string, text: string, can_save: boolean, building: object | null}} first of GET /drafts */
+  async begin({ name, text, can_save: canSave, building }) {
     this.canSave = canSave;
     this.name = name;
     const fleets = canSave ? text : (await this.link.get('/site/file').catch(() => ({ site: '' }))).site;
-    if (fleets && await this.read(name, fleets)) return;
-    this.clear();
-    await this.renew();
+    const isOpen = fleets && await this.read(name, fleets);
+    if (!isOpen) this.clear();
+    if (building) this.editor.change((drawing) => drawing.setMaps(building));
+    if (!isOpen) await (building ? this.resize('New site', 'Create') : this.renew());
   }
 
   /** Open a text; false if it is no site file. @param {string} name @param {string} text */
   async read(name, text) {
     const told = await this.link.call('POST', '/drafts/read', { text }).catch(showRefusal);
     if (!told) return false;
+    if (told.site.image && told.site.resolution) {
+      note(`${name} is a Nav2 map: press "Floor plan", and select it together with its image`, true);
+      return false;
+    }
     this.name = name;
     this.text = text;
     this.editor.drawing.open(told.site);
@@ -61,7 +69,13 @@ export class SiteFile extends EventTarget {
 
   /** Begin a new hall; what is drawn stays if the viewer thinks better of it. */
   async renew() {
-    const given = await this.ask('New site', 'Create', this.editor.drawing.isSaved ? '' : LOST);
+    const fromMap = button('Start from a Nav2 map …', () => {
+      byId('dialog', HTMLDialogElement).close('');
+      this.dispatchEvent(new Event('map'));
+    });
+    const given = await this.ask('New site', 'Create', false, [
+      ...(this.editor.drawing.isSaved ? [] : [el('p', {}, LOST)]), fromMap,
+      el('p', {}, 'Select map.yaml together with its image. Or draw on an empty floor:')]);
     if (!given) return;
     this.clear();
     this.measure(given);
@@ -69,26 +83,25 @@ export class SiteFile extends EventTarget {
   }
 
   /** Change how large the hall and its robots are. */
-  async resize() {
-    const given = await this.ask('Site settings', 'Apply');
+  async resize(title = 'Site settings', yes = 'Apply') {
+    const given = await this.ask(title, yes, this.editor.drawing.hasBuilding);
     if (given) this.measure(given);
   }
 
-  /** Ask how large the hall and its robots are. @param {string} title @param {string} yes @param {string} [warning] */
-  ask(title, yes, warning = '') {
+  /** Ask how large the hall and its robots are. @param {string} title @param {string} yes
+   * @param {boolean} hasMap it gives the size @param {Node[]} [intro] */
+  ask(title, yes, hasMap, intro = []) {
     const { drawing, hall } = this.editor;
     const { facts } = drawing.parts;
     const size = { type: 'number', min: 2, max: SIZE_MAX_M, step: 'any', required: true };
     return ask(title, [
-      ...(warning && [el('p', {}, warning)]),
+      ...intro,
       field('Name', { name: 'name', value: facts.get('name') ?? 'site', required: true,
         pattern: '[A-Za-z](_?[A-Za-z0-9]){0,63}',
         title: 'letters a-z, digits and single underscores, starting with a letter' }),
-      pair(field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
+      hasMap ? '' : pair(field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
         field('Height [m]', { name: 'height', value: hall[3] - hall[1], ...size })),
-      field('Radius of the largest robot with its load [m]', {
-        name: 'radius', value: facts.get('footprint_radius_m') ?? 0.75, type: 'number', min: 0.05, max: 10, step: 'any',
-        required: true })], yes);
+      ...fleetFields(drawing, hasMap)], yes);
   }
 
   /** Give the hall and its robots their size. @param {Record<string, string>} given */
@@ -96,13 +109,12 @@ export class SiteFile extends EventTarget {
     const { drawing, hall } = this.editor;
     const { facts } = drawing.parts;
     if (given.name !== facts.get('name')) drawing.put('facts', 'name', given.name);
-    if (Number(given.radius) !== (facts.get('footprint_radius_m') ?? 0.75)) {
-      drawing.put('facts', 'footprint_radius_m', Number(given.radius));
-    }
+    applyFleet(drawing, given);
     drawing.commit();
     // Points lie as far apart as two robots need, in steps that people like.
     const { how } = this.editor;
     how.spacing = Math.max(how.spacing, Math.ceil(2 * drawing.clearance - 1e-6) / 2);
+    if (!given.width) return;
     this.editor.fit([hall[0], hall[1], hall[0] + Number(given.width), hall[1] + Number(given.height)]);
   }
 
@@ -136,7 +148,10 @@ export class SiteFile extends EventTarget {
     if (!told) return;
     this.kept(told.text);
     if (!this.canSave) download(this.name, new Blob([told.text], { type: 'application/yaml' }));
-    note(this.canSave ? `Saved to ${told.name}` : `Saved as ${this.name}`);
+    const maps = !this.canSave
+      && await downloadMaps(this.link, this.editor.drawing.mapping('building')).catch(showRefusal);
+    note(this.canSave ? `Saved to ${told.name}`
+      : `Saved as ${this.name}${maps ? ` and ${maps} map files: keep them in one folder` : ''}`);
     this.dispatchEvent(new Event('save'));
   }
 

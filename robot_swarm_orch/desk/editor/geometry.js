@@ -36,3 +36,10 @@ export const contains = ([x0, y0, x1, y1], [x, y]) => x >= x0 && x <= x1 && y >=
 
 /** The ends of each side of a polygon. @param {Point[]} corners */
 export const sidesOf = (corners) => corners.map((corner, at) => [corner, corners[(at + 1) % corners.length]]);
+
+/** Whether a point is in a polygon, by the rule of site/areas.py. @param {Point} point @param {Point[]} corners */
+export function isInside([x, y], corners) {
+  const crossed = sidesOf(corners).filter(
+    ([[ax, ay], [bx, by]]) => (ay > y) !== (by > y) && x < ax + (y - ay) / (by - ay) * (bx - ax));
+  return crossed.length % 2 === 1;
+}

@@ -13,9 +13,11 @@ import { Editor } from './editor.js';
 import { SiteFile } from './files.js';
 import { Handover } from './handover.js';
 import { Panel } from './panel.js';
+import { placeAtRobot } from './places.js';
 import { PlanCheck } from './plan_check.js';
 import { PlanStore } from './plan_store.js';
 import { Results } from './results.js';
+import { Roadmap } from './roadmap.js';
 import { Simulations } from './simulations.js';
 import { Sizing } from './sizing.js';
 import { TOOLS } from './tools.js';
@@ -28,11 +30,12 @@ const editor = new Editor();
 const checker = new Checker(editor, link);
 const panel = new Panel(editor, checker);
 const file = new SiteFile(editor, link);
-const backdrop = new Backdrop(editor);
+const backdrop = new Backdrop(editor, link);
 const handover = new Handover(file, link);
 const planStore = new PlanStore(editor, backdrop, link);
-const planCheck = new PlanCheck(editor, backdrop);
+const planCheck = new PlanCheck(editor, backdrop, checker);
 const simulations = new Simulations(editor, link);
+const roadmap = new Roadmap(editor, simulations);
 const trial = new Trial(editor, simulations);
 const sizing = new Sizing(editor, simulations);
 const results = new Results(link, (result) => (result.kind === 'sizing' ? sizing : trial).present(result));
@@ -67,6 +70,7 @@ function offerStop() {
 const acts = {
   new: () => file.renew(), open: () => file.open(), save: () => file.save(),
   plan: () => backdrop.change(), apply: () => handover.plan().catch(showRefusal),
+  generate: () => roadmap.begin(),
   hall: () => file.resize(), size: () => sizing.begin(), compare: () => results.open(),
   undo: () => editor.step('undo'), redo: () => editor.step('redo'), try: () => trial.begin(),
   in: () => editor.hand.zoom(1.4), out: () => editor.hand.zoom(1 / 1.4), fit: () => editor.fit(editor.hall),
@@ -82,7 +86,17 @@ for (const tool of document.querySelectorAll('[data-tool]')) {
 editor.addEventListener('repeat', repeat);
 editor.addEventListener('change', () => file.show());
 file.addEventListener('clear', () => panel.tick({ hasTried: false, hasSaved: false }));
-file.addEventListener('open', () => planStore.load());
+file.addEventListener('open', () => {
+  planStore.load();
+  backdrop.fit();
+  roadmap.close();
+});
+file.addEventListener('map', () => backdrop.chooseMaps(undefined, (maps) => {
+  file.clear();
+  roadmap.close();
+  backdrop.use(maps);
+  file.resize('New site', 'Create');
+}));
 file.addEventListener('save', () => panel.tick({ hasSaved: true }));
 
 document.addEventListener('keydown', (event) => {
@@ -112,5 +126,6 @@ editor.run();
 Object.assign(window, { editor, checker, backdrop, planStore, planCheck });  // for whoever looks under the bonnet
 const first = await insist(link, '/drafts');
 if (!first.can_save) offerStop();  // a gateway; before the site is read, which can take seconds
+if (!first.can_save) panel.takePose = () => placeAtRobot(editor, link).catch(showRefusal);
 await file.begin(first);
 await handover.offer();

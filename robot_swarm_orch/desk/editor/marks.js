@@ -3,7 +3,7 @@
 
 import { docksOf } from './docks.js';
 import { listOf } from './drawing.js';
-import { sidesOf } from './geometry.js';
+import { isInside } from './geometry.js';
 import { lineOf, pointOf } from './laying.js';
 import { entriesOf } from './rules.js';
 
@@ -78,13 +78,6 @@ function laneMarks(drawing) {
     }
   }
   return [...marks.values()].flat();
-}
-
-/** Whether a point is in a polygon, by the rule of site/areas.py. @param {Point} point @param {Point[]} corners */
-function isInside([x, y], corners) {
-  const crossed = sidesOf(corners).filter(
-    ([[ax, ay], [bx, by]]) => (ay > y) !== (by > y) && x < ax + (y - ay) / (by - ay) * (bx - ax));
-  return crossed.length % 2 === 1;
 }
 
 /** @param {Drawing} drawing @param {string} name @returns {string[]} */

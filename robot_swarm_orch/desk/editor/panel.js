@@ -25,6 +25,8 @@ const OPTIONS = {
   run: ['Lane direction', {
     choices: [['', 'automatic'], ['up', 'vertical'], ['across', 'horizontal']] }],
   clockwise: ['Clockwise', { type: 'checkbox' }],
+  brush: ['Brush width [m], 0: rectangle', { type: 'number', min: 0, max: 50, step: 0.1 }],
+  place: ['Place kind', { choices: ['storage', 'station', 'charger', 'parking'].map((kind) => [kind, kind]) }],
   kind: ['Place kind', {
     choices: ['parking', 'charger', 'storage', 'station'].map((kind) => [kind, kind]) }] };
 
@@ -36,6 +38,8 @@ export class Panel {
     /** What the viewer did besides drawing. */
     this.done = { hasTried: false, hasSaved: false };
     this.shown = '';
+    /** Adds a place at the pose of a robot; null without a fleet. @type {(() => void) | null} */
+    this.takePose = null;
     /** Whose card is there; '': that of what is chosen. */
     this.tool = '';
     /** Whether a field of the card is being left. Replacing the card then would lose the focus on its way. */
@@ -85,11 +89,18 @@ export class Panel {
     const { drawing } = editor;
     const kinds = new Set([...drawing.places.values()].map((place) => place.kind));
     /** @type {[string, boolean, string][]} */
-    const steps = [
+    const layout = drawing.hasBuilding ? [
+      ['Paint keep-out areas, if any', drawing.areas.size + drawing.places.size > 0, 'keepout'],
+      ['Add storage places and stations', kinds.has('storage') && kinds.has('station'), 'place'],
+      ['Generate the lanes', drawing.streets.size > 0, 'generate'],
+    ] : [
       ['Draw a loop around the site', drawing.streets.size > 0, 'loop'],
       ['Add stations for deliveries', kinds.has('station'), 'stations'],
       ['Add racks for storage', kinds.has('storage'), 'racks'],
-      ['Add parking and chargers', kinds.has('parking') || kinds.has('charger'), 'pockets'],
+      ['Add parking and chargers', kinds.has('parking') || kinds.has('charger'), 'pockets']];
+    /** @type {typeof layout} */
+    const steps = [
+      ...layout,
       ['Run a simulation', this.done.hasTried, 'try'],
       ['Save the site file', this.done.hasSaved, 'save']];
     const list = byId('steps', HTMLElement);
@@ -113,7 +124,9 @@ export class Panel {
     const tool = TOOLS[editor.tool];
     return [
       el('h2', {}, tool.name, button('×', () => editor.take(''), { 'aria-label': 'Close the tool' })),
-      el('p', {}, tool.help), ...tool.options.map((option) => this.option(option)), this.exactly()];
+      el('p', {}, tool.help), ...tool.options.map((option) => this.option(option)),
+      tool.shape === 'pose' && this.takePose !== null && button("Take a robot's pose …", this.takePose),
+      this.exactly()];
   }
 
   /** @param {Option} option */
@@ -138,12 +151,13 @@ export class Panel {
   /** Where to draw it, in figures, for who knows them or has no pointer. */
   exactly() {
     const { editor } = this;
-    const inputs = ['from x', 'from y', 'to x', 'to y'].map((name) => el('input', {
+    const isPose = TOOLS[editor.tool].shape === 'pose';
+    const inputs = (isPose ? ['x', 'y'] : ['from x', 'from y', 'to x', 'to y']).map((name) => el('input', {
       type: 'number', step: 'any', required: true, name, 'aria-label': `${name} [m]`, placeholder: name }));
     return el('details', {}, el('summary', {}, 'Enter coordinates'), el('form', {
       className: 'pair', onsubmit: (/** @type {Event} */ event) => {
         event.preventDefault();
-        const [x0, y0, x1, y1] = inputs.map((input) => Number(input.value));
+        const [x0, y0, x1 = x0, y1 = y0] = inputs.map((input) => Number(input.value));
         editor.lay([x0, y0], [x1, y1]);
       } }, ...inputs, el('button', { type: 'submit', className: 'main' }, 'Draw')));
   }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, byId, el, refill } from '../dom.js';
+import { counted } from '../wording.js';
 import { only } from './choosing.js';
 import { rounded } from './drawing.js';
 import { distance, towards } from './geometry.js';
@@ -9,7 +10,8 @@ import { lineOf } from './laying.js';
 
 /**
  * Warns of lanes that pass closer to a dark line of the floor plan than a robot needs. These are no errors, since a
- * plan also shows doors, labels and floor markings.
+ * plan also shows doors, labels and floor markings. If there are none, it lists what the server's exact check of a
+ * valid site finds in the building, as `swarm map check` does.
  *
  * @typedef {import('./backdrop.js').Plan} Plan
  * @typedef {import('./drawing.js').Point} Point
@@ -19,6 +21,7 @@ import { lineOf } from './laying.js';
 
 const CELLS_MAX = 2000;   // along the longer side
 const PIXELS_MAX = 4000;  // a picture is read at up to this size, so that thin lines stay dark
+const LISTED_MAX = 5;
 const DARK = 128;         // Nav2 maps have 0 for occupied, and 205 for unknown
 
 /** The pixels of a plan on white. @param {Plan} plan @param {number} zoom pixels to a unit */
@@ -95,8 +98,9 @@ function conflictOn(plan, grid, line, margin) {
 }
 
 export class PlanCheck {
-  /** @param {import('./editor.js').Editor} editor @param {import('./backdrop.js').Backdrop} backdrop */
-  constructor(editor, backdrop) {
+  /** @param {import('./editor.js').Editor} editor @param {import('./backdrop.js').Backdrop} backdrop
+   * @param {import('./checker.js').Checker} checker */
+  constructor(editor, backdrop, checker) {
     this.editor = editor;
     this.backdrop = backdrop;
     /** @type {Grid | null} */
@@ -104,6 +108,17 @@ export class PlanCheck {
     /** The lanes that are too close. @type {string[]} */
     this.lanes = [];
     for (const source of [editor, backdrop]) source.addEventListener('change', () => this.check());
+    editor.addEventListener('judged', () => this.check());
+    this.checker = checker;
+  }
+
+  /** @param {HTMLElement} part @param {import('./roadmap.js').Finding[]} findings */
+  showFindings(part, findings) {
+    const { editor } = this;
+    editor.conflicts = findings.flatMap(({ at }) => (at ? [at] : []));
+    part.dataset.state = 'warn';
+    refill(part, [el('h2', {}, `${counted(findings.length, 'conflict')} with the map`),
+      ...findings.slice(0, LISTED_MAX).map(({ text, remedy }) => el('p', {}, `${text}: ${remedy}`))]);
   }
 
   check() {
@@ -121,6 +136,11 @@ export class PlanCheck {
       this.editor.conflicts.push(point);
     }
     const count = this.lanes.length;
+    const findings = this.checker.verdict?.building ?? [];
+    if (!count && findings.length) {
+      this.showFindings(part, findings);
+      return;
+    }
     part.dataset.state = count ? 'warn' : 'good';
     refill(part, count ? [
       el('h2', {}, `${count} ${count === 1 ? 'lane is' : 'lanes are'} too close to the floor plan`),

@@ -7,7 +7,7 @@ import { showRefusal } from '../link.js';
 import { toBase64 } from './base64.js';
 
 /**
- * Keeps the floor plan on the server, under the name of the site, so that it is there when the site is opened again.
+ * Keeps a traced plan on the server, under the name of the site, so that it is there when the site is opened again.
  *
  * @typedef {import('./backdrop.js').Plan} Plan
  */
@@ -43,14 +43,14 @@ export class PlanStore {
     this.backdrop.put(null);
     this.queue(async () => {
       const plan = await fetchPlan(this.link, path);
-      if (!plan || path !== this.path || this.backdrop.plan) return;
+      if (!plan || path !== this.path || this.backdrop.traced) return;
       this.stored = { path, plan };
       this.backdrop.put(plan);
     });
   }
 
   async save() {
-    const [{ path, stored }, { plan }] = [this, this.backdrop];
+    const [{ path, stored }, { traced: plan }] = [this, this.backdrop];
     if (plan === stored.plan && (!plan || path === stored.path)) return;
     this.stored = { path, plan };
     const parts = plan ? [JSON.stringify({

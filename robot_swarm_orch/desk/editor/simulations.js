@@ -5,8 +5,8 @@ import { note } from '../dom.js';
 import { Refused } from '../link.js';
 
 /**
- * Runs trials and sizings on the server, one at a time, and marks their results on the map. The event `done` follows
- * a complete one.
+ * Runs trials, sizings and the lane generator on the server, one at a time, and marks results on the map. The event
+ * `done` follows a complete trial or sizing.
  */
 
 export class Simulations extends EventTarget {
@@ -53,7 +53,7 @@ export class Simulations extends EventTarget {
           if (line.refused) return;
           take(line);
           if (line.not_kept) note(`This result is not kept: ${line.not_kept}`, true);
-          if (line.is_over) this.dispatchEvent(new Event('done'));
+          if (line.is_over && line.kind) this.dispatchEvent(new Event('done'));
         });
     } catch (error) {
       if (error instanceof Refused) failure = error.message;

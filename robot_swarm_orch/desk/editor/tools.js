@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { beside } from '../shape.js';
 import { counted } from '../wording.js';
 import { freeName } from './changes.js';
 import { rounded } from './drawing.js';
@@ -8,6 +9,7 @@ import { layPockets, layRacks, layStations, runsAcross } from './blocks.js';
 import { setEscape } from './escape.js';
 import { cornersOf, distance, rectOf } from './geometry.js';
 import { layLoop, layStreet } from './laying.js';
+import { addPlace } from './places.js';
 
 /**
  * What can be drawn: by a line or a rectangle from one point to another. Each tool says in words what it does
@@ -17,19 +19,20 @@ import { layLoop, layStreet } from './laying.js';
  * @typedef {import('./drawing.js').Point} Point
  * @typedef {import('./drawing.js').Rack} Rack
  * @typedef {{spacing: number, aisle: number, station: number, pocket: number, both: boolean,
- *   run: '' | 'up' | 'across', clockwise: boolean, kind: import('./drawing.js').Kind, chargerEvery: number}} How
+ *   run: '' | 'up' | 'across', clockwise: boolean, kind: import('./drawing.js').Kind, chargerEvery: number,
+ *   place: import('./drawing.js').Kind, brush: number}} How
  *   what people chose; lengths [m]; run: how lanes do, '' from street to street
  * @typedef {keyof How} Option
- * @typedef {{name: string, letter: string, help: string, shape: 'line' | 'rect', options: Option[],
- *   isChained?: boolean, needsLane?: boolean,
+ * @typedef {{name: string, letter: string, help: string, shape: 'line' | 'rect' | 'pose', options: Option[],
+ *   isChained?: boolean, needsLane?: boolean, needsMap?: boolean, isExact?: boolean,
  *   lay: (drawing: Drawing, from: Point, to: Point, how: How) => string}} Tool
- *   lay: returns what it drew, in words
+ *   lay: returns what it drew, in words; isExact: points do not snap
  */
 
 /** @type {How} */
 export const USUAL = {
   spacing: 2, aisle: 4, station: 4, pocket: 2, both: false, run: '', clockwise: false, kind: 'parking',
-  chargerEvery: 4 };
+  chargerEvery: 4, place: 'storage', brush: 0 };
 
 /** The `lay` of a block of lanes; it counts the new places. @param {typeof layRacks} lay
  * @param {'aisle' | 'station'} gap the option for the distance of lanes @param {string} kind @param {string} word
@@ -62,8 +65,35 @@ function layArea(drawing, front, rect) {
   return name;
 }
 
+/** A rectangle from corner to corner, or a stroke of the brush. @type {Tool['lay']} */
+function layKeepOut(drawing, from, to, { brush }) {
+  const length = distance(from, to);
+  if (!length || (!brush && (from[0] === to[0] || from[1] === to[1]))) return '';
+  const along = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
+  const polygon = !brush ? cornersOf(rectOf([from, to])) : cornersOf([0, -brush / 2, length, brush / 2]).map(
+    ([ahead, left]) => beside(from, along, ahead, left).map(rounded));
+  drawing.put('areas', freeName(drawing.areas, 'keep-out '), { polygon, keepOut: { level: null } });
+  return 'Keep-out area';
+}
+
 /** @type {Record<string, Tool>} */
 export const TOOLS = {
+  keepout: {
+    name: 'Keep-out', letter: 'k', shape: 'line', options: ['brush'], needsMap: true, isExact: true,
+    help: 'Drag over floor that robots must not use, such as stairs or pallet storage. On a tilted map, set a brush '
+      + 'width and drag along the area.',
+    lay: layKeepOut,
+  },
+  place: {
+    name: 'Place', letter: 'l', shape: 'pose', options: ['place'], isExact: true,
+    help: "Click where the robot's center stops. To set its heading too, drag from there in the direction it faces.",
+    lay(drawing, from, to, how) {
+      const yaw = distance(from, to) ? Math.round(Math.atan2(to[1] - from[1], to[0] - from[0]) * 180 / Math.PI)
+        : undefined;
+      const name = drawing.placeAt(addPlace(drawing, how.place, from, yaw))?.[0];
+      return yaw === undefined ? `${name}` : `${name}, heading ${yaw}°`;
+    },
+  },
   loop: {
     name: 'Loop', letter: 'o', shape: 'rect', options: ['clockwise', 'both', 'spacing'],
     help: 'Drag from corner to corner to draw a one-way loop that connects the whole site.',
@@ -99,7 +129,7 @@ export const TOOLS = {
     lay: rectangle((drawing, rect) => drawing.addRack(rect)),
   },
   measure: {
-    name: 'Floor plan scale', letter: '', shape: 'line', options: [],
+    name: 'Floor plan scale', letter: '', shape: 'line', options: [], isExact: true,
     help: 'Drag between two points of the floor plan whose distance you know, such as the ends of a wall '
       + 'or two columns.',
     lay: (_drawing, from, to) => `${rounded(distance(from, to))} m at the current scale`,

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, byId, el, field, lasting, pair, refill } from '../dom.js';
+import { fleetSize } from './fleet_fields.js';
+import { Playback, SPEED } from './playback.js';
 import { whole } from './simulations.js';
 
 /**
@@ -10,7 +12,7 @@ import { whole } from './simulations.js';
  * @typedef {{robots: number, time_s: number, of_s: number, counted_s: number, orders: number,
  *   orders_per_hour: number | null, bottleneck: string, bottleneck_share: number, waiting_share: number,
  *   stuck: number, without_traffic: number | null, waits_s: Record<string, number>, is_over: boolean,
- *   drawing?: string}} Tried
+ *   drawing?: string, frames?: import('./playback.js').Frame[], contacts?: number | null}} Tried
  */
 
 const HARDLY = 0.02;  // less waiting than this share of the time is none
@@ -23,14 +25,15 @@ export class Trial {
     this.robots = 20;
     this.minutes = 10;
     this.isRunning = false;
-    editor.addEventListener('change', () => this.isRunning || this.show([]));
+    editor.addEventListener('change', () => this.isRunning || this.hide());
   }
 
   async begin() {
     if (!this.simulations.mayStart()) return;
+    if (this.editor.drawing.hasBuilding) this.robots = fleetSize(this.editor.drawing);
     const given = await ask('Simulate this site', [
       el('p', {}, 'Simulated robots carry loads from storage places to stations as fast as they can. '
-        + 'It takes a minute or two.'),
+        + `The map shows them at ${SPEED} times their speed. The result takes a minute or two.`),
       pair(
         field('Robots', { name: 'robots', type: 'number', min: 1, max: 200, value: this.robots, required: true }),
         field('Simulated minutes', {
@@ -40,11 +43,13 @@ export class Trial {
     if (!given) return;
     [this.robots, this.minutes] = [Number(given.robots), Number(given.minutes)];
     this.isRunning = true;
+    this.editor.playback = new Playback();
     this.show([el('p', {}, 'Starting the simulation …')]);
     const failure = await this.simulations.run(
       '/drafts/try', { robots: this.robots, duration_s: 60 * this.minutes, label: given.label },
       (/** @type {Tried} */ told) => {
         this.isRunning = !told.is_over;
+        this.editor.playback.frames.push(...told.frames ?? []);
         this.present(told);
       });
     if (!failure) return;
@@ -65,6 +70,8 @@ export class Trial {
       rate && el('p', {}, told.waiting_share > HARDLY
         ? `Robots wait ${whole(100 * told.waiting_share)} % of the time. Longest waits: ${told.bottleneck}`
         : 'Robots rarely wait for each other'),
+      typeof told.contacts === 'number' && el('p', { className: told.contacts ? 'wrong' : '' },
+        `Contacts with walls: ${told.contacts}`),
       told.stuck > 0 && el('p', { className: 'wrong' }, `${told.stuck} robots have been stuck for minutes`),
       Boolean(told.drawing) && told.drawing !== this.simulations.fingerprint
         && el('p', {}, 'This result is for a different layout.'),
@@ -76,6 +83,11 @@ export class Trial {
     if (this.isRunning) this.simulations.stop();
     this.isRunning = false;
     this.simulations.mark({});
+    this.hide();
+  }
+
+  hide() {
+    this.editor.playback = new Playback();
     this.show([]);
   }
 

@@ -3,7 +3,7 @@
 
 import { Floor } from '../floor.js';
 import { MapView } from '../map_view.js';
-import { shape } from '../shape.js';
+import { beside, shape } from '../shape.js';
 import { escapeNames } from './escape.js';
 import { lineOf, pointOf } from './laying.js';
 import { marksOf } from './marks.js';
@@ -18,7 +18,8 @@ import { drawMarks } from './symbols.js';
  * @typedef {import('./changes.js').Choice} Choice
  * @typedef {{choice: Choice, wrong: Set<string>, grid: number, box: Rack | null, from: Point | null, aim: Point | null,
  *   words: string, heat: Map<string, number> | null, bottleneck: {node: string, words: string} | null,
- *   conflicts: Point[]}} Scene  what is to be seen besides the drawing; heat: 0 to 1
+ *   conflicts: Point[], findings: import('./roadmap.js').Finding[], robots: number[][]}} Scene
+ *   what is to be seen besides the drawing; heat: 0 to 1; robots: x, y and yaw of each
  */
 
 const GRID_FROM = 7;  // pixels between two points of the grid from which it is shown
@@ -74,11 +75,11 @@ export class View extends MapView {
     }
     this.copy(this.ground.canvas);
     pen.lineJoin = 'round';
-    if (scene.grid * camera.scale >= GRID_FROM) this.drawGrid(scene.grid, hall);
+    if (!drawing.hasBuilding && scene.grid * camera.scale >= GRID_FROM) this.drawGrid(scene.grid, hall);
     this.drawEscape(drawing);
     this.drawAreas(drawing, scene.choice);
     const nodes = camera.scale >= NODES_FROM ? pointsOf(drawing, drawing.nodes.keys()) : [];
-    shape(pen).circles(nodes, 0.13).fill(this.colors.mark);
+    shape(pen).circles(nodes, Math.min(0.13, 0.2 * drawing.radius)).fill(this.colors.mark);
     if (camera.scale >= LIMITS_FROM) this.drawLimits(drawing);
     if (scene.heat) this.drawHeat(drawing, scene.heat);
     this.drawChosen(drawing, scene.choice);
@@ -89,7 +90,29 @@ export class View extends MapView {
     this.rings(scene.conflicts, 0.5, this.colors.warning);
     this.rings(pointsOf(drawing, scene.wrong), 0.85, this.colors.severe);
     if (scene.bottleneck) this.drawBottleneck(pointOf(drawing, scene.bottleneck.node), scene.bottleneck.words);
+    this.drawFindings(scene.findings);
+    this.drawRobots(scene.robots, drawing.radius);
     this.drawAim(scene);
+  }
+
+  /** Mark findings with their numbers in the panel's list. @param {Scene['findings']} findings */
+  drawFindings(findings) {
+    const { pen, colors, camera } = this;
+    findings.forEach(({ at, outlines, place }, index) => {
+      const color = place ? colors.severe : colors.warning;
+      for (const outline of outlines) shape(pen).polygon(outline).fill(color, 0.15).stroke(color, 1 / camera.scale);
+      if (!at) return;
+      this.rings([at], 0, color);
+      this.write(String(index + 1), at[0] + 6 / camera.scale, at[1], color);
+    });
+  }
+
+  /** @param {Scene['robots']} poses @param {number} radius */
+  drawRobots(poses, radius) {
+    const { pen, colors, camera } = this;
+    shape(pen).circles(poses, radius).fill(colors.driving).stroke(colors.ink, 1.5 / camera.scale);
+    shape(pen).lines(poses.map(([x, y, yaw]) => [[x, y], beside([x, y], [Math.cos(yaw), Math.sin(yaw)], 0.8 * radius)]))
+      .stroke(colors.halo, 0.25 * radius);
   }
 
   /** @param {number} grid @param {Rack} hall */
@@ -107,9 +130,14 @@ export class View extends MapView {
   /** @param {Drawing} drawing @param {Choice} choice */
   drawAreas(drawing, choice) {
     const { pen, colors, camera } = this;
-    for (const [name, { polygon, nodes, robots_max: most }] of drawing.areas) {
+    for (const [name, { polygon, nodes, robots_max: most, keepOut }] of drawing.areas) {
       const corners = polygon ?? pointsOf(drawing, nodes ?? []);
       if (!corners.length) continue;
+      if (keepOut) {
+        shape(pen).polygon(corners).fill(colors.severe, 0.25).stroke(
+          colors.severe, (choice.areas.has(name) ? 4 : 1) / camera.scale);
+        continue;
+      }
       (polygon ? shape(pen).polygon(polygon) : shape(pen).circles(corners, 0.6)).stroke(
         colors.area, (choice.areas.has(name) ? 4 : 1.5) / camera.scale, { dash: [6 / camera.scale, 4 / camera.scale] });
       const [left, top] = [Math.min(...corners.map(([x]) => x)), Math.max(...corners.map(([, y]) => y))];
@@ -198,7 +226,7 @@ export class View extends MapView {
       const value = Math.max(heat.get(street.a) ?? 0, heat.get(street.b) ?? 0);
       if (value < 0.05) continue;
       const color = `hsl(${50 - 50 * value}, 95%, 52%)`;
-      shape(this.pen).lines([lineOf(drawing, street)]).stroke(color, 0.9, { alpha: 0.75 });
+      shape(this.pen).lines([lineOf(drawing, street)]).stroke(color, Math.min(0.9, drawing.radius), { alpha: 0.75 });
     }
   }
 

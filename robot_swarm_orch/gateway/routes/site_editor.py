@@ -3,8 +3,9 @@
 """
 Routes of the site editor (docs/how_to/sites.md): read, check, write and simulate drafts.
 
-A page sends its whole drawing; only results and floor plans are kept (`util/editor_files.py`). The
-routes belong to that page and may change with it, so the OpenAPI description leaves them out.
+A page sends its whole drawing; only results, floor plans (`util/editor_files.py`) and uploaded
+maps (`site/map_store.py`) are kept. The routes belong to that page and may change with it, so the
+OpenAPI description leaves them out.
 """
 
 from contextlib import aclosing
@@ -13,12 +14,13 @@ from typing import (
     Annotated, AsyncGenerator, AsyncIterator, Callable, Dict, NamedTuple, Optional, TypeVar)
 
 from fastapi import Request
-from fastapi.responses import JSONResponse, Response, StreamingResponse
+from fastapi.responses import FileResponse, JSONResponse, Response, StreamingResponse
 from pydantic import Field
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import Given
 from robot_swarm_orch.gateway.site_workers import SiteWorkers, SIZE_S
+from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.editor_files import EditorFiles
 from starlette.concurrency import run_in_threadpool
@@ -35,6 +37,7 @@ class SiteFile(NamedTuple):
     name: str = 'site.yaml'
     text: str = ''
     can_save: bool = False
+    building: Optional[Dict[str, str]] = None  # maps from the command line, to add to the site
 
 
 class SizingCompute(NamedTuple):
@@ -83,6 +86,25 @@ class GivenTrial(GivenLabeled):
     duration_s: Annotated[float, Field(ge=180.0, le=3600.0)] = 600.0
 
 
+class GivenGeneration(GivenLabeled):
+    """A draft and the options of the lane generator."""
+
+    robots: Annotated[int, Field(ge=1, le=ROBOTS_MAX)]
+    avoid_racks: bool = True
+    keep_lanes: bool = True
+
+
+class GivenMap(Given):
+    """A Nav2 map or mask: its YAML, and its image (or only the header) gzipped, in Base64."""
+
+    name: Annotated[str, Field(min_length=1, max_length=200)]
+    text: Annotated[str, Field(max_length=20_000)]
+    image_name: Annotated[str, Field(min_length=1, max_length=200)]
+    image: str
+    is_mask: bool = False
+    is_header: bool = False
+
+
 class GivenOrders(Given):
     """A CSV or XLSX file, in Base64."""
 
@@ -99,10 +121,12 @@ class GivenSizing(GivenLabeled):
 
 def add_draft_routes(app: Api, studio: SiteWorkers, begin: Callable[[], SiteFile] = SiteFile,
                      files: Optional[EditorFiles] = None,
-                     compute: SizingCompute = SizingCompute()) -> None:
+                     compute: SizingCompute = SizingCompute(),
+                     maps: MapStore = MapStore()) -> None:
     """Add the routes to an application; begin() returns the file that the editor opens."""
     if files is not None:
         _add_file_routes(app, files)
+    _add_map_routes(app, studio, maps)
 
     @app.serve(f'GET {PATH}', 'viewer')
     async def begin_draft() -> Response:
@@ -118,7 +142,7 @@ def add_draft_routes(app: Api, studio: SiteWorkers, begin: Callable[[], SiteFile
     @app.serve(f'POST {PATH}/check', 'viewer')
     async def check_draft(given: GivenCheck) -> Response:
         """Validate a draft: return its errors with the affected nodes, or a summary."""
-        return await _relay(studio, do='check', site=given.site, robots=given.robots)
+        return await _relay(studio, do='check', site=given.site, robots=given.robots, maps=maps)
 
     @app.serve(f'POST {PATH}/write', 'viewer')
     async def write_draft(given: GivenFile) -> Response:
@@ -129,7 +153,7 @@ def add_draft_routes(app: Api, studio: SiteWorkers, begin: Callable[[], SiteFile
     async def try_draft(given: GivenTrial) -> Response:
         """Simulate robots on a draft and stream the progress line by line."""
         return _stream(studio.attempt(do='try', site=given.site, robots=given.robots,
-                                      duration_s=given.duration_s), given, files)
+                                      duration_s=given.duration_s, maps=maps), given, files)
 
     @app.serve(f'POST {PATH}/size', 'operator')
     async def size_draft(given: GivenSizing) -> Response:
@@ -137,6 +161,29 @@ def add_draft_routes(app: Api, studio: SiteWorkers, begin: Callable[[], SiteFile
         return _stream(studio.attempt(
             SIZE_S, do='size', site=given.site, settings=given.settings,
             orders=given.orders and dict(given.orders), **compute._asdict()), given, files)
+
+
+def _add_map_routes(app: Api, studio: SiteWorkers, maps: MapStore) -> None:
+    @app.serve(f'POST {PATH}/maps', 'operator')
+    async def upload_map(given: GivenMap) -> Response:
+        """Store a Nav2 map or mask, and return the name by which a site refers to it."""
+        return await _relay(studio, do='upload', maps=maps, **dict(given))
+
+    @app.serve(f'GET {PATH}/maps/{{name}}', 'viewer')
+    async def download_map(name: str) -> Response:
+        """Get a file of an uploaded map; empty if it was not uploaded here."""
+        path = await run_in_threadpool(maps.upload, name)
+        return FileResponse(path, media_type='application/octet-stream') if path else Response()
+
+    @app.serve(f'POST {PATH}/building', 'viewer')
+    async def render_building(given: GivenDraft) -> Response:
+        """Get the maps of a draft as floor plans."""
+        return await _relay(studio, do='building', site=given.site, maps=maps)
+
+    @app.serve(f'POST {PATH}/generate', 'operator')
+    async def generate_lanes(given: GivenGeneration) -> Response:
+        """Generate the lanes of a draft and stream the progress line by line."""
+        return _stream(studio.attempt(do='generate', maps=maps, **dict(given)), given, None)
 
 
 def _add_file_routes(app: Api, files: EditorFiles) -> None:

@@ -1,0 +1,8 @@
+# A synthetic map of a workshop, 24 by 16 m and tilted by 2 degrees, for docs/tutorials/from_a_map.md.
+image: map.png
+mode: trinary
+resolution: 0.05
+origin: [-1.5, -1.0, 0.0]
+negate: 0
+occupied_thresh: 0.65
+free_thresh: 0.196
