@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`swarm map places --add`: extends a site by the places of a table."""
+"""`swarm map places SITE --add TABLE`: extends a site by the places of a table."""
 
 import argparse
 from pathlib import Path
