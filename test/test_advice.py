@@ -16,6 +16,7 @@ import re
 import shlex
 
 from robot_swarm_orch.cli import parser
+from robot_swarm_orch.perception.installation.catalog import RECOMMENDED
 
 ROOT = Path(__file__).resolve().parent.parent
 CODE = sorted((ROOT / 'robot_swarm_orch').rglob('*.py'))
@@ -27,7 +28,7 @@ _BLOCK = re.compile(r'(?ms)^ *```\S*\n(.*?)^ *```')
 _IN_BLOCK = re.compile(r'(?m)^ *((?:[A-Z_]+=\S+ )*(?:\./|ros2 run robot_swarm_orch )?'
                        r'swarm(?: .*?)?)(?: > \S+)?$')
 _READERS_OWN = re.compile(r'\b[A-Z][A-Z_]*\b|\{\w*\}')
-_INSTEAD = ('1', 'r001', 'a=b', 'random')
+_INSTEAD = ('1', 'r001', 'a=b', 'random', RECOMMENDED)
 _parser = cache(parser)  # building it takes far longer than parsing a line
 
 
