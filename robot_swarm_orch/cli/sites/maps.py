@@ -19,7 +19,7 @@ from robot_swarm_orch.cli.sites.map_editor import add_edit
 from robot_swarm_orch.cli.sites.map_generation import add_generation, generated, regenerated_text
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.cli.tables import add_reading
-from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.building_check import check_building

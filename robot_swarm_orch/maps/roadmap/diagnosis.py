@@ -14,7 +14,6 @@ from scipy.sparse.csgraph import dijkstra
 _SLIT_M = 0.12  # half the width of an opening that is no door
 _ROOM_MIN_M2 = 1.5  # of floor that a robot's center can use
 _MOVE_MAX_M = 2.0
-_WIDEN = 'clear it on site and in the map, or use smaller robots'
 
 
 def _refusal(name: str, at: Point, reason: str, remedy: str) -> Finding:
@@ -142,5 +141,14 @@ class Access:
         return self._space.to_map(points[room_m.argmin()]), 2.0 * float(room_m.min())
 
     def _door_finding(self, at: Point, width_m: float) -> Finding:
+        floor = self._space.floor
+        pixel_m = floor.resolution_m
+        x, y = (floor.from_map(*at) + _disc(width_m / 2.0 + pixel_m, pixel_m / 2.0)).T
+        remedy = 'clear it on site and in the map, or use smaller robots'
+        if floor.keep_out is not None and floor.at(floor.keep_out, x, y).any():
+            remedy = 'check the keep-out area or suspected rack beside it'
+        elif floor.occupied is not None and not (
+                floor.at(floor.free, x, y) | floor.at(floor.occupied, x, y)).all():
+            remedy = 'if the unmapped floor beside it is free, paint it white in the map image'
         return Finding('door', at, f'the passage at {coordinates(at)} leaves {width_m:.2f} m, and '
-                       f'a robot needs {2.0 * self._space.side_m:.2f} m', _WIDEN)
+                       f'a robot needs {2.0 * self._space.side_m:.2f} m', remedy)
