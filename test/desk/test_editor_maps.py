@@ -68,7 +68,7 @@ def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
         assert site.free_m and read_building(site)[None].keep_out.any()
         hand.open()
         assert plan(page, 'scale') == [pytest.approx(0.05)] and draft(page) == saved
-    assert page.complaints == []
+        assert page.complaints == []
 
 
 @pytest.mark.extended
@@ -93,7 +93,7 @@ def test_a_new_site_starts_from_uploaded_files_and_gets_a_mask(page, tmp_path):
         expect(page.locator('#plan-check')).to_have_attribute('data-state', 'warn')
         site = hand.saved()
         assert not site.building[None].keep_out_areas and read_building(site)[None].keep_out.any()
-    assert page.complaints == []
+        assert page.complaints == []
 
 
 @pytest.mark.extended
@@ -120,4 +120,4 @@ def test_a_gateway_downloads_the_map_with_the_site_and_takes_a_pose_from_a_robot
             assert float(page.get_by_label(label).input_value()) == pytest.approx(
                 pose[key], abs=0.01)
         expect(page.get_by_label('Heading')).not_to_have_value('')
-    assert page.complaints == []
+        assert page.complaints == []
