@@ -94,14 +94,15 @@ class SizedFleet(MixedCluster):
 
 def _with_chargers(study: Study, count: int) -> Site:
     """Return the site with up to so many of its parking places as chargers, spread evenly."""
-    site = load_site(study.drawing)
+    drawing = {**study.drawing, 'building': {}}  # no lidars run, and Ray workers lack the maps
+    site = load_site(drawing)
     parking = usable(site, site.parking)
     chosen = {parking[index * len(parking) // count] for index in range(count) if parking}
     if not chosen:
         return site
-    return load_site({**study.drawing, 'place_groups': {}, 'buttons': {}, 'places': {
+    return load_site({**drawing, 'place_groups': {}, 'buttons': {}, 'places': {
         name: ['charger', *place[1:]] if str(name) in chosen else place
-        for name, place in study.drawing['places'].items()}})
+        for name, place in drawing['places'].items()}})
 
 
 def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:

@@ -88,3 +88,9 @@ def test_a_file_that_is_no_factsheet_is_rejected(tmp_path, content, words):
 def test_a_site_without_a_place_to_charge_is_rejected():
     with pytest.raises(ConfigError, match='add a charger'):
         study(site={**RING, 'places': {'rack': ['storage', 'b'], 'dock': ['station', 'e']}})
+
+
+@pytest.mark.parametrize('adds_chargers, chargers', [(True, 3), (False, 1)])
+def test_a_worker_on_another_machine_needs_no_map_files(tmp_path, adds_chargers, chargers):
+    site = {**RING, 'building': {'map': str(tmp_path / 'missing.yaml')}}
+    assert len(SizedFleet(study(site=site, charge_h=8.0), 4, adds_chargers).chargers) == chargers
