@@ -103,11 +103,11 @@ def _cells(floor: Floor) -> np.ndarray:
     row = len(floor.free) - up
     cells = np.zeros_like(grey)
     slow = None if floor.speed_mps is None else np.isfinite(floor.speed_mps) & floor.free
-    for kind, mask in ((_FREE, floor.free), (_SLOW, slow), (_KEEP_OUT, floor.keep_out)):
+    for kind, mask in ((_FREE, floor.free), (_SLOW, slow), (_KEEP_OUT, floor.keep_out),
+                       (_WALL, floor.occupied)):
         if mask is not None:
             cropped = mask[row:row + height * step, column:column + width * step]
             cells[cropped.reshape(height, step, width, step).any(axis=(1, 3))] = kind
-    cells[grey == 0] = _WALL
     return cells
 
 

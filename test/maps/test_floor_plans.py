@@ -54,3 +54,10 @@ def test_a_site_from_the_network_gets_only_the_maps_of_the_site_file(plans, tmp_
     for path in ('other.yaml', f'{tmp_path}/other.yaml', f'../{tmp_path.name}/other.yaml'):
         with pytest.raises(SiteError, match='does not have other.yaml'):
             plan(path)
+
+
+def test_the_grey_walls_that_simulated_robots_touch_are_shown_as_walls(plans, tmp_path):
+    cv2.imwrite(str(tmp_path / 'map.png'), np.array([[0, 150, 205, 254]], np.uint8))
+    plan = plans.plan(load_site(tmp_path / 'site.yaml'), '')
+    cells = cv2.imdecode(np.frombuffer(b64decode(plan['cells']), np.uint8), cv2.IMREAD_UNCHANGED)
+    assert cells.tolist() == [[200, 200, 0, 50]]
