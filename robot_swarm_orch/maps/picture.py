@@ -92,12 +92,12 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
     if curves:
         axes.add_collection(LineCollection(curves, colors='#ef6c00', linewidths=1.0, zorder=1,
                                            linestyles='dotted', label='curves as drawn'))
-    if len(edges) <= _ARROWS_MAX:
-        for a, b, one_way in edges:
-            if one_way:
-                (ax, ay), (bx, by) = nodes[a], nodes[b]
-                axes.annotate('', (ax + 0.65 * (bx - ax), ay + 0.65 * (by - ay)), (ax, ay),
-                              arrowprops={'arrowstyle': '->', 'color': '#455a64', 'lw': 0.8})
+    arrows = np.array([(complex(*nodes[a]), complex(*nodes[b])) for a, b, one_way in edges
+                       if one_way])
+    if len(arrows) and len(edges) <= _ARROWS_MAX:
+        tips, ahead = arrows @ (0.35, 0.65), np.angle(arrows @ (-1.0, 1.0))
+        axes.quiver(tips.real, tips.imag, np.cos(ahead), np.sin(ahead), color='#455a64',
+                    pivot='tip', units='inches', scale=12.0, width=0.012, headwidth=5.0)
     axes.scatter(xs, ys, s=4, color='#37474f', zorder=2)
     for kind, colour in _COLOURS.items():
         at = [nodes[str(node)] for known, node in mapping.get('places', {}).values()

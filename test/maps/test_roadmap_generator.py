@@ -153,6 +153,7 @@ def test_generating_again_keeps_edits_and_adds_only_what_is_missing():
     second, findings = generated(hall(), [PlacePose('new', 'charger', 8.0, 5.3)], first)
     assert not findings and edited in second['edges']
     assert first['places'].items() <= second['places'].items()
+    assert len(second['edges']) <= len(first['edges']) + 3
     fresh, _ = generated(hall(), (), second, keep_lanes=False)
     assert all(len(row) == 4 for row in fresh['edges'])
 

@@ -32,14 +32,16 @@ def check_place(space: Space, floor: Floor, name: str, at: Point,
     apart_m = lengths(taken - at)
     if room_m < space.ahead_m:
         what = _obstacle(space, floor, at, max(room_m, 0.0))
-        reason = (f'it is {room_m:.2f} m from {what}, and a robot needs {space.ahead_m:.2f} m'
+        reason = (f'it is {min(room_m, space.ahead_m - 0.01):.2f} m from {what}, and a robot '
+                  f'needs {space.ahead_m:.2f} m (radius, pose error and lidar margin)'
                   if room_m > 0.0 else f'it is on {what}')
     elif (apart_m < space.gap_m).any():
         reason = (f'it is {apart_m.min():.2f} m from {list(others)[apart_m.argmin()]}, and two '
                   f'robots need more than {space.gap_m:.2f} m')
     else:
         return None
-    near = space.from_map(at) + _disc(_MOVE_MAX_M, 0.02)
+    # Round positions survive the editor's grid.
+    near = np.array([space.from_map(point) for point in np.round(at, 1) + _disc(_MOVE_MAX_M, 0.1)])
     fits = space.room_m(near) >= space.ahead_m + 0.02
     for x, y in taken[apart_m < _MOVE_MAX_M + space.gap_m]:
         fits &= lengths(near - space.from_map((x, y))) >= space.gap_m + 0.02

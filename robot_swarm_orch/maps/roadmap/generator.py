@@ -29,6 +29,7 @@ AREA_MAX_M2 = 100_000
 """The most free floor that a roadmap is generated for."""
 
 _ATTEMPTS = 3
+_EXTENSION_COST = 4.0  # factor on new lanes once most places have theirs: add as few as possible
 
 
 class _Attempt(NamedTuple):
@@ -130,8 +131,11 @@ def _best_attempt(draft: Draft, space: Space, robots: int, was_cut: bool) -> _At
         space, nodes, {number[node]: yaw for node, yaw in draft.yaws_deg().items()},
         np.vstack([np.zeros((0, 2)), *on_lanes]))
     parking = max(0, robots - sum(kind == 'parking' for kind, _ in draft.places.values()))
-    settled = set() if was_cut else draft.with_lanes()
-    new = [index for name, index in number.items() if name not in settled]
+    with_lanes = draft.with_lanes()
+    new = [index for name, index in number.items() if was_cut or name not in with_lanes]
+    if 2 * sum(node in with_lanes for _, node in draft.places.values()) > len(draft.places):
+        candidates = candidates._replace(costs=_EXTENSION_COST * candidates.costs)
+        new = new if was_cut else []
     generated = draft.generated()
     wanted = [index for name, index in number.items() if name not in generated]
     attempts: List[_Attempt] = []

@@ -56,12 +56,13 @@ def connect(network: Network, a: int, b: int, is_single_lane: bool = False) -> b
 
 def connect_all(network: Network, nodes: Sequence[int], is_single_lane: bool) -> None:
     """Join each node, in this order, to the rest. The first ones lay the long main lanes."""
+    is_new = not network.lanes
     for number, node in enumerate(nodes):
         is_joined = joined(network, nodes)
         if not is_joined[node]:
             others = np.array(nodes)[is_joined[list(nodes)]][:_HUBS_MAX]
             away_m = lengths(network.points[others] - network.points[node])
-            hub = others[away_m.argmax() if number < _HUBS_MAX else away_m.argmin()]
+            hub = others[away_m.argmax() if is_new and number < _HUBS_MAX else away_m.argmin()]
             connect(network, int(hub), node, is_single_lane)
 
 
