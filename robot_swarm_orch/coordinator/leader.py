@@ -551,6 +551,7 @@ class Leader:
                      keeper.nodes_of(number),
                      GrantStatus.MANUAL if name in pauses.manual else GrantStatus.VALID,
                      self.state.index, advice, stays=name in pauses.newcomers,
+                     reason=str(self.changing.join_condition(number)),
                      successions=keeper.successions_of(number),
                      advice_route=self.traffic.route_of(number) if advice >= 0 else ())
 

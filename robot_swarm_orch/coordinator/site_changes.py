@@ -20,6 +20,8 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import ABSENT, NOBODY
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
 from robot_swarm_orch.domain.error_codes import coded, Refusal
+from robot_swarm_orch.domain.reasons import Reason
+from robot_swarm_orch.domain.robot_reasons import JoinCondition
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.change_impact import ChangeImpact
@@ -27,7 +29,7 @@ from robot_swarm_orch.site.changes import changes_between
 from robot_swarm_orch.site.loading import packed
 from robot_swarm_orch.site.versions import (
     Drawing, first_drawing, next_drawing, SiteWord, Ways)
-from robot_swarm_orch.types import Leg, Order, Report, SiteChange
+from robot_swarm_orch.types import first_seq, Leg, Order, Report, SiteChange
 from robot_swarm_orch.util.background_jobs import BackgroundJobs, Job
 
 SIZE_MAX = 1 << 20
@@ -36,6 +38,7 @@ SIZE_MAX = 1 << 20
 _SAID_MAX = 20  # things in the way of a change, in one word
 # Robots are told again and again while they go over, and for a while after; then now and then [s].
 _HURRY_S, _HURRIES_S, _CALM_S = 1.0, 10.0, 60.0
+_NO_CONDITION = JoinCondition.NONE()
 
 Step = Union[events.SiteTold, events.BootRegistered, events.SiteTaken, events.SiteOpened]
 
@@ -101,6 +104,13 @@ class SiteChanges:
     def ask(self, now_s: float) -> None:
         """Note that a robot drives by a site that is not the fleet's."""
         self._due_s = min(self._due_s, now_s + _HURRY_S)
+
+    def join_condition(self, number: int) -> Reason:
+        """Return the `reason` of a robot's grant: a hash does not tell all versions apart."""
+        keeper, version = self._state.keeper, self._state.versions.number
+        if version and keeper.last_seq[number] == first_seq(keeper.incarnations[number]):
+            return JoinCondition.SITE_VERSION(number=version)
+        return _NO_CONDITION
 
     def why_not(self, order: Order) -> str:
         """Return why an order has to wait until the site has changed, '' if it has not."""

@@ -81,6 +81,12 @@ class GrantReason(JoinRefusal):
     ADDRESSED = Code(ERROR, '{robot:s}: {why}', why=())
 
 
+class JoinCondition(ReasonTable):
+    """What an accepted robot must do before it joins. Robots act on it, so never reword a row."""
+
+    SITE_VERSION = Code(INFO, 'joining requires site version {number:d}')
+
+
 class DeviceTrouble(ReasonTable):
     """The states of a door, lift, conveyor or dispenser that need a person."""
 

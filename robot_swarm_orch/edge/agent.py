@@ -418,6 +418,9 @@ class RobotAgent:
 
     def _hear_grant(self, grant, inputs):
         """Take in a movement authority; join, or begin anew, when it says so."""
+        if self.book.mode == Mode.JOINING and self.charts and self.charts.is_too_old_for(grant):
+            self.counters.refuse(f'grant_{Heard.OTHER_SITE.value}')
+            return
         nodes = ()
         if self.book.mode == Mode.JOINING and self._stands(inputs):
             nodes = (self.where.place(grant.nodes, inputs.odometry)

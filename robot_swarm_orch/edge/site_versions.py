@@ -10,10 +10,11 @@ that both versions have, and while it holds what the next one locks there.
 
 from typing import Callable, NamedTuple, Optional
 
+from robot_swarm_orch.domain.robot_reasons import JoinCondition
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, forget_drawings, site_of, SiteWord, Ways
-from robot_swarm_orch.types import Mode
+from robot_swarm_orch.types import Grant, Mode
 from robot_swarm_orch.util.background_jobs import BackgroundJobs, Job
 
 
@@ -29,6 +30,13 @@ class VersionCache(NamedTuple):
 
     now: SiteVersion
     coming: Optional[SiteVersion] = None
+    number: int = 0  # of `now`
+
+    def is_too_old_for(self, grant: Grant) -> bool:
+        """Return whether a robot must load a later version before it joins with this grant."""
+        condition = JoinCondition.read(grant.reason)
+        return (condition.code is JoinCondition.SITE_VERSION
+                and self.number < condition.args['number'])
 
     def next_for(self, site: Site, mode: Mode,
                  may_go_over: Callable[[Site], bool]) -> Optional[SiteVersion]:
@@ -39,7 +47,7 @@ class VersionCache(NamedTuple):
         may still hear by which version the former one was to drive. may_go_over(site): whether all
         that the robot needs is in both versions.
         """
-        now, coming = self
+        now, coming = self.now, self.coming
         if mode == Mode.JOINING:
             return now if site is not now.site else None
         if mode != Mode.AUTOMATIC or site.hash != now.site.hash:
@@ -84,7 +92,8 @@ class SiteVersions:
         """Return the charts of a word, each made once."""
         return VersionCache(self._chart(word.hash, word.now, word.before, Ways.NEW),
                             None if word.coming is None else
-                            self._chart(word.coming_hash, word.coming, word.now, Ways.SHARED))
+                            self._chart(word.coming_hash, word.coming, word.now, Ways.SHARED),
+                            word.number)
 
     def _chart(self, site_hash: int, drawing: Drawing, before: Optional[Drawing],
                ways: Ways) -> SiteVersion:

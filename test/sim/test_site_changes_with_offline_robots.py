@@ -79,6 +79,26 @@ def test_a_loaded_robot_misses_a_change_and_two_failovers_and_then_delivers(how)
     finish_watching_r2(run, 29, 46, 1)
 
 
+def test_a_robot_that_missed_a_speed_limit_waits_for_the_site_although_the_hash_is_the_same():
+    def limited(speed_mps):
+        return {**hall(), 'edges': [[*edge, 'both', speed_mps] for edge in hall()['edges']]}
+    run = start([{'at_s': 1, 'change_site': limited(1.0)},
+                 {'at_s': 4, 'for_s': 10, 'disconnect': 'r2'},
+                 {'at_s': 5, 'change_site': limited(0.5)}],
+                [{'order_id': 'go', 'kind': 'go', 'drop': 'A', 'robot': 'r2', 'at_s': 13}])
+    run._advance(1200)
+    fleet, agent = run.fleet, run.fleet.robots['r2'].agent
+    assert agent.site.hash == state_of(run).keeper.site_hash
+    outdated, check_site = agent.charts, agent._check_site
+
+    def load_slowly(*args):
+        if fleet.now_s < 20.0:
+            agent.charts = outdated
+        check_site(*args)
+    agent._check_site = load_slowly
+    finish_watching_r2(run, 4, 14, 2)
+
+
 def test_a_robot_returns_after_the_goal_of_its_drive_was_removed():
     run = start([{'at_s': 9, 'for_s': 15, 'disconnect': 'r2'}, {'at_s': 15, 'cancel': 'old'},
                  {'at_s': 16, 'change_site': hall(B=None)},
