@@ -81,7 +81,8 @@ def _with_speeds(drawing: Json) -> Json:
 
 def _told(drawing: Json) -> Json:
     """Return a drawing without the parts in which nothing stands."""
-    return {key: value for key, value in drawing.items() if value not in (None, [], {})}
+    return {key: value for key, value in drawing.items()  # an empty warehouse has default sizes
+            if value not in (None, [], {}) or key == 'warehouse'}
 
 
 def _spliced(text: str, splices: Iterable[_Splice]) -> str:
@@ -100,7 +101,7 @@ def _root(text: str, root: yaml.MappingNode, known: Document, wanted: Document,
         raise _Unclear
     for (key, node), name in zip(root.value, known):
         if name not in wanted:
-            if known[name] not in (None, [], {}):
+            if name in _told(known):
                 yield _lines_of(text, key, node)
         elif known[name] != wanted[name]:
             yield from _value(text, node, known[name], wanted[name], renamed)

@@ -10,6 +10,7 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.maps.lane_edits import Lanes
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.editing import edited_text
 
 LOOP = {'nodes': {'a': [2, 2], 'b': [6, 2], 'c': [10, 2], 'd': [10, 8], 'e': [2, 8]},
         'edges': [[a, b, 'oneway', 0.5] for a, b in zip('abcde', 'bcdea')],
@@ -94,3 +95,9 @@ def test_a_site_in_another_folder_still_finds_its_building(add, tmp_path):
 def test_a_place_that_does_not_fit_is_refused_with_the_reason(add, point, keys, words):
     site, output = add(point, **keys)
     assert site is None and 'error: row 2: new cannot be added' in output and words in output
+
+
+def test_an_edited_roadmap_replaces_a_generated_warehouse_with_default_sizes(tmp_path):
+    path = tmp_path / 'site.yaml'
+    path.write_text(edited_text('name: hall\nwarehouse: {}\n', {'name': 'hall', **LOOP}))
+    assert list(load_site(path).places) == ['dock']
