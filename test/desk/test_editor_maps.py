@@ -37,6 +37,8 @@ def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
         findings = page.locator('#roadmap')
         expect(findings).to_contain_text('passage')
         expect(findings).to_contain_text('rack')
+        expect(page.locator('#flaws')).to_contain_text('move it first')
+        expect(page.locator('#steps [aria-current]')).to_have_text('Generate the lanes')
         findings.get_by_role('button', name='charger_02').click()
         hand.press('Delete')
         page.evaluate('editor.choose({ ...editor.choice, '

@@ -117,11 +117,11 @@ def test_a_second_trial_leaves_the_first_running_and_its_result_is_kept(page, ha
     }).observe(document.getElementById('trial'), { childList: true })""")
     hand.press('Start')
     expect(page.locator('#note')).to_contain_text('A simulation is still running')
-    expect(page.locator('#trial')).to_contain_text('without congestion')
+    expect(page.locator('#trial')).to_contain_text('orders per hour without congestion')
     hand.open()
     hand.press('Results …')
     hand.press('Show first try')
-    expect(page.locator('#trial')).to_contain_text('without congestion')
+    expect(page.locator('#trial')).to_contain_text('orders per hour without congestion')
 
 
 def test_lanes_are_checked_against_a_floor_plan_that_is_there_again(page, hand, tmp_path):

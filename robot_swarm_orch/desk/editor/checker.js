@@ -19,10 +19,12 @@ import { only } from './choosing.js';
 const SETTLE_MS = 150;
 
 /** @param {import('./drawing.js').Drawing} drawing @returns {Flaw[]} */
-function placesWithoutLanes(drawing) {
+export function placesWithoutLanes(drawing) {
   const connected = new Set([...drawing.streets.values()].flatMap(({ a, b }) => [a, b]));
   return [...drawing.places].filter(([, { node }]) => node && !connected.has(node)).map(
-    ([name, { node }]) => ({ text: `${name} has no lane: generate the lanes again, or delete it`, nodes: [node] }));
+    ([name, { node }]) => ({
+      text: `${name} has no lane: generate the lanes again. If it was left out, move it first, or delete it`,
+      nodes: [node] }));
 }
 
 export class Checker {

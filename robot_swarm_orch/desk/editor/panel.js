@@ -3,6 +3,7 @@
 
 import { button, byId, el, note, selectField } from '../dom.js';
 import { cardOf } from './card.js';
+import { placesWithoutLanes } from './checker.js';
 import { sizeOf } from './choosing.js';
 import { TOOLS } from './tools.js';
 
@@ -92,7 +93,7 @@ export class Panel {
     const layout = drawing.hasBuilding ? [
       ['Paint keep-out areas, if any', drawing.areas.size + drawing.places.size > 0, 'keepout'],
       ['Add storage places and stations', kinds.has('storage') && kinds.has('station'), 'place'],
-      ['Generate the lanes', drawing.streets.size > 0, 'generate'],
+      ['Generate the lanes', drawing.streets.size > 0 && !placesWithoutLanes(drawing).length, 'generate'],
     ] : [
       ['Draw a loop around the site', drawing.streets.size > 0, 'loop'],
       ['Add stations for deliveries', kinds.has('station'), 'stations'],

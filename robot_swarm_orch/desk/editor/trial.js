@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, byId, el, field, lasting, pair, refill } from '../dom.js';
+import { counted } from '../wording.js';
 import { fleetSize } from './fleet_fields.js';
 import { Playback, SPEED } from './playback.js';
 import { whole } from './simulations.js';
@@ -64,12 +65,15 @@ export class Trial {
     const rate = told.orders_per_hour;
     this.show([
       rate ? el('p', {}, el('b', { id: 'rate' }, `${whole(rate)} orders per hour`), ` with ${told.robots} robots`)
-        : el('p', {}, told.is_over ? 'Too few orders were completed to give a rate: simulate more robots or minutes.'
+        : el('p', {}, told.is_over ? `${counted(told.orders, 'order')} completed after the warm-up, `
+          + 'too few to give a rate: simulate more robots or minutes.'
           : 'Waiting for the first results …'),
-      told.without_traffic && el('p', {}, `${whole(told.without_traffic)} without congestion (upper bound)`),
+      told.without_traffic && el(
+        'p', {}, `${whole(told.without_traffic)} orders per hour without congestion (upper bound)`),
       rate && el('p', {}, told.waiting_share > HARDLY
         ? `Robots wait ${whole(100 * told.waiting_share)} % of the time. Longest waits: ${told.bottleneck}`
         : 'Robots rarely wait for each other'),
+      Object.keys(told.waits_s).length > 0 && el('p', {}, 'Robots waited on yellow lanes, and longer on red ones'),
       typeof told.contacts === 'number' && el('p', { className: told.contacts ? 'wrong' : '' },
         `Contacts with walls: ${told.contacts}`),
       told.stuck > 0 && el('p', { className: 'wrong' }, `${told.stuck} robots have been stuck for minutes`),
