@@ -97,7 +97,7 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
     if len(arrows) and len(edges) <= _ARROWS_MAX:
         tips, ahead = arrows @ (0.35, 0.65), np.angle(arrows @ (-1.0, 1.0))
         axes.quiver(tips.real, tips.imag, np.cos(ahead), np.sin(ahead), color='#455a64',
-                    pivot='tip', units='inches', scale=12.0, width=0.012, headwidth=5.0)
+                    pivot='tip', units='inches', scale=9.0, width=0.02, headwidth=4.5)
     axes.scatter(xs, ys, s=4, color='#37474f', zorder=2)
     for kind, colour in _COLOURS.items():
         at = [nodes[str(node)] for known, node in mapping.get('places', {}).values()

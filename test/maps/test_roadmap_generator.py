@@ -158,6 +158,14 @@ def test_generating_again_keeps_edits_and_adds_only_what_is_missing():
     assert all(len(row) == 4 for row in fresh['edges'])
 
 
+def test_a_new_place_does_not_bring_back_a_missing_shortcut():
+    nodes = {'shelf': [1, 1], 'wp1': [6, 1], 'wp2': [6, 5], 'dock': [1, 5]}
+    site = {**SITE, 'nodes': nodes, 'edges': [['shelf', 'wp1'], ['wp1', 'wp2'], ['wp2', 'dock']],
+            'places': {'shelf': ['parking', 'shelf'], 'dock': ['station', 'dock']}}
+    mapping, findings = generated(hall(), [PlacePose('new', 'charger', 8.0, 3.0)], site, robots=1)
+    assert not findings and len(mapping['edges']) == len(mapping['nodes']) - 1
+
+
 def test_generated_lanes_give_way_to_a_new_keep_out_area():
     first, _ = generated(hall(), ENDS)
     floor = with_keep_out_areas(hall(), [[(7, 0), (9, 0), (9, 4), (7, 4)]])

@@ -66,13 +66,12 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     space = Space(masked, robot_of(site))
     if not keep_lanes:
         draft.remove_nodes(draft.generated())
-    lanes_before = len(draft.edges)
     draft.clear_walls(space)
     findings = _refuse_places(draft, space, floor)
     _need_site(bool(draft.places), findings)
     draft.clear_places(space.gap_m)
     progress('laying lanes')
-    best = _best_attempt(draft, space, robots, len(draft.edges) < lanes_before)
+    best = _best_attempt(draft, space, robots)
     progress('checking the roadmap')
     access = Access(space, best.network.points[best.is_joined])
     layout = Layout(best.network, best.is_joined, len(draft.nodes))
@@ -120,7 +119,7 @@ def _refuse_unreached(draft: Draft, is_joined: np.ndarray, access: Access) -> Li
     return findings
 
 
-def _best_attempt(draft: Draft, space: Space, robots: int, was_cut: bool) -> _Attempt:
+def _best_attempt(draft: Draft, space: Space, robots: int) -> _Attempt:
     """Build the network. If lanes shut out places or parking, build those first."""
     number = {name: index for index, name in enumerate(draft.nodes)}
     nodes = np.array([space.from_map(at) for at in draft.nodes.values()])
@@ -132,10 +131,10 @@ def _best_attempt(draft: Draft, space: Space, robots: int, was_cut: bool) -> _At
         np.vstack([np.zeros((0, 2)), *on_lanes]))
     parking = max(0, robots - sum(kind == 'parking' for kind, _ in draft.places.values()))
     with_lanes = draft.with_lanes()
-    new = [index for name, index in number.items() if was_cut or name not in with_lanes]
+    new = [index for name, index in number.items() if name not in with_lanes]
     if 2 * sum(node in with_lanes for _, node in draft.places.values()) > len(draft.places):
         candidates = candidates._replace(costs=_EXTENSION_COST * candidates.costs)
-        new = new if was_cut else []
+        new = []
     generated = draft.generated()
     wanted = [index for name, index in number.items() if name not in generated]
     attempts: List[_Attempt] = []
