@@ -24,7 +24,7 @@ _COMFORT_M = 0.35  # more room than this beyond the clearance is no better
 _SPARE_M = 0.04  # with less, localization errors make robots brake
 _WALLS_WITHIN_M = 2.5
 # Costs per meter. Driving on a lane that exists costs 1.
-_NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _TIGHT = 1.3, 0.6, 0.5, 0.05, 3.0
+_NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _TIGHT = 1.3, 0.6, 1.0, 0.05, 3.0
 _SLANT, _OFF_WALLS = 1.2, 0.5
 _OFF_HEADING_GAPS = 2.0
 
