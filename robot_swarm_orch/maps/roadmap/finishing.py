@@ -13,6 +13,7 @@ from robot_swarm_orch.site.lock_sets import point_segment_m
 
 _LANE_GAPS, _LANE_MIN_M = 1.3, 1.6  # the least length of the parts of a divided lane
 _SLOPE_MAX = 0.12
+_WEDGE_GAPS = 4.0  # a longer lane must not run close to another: robots could not pass there
 _SPARE_M = 0.15  # straightening may bring a lane this near to its clearance
 
 
@@ -68,6 +69,11 @@ class Layout:
         start, end = self.points[[a, b]]
         others = self.points[[node for node in self.nodes() if node not in (a, b, without)]]
         lanes = self.points[np.array(list(self.lanes))]
+        if lengths(end - start) > _WEDGE_GAPS * self._near_m:
+            beside = lanes[[without not in pair for pair in self.lanes]]
+            middle = 0.5 * (start + end)
+            if (point_segment_m(middle, beside[:, 0], beside[:, 1]) < self._near_m).any():
+                return False
         return bool((point_segment_m(others, start, end) >= self._near_m).all()
                     and not are_crossing(start, end, lanes[:, 0], lanes[:, 1]).any()
                     and self._space.are_drivable(start[None], end[None])[0])
