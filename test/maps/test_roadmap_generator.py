@@ -204,3 +204,9 @@ def test_the_command_writes_a_site_with_its_building_and_extends_it(tmp_path, mo
     assert 'checked on site' in text and 'left out' not in text and str(tmp_path) not in text
     assert cli.main(['map', 'check', 'site.yaml', '--robots', '3']) == 0
     assert 'clear of the walls' in capsys.readouterr().out
+
+
+def test_a_group_that_loses_its_place_is_rejected_with_the_reason():
+    with pytest.raises(SiteError, match=r'(?s)place group racks.*bin at .* is left out'):
+        generate_roadmap({**SITE, 'place_groups': {'racks': ['bin']}}, hall(),
+                         [*ENDS, PlacePose('bin', 'storage', 8.0, 0.1)])

@@ -5,6 +5,7 @@
 from typing import Callable, List, Mapping, NamedTuple, Sequence
 
 import numpy as np
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import coordinates, Finding
 from robot_swarm_orch.maps.map_file import Floor
@@ -20,7 +21,7 @@ from robot_swarm_orch.maps.roadmap.network import Network
 from robot_swarm_orch.maps.roadmap.output import site_mapping
 from robot_swarm_orch.maps.roadmap.sidings import add_parking, add_passing_bays
 from robot_swarm_orch.maps.roadmap.space import lengths, robot_of, Space
-from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.format import part
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.wording import counted
@@ -78,14 +79,18 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     findings += _refuse_unreached(draft, best.is_joined, access)
     _need_site(bool(layout.lanes), findings)
     mapping = site_mapping(draft, space, layout, best.parking)
-    findings += [*_check_fleet(mapping, robots), *racks, *access.rooms()]
+    findings += [*_check_fleet(_loaded(mapping, findings), robots), *racks, *access.rooms()]
     return Roadmap(mapping, tuple(dict.fromkeys(findings)))
 
 
 def _need_site(is_possible: bool, findings: Sequence[Finding]) -> None:
-    need(is_possible, '\n  '.join([
+    need(is_possible, _with_findings(
         'no lane can be laid: check the places, the footprint radius and the pose error',
-        *(f'{finding.text}: {finding.remedy}' for finding in findings)]))
+        findings))
+
+
+def _with_findings(text: str, findings: Sequence[Finding]) -> str:
+    return '\n  '.join([text, *(f'{finding.text}: {finding.remedy}' for finding in findings)])
 
 
 def _refuse_places(draft: Draft, space: Space, floor: Floor) -> List[Finding]:
@@ -176,9 +181,17 @@ def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
                     [node for node in nodes if not is_joined[node]])
 
 
-def _check_fleet(mapping: Document, robots: int) -> List[Finding]:
-    """Load the site, and return what it lacks for the fleet."""
-    site, findings = load_site(mapping), []
+def _loaded(mapping: Document, findings: Sequence[Finding]) -> Site:
+    """Load the site. If a rule names a place that was left out, the error says why it was."""
+    try:
+        return load_site(mapping)
+    except SiteError as error:
+        raise SiteError(_with_findings(str(error), findings)) from error
+
+
+def _check_fleet(site: Site, robots: int) -> List[Finding]:
+    """Return what the site lacks for the fleet."""
+    findings = []
     if len(site.parking) < robots:
         findings.append(Finding(
             'fleet', None, f'there is room for {counted(len(site.parking), "parking place")}, and '
