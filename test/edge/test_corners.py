@@ -283,3 +283,13 @@ def test_nobody_comes_near_a_robot_where_a_curve_leaves_a_street():
     assert len(found) >= 4
     assert min(nearest_other_m(site, corner.needs, x, y, corner.nodes[:2]) for corner in found
                for x, y in zip(*corner.curve())) >= site.clearance_m - 0.01
+
+
+@pytest.mark.parametrize('fork, later_m', [((3.0, 3.0), NO_LASER.arrive_m), ((0.0, 3.0), 0.0)])
+def test_a_node_with_an_acute_fork_is_released_later_to_allow_for_tracking_errors(fork, later_m):
+    site = load_site({'nodes': {'a': [0, 0], 'b': [5, 0], 'c': list(fork)},
+                      'edges': [['a', 'b', 'both', 0.15], ['a', 'c']]})
+    rig = joined_rig(site, NO_LASER)
+    rig.send(CommandKind.GO, 1)
+    assert rig.run(30.0, lambda: 0 not in rig.agent.book.held) < inf
+    assert 0.0 <= rig.base.x - dict(site.release_m(0, 1))[0] - later_m < NO_LASER.arrive_m

@@ -45,6 +45,9 @@ class ReservedNodes:
         if where.is_inside:
             needed = (track.needed(x, y, where.committed) if zone is None
                       else where.floor.needed(track, held, (seen.pose, body.pose), speed))
+            start = track.nodes[0]
+            if start in held and start not in needed and track.is_near_fork(x, y):
+                needed = [start, *needed]
             given = (track, track.nodes, needed, instead, book.is_willing, tuple(book.heir_of),
                      tuple(book.vows.followed), looks_ahead)
             if self._settled != (given, book.held, book.wanted):

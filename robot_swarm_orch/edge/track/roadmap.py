@@ -87,6 +87,7 @@ class Roadmap:
         self.site = site
         self.points = tuple(map(tuple, site.xy.tolist()))
         self._edges: Dict[Tuple[int, int], Edge] = {}
+        self._sharpness: Dict[Edge, float] = {}
 
     def edge(self, a: int, b: int) -> Edge:
         """Return the directed edge a->b; KeyError if the site has none."""
@@ -94,6 +95,17 @@ class Roadmap:
         if found is None:
             found = self._edges[a, b] = Edge(self.site, a, b)
         return found
+
+    def fork_sharpness(self, edge: Edge) -> float:
+        """Return the cotangent of the least angle to another lane at its start; 0 if not acute."""
+        if edge not in self._sharpness:
+            site, a = self.site, edge.a
+            ends = [self.points[node] for node in (*site.successors[a], *self.into(a))
+                    if node != edge.b and site.is_street(a, node)]
+            self._sharpness[edge] = max((
+                edge.along_m(*end) / max(abs(edge.left_m(*end)), 1e-3)
+                for end in ends if edge.along_m(*end) > 1e-3), default=0.0)
+        return self._sharpness[edge]
 
     def into(self, node: int) -> List[int]:
         """Return the nodes from which streets lead to a node."""

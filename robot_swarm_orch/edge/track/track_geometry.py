@@ -239,6 +239,18 @@ class Track:
         edge = self.first
         return () if edge is None else edge.touched(edge.along_m(x_m, y_m))
 
+    def is_near_fork(self, x_m: float, y_m: float) -> bool:
+        """
+        Return whether a lane that leaves `nodes[0]` at an acute angle may still be in reach.
+
+        Release points hold on the center line. A robot beside it is clear of such a lane later.
+        """
+        edge, config = self.first, self.config
+        if edge is None or not (sharpness := self.roadmap.fork_sharpness(edge)):
+            return False
+        clear_m = dict(edge.release_m)[edge.a] + config.arrive_m * sharpness
+        return edge.along_m(x_m, y_m) < min(clear_m, edge.length_m - config.position_error_m)
+
     def needed(self, x_m: float, y_m: float, committed: int) -> List[int]:
         """Return the nodes that the body is in or cannot be kept out of, in driving order."""
         nodes = self.nodes
