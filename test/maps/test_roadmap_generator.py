@@ -21,6 +21,7 @@ from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import load_site
+from scipy.spatial.distance import pdist
 
 SITE = {'footprint_radius_m': 0.4, 'pose_error_m': 0.1}
 ENDS = [PlacePose('shelf', 'storage', 0.713, 3.0, 180.0), PlacePose('dock', 'station', 15.3, 3.0)]
@@ -54,6 +55,8 @@ def generated(floor, places=(), site=SITE, robots=2, **options):
     loaded = load_site(mapping)
     assert check_building(loaded, {None: floor}) == []
     assert check_progress(loaded, robots).holds and len(loaded.parking) >= robots
+    if site is SITE:  # nothing was drawn by hand; two pose errors leave the lidar its margin
+        assert pdist(loaded.xy[:loaded.real_count]).min() > loaded.clearance_m + 0.145
     for place in places:
         if place.name not in {finding.place for finding in findings}:
             assert tuple(loaded.xy[loaded.places[place.name].node]) == (place.x_m, place.y_m)
@@ -150,7 +153,9 @@ def test_generating_again_keeps_edits_and_adds_only_what_is_missing():
     edited = next(row for row in first['edges'] if row[2] == 'oneway')
     edited[2:3] = ['both', 0.3]
     assert generated(hall(), ENDS, first)[0] == first
-    second, findings = generated(hall(), [PlacePose('new', 'charger', 8.0, 5.3)], first)
+    detour, findings = generated(hall(), [PlacePose('near_a_lane', 'charger', 8.0, 5.3)], first)
+    assert not findings and sum(row not in detour['edges'] for row in first['edges']) == 1
+    second, findings = generated(hall(), [PlacePose('new', 'charger', 8.0, 0.7)], first)
     assert not findings and edited in second['edges']
     assert first['places'].items() <= second['places'].items()
     assert len(second['edges']) <= len(first['edges']) + 3

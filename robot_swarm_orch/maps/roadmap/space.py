@@ -65,10 +65,10 @@ class Space:
         """Measure a floor; raises SiteError if it is all kept out of."""
         import cv2
         self.floor = floor
-        # Robots stop within their goal tolerance, not exactly on a node.
-        self.gap_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m) + robot.arrive_m
         self.side_m = wall_clearance_m(robot)
         self.ahead_m = wall_clearance_m(robot, is_ahead=True)
+        # To a lidar, another robot is a wall that is off by its own pose error.
+        self.gap_m = self.ahead_m + robot.footprint_radius_m + robot.position_error_m
         drivable = floor.drivable
         self.area_m2 = int(np.count_nonzero(drivable)) * floor.resolution_m ** 2
         need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
