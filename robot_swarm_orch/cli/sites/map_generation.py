@@ -61,7 +61,7 @@ def regenerated_text(path: str, mapping: Document, remarks: List[str]) -> str:
 
 def _site_so_far(path: Path, reading: ImportOptions) -> Document:
     need(reading.format in (NAV2_MAP, SITE), f'{path}: --places needs a Nav2 map or a site; add '
-         'places to other maps with `swarm map places --add`')
+         'places to other maps with `swarm map places SITE --add TABLE`')
     is_site = reading.format == SITE
     for name, default in vars(ImportOptions()).items():
         value = getattr(reading, name)

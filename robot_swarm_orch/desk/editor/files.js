@@ -96,7 +96,7 @@ export class SiteFile extends EventTarget {
     const size = { type: 'number', min: 2, max: SIZE_MAX_M, step: 'any', required: true };
     return ask(title, [
       ...intro,
-      field('Name', { name: 'name', value: facts.get('name') ?? 'site', required: true,
+      field('Name', { name: 'name', value: facts.get('name') ?? 'site', required: true, autofocus: true,
         pattern: '[A-Za-z](_?[A-Za-z0-9]){0,63}',
         title: 'letters a-z, digits and single underscores, starting with a letter' }),
       hasMap ? '' : pair(field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
