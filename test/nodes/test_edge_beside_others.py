@@ -107,8 +107,11 @@ def test_two_sources_of_odometry_make_the_robot_stand(robot, nav2):
     robot.stands_for(Reason.STALE_ODOM)
 
 
-def test_a_robot_of_another_site_with_the_same_name_is_found(robot):
+def test_a_robot_of_another_site_with_the_same_name_is_found(tmp_path, request):
     """Both edge nodes send to both bases: neither may drive."""
+    robot = Robot(tmp_path)  # its own: the dead twin would answer other tests' queries by name
+    request.addfinalizer(robot.close)
+    robot.stands_for(Reason.STALE_ODOM)
     # With this lease, Fast DDS lists the dead twin for longer than the test waits.
     for profile in robot.rig.folder.glob('fastdds*.xml'):
         profile.write_text(profile.read_text().replace(
