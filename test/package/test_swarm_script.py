@@ -100,6 +100,7 @@ def set_up(swarm, checkout, monkeypatch):
     for name in ('choose_python', 'ros_is_sourced', 'check_machine'):
         monkeypatch.setattr(swarm, name, lambda *_: None)
     monkeypatch.setattr(swarm.os, 'execve', lambda *_: None)
+    monkeypatch.setattr(swarm.signal, 'pthread_sigmask', lambda *_: None)  # would outlive the test
     return run
 
 
