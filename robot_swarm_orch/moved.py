@@ -304,6 +304,28 @@ _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
     'coordinator.state.fleet_state': (('coordinator.state.order_forms', 'order_placed'),),
     'coordinator.state.legs': (('coordinator.state.order_forms', 'order_asked'),),
     'coordinator.state.order_acts': (('coordinator.state.robot_events', 'pause drain'),),
+    'edge.agent': (
+        ('config', 'why_too_large'),
+        ('domain.kinematics', 'stop_distance_m'),
+        ('edge.polygon_safety', 'PolygonLimiter'),
+        ('edge.safety', 'clamp'),
+        ('edge.site_fit', 'forbids_curves'),
+        ('edge.tick.membership', 'Heard ADVICE_S InvariantError GrantStatus'),
+        ('edge.tick.publishing',
+         'bid_of ReportClock Phase errors_of explained Ack LOAD_UNKNOWN Peer Report'),
+        ('edge.tick.state',
+         'nan STILL_MPS ClusterBinding Allegiance=ClusterBinding DriverLimits '
+         'Guide=DriverLimits Follower Reckoner floor_of PeopleSlowdown '
+         'PeopleWatch=PeopleSlowdown AuthorityBook LeaseClock MovingBlock '
+         'Following=MovingBlock ReservedNodes Holding=ReservedNodes RoadmapPosition '
+         'Whereabouts=RoadmapPosition WayFinder is_fresh Situation config_on why_not_on '
+         'VersionCache Charts=VersionCache Steering TaskRunner Base Track ConfigError '
+         'OwnObstacles Notebook=OwnObstacles StopLatch Counters Odometry Reason Safety '
+         'STANDSTILL'),
+        ('edge.track.nearest_node', 'locate'),
+        ('edge.track.roadmap', 'roadmap_of'),
+        ('edge.track.track_geometry', 'until_return'),
+        ('types', 'Motion')),
     'gateway.routes.acts': (('gateway.routes.commands', 'WithReason notes_of'),),
     'gateway.routes.orders': (('gateway.problems', 'RETRY_QUEUE_S'),),
     'gateway.schemas.given': (

@@ -74,6 +74,11 @@ class Steering:
         """Return the node at which the robot stands, in the heading of its place; else -1."""
         return self._where.standing_at if self.rules is None else self._heading.aligned_at
 
+    def lead_with_front(self) -> None:
+        """Change to the front as soon as the robot is at rest."""
+        if isinstance(self.gear, PrescribedDirection):
+            self.gear.lead_with_front()
+
     def check_heading(self, body: Optional[Odometry], is_working: bool) -> None:
         """Note whether the robot stands in the heading of its place."""
         if body is None or self.rules is None:

@@ -12,6 +12,7 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.edge.tick.publishing import error_codes
 from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, FleetView, Grant, GrantStatus, LoadAction, LoadReading, LoadStatus,
     Mode, Motion, Outcome, Peer, Pose, Reason, Scan, Ways)
@@ -259,7 +260,7 @@ def test_a_robot_in_doubt_stands_and_says_so():
     rig.load = LoadReading('', LoadStatus.IDLE, False)
     rig.run(2.0)
     assert rig.agent.safety.reason == Reason.IN_DOUBT
-    assert 'in_doubt' in rig.agent._errors()
+    assert 'in_doubt' in error_codes(rig.agent)
 
 
 def test_news_is_reported_at_once_and_the_rest_seldom():

@@ -66,7 +66,7 @@ def test_a_robot_takes_the_short_cut_empty_and_the_long_way_loaded(site):
 
 
 def test_a_robot_that_carries_its_load_through_the_short_cut_is_caught(monkeypatch):
-    monkeypatch.setattr(agent, '_is_empty', lambda inputs: True)
+    monkeypatch.setattr('robot_swarm_orch.edge.tick.state.is_empty', lambda inputs: True)
     assert 'carries a load along gap -> w' in fetch(DECLARED, duration_s=40).summary()
 
 

@@ -21,7 +21,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import Event, State
 from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.domain.action_parameters import PLAIN
-from robot_swarm_orch.edge import agent
+from robot_swarm_orch.edge.modes import lane
 from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
@@ -183,13 +183,13 @@ def robot_ignores_the_end_of_its_base(monkeypatch):
 
 
 def limiter_speeds_up(monkeypatch):
-    clamp = agent.clamp
+    clamp = lane.clamp
 
     def hasten(wanted, safety):
         motion = clamp(wanted, safety)
         return motion if safety.stopped or not motion.speed_mps else Motion(
             1.05 * motion.speed_mps, motion.yaw_rate_radps)
-    monkeypatch.setattr(agent, 'clamp', hasten)
+    monkeypatch.setattr(lane, 'clamp', hasten)
 
 
 def stale_odometry_trusted(monkeypatch):

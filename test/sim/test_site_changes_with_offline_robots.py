@@ -89,13 +89,13 @@ def test_a_robot_that_missed_a_speed_limit_waits_for_the_site_although_the_hash_
     run._advance(1200)
     fleet, agent = run.fleet, run.fleet.robots['r2'].agent
     assert agent.site.hash == state_of(run).keeper.site_hash
-    outdated, check_site = agent.charts, agent._check_site
+    outdated, sense = agent.charts, agent._sense
 
     def load_slowly(*args):
         if fleet.now_s < 20.0:
             agent.charts = outdated
-        check_site(*args)
-    agent._check_site = load_slowly
+        sense(*args)
+    agent._sense = load_slowly
     finish_watching_r2(run, 4, 14, 2)
 
 
