@@ -54,6 +54,12 @@ def check_ranges(config) -> None:
         raise ConfigError('; '.join(wrong))
 
 
+def ordinary_day_param():
+    """Return the field that turns on people, forklifts and boxes in a simulation."""
+    return param(0.0, 'simulate people, manual forklifts and boxes in the lanes: how many people '
+                 'and forklifts stop in a lane per minute; 0: an empty floor [1/min]', 0.0, 20.0)
+
+
 def check(holds: bool, text: str) -> None:
     """Raise ConfigError with `text` unless a relation holds."""
     if not holds:

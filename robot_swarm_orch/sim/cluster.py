@@ -43,6 +43,7 @@ from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.pallets import PalletOptions
 from robot_swarm_orch.sim.network import Network, NetworkOptions
+from robot_swarm_orch.sim.path_follower import PathFollower
 from robot_swarm_orch.sim.process_delays import TickPoint
 from robot_swarm_orch.sim.processes import (
     Clock, CoordinatorHost, Crash, MortalJournal, OverheardDriver, SimRobot, Wired)
@@ -85,11 +86,14 @@ class ClusterOptions:
     rest_skips: int = 1       # ticks in a row that lockstep leaves out; more thin out reports
     pallets: Optional[PalletOptions] = None  # None: every pick finds a load, every drop room
     relays: int = 0           # through which robots reach the fleet (`relays.py`); 0: directly
+    path_followers: frozenset = frozenset()  # robots that a plugin drives (`path_follower.py`)
 
     def __post_init__(self):
         """Check relations."""
         check(self.scans or not self.robot.scan_required,
               'scans is off but scan_required is set: no robot could ever move')
+        check(self.scans or not self.world.ordinary_day,
+              'ordinary_day needs lidars, or robots would drive into people: turn them on')
         check(self.step_s in (STEP_S, COARSE_STEP_S, COARSEST_STEP_S),
               f'step_s is {self.step_s:g}: it must be {STEP_S}, {COARSE_STEP_S} or '
               f'{COARSEST_STEP_S}')
@@ -219,9 +223,12 @@ class Cluster:
     def _mind(self, name, index, config, journal):
         """Return a robot's agent, and the hardware that it moves."""
         company = Company(self.site, self.config_of(name), self.options.avoidance)
+        driver = (PathFollower(config, lambda: self.now_s)
+                  if name in self.options.path_followers else None)
         return RobotAgent(name, self.site, config, self._rng.getrandbits(62) | 1,
                           journal, self.planner_of(name), self.peers_of(name), company=company,
-                          avoidance=self.options.avoidance), Wired(self.world, index)
+                          avoidance=self.options.avoidance,
+                          driver=driver), Wired(self.world, index)
 
     @property
     def stores(self) -> dict:
@@ -689,6 +696,8 @@ class Cluster:
     def _judge_tick(self, robot: SimRobot, inputs: Inputs, outputs: Outputs) -> None:
         """Show the checkers what a robot has just decided."""
         robot.note_free_zone(outputs.motion)
+        if robot.name in self.options.path_followers:
+            robot.note_plugin(outputs.motion)
         if outputs.report is not None:
             robot.report = outputs.report
             robot.reports += 1

@@ -214,6 +214,13 @@ class SimRobot:
                 safety.speed_limit_mps,
                 copysign(self.agent.config.yaw_rate_radps, motion.yaw_rate_radps))
 
+    def note_plugin(self, motion: Motion) -> None:
+        """Take the limiter's speed as the request: a plugin is asked only after the limiter."""
+        safety = self.agent.safety
+        self.asked = STANDSTILL if safety.stopped else Motion(
+            copysign(safety.speed_limit_mps, motion.speed_mps),
+            copysign(self.agent.config.yaw_rate_radps, motion.yaw_rate_radps))
+
     def hear(self) -> list:
         """Return the words of robots in free zones that have arrived, and forget them."""
         words, self.words = self.words, []

@@ -20,15 +20,17 @@ from dataclasses import dataclass, field, replace
 from functools import cache, partial
 from heapq import heappop, heappush
 from itertools import compress
-from math import ceil, inf
+from math import ceil, hypot, inf
 import random
 from typing import Optional, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
+from robot_swarm_orch.config import check, check_ranges, ordinary_day_param, param, RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import read_building
+from robot_swarm_orch.sim.day.floor_plan import FloorPlan
+from robot_swarm_orch.sim.day.visitors import OrdinaryDay, RobotZones
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
 from robot_swarm_orch.sim.hardware.bodies import clearances
@@ -51,6 +53,8 @@ MOVING = 0.02
 _RESTS = 1e-3
 # Comparing the robots with so many chargers is faster than one query of a tree.
 _CHARGERS_WITHOUT_TREE = 40 if IS_COMPILED else 6
+# People allow a robot this long to notice them, besides its reaction time [s].
+_NOTICE_S = 0.3
 
 REST_SHARE = 0.2
 """What a robot at rest uses of its battery, as a share of what it uses while driving."""
@@ -94,6 +98,7 @@ class WorldOptions:
     pose_bias_m: float = param(
         0.0, 'size of a localization error that robots do not know of, and whose direction turns '
         'slowly as they drive [m]', 0.0, 1.0)
+    ordinary_day: float = ordinary_day_param()
 
     def __post_init__(self):
         """Check ranges and names."""
@@ -188,6 +193,7 @@ class World:
         self._capacities = np.asarray([one.battery_drive_h / config.battery_drive_h
                                        for one in own])
         self.radii_m = np.asarray([one.footprint_radius_m for one in own])
+        self._brakes_mps2 = np.asarray([one.brake_mps2 for one in own])
         self._near_m = np.full(len(own), 2.0 * config.position_error_m)  # to be at a charger
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
         self._initial = site, tuple(placement), seed, tuple(obstacles)
@@ -235,6 +241,19 @@ class World:
         self._touching = frozenset()
         self._payloads = tuple(PayloadDevice(self, i) for i in range(count))
         self._working, self._masses_kg = set(), [0.0] * count
+        self.day = OrdinaryDay(
+            FloorPlan(site, self.floors), options.ordinary_day, seed,
+            max(map(self.half_width_m, range(count)))) if options.ordinary_day else None
+
+    def half_width_m(self, robot: int) -> float:
+        """Return how far a robot's body reaches to its sides."""
+        return max((abs(y_m) for _, y_m in self.polygon(robot)), default=self.radii_m.item(robot))
+
+    def _robot_zones(self) -> RobotZones:
+        """Return the floor that each robot needs to stop."""
+        stop_m = self.v * (self.config.react_s + _NOTICE_S
+                           + 0.5 * np.abs(self.v) / self._brakes_mps2)
+        return RobotZones(self.x + 1j * self.y, stop_m * np.exp(1j * self.yaw), self.radii_m)
 
     def _pose_errors(self, rng):
         """Yield the error of localisation (2, n) for each step [m]; many are drawn at once."""
@@ -304,7 +323,10 @@ class World:
         parts = max(1, ceil(dt / self.options.step_s - 1e-9))
         if self.obstacles:
             self.obstacles = tuple(thing.moved(self.time_s, zip(self.x, self.y))
-                                   for thing in self.obstacles)
+                                   for thing in self.obstacles if thing.visit is None)
+        if self.day is not None:
+            self.day.step(self.time_s, dt, self._robot_zones)
+            self.obstacles += self.day.obstacles
         self.bodies.block([(thing.x_m, thing.y_m, thing.radius_m, thing.height_m)
                            for thing in self.obstacles if thing.is_there(self.time_s)])
         for _ in range(parts):
@@ -338,7 +360,8 @@ class World:
         """Update the loads and obstacles that Gazebo displays."""
         display = self.bodies.display
         display.show_obstacles({
-            number: Thing(one.x_m, one.y_m, one.radius_m, one.height_m, one.kind, one.yaw_rad)
+            -one.visit if one.visit else number:
+                Thing(one.x_m, one.y_m, one.radius_m, one.height_m, one.kind, one.yaw_rad)
             for number, one in enumerate(self.obstacles) if one.is_there(self.time_s)})
         if self.time_s >= display.next_frame_s:
             display.show_loads(
@@ -391,12 +414,17 @@ class World:
             if self._footprints[index] and site.polygon_of(robot):  # as with a larger load
                 self._footprints[index] = site.polygon_of(robot)
                 self.radii_m[index] = site.footprint_of(robot)
-        self._renew_scanners()
+        self._renew_floor()
 
     def change_walls(self, site: Site) -> None:
         """Read the building of another version of the site, whose paths must be trusted."""
         self.floors = tuple(read_building(site, self._initial[0].folder).values())
+        self._renew_floor()
+
+    def _renew_floor(self) -> None:
         self._renew_scanners()
+        if self.day is not None:
+            self.day.plan = FloorPlan(self.site, self.floors)
 
     def _renew_scanners(self) -> None:
         """Let lidars of any number of beams and any range see the site as it is now."""
@@ -417,9 +445,12 @@ class World:
 
     def _note_touches(self):
         """Write down each robot whose body begins to touch an obstacle."""
-        poses = np.column_stack([self.x, self.y, self.yaw])
+        circles = list(zip(self.x.tolist(), self.y.tolist(), self.radii_m.tolist()))
+        near = [thing for thing in self.obstacles for x_m, y_m, radius_m in circles
+                if hypot(x_m - thing.x_m, y_m - thing.y_m) <= radius_m + thing.radius_m]
+        poses = np.column_stack([self.x, self.y, self.yaw]) if near else None
         touching = frozenset(
-            robot for thing in self.obstacles if thing.is_there(self.time_s)
+            robot for thing in near if thing.is_there(self.time_s)
             for robot in np.flatnonzero(clearances(poses, self.radii_m, self.polygon, (
                 thing.x_m, thing.y_m, thing.radius_m))[0] < 0.0).tolist())
         for robot in sorted(touching - self._touching):

@@ -5,7 +5,7 @@
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING
 
-from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.config import check, check_ranges, ordinary_day_param, param
 from robot_swarm_orch.simtime.state import parse_speed
 
 if TYPE_CHECKING:
@@ -52,8 +52,8 @@ class SimParams:
         0.0, 200.0)
     obstacles: tuple = param(
         (), 'simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] '
-        '[hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person; it walks to x y when a '
-        'robot is within `trigger` of there, and back after `stay`')
+        '[hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person, forklift; it walks to x y '
+        'when a robot is within `trigger` of there, and back after `stay`')
     doors: bool = param(
         True, 'simulate the doors of the site file; false: other nodes publish their state')
     cmd_vel_stamped: bool = param(
@@ -69,6 +69,7 @@ class SimParams:
     lidar_faults: tuple = param(
         (), 'faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, '
         'frozen, unplugged')
+    ordinary_day: float = ordinary_day_param()
 
     def __post_init__(self) -> None:
         """Check ranges, obstacles, lidars and the world's options."""

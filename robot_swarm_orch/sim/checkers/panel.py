@@ -6,6 +6,7 @@ from robot_swarm_orch.sim.checkers.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
 from robot_swarm_orch.sim.checkers.heading_checks import HeadingChecker
+from robot_swarm_orch.sim.checkers.obstacle_checks import ObstacleContactChecker
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
@@ -29,6 +30,7 @@ class Judges:
         self.overlap = OverlapJudge(cluster.world.robots, cluster.world.radii_m)
         self.polygons = PolygonContactChecker() if cluster.site.has_polygons else None
         self.walls = WallContactChecker()
+        self.obstacles = ObstacleContactChecker()
         self.inside = InsideJudge(cluster.site)
         self.hold = HoldJudge()
         self.order = OrderJudge()
@@ -71,6 +73,8 @@ class Judges:
             self.polygons.feed(now_s, world)
         if world.floors:
             self.walls.feed(now_s, world)
+        if world.obstacles:
+            self.obstacles.feed(now_s, world, self.cluster.joysticks)
         if doors.doors:
             self.door.feed(now_s, [(door.name, door.where, door.opened)
                                    for door in doors.doors.values()], world.robots, x, y)

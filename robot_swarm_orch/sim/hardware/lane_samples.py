@@ -16,8 +16,7 @@ from typing import Tuple
 import numpy as np
 
 from robot_swarm_orch.sim.hardware.cameras import Camera, is_hidden, Look, View
-from robot_swarm_orch.sim.hardware.obstacles import (
-    HEIGHTS_M, Lane, lane_is_blocked, Obstacle, seen_from)
+from robot_swarm_orch.sim.hardware.obstacles import Lane, lane_is_blocked, Obstacle, seen_from
 from robot_swarm_orch.sim.hardware.scene_placement import (
     ahead_of, is_in_rack, RADII_M, stains, street_pose)
 from robot_swarm_orch.site import Site
@@ -76,7 +75,7 @@ class SampleMaker:
     def _obstacle(self, pose, scene):
         """Return an obstacle in the lane, beside it or beyond its end."""
         rng, lane = self._rng, self.lane
-        kind = list(HEIGHTS_M)[rng.integers(len(HEIGHTS_M))]
+        kind = ('pallet', 'forks', 'box', 'person')[rng.integers(4)]
         radius = rng.uniform(*RADII_M[kind])
         if scene == 'blocked':
             front, left = rng.uniform(0.8, lane.length_m), rng.uniform(-1.2, 1.2)

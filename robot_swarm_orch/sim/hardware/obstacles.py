@@ -29,7 +29,7 @@ from robot_swarm_orch.util.error_messages import explained
 
 LASER_HEIGHT_M = 0.2
 # Height of each kind above the floor [m].
-HEIGHTS_M = {'pallet': 0.144, 'forks': 0.06, 'box': 0.35, 'person': 1.75}
+HEIGHTS_M = {'pallet': 0.144, 'forks': 0.06, 'box': 0.35, 'person': 1.75, 'forklift': 2.1}
 _RADIUS_MAX_M = 5.0
 _FAR_M = 1e5
 
@@ -47,6 +47,7 @@ class Obstacle:
     yaw_rad: float = 0.0
     walk: Optional[Walk] = None
     is_hidden_from_lidar: bool = False
+    visit: Optional[int] = None  # its number, from 1, if it belongs to an ordinary day
 
     @property
     def height_m(self) -> float:

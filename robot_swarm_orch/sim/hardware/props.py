@@ -45,7 +45,8 @@ def draw_robot(stage: Stage, pose: Pose, loaded: bool, body: Outline = DEFAULT_R
 def draw_obstacle(stage: Stage, thing: Obstacle, seed: int) -> None:
     """Add an obstacle; its colours are drawn from its first place, so that they stay."""
     x_m, y_m = thing.walk.start if thing.walk else (thing.x_m, thing.y_m)
-    rng = np.random.default_rng([seed, int(x_m * 97.0) & 0xffff, int(y_m * 89.0) & 0xffff])
+    key = [thing.visit] if thing.visit else [int(x_m * 97.0) & 0xffff, int(y_m * 89.0) & 0xffff]
+    rng = np.random.default_rng([seed, *key])
     _DRAW[thing.kind](stage, thing, rng)
 
 
@@ -116,4 +117,15 @@ def _draw_person(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> Non
               thing.yaw_rad)
 
 
-_DRAW = {'pallet': _draw_pallet, 'forks': _draw_forks, 'box': _draw_box, 'person': _draw_person}
+def _draw_forklift(stage: Stage, thing: Obstacle, rng: np.random.Generator) -> None:
+    """Add a stacker: forks, a body behind them, and a mast."""
+    _draw_forks(stage, thing, rng)
+    size, yaw, half_height = thing.radius_m, thing.yaw_rad, 0.5 * thing.height_m
+    stage.box(thing.x_m - 0.4 * size * cos(yaw), thing.y_m - 0.4 * size * sin(yaw), 0.55,
+              (0.4 * size, 0.6 * size, 0.5), _VESTS[1], yaw)
+    stage.box(thing.x_m, thing.y_m, half_height, (0.08 * size, 0.45 * size, half_height),
+              (0.1, 0.1, 0.1), yaw)
+
+
+_DRAW = {'pallet': _draw_pallet, 'forks': _draw_forks, 'box': _draw_box, 'person': _draw_person,
+         'forklift': _draw_forklift}

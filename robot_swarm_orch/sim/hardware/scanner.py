@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Laser scans of many robots at once: racks as boxes, robots and others as circles, far culled."""
 
+from functools import lru_cache
 from math import cos, hypot, inf, pi, sin
 
 import numpy as np
@@ -41,12 +42,28 @@ class Scanner:
                 radii[list(map(bool, polygons))] = 0.0
             _cast(x, y, yaw, chosen, self._angles, self._boxes, radii, float(self._range), result,
                   beam)
+            if len(others):
+                _cast_circles(x, y, chosen, np.array(others, dtype=float), float(self._range),
+                              result, beam)
+            for other, corners in enumerate(polygons):
+                if corners:
+                    _cast_polygon(x, y, yaw, chosen, other, _as_points(tuple(map(tuple, corners))),
+                                  float(self._range), result, beam)
         else:
             angle = yaw[chosen, None] + self._angles
             beam = np.stack([np.cos(angle), np.sin(angle)]).astype(np.float32)
             result.fill(np.inf)
             self._see_boxes(result, x[chosen], y[chosen], beam)
             self._see_robots(result, x, y, chosen, beam, polygons)
+            self._see_shapes(result, x, y, yaw, chosen, beam, others, polygons)
+        for floor in self._floors:
+            np.minimum(result, wall_ranges(floor, x[chosen], y[chosen], yaw[chosen, None]
+                                           + self._angles, self._range), out=result)
+        result[result > self._range] = np.inf
+        return result
+
+    def _see_shapes(self, result, x, y, yaw, chosen, beam, others, polygons):
+        """Lower ranges to polygon robots and to circles on the floor."""
         for other, corners in enumerate(polygons):
             if corners and any(robot != other and hypot(x[other] - x[robot], y[other] - y[robot])
                                < self._range + max(hypot(*corner) for corner in corners) + 0.01
@@ -61,11 +78,6 @@ class Scanner:
             if len(near):
                 _lower(result, near, _circle(gap_x[near], gap_y[near], radius,
                                              beam[0, near], beam[1, near]))
-        for floor in self._floors:
-            np.minimum(result, wall_ranges(floor, x[chosen], y[chosen], yaw[chosen, None]
-                                           + self._angles, self._range), out=result)
-        result[result > self._range] = np.inf
-        return result
 
     def _see_boxes(self, result, x, y, beam):
         """Lower ranges to the boxes in reach (slab method, axis by axis)."""
@@ -137,6 +149,47 @@ def _cast(x, y, yaw, chosen, angles, boxes, radii, range_m, result, beam):
                     depth = single(radius * radius) - across * across
                     if depth > 0.0 and along > 0.0:
                         seen[ray] = min(seen[ray], max(zero, along - np.sqrt(depth)))
+
+
+@compiled
+def _cast_circles(x, y, chosen, circles, range_m, result, beam):
+    """Lower `result` to circles (k, 3), as `_see_shapes` does without Numba."""
+    single = np.float32
+    for row, own in enumerate(chosen):
+        seen, bx, by = result[row], beam[0, row], beam[1, row]
+        for circle in circles:
+            dx, dy, radius = circle[0] - x[own], circle[1] - y[own], circle[2]
+            if hypot(dx, dy) < range_m + radius:
+                for ray in range(len(seen)):
+                    along = single(dx) * bx[ray] + single(dy) * by[ray]
+                    across = single(dx) * by[ray] - single(dy) * bx[ray]
+                    depth = single(radius * radius) - across * across
+                    if depth > 0.0 and along > 0.0:
+                        seen[ray] = min(seen[ray], max(single(0.0), along - np.sqrt(depth)))
+
+
+@compiled
+def _cast_polygon(x, y, yaw, chosen, other, corners, range_m, result, beam):
+    """Lower `result` to the polygon of the robot `other`, as `_see_shapes` does without Numba."""
+    turn = complex(cos(yaw[other]), sin(yaw[other]))
+    for row, own in enumerate(chosen):
+        center = complex(x[other] - x[own], y[other] - y[own])
+        for side in range(len(corners)):
+            start, end = corners[side] * turn + center, corners[side - 1] * turn + center
+            if own != other and abs(start) < range_m + abs(end - start):
+                for ray in range(result.shape[1]):
+                    back = complex(beam[0, row, ray], -beam[1, row, ray])
+                    one, two = start * back, end * back
+                    if (one.imag > 0.0) != (two.imag > 0.0):
+                        along = one.real + (two.real - one.real) * one.imag / (one - two).imag
+                        if 0.0 < along < result[row, ray]:
+                            result[row, ray] = along
+
+
+@lru_cache(256)
+def _as_points(corners):
+    """Return the corners of a polygon as an array of x + iy."""
+    return np.asarray(corners) @ (1.0, 1j)
 
 
 def _circle(dx, dy, radius, bx, by):

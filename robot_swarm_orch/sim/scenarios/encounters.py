@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Follows people and robots in a run: how close they came, and what the robots did about them."""
 
-from cmath import rect
 from math import inf
 from typing import Dict, List, Optional, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.routing.obstacle_reports import PERSON
-from robot_swarm_orch.sim.checkers.polygon_checks import gap_m
+from robot_swarm_orch.sim.checkers.obstacle_checks import distance_to_body_m
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.result import Encounters, EventResult, Frame
@@ -35,7 +34,8 @@ class EncounterLog:
     def update(self) -> None:
         """Look at the world after a step."""
         world = self._fleet.world
-        for number, person in enumerate(world.obstacles, 1):
+        people = [one for one in world.obstacles if one.visit is None]
+        for number, person in enumerate(people, 1):
             name = f'person {number}'
             gaps_m = self._gaps_m(person)
             self._gap_m = min(self._gap_m, float(gaps_m.min()))
@@ -47,7 +47,7 @@ class EncounterLog:
             if person.walk is not None and world.time_s >= person.walk.began_s:
                 self._log_once(name, 'walks back' if world.time_s >= person.walk.leaves_s
                                else 'steps out')
-        if world.obstacles and self._fleet.steps % 10 == 0:
+        if people and self._fleet.steps % 10 == 0:
             for name in world.robots:
                 self._follow_camera(name)
                 self._follow_route(name)
@@ -55,13 +55,11 @@ class EncounterLog:
     def _gaps_m(self, person: Obstacle) -> np.ndarray:
         """Return the gap between a person and each robot."""
         world = self._fleet.world
-        offsets = complex(person.x_m, person.y_m) - (world.x + 1j * world.y)
-        gaps_m = np.abs(offsets) - world.radii_m
+        at = complex(person.x_m, person.y_m)
+        gaps_m = np.abs(at - (world.x + 1j * world.y)) - world.radii_m
         # The circle around a polygon gives a lower bound, so most robots need no exact test.
         for index in np.flatnonzero(gaps_m - person.radius_m <= max(self._gap_m, _EXACT_M)):
-            if polygon := world.polygon(index):
-                gaps_m[index] = gap_m([complex(*corner) for corner in polygon],
-                                      [offsets[index] * rect(1.0, -world.yaw[index])])
+            gaps_m[index] = distance_to_body_m(world, index, at)
         return gaps_m - person.radius_m
 
     def _follow_camera(self, name: str) -> None:
@@ -88,7 +86,7 @@ class EncounterLog:
             return
         nodes, index = list(track.nodes), fleet.world.index_of[name]
         spots = np.array([one.walk.goal if one.walk else (one.x_m, one.y_m)
-                          for one in fleet.world.obstacles])
+                          for one in fleet.world.obstacles if one.visit is None])
         reach_m = _LANE_M + fleet.world.radii_m[index]
         here = np.array([[fleet.world.x[index], fleet.world.y[index]]])
         if _distance_m(here, spots) < 2.0 * reach_m and not fleet.world.v[index] < STILL_MPS:

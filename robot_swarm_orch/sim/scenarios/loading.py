@@ -33,7 +33,7 @@ _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
          'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log',
-         'relays', *LIDAR_KEYS)
+         'relays', 'ordinary_day', *LIDAR_KEYS)
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',

@@ -42,6 +42,7 @@ class RobotSetup:
     config: RobotConfig
     is_vda5050: bool
     lidars: Tuple[LidarSetup, ...] = ()  # in the place of the ideal lidar
+    is_path_follower: bool = False
 
 
 @dataclass(frozen=True)

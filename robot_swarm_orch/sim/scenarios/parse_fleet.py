@@ -34,7 +34,7 @@ _FLEET_KEYS = parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
 # The simulated world and the checkers have one value of these for all robots.
 _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
            'command_ttl_max_s')
-_ROBOT_KEYS = ['at', 'battery', 'vda5050', *LIDAR_KEYS, *_FLEET_KEYS]
+_ROBOT_KEYS = ['at', 'battery', 'vda5050', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
                'drive_hours', 'charge_hours', 'pose_bias_m')
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
@@ -47,7 +47,8 @@ def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSe
     own = {robot.name: robot.config for robot in robots if robot.config != options.robot}
     is_lockstep = ('step_s' not in top and len(options.coordinator.voters) == 1
                    and not _depends_on_timing(top, robots))
-    return replace(options, own=own,
+    followers = frozenset(robot.name for robot in robots if robot.is_path_follower)
+    return replace(options, own=own, path_followers=followers,
                    step_s=COARSEST_STEP_S if is_lockstep else options.step_s), robots
 
 
@@ -75,7 +76,9 @@ def node_named(section: Section, name: str, site: Site) -> int:
 
 
 def _options(top: Section, site: Site) -> ClusterOptions:
-    lidar = has_lidars(top)
+    day = top.values.get('ordinary_day')
+    per_minute = float(day) if isinstance(day, bool) else top.number('ordinary_day', 0.0)
+    lidar = has_lidars(top) or bool(per_minute) and 'lidar' not in top
     default = RobotConfig(scan_required=lidar)
     error_m = min(default.position_error_m, site.pose_error_m)
     robot = top.section('robot', _FLEET_KEYS).applied_to(replace(
@@ -92,7 +95,7 @@ def _options(top: Section, site: Site) -> ClusterOptions:
         network=top.section('network', parameter_names(NetworkOptions())).applied_to(
             NetworkOptions()),
         world=top.section('world', _WORLD_KEYS).applied_to(
-            WorldOptions(drive_hours=robot.battery_drive_h)))
+            WorldOptions(drive_hours=robot.battery_drive_h, ordinary_day=per_minute)))
 
 
 def _robots(top: Section, site: Site, options: ClusterOptions) -> Tuple[RobotSetup, ...]:
@@ -154,6 +157,8 @@ def _robot(name: str, section: Section, node: int, site: Site,
     if too_large:
         raise section.error(f'{name} is {too_large}')
     is_vda5050 = section.flag('vda5050')
+    if is_vda5050 and section.flag('path_follower'):
+        raise section.error('a VDA 5050 vehicle has its own controller: remove `path_follower`')
     if is_vda5050 and config.camera:
         if 'camera' in section:
             raise section.error('VDA 5050 carries no camera images: remove `camera`')
@@ -163,7 +168,7 @@ def _robot(name: str, section: Section, node: int, site: Site,
         if is_vda5050:
             config_of(config, VehicleOptions())
     return RobotSetup(name, node, section.number('battery', _BATTERY, 0.0, 1.0), config,
-                      is_vda5050)
+                      is_vda5050, is_path_follower=section.flag('path_follower'))
 
 
 def check_vehicles(top: Section, robots: Iterable[RobotSetup], sites: Sequence[Site]) -> None:

@@ -39,9 +39,11 @@ def load(radius: float) -> Tuple[Mesh, Mesh]:
 
 
 def obstacle(kind: str, radius: float, height: float) -> Mesh:
-    """Return a person, pallet, pair of forks or box that faces along x."""
+    """Return a person, forklift, pallet, pair of forks or box that faces along x."""
     if kind == 'person':
         return _person()
+    if kind == 'forklift':
+        return _forklift(radius, height)
     if kind == 'pallet':
         return pallet(1.3 * radius, height)
     mesh = Mesh()
@@ -59,6 +61,15 @@ def door_leaf(width: float) -> Mesh:
     mesh = Mesh()
     mesh.box(palette.SHUTTER, (0.0, 0.0, 0.0), (0.05, width, DOOR_HEIGHT_M))
     mesh.box(palette.GLASS, (0.0, 0.0, 0.4), (0.06, 0.7 * width, 0.35))
+    return mesh
+
+
+def _forklift(radius: float, height: float) -> Mesh:
+    mesh = obstacle('forks', radius, 0.06)
+    mesh.box(palette.YELLOW, (-0.4 * radius, 0.0, 0.55), (0.8 * radius, 1.2 * radius, 1.0))
+    for side in (-0.4, 0.4):
+        mesh.box(palette.DARK, (0.0, side * radius, 0.5 * height), (0.1, 0.08, height))
+    mesh.box(palette.DARK, (-0.35 * radius, 0.0, height - 0.03), (0.9 * radius, radius, 0.06))
     return mesh
 
 

@@ -1,0 +1,165 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Moves the people and forklifts of an ordinary day among the robots.
+
+Nobody steps into a robot or its stopping distance, and nobody jumps out of a robot's way. So a
+contact is always the robot's fault.
+"""
+
+from cmath import phase
+from enum import auto, Enum
+from math import inf
+from random import Random
+from typing import Callable, List, NamedTuple, Sequence, Tuple
+
+import numpy as np
+from robot_swarm_orch.sim.day.floor_plan import FloorPlan
+from robot_swarm_orch.sim.day.visits import draw_round, ROUND_MINUTES, Visit
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
+
+_MARGIN_M = 0.25   # that visitors keep from a robot's stopping distance
+_PATIENCE_S = 2.0  # for a robot in the way, before a visitor turns back
+_RETRY_S = 1.0
+
+
+class RobotZones(NamedTuple):
+    """For each robot: its center, the vector to where it could stop, and its radius [m]."""
+
+    centers: np.ndarray
+    stops: np.ndarray
+    radii_m: np.ndarray
+
+    def touched_by(self, point: complex, radius_m: float) -> np.ndarray:
+        """Return for each robot whether a circle is too near; round zones allow for bends."""
+        return (np.abs(self.centers + 0.5 * self.stops - point)
+                < 0.5 * np.abs(self.stops) + self.radii_m + (radius_m + _MARGIN_M))
+
+    def allow_step(self, start: complex, end: complex, radius_m: float) -> bool:
+        """Return whether a step stays out of all zones, or leads away from their robots' paths."""
+        return all(abs(end - point) >= abs(start - point)
+                   for index in self.touched_by(end, radius_m).nonzero()[0]
+                   for point in (self.centers[index], self.centers[index] + self.stops[index]))
+
+
+class Phase(Enum):
+    """How far a visit has come."""
+
+    EXPECTED = auto()
+    ARRIVING = auto()
+    RETREATING = auto()  # a robot was in the way: the visitor will come again
+    STAYING = auto()
+    LEAVING = auto()
+    RETURNING = auto()   # a robot was in the way: the visitor leaves the way it came
+    GONE = auto()
+
+
+class Visitor:
+    """One person, forklift or box. It does nothing until `until_s`."""
+
+    def __init__(self, number: int, visit: Visit):
+        """Wait off the floor until the visit is due."""
+        self.number, self.visit = number, visit
+        self.phase, self.until_s = Phase.EXPECTED, visit.due_s
+        self._ahead: List[complex] = []
+        self._behind: List[complex] = []
+        self._blocked_s = 0.0
+        self._place(visit.arrival[0], 0.0)
+
+    def step(self, now_s: float, dt: float, zones: RobotZones, plan: FloorPlan) -> None:
+        """Go on with the visit for `dt` seconds."""
+        if self.phase is Phase.EXPECTED:
+            self._enter(now_s, zones)
+        elif self.phase is Phase.STAYING:
+            self.phase = Phase.LEAVING
+            self._ahead += self.visit.departure[1:]
+        elif self._ahead and self._blocked_s < _PATIENCE_S:
+            self._walk(dt, zones)
+        else:
+            self._end_path(now_s, plan)
+
+    def _enter(self, now_s: float, zones: RobotZones) -> None:
+        path = self.visit.arrival
+        if any(zones.touched_by(point, self.visit.radius_m).any() for point in path):
+            self.until_s = now_s + _RETRY_S
+        else:
+            self.phase, self._behind, self._ahead = Phase.ARRIVING, [path[0]], list(path[1:])
+            self._place(path[0], phase(path[-1] - path[0]))
+
+    def _walk(self, dt: float, zones: RobotZones) -> None:
+        vector, step_m = self._ahead[0] - self.at, self.visit.speed_mps * dt
+        arrives = abs(vector) <= step_m
+        end = self._ahead[0] if arrives else self.at + vector * step_m / abs(vector)
+        if not zones.allow_step(self.at, end, self.visit.radius_m):
+            self._blocked_s += dt
+            return
+        self._blocked_s = 0.0
+        self._place(end, phase(vector))
+        if arrives:
+            self._behind.append(self._ahead.pop(0))
+
+    def _end_path(self, now_s: float, plan: FloorPlan) -> None:
+        """Begin the next phase, at the end of a path or before a robot that stays in the way."""
+        is_blocked, self._blocked_s = bool(self._ahead), 0.0
+        if self.phase is Phase.ARRIVING:
+            if not is_blocked or plan.within(self.at, self.visit.radius_m):
+                self.phase, self.until_s = Phase.STAYING, now_s + self.visit.stay_s
+            else:
+                self.phase, self._ahead = Phase.RETREATING, self._behind[::-1]
+        elif self.phase is Phase.RETREATING:
+            self.phase, self.until_s = Phase.EXPECTED, now_s + _RETRY_S
+        elif self.phase is Phase.LEAVING and is_blocked:
+            self.phase, self._ahead = Phase.RETURNING, self._behind[::-1]
+        else:
+            self.phase, self.until_s = Phase.GONE, inf
+
+    def _place(self, at: complex, yaw_rad: float) -> None:
+        self.at = at
+        self.obstacle = Obstacle(at.real, at.imag, self.visit.radius_m, self.visit.kind,
+                                 yaw_rad=yaw_rad, visit=self.number)
+
+
+class OrdinaryDay:
+    """All visitors of a world. Replace `plan` when the site changes."""
+
+    def __init__(self, plan: FloorPlan, per_minute: float, seed: int, half_width_m: float):
+        """Begin with an empty floor; half_width_m: of the widest robot."""
+        self.plan, self.half_width_m = plan, half_width_m
+        self.obstacles: Tuple[Obstacle, ...] = ()
+        self._rng, self._round_s = Random(f'day {seed}'), 60.0 * ROUND_MINUTES / per_minute
+        self._visitors: List[Visitor] = []
+        self._drawn, self._drawn_until_s, self._idle_until_s = 0, 0.0, 0.0
+
+    @property
+    def standing(self) -> Sequence[Visitor]:
+        """Return the visitors that stand in a lane, each until its `until_s`."""
+        return [one for one in self._visitors if one.phase is Phase.STAYING and one.visit.stay_s]
+
+    def end(self) -> None:
+        """Clear the floor for good."""
+        self._visitors, self.obstacles, self._idle_until_s = [], (), inf
+
+    def step(self, now_s: float, dt: float, robot_zones: Callable[[], RobotZones]) -> None:
+        """Move everybody on by `dt` seconds."""
+        if now_s < self._idle_until_s:
+            return
+        if now_s >= self._drawn_until_s:
+            self._draw()
+        zones = robot_zones()
+        for visitor in self._visitors:
+            if now_s >= visitor.until_s:
+                visitor.step(now_s, dt, zones, self.plan)
+        self._visitors = [one for one in self._visitors if one.phase is not Phase.GONE]
+        self.obstacles = tuple(one.obstacle for one in self._visitors
+                               if one.phase is not Phase.EXPECTED)
+        self._idle_until_s = min([self._drawn_until_s, *(one.until_s for one in self._visitors)])
+
+    def _draw(self) -> None:
+        """Add the next round, and drop those who have found no room for a whole round."""
+        from_s = self._drawn_until_s
+        self._visitors = [one for one in self._visitors if one.phase is not Phase.EXPECTED
+                          or one.visit.due_s >= from_s - self._round_s]
+        for visit in draw_round(self.plan, self._rng, from_s, self._round_s, self.half_width_m):
+            self._drawn += 1
+            self._visitors.append(Visitor(self._drawn, visit))
+        self._drawn_until_s += self._round_s
