@@ -6,15 +6,19 @@ Decides whether a site change affects a robot of which only the reserved nodes a
 Such a robot is on a reserved node, or on a lane that ends at one, and holds what that lane still
 locks. If those nodes and lanes survive, and lock nothing more or longer, then every position that
 the robot can have is also valid in the new version. The argument of `lock_sets.py` then keeps all
-other robots clear of it, and by induction does so through any number of changes.
+other robots clear of it, and by induction does so through any number of changes. Where lanes
+allow passing, the robot may also stand beside them, so that floor must stay as it is too.
 """
 
+from itertools import compress
 from math import pi
 from typing import Dict, Iterable, Iterator, Optional, Set, Tuple
 
+import numpy as np
 from robot_swarm_orch.site.changes import Changes
-from robot_swarm_orch.site.lock_sets import ROUNDING_M
+from robot_swarm_orch.site.lock_sets import ROUNDING_M, segment_segment_m
 from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.site.passing import passing_width_m
 
 
 class ChangeImpact:
@@ -25,7 +29,7 @@ class ChangeImpact:
         self._old, self._new = changes.old, changes.new
         self._touched: Dict[int, str] = {}
         for node, reason in (*_changed_nodes(changes), *_changed_lanes(changes),
-                             *_grown_locks(changes.old, changes.new)):
+                             *_grown_locks(changes.old, changes.new), *_passing_room(changes)):
             self._touched.setdefault(node, reason)
 
     def why_affected(self, robot: str, reserved: Iterable[int]) -> Optional[str]:
@@ -65,6 +69,43 @@ def _grown_locks(old: Site, new: Site) -> Iterator[Tuple[int, str]]:
         if any(node not in before or release_m > before[node] + ROUNDING_M
                for node, release_m in new.release_m(a, b).items()):
             yield b, f'brings traffic closer to its lane {_lane(old, a, b)}'
+
+
+def _passing_room(changes: Changes) -> Iterator[Tuple[int, str]]:
+    """Yield the ends of lanes beside which a robot could stand where it no longer may."""
+    old, new = changes.old, changes.new
+    stubs = frozenset(old.stubs)  # a robot that passes there holds the other end too
+    widths = {way: passing_width_m(old, *way) for way in sorted(old.free_m) if way[1] not in stubs}
+    ways = [way for way, sides in widths.items() if any(sides)]
+    if not ways:
+        return
+    is_touched = np.array([widths[way] != passing_width_m(new, *way) for way in ways])
+    starts, ends = old.xy[np.array(ways).T]
+    reach_m = np.array([max(widths[way]) for way in ways])
+    for start, end, room_m in _new_traffic(changes):
+        is_touched |= segment_segment_m(starts, ends, start[None], end[None]) < reach_m + room_m
+    for a, b in compress(ways, is_touched):
+        yield b, f'alters the room for passing beside its lane {_lane(old, a, b)}'
+
+
+def _new_traffic(changes: Changes) -> Iterator[Tuple[np.ndarray, np.ndarray, float]]:
+    """Yield the segments around which robots can newly be, and how far from them [m]."""
+    old, new = changes.old, changes.new
+    for a in new.points:
+        for b in new.successors[a]:
+            room_m, width_m = new.room_m(a, b), max(passing_width_m(new, a, b))
+            if new.is_street(a, b) and (not old.joins(a, b) or room_m > old.room_m(a, b)
+                                        or width_m > max(passing_width_m(old, a, b))):
+                yield new.xy[a], new.xy[b], max(room_m, width_m)
+    for place, dock in new.docks.items():
+        if dock != old.docks.get(place):
+            start = np.array(dock.start_m)
+            yield start, start + dock.way_m, 0.5 * new.clearance_m + dock.margin_m
+    for zone in new.free_zones:
+        if all(zone.polygon != one.polygon for one in old.free_zones):
+            corners = np.array(zone.polygon)
+            for start, end in zip(corners, np.roll(corners, 1, axis=0)):
+                yield start, end, 0.0
 
 
 def _lane(site: Site, a: int, b: int) -> str:

@@ -167,6 +167,8 @@ def _of_rest(changes: Changes) -> List[str]:
         lines.append('headings, lane orientations, no-turn nodes or empty-only lanes change')
     if old.load_kinds != new.load_kinds:
         lines.append('the load types change')
+    if old.passing != new.passing:
+        lines.append('the rules for passing obstacles change')
     if old.building != new.building:
         lines.append("the building's maps or keep-out areas change")
     lines += changed('lanes with a changed free width', lambda site: {

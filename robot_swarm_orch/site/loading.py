@@ -31,6 +31,7 @@ from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
 from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
+from robot_swarm_orch.site.passing import with_passing
 from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
 from robot_swarm_orch.site.streets import against_streets, segments_of, topology_of, with_doorways
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
@@ -58,7 +59,8 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
              'devices': {...: {'kind': str, 'nodes': str, 'excludes': str, 'place': str,
                                'area': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
-             'escape': {'keep_clear': str, 'refuges': str}, 'building': {}, **DRIVING_FORM}
+             'escape': {'keep_clear': str, 'refuges': str}, 'building': {},
+             'passing': {'not_in': str}, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
          'warehouse', 'racks', 'levels', *SITE_FORM}
 
@@ -249,6 +251,7 @@ def _build(drawing, site_id) -> Site:
     site = replace(site, free_m=free_widths_of(part(drawing, 'edges', list), names),
                    building=building_of(drawing.get('building'), {
                        level for device in devices for level, _ in device.levels}))
+    site = with_passing(site, drawing.get('passing'))
     handovers = handovers_of(drawn_devices, site.places)
     if handovers:
         site = replace(site, handovers=handovers, hash=bits_of((site.hash, tuple(

@@ -163,6 +163,15 @@ class LevelFiles:
     speed_in_percent: bool = True
 
 
+@dataclass(frozen=True)
+class PassingRules:
+    """Whether robots pass obstacles where lanes have the width, how fast, and where not."""
+
+    is_allowed: bool = True
+    speed_mps: float = 0.8
+    not_in: Tuple[str, ...] = ()  # names of areas
+
+
 def with_curves(nodes: FrozenSet[int], curves: Tuple[Curve, ...],
                 names: Tuple[str, ...]) -> FrozenSet[int]:
     """Return some nodes, and those of all curves that have both ends among them."""
@@ -259,6 +268,7 @@ class Site:
     # Free width to the left and right of a lane's center line, where the site states it [m].
     free_m: Mapping[Tuple[int, int], Tuple[float, float]] = field(default_factory=dict, repr=False)
     folder: Optional[Path] = field(default=None, repr=False)  # of its file, if it came from one
+    passing: PassingRules = field(default=PassingRules(), repr=False)
 
     @property
     def has_polygons(self) -> bool:

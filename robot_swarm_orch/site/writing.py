@@ -35,6 +35,7 @@ _WHAT = {
     'orientations': 'lanes that are driven forwards, backwards or sideways (left, right)',
     'no_turn': 'nodes and areas where robots must not turn',
     'empty_only': 'lanes that robots may drive only without a load',
+    'passing': 'whether and where robots drive around obstacles',
     'racks': 'obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]'}
 _OTHER = 'see docs/reference/site_format.md'
 _BARE = re.compile('[A-Za-z_][A-Za-z0-9_-]*').fullmatch

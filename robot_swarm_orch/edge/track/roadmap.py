@@ -146,7 +146,7 @@ class Roadmap:
         robot of the site; it shrinks on lanes that are only for smaller ones.
         """
         largest_m = 0.5 * self.site.clearance_m
-        for a, b in self._edges_near(x_m, y_m, gap_m):
+        for a, b in self.edges_near(x_m, y_m, gap_m):
             if b in held:
                 continue
             edge = self.edge(a, b)
@@ -162,7 +162,7 @@ class Roadmap:
             door in held or zone.lane_m(door, x_m, y_m) >= gap_m for door in zone.doors)
             for zone in self.site.free_zones)
 
-    def _edges_near(self, x_m: float, y_m: float, gap_m: float) -> Iterator[Tuple[int, int]]:
+    def edges_near(self, x_m: float, y_m: float, gap_m: float) -> Iterator[Tuple[int, int]]:
         """Yield the streets, in both directions, that may come within a gap of a point."""
         site, (nodes, longest_m) = self.site, self._index
         for a in nodes.query_ball_point((x_m, y_m), gap_m + longest_m):
