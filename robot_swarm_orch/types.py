@@ -482,13 +482,19 @@ class Sighting:
     """
     An obstacle seen `age_s` ago [s] on the lane to `node`; an empty `what` means it is clear.
 
-    start: the neighboring node at which that lane starts; -1: any.
+    start: the neighboring node at which that lane starts; -1: any. seen_for_s, remaining_s: how
+    long it had been there by then, and would stay. passing_s: the time lost by driving around it
+    within the lane. position: a point of it [m; map frame]. Each is None if unknown.
     """
 
     node: int
     what: str
     age_s: float
     start: int = -1
+    seen_for_s: Optional[float] = None
+    remaining_s: Optional[float] = None
+    passing_s: Optional[float] = None
+    position: Optional[Tuple[float, float]] = None
 
 
 @dataclass(frozen=True)

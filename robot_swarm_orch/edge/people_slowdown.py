@@ -38,6 +38,6 @@ class PeopleSlowdown:
 
     def places(self, now_s: float, site: Site) -> List[Tuple[float, float]]:
         """Return where people were just seen, by whichever robot [m; map frame]."""
-        seen = self._notes.board.blocked(now_s)
-        return [tuple(site.xy[node].tolist()) for (_, node), (what, _, _) in seen.items()
-                if what == PERSON and site.is_point(node)] if seen else []
+        board = self._notes.board
+        return [tuple(site.xy[node].tolist())
+                for node in board.people(now_s, site)] if board.blocked(now_s) else []
