@@ -41,3 +41,5 @@ string[] alarm_texts                # for each active alarm, what was raised
 string[] alarm_sources              # for each of alarm_texts, who or what raised it
 bool no_escape_routes               # during an alarm: true if the site defines no escape routes
 uint32[] obstructed                 # nodes taken up by robots that cannot drive (offline, stopped, paused, manual), sorted; routes avoid them
+uint32[] vehicle_lanes              # lanes that tracked vehicles occupy or are about to enter, as pairs of nodes; at most 128 lanes
+uint8[] vehicle_delays              # for each lane of vehicle_lanes, the delay that a route over it should expect, in either direction [s]

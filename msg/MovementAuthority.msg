@@ -22,7 +22,7 @@ uint8 status                        # one of STATUS_*
 uint32[] nodes                      # all nodes reserved for the robot, sorted
 int64 advice                        # deadlock resolution: node that the robot should request first; -1: none
 uint8 advice_lookahead              # maximum number of nodes that it should request; 0: no limit
-string reason                       # human-readable reason; empty if there is no problem
+string reason                       # human-readable reason for a problem, or the site version that a joining robot needs; else empty
 
 string key_id                       # key that signed this message; empty: unsigned
 uint8[] signature                   # signature over the canonical encoding; empty: unsigned

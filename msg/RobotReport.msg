@@ -37,3 +37,11 @@ uint8[] signature                   # signature over the canonical encoding; emp
 bool follows                        # moving block: true if it may become next holder of requested nodes and sends clearance guarantees; false withdraws it as next holder
 uint32[] heir_of                    # requested nodes for which it knows that it is the next holder, sorted; it may be partly inside them
 uint32[] followed                   # its reserved nodes that it knows to have a next holder
+
+uint8 PASSING_NONE=0                # the robot keeps to its lane
+uint8 PASSING_REQUESTED=1           # it waits for the nodes that it needs to pass an obstacle
+uint8 PASSING_DRIVING=2             # it is passing an obstacle
+uint8 PASSING_RETURNING=3           # it could not get past, and returns to its lane
+uint8 passing                       # one of PASSING_*
+uint32 passing_ahead                # how many of the first nodes of `wanted` it needs before it can pass
+uint32[] passing_nodes              # those of `held` and `wanted` that are beside its route, for passing; granted all at once
