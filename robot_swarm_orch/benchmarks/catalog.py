@@ -10,6 +10,8 @@ without `option` are not on the command line.
 from dataclasses import dataclass, field, MISSING
 from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TYPE_CHECKING, TypeVar
 
+from robot_swarm_orch.config import ORDINARY_DAY_HELP
+
 if TYPE_CHECKING:
     from typing_extensions import dataclass_transform
 else:
@@ -29,6 +31,7 @@ Domains = Annotated[Sequence[int], 'domain']
 
 _MAP = 'site file, or any map that `swarm map import` reads'
 _ENGINES = ('kinematic', 'mujoco', 'gazebo')
+DAY_RUNS = ('passing', 'passing_reference', 'narrow', 'narrow_reference', 'empty')
 _Class = TypeVar('_Class', bound=type)
 
 
@@ -549,6 +552,39 @@ class ThroughputOptions:
     against: str = option('--against', '', 'also run this checkout, as a baseline', 'CHECKOUT')
     jobs: Count = option('--jobs', 2, 'number of fleets that run at the same time')
     plot: str = option('--plot', 'throughput.png', "image to write; '' for none", 'IMAGE')
+    ordinary_day: Positive = option('--ordinary-day', 0.0, f'{ORDINARY_DAY_HELP}; also run a '
+                                    'reference fleet that knows them all', nargs='?', const=1.0)
+
+
+@benchmark('day', 'driving.day')
+class DayOptions:
+    """
+    Safety and throughput among people, forklifts and boxes.
+
+    Run mixed fleets through ordinary days in virtual time, with message loss and late ticks, under
+    all invariant checkers. The runs are `passing`, `narrow` (passing is forbidden), the
+    `_reference` of each, which has perfect knowledge of the obstacles, and the `empty` floor. See
+    docs/how_to/ordinary_day.md.
+    """
+
+    sites: Sequence[str] = option('sites', ('hall', 'loop', 'big'), 'site files, or built-in '
+                                  'sites', 'SITE', nargs='*')
+    runs: Sequence[str] = option('--runs', DAY_RUNS, 'what to run for each site and seed', 'RUN',
+                                 nargs='+', choices=DAY_RUNS)
+    seeds: Seeds = _seeds(1, 2, 3, 4, 5)
+    minutes: Count = option('--minutes', 15, 'virtual time of a run')
+    robots: Whole = option('--robots', 0, 'number of robots (default: 8, 6 and 16 on the built-in '
+                           'sites; else as many as can park, at most 8)')
+    ordinary_day: Positive = option('--ordinary-day', 1.0, 'people and forklifts that stop in a '
+                                    'lane per minute')
+    loss: Share = option('--loss', 0.05, 'share of messages that are lost')
+    late: Share = option('--late', 0.0002, 'chance of a burst of delays, each up to 2 s, at each '
+                         'of five points in a tick')
+    is_mixed: bool = option('--uniform', True, 'use no polygons, driver plugins or VDA 5050')
+    results: str = option('--results', '', 'append one JSON line per run, and skip the runs that '
+                          'are there with at least so many minutes', 'JSONL')
+    summary: bool = option('--summary', False, 'run nothing, and sum up what --results has')
+    jobs: Count = option('--jobs', 2, 'number of fleets that run at the same time')
 
 
 @benchmark('batch', 'driving.batch_gap')

@@ -7,6 +7,7 @@ from contextlib import suppress
 import os
 from typing import Any, Callable, Optional
 
+from robot_swarm_orch.config import ORDINARY_DAY_HELP, ORDINARY_DAY_MAX
 from robot_swarm_orch.domain.action_parameters import read_pair
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.ros_environment import DEMO_DOMAIN
@@ -84,6 +85,16 @@ def a_share(text: str) -> float:
 def a_delay(text: str) -> float:
     """Read a time of at least 0 seconds."""
     return _number(float, text, 0.0, 60.0, 'a number of seconds from 0 to 60')
+
+
+def add_ordinary_day(command: argparse.ArgumentParser, default: Optional[float] = 0.0,
+                     without: str = 'an empty floor') -> None:
+    """Add the flag `--ordinary-day`; without: what its default means."""
+    def a_rate(text: str) -> float:
+        return _number(float, text, 0.0, ORDINARY_DAY_MAX,
+                       f'a number from 0 to {ORDINARY_DAY_MAX:g}')
+    command.add_argument('--ordinary-day', type=a_rate, nargs='?', const=1.0, default=default,
+                         metavar='N', help=f'{ORDINARY_DAY_HELP} (default: {without})')
 
 
 def a_domain(text: str) -> int:

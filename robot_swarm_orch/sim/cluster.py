@@ -39,6 +39,7 @@ from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.client import Client
+from robot_swarm_orch.sim.day.oracle import Oracle
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.pallets import PalletOptions
@@ -87,6 +88,7 @@ class ClusterOptions:
     pallets: Optional[PalletOptions] = None  # None: every pick finds a load, every drop room
     relays: int = 0           # through which robots reach the fleet (`relays.py`); 0: directly
     path_followers: frozenset = frozenset()  # robots that a plugin drives (`path_follower.py`)
+    has_oracle: bool = False  # the fleet knows all obstacles of an ordinary day (`day/oracle.py`)
 
     def __post_init__(self):
         """Check relations."""
@@ -126,6 +128,8 @@ class Cluster:
         self.placement = tuple(placement) or site.place_robots(robots)
         self.world = World(site, self.placement, options.robot, seed, options.world,
                            configs=options.own, pallets=options.pallets)
+        day = self.world.day
+        self._oracle = Oracle(self.world, day) if day and options.has_oracle else None
         late_s = 2.0 * (options.network.delay_s_min + 3.0 * options.network.delay_s_mean)
         self.doors = Doors(site, max(seen_m(config, late_s) for config in configs))
         self.authentication = (Authentication(self.world.robots, options.coordinator.voters)
@@ -368,6 +372,9 @@ class Cluster:
             self._send(self.hosts, 'doors', ('hear_device', state))
         world.ride(doors.rides)
         world.show_doors(doors)
+        if self._oracle is not None:
+            self._oracle.step(self.robots.values(), (
+                (replica, self.hosts[name].clock) for name, replica in self.replicas.items()))
         between = perf_counter()
         self.cpu_s['world'] += between - started
         self.judges.moved(self.world.drain())
@@ -409,6 +416,8 @@ class Cluster:
 
     def _tell_news(self, to, news):
         """Let a robot or a coordinator hear what a robot saw on the floor."""
+        if self._oracle is not None:
+            return
         if to in self.replicas:
             self.replicas[to].floor.hear(self.hosts[to].clock.at(self.now_s), news)
             return

@@ -99,6 +99,8 @@ class WorldOptions:
         0.0, 'size of a localization error that robots do not know of, and whose direction turns '
         'slowly as they drive [m]', 0.0, 1.0)
     ordinary_day: float = ordinary_day_param()
+    day_ends_s: float = param(
+        0.0, 'when the ordinary day ends and the floor is cleared; 0: never [s]', 0.0, 1e9)
 
     def __post_init__(self):
         """Check ranges and names."""
@@ -325,6 +327,8 @@ class World:
             self.obstacles = tuple(thing.moved(self.time_s, zip(self.x, self.y))
                                    for thing in self.obstacles if thing.visit is None)
         if self.day is not None:
+            if 0.0 < self.options.day_ends_s <= self.time_s:
+                self.day.end()
             self.day.step(self.time_s, dt, self._robot_zones)
             self.obstacles += self.day.obstacles
         self.bodies.block([(thing.x_m, thing.y_m, thing.radius_m, thing.height_m)

@@ -94,7 +94,7 @@ class SizedFleet(MixedCluster):
 
 def _with_chargers(study: Study, count: int) -> Site:
     """Return the site with up to so many of its parking places as chargers, spread evenly."""
-    drawing = {**study.drawing, 'building': {}}  # no lidars run, and Ray workers lack the maps
+    drawing = {**study.drawing, 'building': {}}  # Ray workers lack the maps
     site = load_site(drawing)
     parking = usable(site, site.parking)
     chosen = {parking[index * len(parking) // count] for index in range(count) if parking}
@@ -116,9 +116,11 @@ def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
     coordinator = CoordinatorConfig(voters=('c1',), lease_period_s=robot.tick_s,
                                     allocation_period_s=_ALLOCATION_PERIOD_S)
     return ClusterOptions(
-        robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False, scans=False,
+        robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False,
+        scans=bool(settings.ordinary_day),
         step_s=COARSE_STEP_S if vehicles else COARSEST_STEP_S, rest_skips=_REST_SKIPS,
         coordinator=replace(coordinator, robot_silent_s=(
             coordinator.robot_silent_s + robot.speed_mps / vehicle.brake_mps2)),
         world=WorldOptions(pick_s=settings.pick_s, drop_s=settings.drop_s,
-                           drive_hours=settings.battery_h, charge_hours=settings.charge_h))
+                           drive_hours=settings.battery_h, charge_hours=settings.charge_h,
+                           ordinary_day=settings.ordinary_day))

@@ -4,7 +4,7 @@
 
 from dataclasses import dataclass, fields
 
-from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.config import check, check_ranges, ordinary_day_param, param
 
 ROBOTS_MAX = 500
 
@@ -29,6 +29,7 @@ class SizingSettings:
     seed: int = param(1, 'random seed of the orders', 0, 2 ** 31)
     vda5050_share: float = param(
         0.0, 'share of the robots that are VDA 5050 vehicles, 0 to 1', 0.0, 1.0)
+    ordinary_day: float = ordinary_day_param()
 
     def __post_init__(self) -> None:
         """Check types and ranges."""

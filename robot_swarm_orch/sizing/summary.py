@@ -126,6 +126,9 @@ def _notes(study: Study, curve: CapacityCurve, fleet: int, scarce: Optional[floa
                      'time. In so small a fleet, orders then wait longer than shown.')
     if vehicles := len(study.vehicles(fleet)):
         notes.append(f'The fleet includes {counted(vehicles, "VDA 5050 vehicle")}.')
+    if study.settings.ordinary_day:
+        notes.append('People, forklifts and boxes are included. A run meets only some of them, so '
+                     'compare several seeds.')
     if chargers > study.chargers:
         notes.append(f'The site has {counted(study.chargers, "charger")}: add '
                      f'{chargers - study.chargers}.' + ('' if scarce is None else (

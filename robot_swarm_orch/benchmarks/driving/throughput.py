@@ -20,7 +20,7 @@ from robot_swarm_orch.benchmarks.other_python import checkout_root, in_checkout
 from robot_swarm_orch.capacity.advice import capacity_lines
 from robot_swarm_orch.capacity.bound import Capacity
 from robot_swarm_orch.capacity.demand import demands_of, fleet_of, TypeDemand
-from robot_swarm_orch.config import check
+from robot_swarm_orch.config import check, ORDINARY_DAY_MAX
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.fitting_radius import read_with_fitting_radius
@@ -85,12 +85,15 @@ class _Run(NamedTuple):
     robots: int
     checkout: str
     seed: int
+    has_oracle: bool = False
 
 
 def build_report(options: ThroughputOptions) -> Document:
     """Return means over the seeds for each site and fleet size, and draw them."""
     check(options.settle_s < options.duration_s, f'--settle {options.settle_s:g} must be less '
           f'than --duration {options.duration_s:g}')
+    check(options.ordinary_day <= ORDINARY_DAY_MAX,
+          f'--ordinary-day {options.ordinary_day:g} must be at most {ORDINARY_DAY_MAX:g}')
     if options.plot:
         with explained(f'--plot {options.plot}', ImportError):
             pyplot()
@@ -131,11 +134,17 @@ def _subjects(options: ThroughputOptions) -> Iterator[_Subject]:
 def _run_all(subjects: Sequence[_Subject], options: ThroughputOptions) -> Dict[_Run, Document]:
     """Run each fleet in a process of its own, and show the progress."""
     if options.against:
-        checkout_root(options.against)
-    jobs = {_Run(one.name, robots, checkout, seed): (
+        root = checkout_root(options.against)
+        check(not options.ordinary_day or (root / 'robot_swarm_orch/sim/day').is_dir(),
+              f'{options.against} cannot simulate an ordinary day: remove --against')
+    jobs: Dict[_Run, tuple] = {_Run(one.name, robots, checkout, seed): (
         one.drawing, list(one.groups(robots, seed).values()), seed, options.settle_s,
-        options.duration_s) for one in subjects for robots in one.sizes for seed in options.seeds
+        options.duration_s, options.ordinary_day)
+        for one in subjects for robots in one.sizes for seed in options.seeds
         for checkout in dict.fromkeys((options.against, ''))}
+    if options.ordinary_day:
+        jobs.update({run._replace(has_oracle=True): (*job, True)
+                     for run, job in jobs.items() if not run.checkout})
     tell(f'{counted(len(jobs), "run")} of {options.duration_s:g} simulated seconds, '
          f'{options.jobs} at a time')
     pool, results = ThreadPoolExecutor(options.jobs), {}
@@ -146,7 +155,8 @@ def _run_all(subjects: Sequence[_Subject], options: ThroughputOptions) -> Dict[_
             run = runs[future]
             results[run] = future.result()
             tell(f'[{len(results)}/{len(runs)}] {run.site}, fleet of {run.robots}, seed {run.seed}'
-                 f'{", baseline" * bool(run.checkout)}: {results[run]["per_hour"]:.0f} orders/h')
+                 f'{", baseline" * bool(run.checkout)}{", reference" * run.has_oracle}: '
+                 f'{results[run]["per_hour"]:.0f} orders/h')
     finally:
         pool.shutdown(cancel_futures=True)
     return results
@@ -165,6 +175,9 @@ def _add_site(report: Document, subject: _Subject, results: Dict[_Run, Document]
             'bottleneck': Capacity(subject.site, list(subject.groups(robots, 0))).bound().per_hour}
         lower = min(bounds.values())
         baseline = {'baseline': fmean(run['per_hour'] for run in old)} if options.against else {}
+        if options.ordinary_day:
+            baseline['reference'] = fmean(results[_Run(name, robots, '', seed, True)]['per_hour']
+                                          for seed in options.seeds)
         rows[str(robots)] = {
             'measured': rate, **baseline, **bounds,
             'share_of_bound': rate / lower if lower else None,

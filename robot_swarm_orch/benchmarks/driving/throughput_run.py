@@ -7,6 +7,7 @@ This also runs on the package of an earlier release, so it imports only what tha
 """
 
 from collections import Counter, defaultdict
+from dataclasses import replace
 import gc
 from typing import Any, cast, Dict, List, Sequence, Set
 
@@ -58,14 +59,19 @@ def robot_on(site: Site, tools: Sequence[str] = ()) -> RobotConfig:
 class _Fleet:
     """A fleet with one coordinator, in which each group has a backlog of its own."""
 
-    def __init__(self, site: Site, groups: Sequence[Group], seed: int):
+    def __init__(self, site: Site, groups: Sequence[Group], seed: int, ordinary_day: float = 0.0,
+                 has_oracle: bool = False):
         starts = [(name, site.node_names.index(node))
                   for group in groups for name, node in group['starts'].items()]
-        self.cluster = Cluster(site, len(starts), seed, ClusterOptions(
+        options = ClusterOptions(
             robot=robot_on(site), coordinator=CoordinatorConfig(voters=('c1',)), scans=False,
             orders=False, step_s=COARSE_STEP_S,
             own={name: robot_on(site, group['tools'])
-                 for group in groups for name in group['starts']}), placement=starts)
+                 for group in groups for name in group['starts']})
+        if ordinary_day:
+            options = replace(options, scans=True, has_oracle=has_oracle,
+                              world=replace(options.world, ordinary_day=ordinary_day))
+        self.cluster = Cluster(site, len(starts), seed, options, placement=starts)
         self._open: Dict[GroupOrders, Set[str]] = {
             GroupOrders(group, seed): set() for group in groups}
         self.order_of: Dict[str, str] = {}  # robot -> the order that it has
@@ -118,10 +124,11 @@ class _Fleet:
 
 
 def measure(drawing: Dict[str, Any], groups: Sequence[Group], seed: int, settle_s: float,
-            duration_s: float) -> Dict[str, Any]:
+            duration_s: float, ordinary_day: float = 0.0,
+            has_oracle: bool = False) -> Dict[str, Any]:
     """Return what a fleet does after it has settled; `problems` lists what must not happen."""
     gc.set_threshold(50_000, 50, 100)  # as in the processes of a fleet
-    fleet = _Fleet(load_site(drawing), groups, seed)
+    fleet = _Fleet(load_site(drawing), groups, seed, ordinary_day, has_oracle)
     cluster, client = fleet.cluster, fleet.client
     samples: Counter[str] = Counter()
     orders_s: Dict[str, float] = defaultdict(float)

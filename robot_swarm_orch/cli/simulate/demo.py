@@ -8,7 +8,7 @@ import os
 import sys
 
 from robot_swarm_orch.cli.arguments import (
-    a_count, a_positive, a_whole, chosen_domain, stay_on_this_machine)
+    a_count, a_positive, a_whole, add_ordinary_day, chosen_domain, stay_on_this_machine)
 from robot_swarm_orch.cli.common import add_command, add_domain, on_fleet
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.chaos import needs_network, scenario_faults, SCENARIOS
@@ -86,6 +86,7 @@ def add_demo(verbs) -> None:
         'wheel slip, mass and contacts and must be installed (default: %(default)s)')
     add('--gazebo-window', action='store_true', help='use --physics gazebo, and open its window '
         'instead of a browser; ./swarm installs Gazebo if needed')
+    add_ordinary_day(command)
     add('--signed', action='store_true', help='enable message authentication, with keys generated '
         'for this run (see docs/how_to/authentication.md)')
     add('--no-gateway', action='store_true', help='do not serve the web UI and HTTP API')

@@ -10,7 +10,7 @@ from pathlib import Path
 import sys
 from typing import Sequence
 
-from robot_swarm_orch.cli.arguments import a_count
+from robot_swarm_orch.cli.arguments import a_count, add_ordinary_day
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.cli.tables import add_reading, printable
@@ -37,8 +37,8 @@ time includes what the allocator waits for a nearer robot that is almost free.
 Robots charge as in a real fleet, as if the target rate lasted all day; their
 batteries run ahead in time. Chargers are planned to be occupied at most 75 %
 of the time. Parking places stand in for those that the site lacks, and one
-more run shows what the fleet does without them. Breakdowns, people and
-obstacles are not included, so add a reserve.
+more run shows what the fleet does without them. Breakdowns are not included,
+and people and obstacles only with --ordinary-day, so add a reserve.
 
 Results are kept in SITE.editor/, where `swarm map edit` shows them too."""
 _ROW_COLUMNS = {'robots': 'robots', 'chargers': 'chargers', 'per_hour': 'orders/h',
@@ -62,6 +62,8 @@ def add_size(verbs: Subcommands) -> None:
         flag, text = f'--{item.name.replace("_", "-")}', item.metadata['doc'].replace('%', '%%')
         if isinstance(item.default, bool):
             add(flag, action='store_true', help=text)
+        elif item.name == 'ordinary_day':
+            add_ordinary_day(command)
         else:
             add(flag, type=type(item.default), default=item.default,
                 metavar='NAME' if item.default == '' else 'N',

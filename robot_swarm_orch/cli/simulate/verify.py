@@ -5,7 +5,7 @@
 import argparse
 from pathlib import Path
 
-from robot_swarm_orch.cli.arguments import a_count
+from robot_swarm_orch.cli.arguments import a_count, add_ordinary_day
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.sites.families import FAMILIES
@@ -108,6 +108,7 @@ def add_verify(verbs) -> None:
         help='connect the robots of every seed through relays; implies --combinations')
     add('--operator', action='store_true',
         help='send random orders, commands, queries and site changes; implies --sites')
+    add_ordinary_day(command, None, 'in every fifth seed of --sites and --combinations')
     add('--shrink-runs', type=int, default=_SHRINK_RUNS, metavar='N',
         help='with --operator: most runs to spend on shrinking each failed seed; 0: save it whole '
         '(default: %(default)s)')
@@ -133,11 +134,15 @@ def _verify_sites(options: argparse.Namespace) -> int:
                              or options.combinations):
         raise ConfigError('--operator chooses its own sites and faults: remove the family, '
                           '--breakdowns, --combinations, --relays and --full-solo')
+    if options.ordinary_day and (options.breakdowns or options.operator):
+        raise ConfigError('--breakdowns and --operator run on an empty floor: remove '
+                          '--ordinary-day')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
-        options.combinations, options.operator, options.shrink_runs, options.relays))
+        options.combinations, options.operator, options.shrink_runs, options.relays,
+        options.ordinary_day))
 
 
 def _verify(options) -> int:
@@ -156,4 +161,4 @@ def _verify(options) -> int:
     from robot_swarm_orch.sim.verification.verify import run_verify, VerifyOptions
     return run_verify(VerifyOptions(options.seeds, options.first_seed, options.robots,
                                     options.workers, options.profile, options.faults,
-                                    options.ray))
+                                    options.ray, options.ordinary_day or 0.0))

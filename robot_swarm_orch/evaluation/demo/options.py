@@ -38,6 +38,7 @@ class DemoOptions:
     speed: float = 1.0  # the real-time factor that it aims at then; inf: as fast as possible
     quick: bool = False  # whether the run is narrated, and ends with a summary
     gazebo_window: bool = False  # whether Gazebo's window opens; needs the physics gazebo
+    ordinary_day: float = 0.0  # people and forklifts that stop in a lane per minute
 
 
 # The first orders are done before the leader dies, and a slow restart still fits before the end.

@@ -412,6 +412,8 @@ def _hardware(options: DemoOptions) -> dict:
     robot, sim = {}, {}
     if options.handling_s:
         sim['load_s'] = options.handling_s
+    if options.ordinary_day:
+        sim['ordinary_day'] = options.ordinary_day
     if options.camera_frames_per_s > 0.0:
         robot['camera'] = True
         # The robots share one renderer, so each gets its images only now and then.

@@ -217,7 +217,9 @@ class InsideJudge(Checker):
                     if node in self._room_at and (
                             abs(self._points[node] - point) < own_m + self._room_at[node]):
                         return False
-        return touches
+        return touches or any(  # beside a lane, within the free width that the site states
+            _distance_m(point, self._points[a], self._points[b] - self._points[a]) < max(widths_m)
+            for (a, b), widths_m in self._site.free_m.items() if a in held or b in held)
 
 
 def _distance_m(point: complex, start: complex, way: complex) -> float:

@@ -73,7 +73,7 @@ def gap_m(one: Corners, two: Corners) -> float:
             _left(a, b, c) * _left(a, b, d) < 0.0 and _left(c, d, a) * _left(c, d, b) < 0.0
             for a, b in _sides(one) for c, d in _sides(two)):
         return 0.0
-    return min(_off_m(point, a, b) for points, other in ((one, two), (two, one))
+    return min(off_segment_m(point, a, b) for points, other in ((one, two), (two, one))
                for point in points for a, b in _sides(other))
 
 
@@ -85,7 +85,8 @@ def _left(a: complex, b: complex, point: complex) -> float:
     return ((point - a) * (b - a).conjugate()).imag
 
 
-def _off_m(point: complex, a: complex, b: complex) -> float:
+def off_segment_m(point: complex, a: complex, b: complex) -> float:
+    """Return the distance from a point to the segment from a to b."""
     share = 0.0 if a == b else min(1.0, max(0.0, ((point - a) / (b - a)).real))
     return abs(point - a - share * (b - a))
 

@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.checkers.checks import (
 from robot_swarm_orch.sim.checkers.feature_counts import FeatureCounts
 from robot_swarm_orch.sim.checkers.fleet_stock import FleetStock
 from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.checkers.restriction_checks import RestrictionChecker
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.stock_checks import StockChecker
@@ -55,6 +56,7 @@ class StrictJudges(Judges):
         self.limiter = LimiterJudge(robot.odometry_stale_s, robot.scan_stale_s,
                                     robot.scan_required)
         self.restriction = RestrictionChecker()
+        self.reservation = ReservationChecker(cluster.world)
         self.transport = TransportChecker({})
         self.snapshots = self.overshoot = self.stock = None
         if (pallets := cluster.world.pallets) is not None:
@@ -269,8 +271,10 @@ class StrictJudges(Judges):
                 held, heir_of = self.owner.nodes_of(name), self.owner.awaited_by(name)
             if held and self._is_driving(index):
                 x, y, speed_mps = bodies.x.item(index), bodies.y.item(index), bodies.v.item(index)
-                self.inside.on(self._sites.get(name, cluster.site)).feed(
-                    now, name, x, y, (*held, *heir_of))
+                site, reserved = self._sites.get(name, cluster.site), frozenset((*held, *heir_of))
+                self.inside.on(site).feed(now, name, x, y, reserved)
+                if site.free_m:
+                    self.reservation.feed(now, site, index, reserved)
                 if self.overshoot is not None and abs(speed_mps) > _MOVING:
                     self.overshoot.feed(now, name, x, y,
                                         bodies.yaw.item(index) + pi * (speed_mps < 0.0),

@@ -66,6 +66,11 @@ class Visitor:
         self._blocked_s = 0.0
         self._place(visit.arrival[0], 0.0)
 
+    @property
+    def since_s(self) -> float:
+        """Return when a visitor that stays has arrived."""
+        return self.until_s - self.visit.stay_s
+
     def step(self, now_s: float, dt: float, zones: RobotZones, plan: FloorPlan) -> None:
         """Go on with the visit for `dt` seconds."""
         if self.phase is Phase.EXPECTED:

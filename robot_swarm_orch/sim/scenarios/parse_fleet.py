@@ -36,7 +36,7 @@ _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s
            'command_ttl_max_s')
 _ROBOT_KEYS = ['at', 'battery', 'vda5050', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
-               'drive_hours', 'charge_hours', 'pose_bias_m')
+               'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s')
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
 
 

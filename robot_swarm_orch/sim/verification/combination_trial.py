@@ -21,6 +21,7 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.combinations import FEATURES, features_of, generate_combination
+from robot_swarm_orch.sim.sites.ordinary_day import with_ordinary_day
 from robot_swarm_orch.sim.verification.generated_trial import (
     LivenessCheckers, run_generated, SeedOutcome)
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
@@ -133,11 +134,13 @@ class CombinationCheckers(LivenessCheckers):
                 'area_alarm': any(needed & part.nodes for part in parts)}
 
 
-def run_combination(seed: int, relays: bool = False) -> SeedOutcome:
+def run_combination(seed: int, relays: bool = False,
+                    ordinary_day: Optional[float] = 0.0) -> SeedOutcome:
     """Generate and run the row of a seed; it fails if the product refuses it."""
     features = features_of(seed, relays)
     try:
-        return run_generated(generate_combination(seed, features), checkers=CombinationCheckers)
+        return run_generated(with_ordinary_day(generate_combination(seed, features), ordinary_day),
+                             checkers=CombinationCheckers)
     except SwarmError as error:
         return SeedOutcome(SeedRecord(seed, 'refused', features, 0, 0, True, False, str(error),
                                       0.0, None, False, 0.0, 1.0, 0.0, 0.0, covered=[]),

@@ -15,6 +15,7 @@ from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.result import FAILED
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import generate, Generated
+from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, with_ordinary_day
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.documents import Document
@@ -55,7 +56,7 @@ class LivenessCheckers(ScenarioCheckers):
             len(speeds_mps), len(fleet.site.chargers), longest_trip_s(fleet.site, speeds_mps),
             world.pick_s + world.drop_s, 3600.0 * world.charge_hours)
         calm_s = max([event.until_s or event.at_s for event in script.events]
-                     + [order.at_s for order in script.orders], default=0.0)
+                     + [order.at_s for order in script.orders] + [world.day_ends_s])
         self.liveness = LivenessChecker(list(speeds_mps), limits, calm_s)
         fleet.decision_clock = thread_time
         self.leader_step_s = self._decided_s = 0.0
@@ -78,9 +79,10 @@ class LivenessCheckers(ScenarioCheckers):
         return None
 
 
-def run_seed(seed: int, family: str = '', full_solo: bool = False) -> SeedOutcome:
-    """Generate and run the scenario of a seed; see `run_generated`."""
-    return run_generated(generate(seed, family), full_solo)
+def run_seed(seed: int, family: str = '', full_solo: bool = False,
+             ordinary_day: Optional[float] = 0.0) -> SeedOutcome:
+    """Generate and run the scenario of a seed; see `run_generated` and `with_ordinary_day`."""
+    return run_generated(with_ordinary_day(generate(seed, family), ordinary_day), full_solo)
 
 
 def run_generated(generated: Generated, full_solo: bool = False,
@@ -89,7 +91,7 @@ def run_generated(generated: Generated, full_solo: bool = False,
     started_s = process_time()
     result, found = _run(generated.scenario, checkers)
     failure, solo = _failure_of(result), _Solo(None, False, None)
-    if failure is None and not generated.has_faults:
+    if failure is None and not generated.has_faults and DAY not in generated.features:
         solo = _compare_with_solo(generated, _makespan_s(result), full_solo)
         failure = solo.failure
     record = SeedRecord(

@@ -15,6 +15,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.sites.combinations import features_of
 from robot_swarm_orch.sim.sites.generator import family_of
+from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, rate_of
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
@@ -45,6 +46,7 @@ class SitesOptions:
     operator: bool = False
     shrink_runs: int = 0
     relays: bool = False
+    ordinary_day: Optional[float] = None  # None: in some seeds
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -58,10 +60,12 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = (partial(run_combination, relays=options.relays) if options.combinations
+    run = (partial(run_combination, relays=options.relays, ordinary_day=options.ordinary_day)
+           if options.combinations
            else partial(run_operator_seed, shrink_runs=options.shrink_runs) if options.operator
            else partial(run_breakdown_seed, family=options.family) if options.breakdowns
-           else partial(run_seed, family=options.family, full_solo=options.full_solo))
+           else partial(run_seed, family=options.family, full_solo=options.full_solo,
+                        ordinary_day=options.ordinary_day))
     for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
         if options.breakdowns and options.seeds == 1:
             show(outcome.explanation)
@@ -97,7 +101,10 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
                  and bool(one.counts) == options.breakdowns
                  and (one.covered is not None) == options.combinations
                  and (one.requests is not None) == options.operator
-                 and (one.features == features_of(one.seed, options.relays) if options.combinations
+                 and (options.breakdowns or options.operator
+                      or (DAY in one.features) == bool(rate_of(one.seed, options.ordinary_day)))
+                 and (set(one.features) - {DAY} == set(features_of(one.seed, options.relays))
+                      if options.combinations
                       else one.family == family_of(one.seed, options.family))
                  }.values())
 

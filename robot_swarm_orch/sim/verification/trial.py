@@ -68,6 +68,7 @@ class Trial:
     seed: int
     robots: int = 10
     faults: FaultOptions = FaultOptions()
+    ordinary_day: float = 0.0  # lasts as long as the faults
 
 
 @dataclass(frozen=True)
@@ -167,7 +168,7 @@ class Run:
         self.ground = ground(random.Random(f'sizes {seed}').randrange(_SIZES_EVERY) == 0,
                              has_workers)
         self.schedule: Schedule = draw_schedule(seed, trial.faults)
-        lasers = rng.randrange(_LASERS_EVERY) == 0
+        lasers = rng.randrange(_LASERS_EVERY) == 0 or bool(trial.ordinary_day)
         network = NetworkOptions(delay_s_mean=rng.choice((0.0005, 0.002, 0.008)),
                                  loss_ratio=rng.choice((0.0, 0.0, 0.02)))
         robot = self.ground.robots[lasers]
@@ -175,7 +176,8 @@ class Run:
             robot = replace(robot, backwards_mps=1.0)
         is_late = self.schedule.profile == 'late_processes'
         options = ClusterOptions(
-            robot=robot, network=network, world=WORLD, orders=False,
+            robot=robot, network=network, orders=False,
+            world=replace(WORLD, ordinary_day=trial.ordinary_day, day_ends_s=self.schedule.heal_s),
             scans=lasers, disks=True, drift_ratio=trial.faults.drift_ratio,
             coordinator=self._coordinator(rng),
             pallets=PalletOptions(restocks=True, readers=draw_readers(

@@ -42,6 +42,7 @@ class VerifyOptions:
     profile: str = ''
     faults_file: str = ''
     ray: str = ''  # cluster whose processes share the seeds; empty: this machine
+    ordinary_day: float = 0.0
 
 
 def read_faults(path: str, profile: str) -> FaultOptions:
@@ -71,6 +72,8 @@ def replay_command(seed: int, options: VerifyOptions) -> str:
         words.append(f'--profile {options.profile}')
     if options.faults_file:
         words.append(f'--faults {options.faults_file}')
+    if options.ordinary_day:
+        words.append(f'--ordinary-day {options.ordinary_day:g}')
     return ' '.join(words)
 
 
@@ -78,7 +81,7 @@ def run_verify(options: VerifyOptions, out=None) -> int:
     """Run the seeds, print what came of them; return 0 if all passed, else 1."""
     out = out or sys.stdout
     faults = read_faults(options.faults_file, options.profile)
-    trials = [Trial(seed, options.robots, faults)
+    trials = [Trial(seed, options.robots, faults, options.ordinary_day)
               for seed in range(options.first_seed, options.first_seed + options.seeds)]
     started, outcomes, failed = perf_counter(), [], 0
     for outcome in shared_out(run_trial, trials, options.workers, options.ray):

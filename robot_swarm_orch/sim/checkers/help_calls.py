@@ -1,0 +1,27 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Counts the stall alerts that ask for a person in a run in which nobody comes."""
+
+from typing import Dict, FrozenSet, Iterable, List
+
+from robot_swarm_orch.domain.stalls import Stall
+
+
+class HelpCalls:
+    """A call lasts while an alert names one of its robots; if it ends, it was needless."""
+
+    def __init__(self) -> None:
+        """Start without calls."""
+        self.needless: List[str] = []
+        self.open: Dict[str, FrozenSet[str]] = {}  # the text of each, and its robots
+
+    def feed(self, time_s: float, stalls: Iterable[Stall]) -> None:
+        """Take in all current stalls."""
+        before, self.open = self.open, {}
+        for stall in stalls:
+            if stall.needs_person:
+                for text in [text for text, robots in before.items()
+                             if not robots.isdisjoint(stall.robots)] or [
+                                 f'{time_s:.0f} s: {stall.text}']:
+                    self.open[text] = self.open.get(text, frozenset()).union(stall.robots)
+        self.needless += [text for text in before if text not in self.open]

@@ -1,0 +1,151 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Measures how long work waits for a lane that is free again, from true positions.
+
+Work depends on a lane if a robot's goal, or a waiting order while a robot is idle, cannot be
+reached without it. The lane is in use again when a robot drives where the obstacle stood.
+"""
+
+from dataclasses import dataclass
+from functools import lru_cache
+from math import inf
+from typing import Collection, Dict, FrozenSet, List, Mapping, Optional, Sequence
+
+import numpy as np
+from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.sim.checkers.liveness_checks import lane_s
+from robot_swarm_orch.sim.day.floor_plan import Lane, Lanes
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
+from robot_swarm_orch.sim.world import MOVING, World
+from scipy.sparse import csr_matrix
+from scipy.sparse.csgraph import dijkstra
+
+REOPENING_MAX_S = 15.0
+_STANDS_S = 2.0  # what stays for less is only walking by
+
+Errands = Mapping[int, Sequence[Sequence[int]]]
+"""For the index of a robot, each sequence of nodes that it has to visit, or is free to."""
+
+
+@dataclass
+class _Spot:
+    """Where an obstacle stands or stood, and the time that work has waited for it since."""
+
+    at: complex
+    reach_m: float
+    lanes: FrozenSet[Lane]
+    since_s: float
+    waited_s: float = 0.0
+    drive_left_s: Optional[float] = None  # None while no work depends on it
+
+
+class ReopeningChecker(Checker):
+    """
+    Checks a fleet without breakdowns and closures, on a site that does not change.
+
+    The drive there is not counted: that is the time in which a dependent robot moves or handles a
+    load, up to an estimate for the nearest one alone.
+    """
+
+    def __init__(self, world: World):
+        """Begin with free lanes."""
+        self._world, self._lanes, self._time_s = world, Lanes(world.site), 0.0
+        self._half_width_m = max(map(world.half_width_m, range(len(world.robots))))
+        self._standing: Dict[Obstacle, _Spot] = {}
+        self._freed: List[_Spot] = []
+        self._ended_s: List[float] = []
+        site = world.site
+        self._arcs_s = {(a, b): lane_s(site, a, b, world.config.speed_mps)
+                        for a in site.points for b in site.successors[a]}
+        self._graph = lru_cache(64)(self._graph_without)
+        self._times_s = lru_cache(1024)(
+            lambda closed, goal: dijkstra(self._graph(closed), indices=goal))
+
+    @property
+    def delays_s(self) -> List[float]:
+        """Return the delay of each lane that work has depended on, or still does."""
+        return self._ended_s + [spot.waited_s for spot in self._freed
+                                if spot.drive_left_s is not None]
+
+    def feed(self, time_s: float, errands: Errands, handling: Collection[int] = ()) -> None:
+        """Look at the world, about twice a second; handling: robots that pick or drop."""
+        world, dt, self._time_s = self._world, time_s - self._time_s, time_s
+        self._follow_obstacles(time_s)
+        if not self._freed:
+            return
+        centers, drives = world.x + 1j * world.y, np.abs(world.v) > MOVING
+        closed = frozenset(lane for spot in self._standing.values() for lane in spot.lanes)
+        for spot in list(self._freed):
+            if (drives & (np.abs(centers - spot.at) < spot.reach_m)).any():
+                self._end(spot)
+                self._freed.remove(spot)
+            elif closed.isdisjoint(spot.lanes):
+                self._wait(spot, dt, self._dependents(spot, closed, errands), handling)
+
+    def _follow_obstacles(self, time_s: float) -> None:
+        before, self._standing = self._standing, {}
+        for thing in self._world.obstacles:
+            if thing.is_there(time_s):
+                at, reach_m = complex(thing.x_m, thing.y_m), thing.radius_m + self._half_width_m
+                self._standing[thing] = before.pop(thing, None) or _Spot(
+                    at, reach_m + 0.1, frozenset(self._lanes.within(at, reach_m)), time_s)
+        self._freed += [spot for spot in before.values()
+                        if spot.lanes and time_s - spot.since_s >= _STANDS_S]
+
+    def _end(self, spot: _Spot) -> None:
+        if spot.drive_left_s is not None:
+            self._ended_s.append(spot.waited_s)
+        spot.waited_s, spot.drive_left_s = 0.0, None
+
+    def _wait(self, spot: _Spot, dt: float, drives_s: Dict[int, float],
+              handling: Collection[int]) -> None:
+        world = self._world
+        if not drives_s:
+            self._end(spot)
+        elif spot.drive_left_s is None:
+            spot.drive_left_s = min(drives_s.values())
+        elif spot.drive_left_s > 0.0 and any(
+                robot in handling or max(abs(world.v[robot]), abs(world.w[robot])) > MOVING
+                for robot in drives_s):
+            spot.drive_left_s -= dt
+        else:
+            spot.waited_s += dt
+        if spot.waited_s > REOPENING_MAX_S:
+            self.report(self._time_s, f'the lane at ({spot.at.real:.1f}, {spot.at.imag:.1f}) is '
+                        f'free, but {world.robots[min(drives_s, key=drives_s.__getitem__)]} has '
+                        f'not used it after {REOPENING_MAX_S:g} s and the drive there',
+                        once=(spot.at, spot.since_s))
+
+    def _dependents(self, spot: _Spot, closed: FrozenSet[Lane],
+                    errands: Errands) -> Dict[int, float]:
+        """Return the robots whose work needs a spot, each with its time to get there."""
+        found: Dict[int, float] = {}
+        for robot, trips in errands.items():
+            start = self._node_of(robot, spot)
+            for trip in trips:
+                legs = list(zip((start, *trip), trip))
+                legs_s = [self._times_s(closed, b)[a] for a, b in legs]
+                cut = [self._times_s(closed | spot.lanes, b)[a] == inf for a, b in legs]
+                if any(cut) and inf not in legs_s:
+                    leg = cut.index(True)
+                    across_s = min(max(self._times_s(closed, end)[legs[leg][0]] for end in lane)
+                                   for lane in spot.lanes)
+                    found[robot] = min(found.get(robot, inf), sum(legs_s[:leg])
+                                       + leg * self._world.options.pick_s + across_s)
+        return found
+
+    def _node_of(self, robot: int, freed: _Spot) -> int:
+        """Return the nearer end of a robot's lane, or the end on its side of an obstacle."""
+        lanes, center = self._lanes, complex(self._world.x[robot], self._world.y[robot])
+        lane = lanes.pairs[lanes.distances_m(center).argmin()]
+        divide = next((spot.at for spot in (freed, *self._standing.values())
+                       if lane in spot.lanes), 0.5 * sum(lanes.points[end] for end in lane))
+        return lane[lanes.local(lane, center).real > lanes.local(lane, divide).real]
+
+    def _graph_without(self, closed: FrozenSet[Lane]) -> csr_matrix:
+        """Return the reversed roadmap, so that one search gives all times to a goal."""
+        arcs = [arc for arc in self._arcs_s if (min(arc), max(arc)) not in closed]
+        return csr_matrix(([self._arcs_s[arc] for arc in arcs],
+                           ([b for _, b in arcs], [a for a, _ in arcs])),
+                          (self._world.site.real_count,) * 2)
