@@ -584,10 +584,13 @@ class Cluster:
             scans = self.world.scans([robot.index for robot in alive])
             self.cpu_s['world'] += perf_counter() - started
         ticks = list(map(self._tick_steps, alive, scans))
-        if len(ticks) == 1 or self.seconds or any(robot.delays is not None for robot in alive):
+        may_be_late = any(robot.delays is not None for robot in alive)
+        if len(ticks) == 1 or self.seconds or may_be_late and not self._is_lockstep:
             for robot, steps in zip(alive, ticks):
                 self._continue_tick(robot, steps)
         else:
+            if may_be_late:
+                ticks = list(map(self._until_delayed, alive, ticks))
             for _ in zip_longest(*ticks):  # phase by phase, which keeps the CPU's caches warm
                 pass
 
@@ -616,12 +619,19 @@ class Cluster:
 
     def _continue_tick(self, robot: SimRobot, steps: Iterator[Optional[TickPoint]]) -> None:
         """Run the rest of a tick, up to a point at which the process is delayed."""
+        for _ in self._until_delayed(robot, steps):
+            pass
+
+    def _until_delayed(self, robot: SimRobot,
+                       steps: Iterator[Optional[TickPoint]]) -> Iterator[None]:
+        """Do the same, and yield after each phase."""
         robot.suspended = None
         for point in steps:
             if point is not None and (delay_s := robot.delays(point)) > 0.0:
                 robot.suspended, robot.frozen_until_s = steps, self.now_s + delay_s
                 self._suspended.append(robot)
                 return
+            yield
 
     def _resume_robots(self) -> List[str]:
         """Continue the ticks whose delay is over; return the robots whose next one is overdue."""

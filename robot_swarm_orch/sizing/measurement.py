@@ -38,6 +38,7 @@ ERROR_GOAL = 0.02
 _SAMPLE_S = 0.5
 _IDLE_S, _RESTS_S = 10.0, 2.0  # a fleet that is idle and at rest so long skips to the next order
 _STALL_S = 900.0  # without a completed order, at the default speed
+_DAY_S, _QUICK_DAY_S = 1200.0, 240.0  # shorter runs meet too few obstacles of an ordinary day
 _OVERDUE = 3.0  # mean cycles after which a robot's unfinished order counts against it
 _PER_ORDER = 0.04  # batteries run so fast that an order takes this much of one
 _IMBALANCE = 0.03  # a period within this is a steady state
@@ -239,6 +240,9 @@ class _Observer:
         robots, counted = self._run.robots, self._done - self._warm_up
         if self._run.kind == PACED:
             return not self._customer.coming and self._done == len(self._customer.released_s)
+        if self._settings.ordinary_day and self._cluster.now_s - self._from_s < (
+                _QUICK_DAY_S if self._settings.quick or self._run.kind != FINE else _DAY_S):
+            return False
         if self._batteries.balance().imbalance > _IMBALANCE and (
                 self._cluster.now_s < max(_CYCLES_MAX, _ORDERS_MAX / robots) * self._order_s):
             return False

@@ -120,7 +120,7 @@ def _totals(results: List[Document]) -> Document:
         'runs': len(results),
         **{key: _total(results, key) for key in (
             'robot_seconds', 'orders', 'passes', 'lost_messages', 'late_ticks', 'violations',
-            'reopenings', 'late_reopenings', 'needless_calls', 'open_calls')},
+            'reopenings', 'late_reopenings', 'needless_calls', 'pending_calls')},
         'needless_calls_per_hour': _per_hour(results, 'needless_calls'),
         'worst_reopening_s': max(one['worst_reopening_s'] for one in results),
         'nearest_obstacle_m': min(one['nearest_obstacle_m'] for one in results),

@@ -150,7 +150,7 @@ def measure(run: DayRun) -> Document:
         'violations': [text for text in checkers.violations() if text not in late_lanes],
         'reopenings': len(delays_s), 'worst_reopening_s': round(max(delays_s, default=0.0), 1),
         'late_reopenings': late_lanes, 'needless_calls': checkers.calls.needless,
-        'open_calls': list(checkers.calls.open), 'cpu_s': round(process_time() - started_s, 1),
+        'pending_calls': list(checkers.calls.open), 'cpu_s': round(process_time() - started_s, 1),
         'nearest_obstacle_m': round(checkers.obstacles.nearest_m, 3),
         'lost_messages': fleet.network.lost,
         'late_ticks': sum(robot.delays.counts.total() for robot in fleet.robots.values()

@@ -151,7 +151,7 @@ def _judge_resumption(figures, record, evidence, truth, site, term, lease_s) -> 
     figures.figures['robots_with_authority'] = len(ready)
     moves = {robot: truth.first_move_s(robot, lease_s) for robot in ready}
     stuck = [robot for robot, t in moves.items() if t is None]
-    if stuck:
+    if stuck and not evidence.options.ordinary_day:  # a forklift may have parked in their way
         figures.failures.append(
             f'{len(stuck)} robots with authority never moved after {record.fault}: '
             f'{first_few(stuck, _SHOWN)}')

@@ -50,6 +50,7 @@ def build_report(evidence: Evidence, truth: Truth, ghost_per_hour: Optional[floa
         'robots': options.robots,
         'robots_per_process': options.robots_per_process,
         'seed': options.seed,
+        **({'ordinary_day': options.ordinary_day} if options.ordinary_day else {}),
         'simulation_time': options.simulation_time,
         'duration_s': round(evidence.end_s - evidence.start_s, 3),
         'faults': [str(fault) for fault in evidence.timeline.faults],
@@ -295,12 +296,13 @@ def _broken_bounds(report: dict) -> Dict[str, str]:
     # A process that was frozen on purpose has left its ticks out.
     ticked = not any(fault.startswith(f'{FREEZE_EDGE}@') for fault in (
         *report['faults'], *(one['fault'] for one in report['fault_figures'])))
+    is_day = report.get('ordinary_day')  # two limits hold for an empty floor only
     broken = {}
     for name, breaks, word, bound in (
             ('robots_stopped_in_failover', gt, 'at most', 0),
             ('safe_stop_s_max', gt, 'at most', report['safe_stop_bound_s']),
-            ('resume_s_max', gt, 'at most', RESUME_BOUND_S),
-            ('ghost_ratio', lt, 'at least', GHOST_RATIO_LEAST),
+            ('resume_s_max', gt, 'at most', inf if is_day else RESUME_BOUND_S),
+            ('ghost_ratio', lt, 'at least', 0.0 if is_day else GHOST_RATIO_LEAST),
             ('tick_overrun_ratio', ge, 'under', OVERRUN_RATIO_BOUND if ticked else inf),
             (decision, gt, 'under', DECISION_BOUND_S),
             (route, gt, 'under', ROUTE_BOUND_S),

@@ -23,6 +23,7 @@ import time
 
 from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
+from robot_swarm_orch.sim.checkers.obstacle_checks import ObstacleContactChecker
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
 from robot_swarm_orch.sim.world import World
@@ -46,6 +47,7 @@ class TruthFile:
         self._judge = OverlapJudge(world.robots, world.radii_m)
         self._polygons = PolygonContactChecker() if world.site.has_polygons else None
         self._walls = WallContactChecker()
+        self._obstacles = ObstacleContactChecker()
         self._positions_s = 0.0
         self._file = None
         self._pending, self._dropped = bytearray(), 0
@@ -62,7 +64,8 @@ class TruthFile:
     @property
     def overlaps(self) -> int:
         """Return how many contacts began so far."""
-        return len((self._polygons or self._judge).violations) + len(self._walls.violations)
+        return sum(len(checker.violations) for checker in (
+            self._polygons or self._judge, self._walls, self._obstacles))
 
     def step(self, now_s: float) -> None:
         """Write down what happened in the step that ended now."""
@@ -70,8 +73,9 @@ class TruthFile:
         lines = [self._line(happening, now_s - world.time_s) for happening in world.drain()]
         contacts = (self._judge.feed(world.time_s, world.x, world.y) if self._polygons is None
                     else [(*pair, 0.0) for pair in self._polygons.feed(world.time_s, world)])
-        walls = [(*pair, 0.0) for pair in self._walls.feed(world.time_s, world)]
-        for first, second, gap_m in (*contacts, *walls):
+        others = [(*pair, 0.0) for checker in (self._walls, self._obstacles)
+                  for pair in checker.feed(world.time_s, world)]
+        for first, second, gap_m in (*contacts, *others):
             lines.append({'t': now_s, 'event': 'overlap', 'robots': [first, second],
                           'gap_m': round(gap_m, 4)})
         if now_s - self._positions_s >= POSITIONS_PERIOD_S:

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Counts the stall alerts that ask for a person in a run in which nobody comes."""
+"""Counts the stall alerts, which all ask for a person, in a run in which nobody comes."""
 
 from typing import Dict, FrozenSet, Iterable, List
 
@@ -19,9 +19,7 @@ class HelpCalls:
         """Take in all current stalls."""
         before, self.open = self.open, {}
         for stall in stalls:
-            if stall.needs_person:
-                for text in [text for text, robots in before.items()
-                             if not robots.isdisjoint(stall.robots)] or [
-                                 f'{time_s:.0f} s: {stall.text}']:
-                    self.open[text] = self.open.get(text, frozenset()).union(stall.robots)
+            known = [text for text, robots in before.items() if robots.intersection(stall.robots)]
+            for text in known or [f'{time_s:.0f} s: {stall.text}']:
+                self.open[text] = self.open.get(text, frozenset()).union(stall.robots)
         self.needless += [text for text in before if text not in self.open]

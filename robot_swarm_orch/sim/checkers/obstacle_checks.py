@@ -3,7 +3,7 @@
 """Finds robots that drive into the people, forklifts and boxes of an ordinary day."""
 
 from cmath import rect
-from typing import Container
+from typing import Container, List, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m
@@ -18,8 +18,10 @@ class ObstacleContactChecker(Checker):
 
     nearest_m = _LOOK_M
 
-    def feed(self, time_s: float, world: World, by_hand: Container[str] = ()) -> None:
-        """Check every robot that moves or turns, unless a person drives it."""
+    def feed(self, time_s: float, world: World,
+             by_hand: Container[str] = ()) -> List[Tuple[str, str]]:
+        """Note and return new contacts of robots that move or turn, unless a person drives."""
+        begun = []
         robots = list(zip((world.x + 1j * world.y).tolist(), world.radii_m.tolist()))
         for thing in world.obstacles:
             at = complex(thing.x_m, thing.y_m)
@@ -30,10 +32,12 @@ class ObstacleContactChecker(Checker):
                     continue
                 away_m = distance_to_body_m(world, index, at) - thing.radius_m
                 self.nearest_m = min(self.nearest_m, away_m)
-                if away_m <= 0.0:
+                if away_m <= 0.0 and (index, thing.visit) not in self._reported:
+                    begun.append((world.robots[index], f'a {thing.kind}'))
                     self.report(time_s, f'{world.robots[index]} drives into a {thing.kind} at '
                                 f'({at.real:.2f}, {at.imag:.2f}), at {abs(world.v[index]):.2f} '
                                 'm/s', once=(index, thing.visit))
+        return begun
 
 
 def distance_to_body_m(world: World, index: int, point: complex) -> float:

@@ -21,9 +21,10 @@ from robot_swarm_orch.types import FloorNews, Sighting
 _SOURCE = 'oracle'
 _PERIOD_S = 1.0
 _SIDE_M = 0.05        # a robot stops for what is this near to its side
-_PASSING_GAP_M = 0.5  # that a pass needs besides the robot's width
+_PASSING_GAP_M = 0.3  # that a pass needs besides the robot's width
 _PASSING_S = 5.0      # that a pass costs
-_STOPPED_M = 2.0      # an obstacle this near to a lane may be what has stopped a robot there
+_BRAKES_M = 3.0       # an obstacle slows a robot from this distance on
+_STOPPED_M = 1.0      # an obstacle this near to its path may be what has stopped a robot
 
 
 class _TrueBoard(ObstacleBoard):
@@ -56,7 +57,7 @@ class Oracle:
                 self._impassable.update((one.number, undirected(lane)) for one in standing)
             at = complex(world.x[robot.index], world.y[robot.index])
             # What will be gone before the robot can be there is not in its way.
-            drives_s = [max(0.0, abs(one.at - at) - _STOPPED_M) / agent.config.speed_mps
+            drives_s = [max(0.0, abs(one.at - at) - _BRAKES_M) / agent.config.speed_mps
                         for one in standing]
             agent.notes.board.hear(robot.clock.at(now_s),
                                    self._news(world.half_width_m(robot.index), drives_s))
