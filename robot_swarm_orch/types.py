@@ -579,7 +579,8 @@ class FleetView:
     FULL_STREET, sent only occasionally. ways: the planned route of each of `robots`; empty if the
     leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`.
     no_escape_routes: there is an alarm, and the site defines no escape routes. obstructed: nodes
-    taken up by robots that cannot drive.
+    taken up by robots that cannot drive. vehicle_lanes, vehicle_delays: lanes with tracked manual
+    vehicles, and the expected delay on each [s].
     """
 
     term: int
@@ -608,6 +609,8 @@ class FleetView:
     alarms: Tuple[Tuple[str, str], ...] = ()
     no_escape_routes: bool = False
     obstructed: Nodes = ()
+    vehicle_lanes: Tuple[Tuple[int, int], ...] = ()
+    vehicle_delays: bytes = b''
 
 
 @dataclass

@@ -17,6 +17,8 @@ from robot_swarm_orch.types import (
 
 _FAR, _ROBOTS = each(between(-FAR_M, FAR_M)), each(ROBOT)
 _BYTES = Rule(lambda wire, msg, name, values: bytes(values), lambda values: array('B', values))
+_LANES = Rule(lambda wire, *where: wire._edges(*where),
+              lambda edges: [node for edge in edges for node in edge])
 
 
 def _read_modes(wire: Any, msg: FleetStatus, name: str, modes: Any) -> Tuple[Mode, ...]:
@@ -41,8 +43,7 @@ class ViewWire:
     write_view, _read_view = layout(
         FleetView, FleetStatus, coordinators=each(ID, 64, 'coordinators'), robots=_ROBOTS,
         modes=each(one_of(Mode))._replace(read=_read_modes), blocked=NODES, drained=_ROBOTS,
-        blocked_edges=Rule(lambda wire, *where: wire._edges(*where),
-                           lambda edges: [node for edge in edges for node in edge]),
+        blocked_edges=_LANES, vehicle_lanes=_LANES, vehicle_delays=_BYTES,
         in_zones=Columns({'zone_robots': _ROBOTS, 'zone_spots': NODES}),
         silent=Columns({'silent': _ROBOTS, 'silent_nodes': NODES, 'silent_x': _FAR,
                         'silent_y': _FAR}, LastPlace),
@@ -59,6 +60,7 @@ class ViewWire:
     def read_view(self, msg: FleetStatus) -> FleetView:
         """Return the fleet's status; a leader of an earlier release has its alarms in one text."""
         view = self._read_view(msg)
+        pairs_up(msg, 'vehicle_lanes', view.vehicle_lanes, view.vehicle_delays)
         if view.alarms or not view.alarm:
             return view
         return replace(view, alarms=alarms_in(view.alarm),
