@@ -80,6 +80,7 @@
     top_up_below: 0.85  # opportunity charging: state of charge below which an idle robot goes to a spare charger while demand is low; 0: never; 0.0 to 1.0
     charger_chooser: ''  # plugin that chooses among the free chargers, as module:name or as the name of an entry point in robot_swarm_orch.charger_chooser; empty: the nearest
     parking_chooser: ''  # plugin that chooses among the free parking places, as module:name or as the name of an entry point in robot_swarm_orch.parking_chooser; empty: see park_near_demand
+    obstacle_alert_s: 240.0  # an obstacle that has stayed in a lane for this long raises an alert; until then robots wait, pass it or take a detour [s]; 10.0 to 86400.0
     # Robot dimensions, limits and behavior; every robot must guarantee `brake_mps2`.
     robot:
       speed_mps: 1.5  # maximum (cruising) speed of the robot [m/s]; 0.05 to 5.0

@@ -53,7 +53,7 @@
     wheel_odometry: false  # publish drifting wheel odometry on odom and the localization on pose, as on a real robot; edge nodes then need pose_source: pose
     publish_clock: false  # publish ROS time on /clock, starting at 1 s, for nodes with use_sim_time; with simulation_time, /clock is always published
     camera_frames_per_s: 0.0  # total rate of simulated camera images, shared by all robots; 0: no cameras [1/s]; 0.0 to 200.0
-    obstacles: []  # simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] [hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person; it walks to x y when a robot is within `trigger` of there, and back after `stay`
+    obstacles: []  # simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] [hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person, forklift; it walks to x y when a robot is within `trigger` of there, and back after `stay`
     doors: true  # simulate the doors of the site file; false: other nodes publish their state
     cmd_vel_stamped: true  # message type of cmd_vel; true: TwistStamped, false: Twist
     publish_tf: true  # publish robots' frames on /tf and on each robot's tf; false: another node does
@@ -62,6 +62,7 @@
     base_frame: 'base_link'  # TF frame of the mobile base, as <robot>/<frame>
     lidars: []  # lidars of every robot with real drivers' quirks, each `PROFILE [POSITION]`; edge nodes then need range_sensors; empty: one ideal lidar
     lidar_faults: []  # faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, frozen, unplugged
+    ordinary_day: 0.0  # simulate people, manual forklifts and boxes in the lanes: how many people and forklifts stop in a lane per minute; 0: an empty floor [1/min]; 0.0 to 20.0
     # Robot dimensions, limits and behavior; every robot must guarantee `brake_mps2`.
     speed_mps: 1.5  # maximum (cruising) speed of the robot [m/s]; 0.05 to 5.0
     acceleration_mps2: 1.0  # maximum linear acceleration [m/s^2]; 0.05 to 10.0

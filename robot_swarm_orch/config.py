@@ -319,6 +319,9 @@ class CoordinatorConfig:
     parking_chooser: str = param(
         '', 'plugin that chooses among the free parking places, as module:name or as the name of '
         'an entry point in robot_swarm_orch.parking_chooser; empty: see park_near_demand')
+    obstacle_alert_s: float = param(
+        240.0, 'an obstacle that has stayed in a lane for this long raises an alert; until then '
+        'robots wait, pass it or take a detour [s]', 10.0, 86400.0)
 
     def __post_init__(self):
         """Check ranges and relations."""

@@ -128,7 +128,9 @@ class Leader:
                        obstacles=parts.floor, schedule=schedule, containment=parts.containment)
 
     def _watch_stalls(self):
-        self.stall_monitor = StallMonitor(self, self._parts.planner)
+        parts = self._parts
+        self.stall_monitor = StallMonitor(self, parts.planner, parts.floor,
+                                          parts.config.obstacle_alert_s)
 
     def _begin_dispatch(self):
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,

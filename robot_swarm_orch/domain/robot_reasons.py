@@ -110,6 +110,7 @@ class StallCause(ReasonTable):
     FAULT = Code(ERROR, '{culprit} cannot drive', '', 'check {culprit}')
     CLOSED = Code(ERROR, 'the route to {culprit} is closed or paused',
                   'the route ahead is closed or paused', 'reopen the route when it is safe')
+    OBSTRUCTED = Code(ERROR, 'an obstacle blocks lane {culprit}', '', 'remove the obstacle')
     OBSTACLE = Code(ERROR, 'an obstacle is in front of {culprit}', '', 'remove the obstacle')
     NO_ROOM = Code(ERROR, 'there is no room to pass', '',
                    'the fleet resolves this itself if `swarm map check FILE --robots N` accepts '

@@ -91,7 +91,7 @@ class Obstructions:
         if (nodes, closed) != (self.nodes, self._closed):
             self.nodes, self._closed, self._lanes, self._causes = nodes, closed, {}, {}
 
-    def _open_to(self, robot: int, is_obstructed: bool = True) -> OpenLanes:
+    def open_to(self, robot: int, is_obstructed: bool = True) -> OpenLanes:
         """Return the lanes that a robot can drive, or could without the obstructions."""
         barred, closed = self._restrictions.barred_to(robot), self._restrictions.closed_to(robot)
         key = barred, closed, is_obstructed
@@ -106,12 +106,12 @@ class Obstructions:
         robot, goal, site = request.number, request.report.goal, self._site
         if (not self.nodes or not site.is_point(goal)
                 or request.end in site.guards or request.end in site.escape  # no place to wait
-                or node not in self._open_to(robot).cut_off_from(goal)):
+                or node not in self.open_to(robot).cut_off_from(goal)):
             return None
         if robot not in self._causes or self._causes[robot][0] != goal:
             self._causes[robot] = goal, next((
                 Obstacle(one, 'blocked' if one in self._keeper.blocked else 'held', holder)
-                for lane in self._open_to(robot, False).route(node, goal)
+                for lane in self.open_to(robot, False).route(node, goal)
                 for one in site.lock_set(*lane)
                 if (holder := self.nodes.get(one, robot)) != robot), None)
         return self._causes[robot][1]
@@ -121,7 +121,7 @@ class Obstructions:
         barred, request = self._restrictions.barred_to(robot), self._requests[robot]
         if not self.nodes:
             return barred
-        lanes = self._open_to(robot)
+        lanes = self.open_to(robot)
         traps = (lanes.cut_off_from(request.goal) if self._site.is_point(request.goal)
                  else lanes.traps)
         return barred if request.end in traps else barred | traps if barred else traps

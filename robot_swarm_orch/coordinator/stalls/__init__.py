@@ -4,5 +4,5 @@
 Stall detection: finds robots that make no progress. It only reports, and decides nothing.
 
 `monitor.py` has the rule, `trips.py` the record of each robot's movement, `blockers.py` what a
-robot waits for, and `grouping.py` turns stalled robots into reports.
+robot waits for, and `obstacles.py` whether that is an obstacle. `grouping.py` makes the reports.
 """

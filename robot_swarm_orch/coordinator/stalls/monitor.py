@@ -7,8 +7,8 @@ A robot with a goal is stalled when all of this holds:
 
 1.  It has not advanced (`trips.py`) for `QUIET_S`. This filter needs no route search, and a robot
     on a detour passes it.
-2.  It does not wait for a good reason: for a door or lift that works, or in a queue whose head
-    advances or is at work. Such time does not count below.
+2.  It does not wait for a good reason: for a door or lift that works, for a recent obstacle, or in
+    a queue whose head advances or is at work. Such time does not count below.
 3.  Its route cost has not reached a new minimum for the expected travel time of its trip, and for
     half as long again while it still moves; but for `FLOOR_S` at least. If the cause is known and
     does not pass by itself, `FLOOR_S` without advancing is enough.
@@ -21,10 +21,13 @@ Each step samples a tenth of the fleet and searches at most one route table.
 from math import hypot, inf
 from typing import Dict, List, NamedTuple, Optional, Tuple, Union
 
+from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
+from robot_swarm_orch.coordinator.stalls.obstacles import ObstacleWaits
 from robot_swarm_orch.coordinator.stalls.trips import Trip
 from robot_swarm_orch.domain.stalls import Stall
+from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import Report
 from robot_swarm_orch.util.graphs import adjacency, breadth_first
@@ -45,7 +48,7 @@ _DETOUR_NODES = 3
 
 
 class _Wait(NamedTuple):
-    """What is at the head of a queue: something that works, or else a cause if it is known."""
+    """What is at the head of a queue: whether it passes by itself, and a cause if known."""
 
     is_normal: bool
     cause: Optional[Tuple[str, str]] = None
@@ -61,9 +64,12 @@ class _Stalled(NamedTuple):
 class StallMonitor:
     """Watches the robots of a leader; `stalls` is the current result."""
 
-    def __init__(self, fleet: Fleet, planner: Planner):
+    def __init__(self, fleet: Fleet, planner: Planner, obstacles: Optional[ObstacleBoard] = None,
+                 obstacle_alert_s: float = CoordinatorConfig.obstacle_alert_s):
         """Watch a fleet on the site of a planner."""
         self._fleet, self._planner, self._site = fleet, planner, planner.site
+        self._obstacles = ObstacleWaits(fleet, planner.site, obstacles or ObstacleBoard(),
+                                        obstacle_alert_s)
         self._xy: List[List[float]] = planner.site.xy.tolist()
         self._trips: Dict[int, Trip] = {}
         self._stalled: Dict[int, _Stalled] = {}
@@ -114,10 +120,12 @@ class StallMonitor:
         wait = self._wait_of(now_s, number)
         if wait.is_normal:
             trip.clock_s, trip.cause = clock_s, None
+            if wait.cause is not None:  # after an obstacle, traffic needs time to sort itself out
+                trip.excused_until_s = now_s + FLOOR_S
             return
         is_moving = now_s - trip.moved_s < QUIET_S
         trip.cause = wait.cause or (trip.cause if is_moving else None)
-        if number in self._stalled:
+        if number in self._stalled or now_s < trip.excused_until_s:
             return
         if wait.cause is not None and now_s - trip.advanced_s >= FLOOR_S and (
                 trip.clock_s - trip.visits[trip.node] >= FLOOR_S):
@@ -155,6 +163,9 @@ class StallMonitor:
             else:
                 number = ahead
         wait = self._waits[number]
+        if number in queue and not wait.is_normal and number in self._trips:
+            held_up = self._obstacles.explain(now_s, number, self._trips[number], wait.cause)
+            wait = wait if held_up is None else _Wait(*held_up)
         self._waits.update(dict.fromkeys(queue, wait))
         return wait
 

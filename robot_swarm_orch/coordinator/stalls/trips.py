@@ -35,6 +35,7 @@ class Trip:
     cause: (cause, culprit) of the latest such wait, if known.
     device_s: since when it has been waiting for a door or lift. stalled_at: where it was first
     reported, which stays the same while it shuttles; -1: it is in no report.
+    excused_until_s: it is not reported before then.
     """
 
     def __init__(self, now_s: float, site: Site, report: Report, node: int,
@@ -44,7 +45,7 @@ class Trip:
         self.xy, self._yaw_rad = (report.pose.x_m, report.pose.y_m), report.pose.yaw_rad
         self.clock_s, self.fresh, self.stalled_at = 0.0, 0, -1
         self.visits: Dict[int, float] = {node: 0.0}
-        self.advanced_s = self.moved_s = self.sampled_s = now_s
+        self.advanced_s = self.moved_s = self.sampled_s = self.excused_until_s = now_s
         self.blockers: Set[int] = set()
         self.recent = {node}
         self.cause: Optional[Tuple[str, str]] = None
