@@ -25,7 +25,7 @@ from robot_swarm_orch.domain.operator_commands import (  # noqa: F401 - values l
     Pause, Settlement, SiteChange, SlotWord, Stranding, Takeover, Together, Unloading)
 from robot_swarm_orch.domain.orders import (  # noqa: F401 - and so are orders
     content_digest, Leg, LogLine, NO_PLACE, Order, OrderEvent, OrderKind, OrderState, OrderStatus)
-from robot_swarm_orch.domain.robot_states import Mode, Reason
+from robot_swarm_orch.domain.robot_states import Mode, Passing, Reason
 from robot_swarm_orch.util.fast_dataclass import quick
 
 if TYPE_CHECKING:
@@ -200,6 +200,9 @@ class Report:
     follows: bool = False
     heir_of: Nodes = ()
     followed: Nodes = ()
+    passing: Passing = Passing.NONE
+    passing_ahead: int = 0
+    passing_nodes: Nodes = ()
 
     @property
     def may_carry(self) -> bool:

@@ -9,7 +9,7 @@
  *
  * @typedef {{mode: string, limited_by: string, battery: number | null, order_id: string | null,
  *   carrying: boolean, held: number[], wanted: number[], goal: number | null,
- *   emergency_stop: boolean, errors: string[], is_heard: boolean}} Facts
+ *   emergency_stop: boolean, errors: string[], passing: string, is_heard: boolean}} Facts
  * @typedef {{number: number, time: number, is_full?: boolean, names?: string[], places: number[],
  *   facts?: Record<string, Partial<Facts>>}} Frame  as the topic `frames` of /ws tells it
  */
@@ -21,7 +21,7 @@ const JUMP_M = 3;      // further off than this it is put there at once
 /** @type {Facts} */
 const NOTHING = {
   mode: 'unknown', limited_by: 'none', battery: null, order_id: null, carrying: false, held: [],
-  wanted: [], goal: null, emergency_stop: false, errors: [], is_heard: false,
+  wanted: [], goal: null, emergency_stop: false, errors: [], passing: 'none', is_heard: false,
 };
 
 export class Robot {

@@ -44,6 +44,15 @@ class Reason(IntEnum):
     FIRST_ORDER = 17
 
 
+class Passing(IntEnum):
+    """How far a robot is in passing an obstacle; the values match RobotReport.PASSING_*."""
+
+    NONE = 0
+    REQUESTED = 1
+    DRIVING = 2
+    RETURNING = 3
+
+
 class State(NamedTuple):
     """
     A row of `STATES`. Label, color and severity each come from the first matching row with one.
@@ -130,6 +139,10 @@ STATES = (
 
     # Ordinary work.
     State({'goal': None, 'order_id': None, 'is_moving': False}, color='idle', legend='Idle'),
+    State({'passing': Passing.DRIVING}, 'Passing an obstacle', 'working', 'good'),
+    State({'passing': Passing.RETURNING}, 'Returning to its lane', 'working', 'good'),
+    State({'passing': Passing.REQUESTED, 'limited_by': Reason.NONE, 'is_moving': False},
+          'Waiting to pass an obstacle', 'working', 'good'),
     State({'is_moving': True, 'carrying': True}, 'Driving, loaded', 'working', 'good'),
     State({'is_moving': True}, 'Driving', 'working', 'good'),
     State({'is_at_goal': True, 'place_kind': 'charger'}, 'At charger', 'charging', 'good'),

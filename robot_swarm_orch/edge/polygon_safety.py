@@ -59,6 +59,7 @@ class PolygonLimiter(Limiter):
         self._envelope: Sequence[float] = ()
         self._rates = [0.0, 0.0]  # highest yaw rate to the left and to the right
         self._turn_detail = ''    # what the scan has near the body, if anything
+        self._is_passing = False
         self._is_blind = False    # something near the body could be unseen
 
     @property
@@ -79,9 +80,9 @@ class PolygonLimiter(Limiter):
         self._polygon = self._footprint.polygon(not is_empty)
         self._lead_rad = true_yaw_rad - seen.pose.yaw_rad
         self._tolerance_m = self.config.position_error_m - seen.pose_error_m
-        nodes = where.track.nodes[:2]
-        if where.roadmap.site.free_zone_at(nodes[0]) is not None:  # it has its whole circle there
-            self._node_m, self._tolerance_m = 0.0, inf
+        nodes, self._is_passing = where.track.nodes[:2], where.is_passing
+        if where.is_passing or where.roadmap.site.free_zone_at(nodes[0]) is not None:
+            self._node_m, self._tolerance_m = 0.0, inf  # it has its whole circle there
             return
         self._envelope = self._yaws.get(tuple(sorted(nodes)), ())
         for node in nodes:
@@ -143,6 +144,8 @@ class PolygonLimiter(Limiter):
 
     def _aligned_mps(self, s: Situation, body: Odometry, yaw: float) -> float:
         """Return the speed that stops the robot before any lane that its yaw does not fit."""
+        if self._is_passing:
+            return inf
         config, room_m = self.config, 0.0
         rests = self._rest_yaw_rad(yaw, body.motion.yaw_rate_radps, config.actuation_delay_s)
         for number, edge in enumerate(filter(None, s.base.edges if s.base else ())):

@@ -111,7 +111,7 @@ class Steering:
     def follow(self, follower: Follower, body: Odometry, base: Base, track: Track,
                scan: Optional[Scan]) -> Motion:
         """Return the motion that follows a base."""
-        limit_mps = self._limiter.config.speed_mps
+        limit_mps = min(self._limiter.config.speed_mps, base.approach_mps)
         if self.gear is not None:
             if self.gear.must_change(body, base, track, scan):
                 return STANDSTILL

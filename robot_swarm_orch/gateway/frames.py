@@ -53,7 +53,7 @@ def facts_of(report: Report) -> Document:
         'held': list(report.held), 'wanted': list(report.wanted),
         'goal': report.goal if report.goal >= 0 else None,
         'emergency_stop': report.emergency_stop, 'errors': list(report.errors),
-        'is_heard': True}
+        'passing': report.passing.name.lower(), 'is_heard': True}
 
 
 def _place_of(report: Report) -> List[int]:

@@ -9,7 +9,7 @@ from robot_swarm_orch.domain import confirmations, reasons
 from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.robot_states import OF_REASON
+from robot_swarm_orch.domain.robot_states import OF_REASON, Passing
 from robot_swarm_orch.insight.cause import Cause, CauseCode
 from robot_swarm_orch.insight.cause_table import Part, Why
 from robot_swarm_orch.insight.links import GONE, SAME_OUTAGE_S
@@ -37,6 +37,8 @@ _WOULD_WORK = (Reason.NONE, Reason.AUTHORITY, Reason.PAYLOAD, Reason.PEER)
 # What the limiter of a robot may report while it waits for a person, who may stand next to it.
 _AT_REST = (*_WOULD_WORK, Reason.SCAN, Reason.DETECTION)
 _RULES = {**OWN_RULES, Reason.AUTHORITY: authority}
+_PASSING = {Passing.REQUESTED: Why.WAITING_TO_PASS, Passing.DRIVING: Why.PASSING,
+            Passing.RETURNING: Why.PASS_ABANDONED}
 _NO_WAIT = Wait('', -1, '')
 
 
@@ -169,6 +171,8 @@ def _at_work(subject: Subject, wait: Wait) -> Cause:
         return _no_way(subject)
     if alarm := alarm_at(picture, *report.held[-1:]):
         return subject.cause(Why.ALARM if subject.is_stopped else Why.EVACUATING, **alarm)
+    if report.passing and (subject.is_stopped or report.passing != Passing.REQUESTED):
+        return subject.cause(_PASSING[report.passing])
     if report.goal >= 0:
         if not subject.is_stopped:
             return drive(subject)

@@ -207,8 +207,10 @@ class SimRobot:
                 and not (self.grants or self.commands or self.stops or self.call or self.site))
 
     def note_free_zone(self, motion: Motion) -> None:
-        """In a free zone no driver asks: avoidance may use any speed that the limiter allows."""
-        if self.asked is None and self.agent.where.zone() is not None:
+        """No driver asks during a pass, or in a free zone, where any allowed speed may be used."""
+        if self.agent.where.is_passing:
+            self.asked = self.agent.situation.wanted
+        elif self.asked is None and self.agent.where.zone() is not None:
             safety = self.agent.safety
             self.asked = STANDSTILL if safety.stopped else Motion(
                 safety.speed_limit_mps,

@@ -10,6 +10,7 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
+from robot_swarm_orch.domain.robot_states import Passing  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import MovementAuthority, RobotState  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import read_message  # noqa: E402
@@ -28,7 +29,8 @@ VOWS = st.lists(st.builds(Vow, v.node, v.numbers, v.node, st.one_of(st.just(inf)
                 max_size=3).map(tuple)
 STATES = st.builds(replace, v.VALUES['state'], roster=st.one_of(st.just(0), v.numbers), vows=VOWS)
 REPORTS = st.builds(replace, v.VALUES['report'], follows=st.booleans(), heir_of=v.nodes,
-                    followed=v.nodes)
+                    followed=v.nodes, passing=st.sampled_from(Passing), passing_ahead=v.node,
+                    passing_nodes=v.nodes)
 GRANTS = st.builds(
     replace, v.VALUES['grant'], stays=st.booleans(), queue_moves=st.booleans(),
     successions=st.lists(st.tuples(v.node, v.numbers), max_size=3).map(tuple),

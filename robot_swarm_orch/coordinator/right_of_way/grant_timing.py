@@ -61,6 +61,8 @@ class GrantTiming:
         report = request.report
         if request.count >= len(report.wanted):
             return False
+        if request.count < report.passing_ahead:
+            return True
         missing_m = self._lookahead_m - request.ahead_m
         if report.follows:  # then the edge node drives, so the time of a turn is known
             missing_m += _FOLLOWING_S * abs(report.speed_mps)

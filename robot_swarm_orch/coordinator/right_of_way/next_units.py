@@ -51,7 +51,7 @@ class NextUnits:
             wish.ahead_m = self.off_m(report.pose, wish.end)
             return ()
         wish.told, wish.aim = None, aim
-        freed = tuple(owned.difference(report.held, wanted))
+        freed = tuple(owned.difference(report.held, wanted, wish.beside))
         if self._find(wish) and not freed and not wish.awaits and owned.isdisjoint(wanted):
             wish.told = told
         return freed

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """One robot's pending request for nodes, as stored by the leader's traffic control."""
 
+from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple, Optional, Tuple
 
@@ -46,12 +47,13 @@ class ReservationRequest:
     worked_s: when that was last so.
     is_immobile: whether it cannot drive. cut_off: the obstruction that leaves no route to its
     goal; meanwhile `goal` is -1, as of an idle robot (`obstructions.py`).
+    beside, wanted_beside: its nodes for passing, which `report` leaves out, and those it lacks.
     """
 
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
                  'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad',
-                 'worked_s')
+                 'worked_s', 'beside', 'wanted_beside')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -68,6 +70,8 @@ class ReservationRequest:
         self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
         self.obstacle: Optional[Obstacle] = None
         self.next_unit: Nodes = ()
+        self.beside: Nodes = ()
+        self.wanted_beside: Nodes = ()
         self.awaits: Tuple[Tuple[int, int], ...] = ()
 
     @property
@@ -93,6 +97,8 @@ class ReservationRequest:
 
     def hear(self, now_s: float, report: Report, priority: int, awaits_work: bool = False) -> None:
         """Note the newest report of the robot's present incarnation."""
+        if report.passing_nodes or self.beside:
+            report = self._without_passing_nodes(report)
         self.report, self.heard_s, self.priority = report, now_s, priority
         self.is_at_work = report.goal < 0 and (awaits_work or bool(report.order_id))
         if self.is_at_work:
@@ -106,3 +112,12 @@ class ReservationRequest:
         front = report.wanted[0] if report.wanted else -1
         if front != self.front:
             self.front, self.since_s = front, now_s
+
+    def _without_passing_nodes(self, report: Report) -> Report:
+        """Note the nodes beside the route, and return the report of the route alone."""
+        self.beside = beside = tuple(node for node in (*report.held, *report.wanted)
+                                     if node in report.passing_nodes)
+        self.wanted_beside = tuple(node for node in report.wanted if node in beside)
+        self.told = None
+        return replace(report, held=tuple(node for node in report.held if node not in beside),
+                       wanted=tuple(node for node in report.wanted if node not in beside))

@@ -44,6 +44,8 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 14. *Schedule.* A small fleet on two-way lanes is given single moves in the order of a schedule
     (`scheduling.py`). While that is in force, it takes the place of rules 1, 3, 4, 11 and 12, and
     its routes keep rule 13.
+15. *Passing.* A robot that is to pass an obstacle is given its route up to the end of the pass,
+    and then the nodes beside it (`passing_grants.py`).
 
 What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
@@ -67,6 +69,7 @@ from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
+from robot_swarm_orch.coordinator.right_of_way.passing_grants import PassingGrants
 from robot_swarm_orch.coordinator.right_of_way.planned_routes import PlannedRoutes
 from robot_swarm_orch.coordinator.right_of_way.queues import Queues
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
@@ -119,6 +122,7 @@ class Traffic:
                                              self._devices, self._wishes)
         self._junction = self._units.junction
         self._claims = Claims(keeper, self._by_hand, self._wishes)
+        self._passing = PassingGrants(site, self._claims, self._areas, limits)
         self.waits = WaitGraph(self._wishes, self._claims, self._areas, self._survey)
         graph = MoveGraph(site, robot.speed_mps)
         self.obstructions = Obstructions(site, keeper, self._units, self._wishes, limits,
@@ -225,10 +229,10 @@ class Traffic:
         rows = []
         for wish in needy:
             is_offline = wish.is_immobile and now_s - wish.heard_s >= _PROMISE_S
-            grant = None if is_offline else self._grant_for(wish)
+            grant = None if is_offline else self._passing.added_to(self._grant_for(wish), wish)
             if grant is not None or wish.number in freeing:
                 report, wish.told = wish.report, None
-                keep = tuple(sorted({*report.held, *report.wanted}))
+                keep = tuple(sorted({*report.held, *report.wanted, *wish.beside}))
                 rows.append((wish.number, report.seq, keep, grant or ()))
         self._devices.need(now_s, self.keeper.owner, self._wishes.values(),
                            self.scheduling.lift_calls())
@@ -259,7 +263,7 @@ class Traffic:
 
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""
-        return self._timing.is_short(wish) or (
+        return self._timing.is_short(wish) or bool(wish.wanted_beside) or (
             wish.told is None and not self.keeper.owned[wish.number].isdisjoint(
                 wish.report.wanted))
 

@@ -8,7 +8,9 @@ from typing import Optional, Tuple
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.control.motion import Follower
 from robot_swarm_orch.edge.modes.mode import DrivingMode
+from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.edge.tick.limiting import limit
+from robot_swarm_orch.edge.tick.passing import approach_mps, can_pass, look_ahead, start_if_granted
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.safety import clamp
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
@@ -50,9 +52,17 @@ class RoutedMode(DrivingMode):
         """Keep the nodes that the robot needs, and request the next ones unless it stays."""
         track, odometry, estimate = position(agent, tick)
         stays = agent.where.standing_at >= 0 and self.stays_long(agent)
-        return agent.reserved.hold(
+        request = self.request(agent, tick)
+        base = agent.reserved.hold(
             tick.inputs.now_s, track, odometry, estimate, abs(agent.motion.speed_mps),
-            () if stays else agent.way.obstacles.behind or None, agent.way.looks_ahead)
+            () if stays else agent.way.obstacles.behind or None, agent.way.looks_ahead, request)
+        if request is not None:
+            base.approach_mps = approach_mps(agent, estimate)
+        return base
+
+    def request(self, agent: AgentState, tick: Tick) -> Optional[PassingRequest]:
+        """Return what the robot needs to pass an obstacle, if it wants to."""
+        return None
 
     def stays_long(self, agent: AgentState) -> bool:
         """Return whether a stopped robot should release the nodes that it has not entered."""
@@ -61,6 +71,21 @@ class RoutedMode(DrivingMode):
 
 class LaneMode(RoutedMode):
     """Follows the reserved lanes."""
+
+    def localize(self, agent: AgentState, track: Track, odometry: Odometry,
+                 estimate: Odometry) -> None:
+        """Locate the robot on its track, which it may leave here to pass an obstacle."""
+        super().localize(agent, track, odometry, estimate)
+        if agent.passing.requested is not None and agent.where.track is track:
+            start_if_granted(agent, track, estimate)
+
+    def request(self, agent: AgentState, tick: Tick) -> Optional[PassingRequest]:
+        """Look for an obstacle ahead, and return what the robot needs to pass it."""
+        if not can_pass(agent):
+            return None
+        track, _, estimate = position(agent, tick)
+        look_ahead(agent, tick, track, estimate)
+        return agent.passing.request
 
     def drive(self, agent: AgentState, tick: Tick) -> Motion:
         """Return the follower's velocity, slowed down by the limiter."""

@@ -8,6 +8,7 @@ from robot_swarm_orch.edge.modes.docking import DockingMode
 from robot_swarm_orch.edge.modes.free_zone import FreeZoneMode
 from robot_swarm_orch.edge.modes.lane import LaneMode
 from robot_swarm_orch.edge.modes.mode import DrivingMode
+from robot_swarm_orch.edge.modes.passing import PassingMode
 from robot_swarm_orch.edge.modes.passive import PassiveMode
 from robot_swarm_orch.edge.modes.plugin import PluginMode
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
@@ -26,6 +27,7 @@ TRANSITIONS: Tuple[Transition, ...] = (
     Transition('manual', lambda agent, tick: agent.book.mode == Mode.MANUAL),
     Transition('unlocalized', lambda agent, tick: (
         agent.book.mode != Mode.AUTOMATIC or agent.where.track is None or tick.estimate is None)),
+    Transition('passing', lambda agent, tick: agent.where.is_passing),
     Transition('docking', lambda agent, tick: agent.docks.is_engaged),
     Transition('free_zone', lambda agent, tick: agent.where.zone() is not None),
     Transition('plugin', lambda agent, tick: agent.guide is not None),
@@ -40,7 +42,8 @@ class DrivingModes:
         lane, plugin, passive = LaneMode(), PluginMode(), PassiveMode()
         self._modes = {
             'manual': passive, 'unlocalized': passive, 'free_zone': FreeZoneMode(), 'lane': lane,
-            'docking': DockingMode(plugin if has_plugin else lane), 'plugin': plugin}
+            'docking': DockingMode(plugin if has_plugin else lane), 'plugin': plugin,
+            'passing': PassingMode()}
         self.name = 'unlocalized'
         self.active: DrivingMode = passive
 

@@ -41,12 +41,13 @@ class PathSearch:
     """The floor that a robot can use with some nodes, among the obstacle points that it knows."""
 
     def __init__(self, lane: WideLane, nodes: AbstractSet[int], obstacles: np.ndarray,
-                 radius_m: float):
-        """radius_m: of the circle around the body."""
+                 radius_m: float, before: Optional[np.ndarray] = None):
+        """radius_m: of the circle around the body. before: a path whose side is preferred."""
+        self._before = before
         self._lane, self._nodes, self._obstacles, self._radius_m = lane, nodes, obstacles, radius_m
 
-    def path(self, start: complex, goal_m: float) -> Optional[np.ndarray]:
-        """Return evenly spaced points from a point to a station; None if there is no path."""
+    def path(self, start: complex, goal_m: float, end_m: float) -> Optional[np.ndarray]:
+        """Return evenly spaced points to a station, and on along the lane; None without a path."""
         cells, cell_m = self._grid(self._lane.station_of(start), goal_m)
         points, goal = cells.ravel(), self._lane.point_at(goal_m)
         costs = self._costs(cells, cell_m, start)
@@ -61,7 +62,8 @@ class PathSearch:
         way = [first]
         while way[-1] != last:
             way.append(before[way[-1]])
-        rough = resampled(np.array([start, *points[way[1:-1]], goal]), cell_m)
+        rough = resampled(np.array([start, *points[way[1:-1]], goal, self._lane.point_at(end_m)]),
+                          cell_m)
         return resampled(self._smoothed(rough), SPACING_M)
 
     def _grid(self, from_m: float, to_m: float) -> Tuple[np.ndarray, float]:
@@ -93,6 +95,9 @@ class PathSearch:
             inner = inner & np.all([np.roll(inner, step, axis)
                                     for step in (1, -1) for axis in (0, 1)], axis=0)
             nearness += 0.2 * (~inner.ravel() & (off_m > 0.5 * cell_m))
+        if self._before is not None:
+            away = distances_m(points, self._before[::5], self._lane.room_m) / self._lane.room_m
+            nearness += 0.5 * (away - 0.5).clip(0.0, 0.5)
         return np.where(is_open & (gaps_m >= least_m), 1.0 + _NEAR_COST * nearness
                         + _OFFSET_COST * off_m / self._lane.room_m, inf)
 

@@ -18,7 +18,7 @@ A polygon counts as its full circle, so it may have any yaw. Points are x + iy i
 
 from itertools import pairwise
 from math import ceil, inf, pi
-from typing import AbstractSet, Iterator, List, NamedTuple, Optional, Tuple
+from typing import AbstractSet, Container, Iterator, List, NamedTuple, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.edge.track.roadmap import Roadmap
@@ -129,12 +129,12 @@ class WideLane:
         return list(dict.fromkeys(
             node for node, release_m in self._own_locks() if station_m < release_m))
 
-    def locks(self, points: np.ndarray, taken: AbstractSet[int] = frozenset()) -> Nodes:
-        """Return the nodes to hold so that all points are clear, leaving out those `taken`."""
+    def locks(self, points: np.ndarray, usable: Container[int]) -> Nodes:
+        """Return those of the usable nodes that make the points clear, as far as they can."""
         stations_m, off_m = self.locate(points)
-        held = [node for node in self.locked_from(float(stations_m.min())) if node not in taken]
+        held = [node for node in self.locked_from(float(stations_m.min())) if node in usable]
         while True:
-            traffic = [one for one in self._traffic(frozenset(held)) if one.node not in taken]
+            traffic = [one for one in self._traffic(frozenset(held)) if one.node in usable]
             is_near = self._conflicts(points, off_m, traffic, PLANNED_TOLERANCE_M).any(axis=0)
             if not is_near.any():
                 return tuple(held)
@@ -237,6 +237,6 @@ def corridor_of(roadmap: Roadmap, robot: str, a: int, b: int,
     across_m = np.linspace(-right_m, left_m, ceil((left_m + right_m) / _SAMPLE_M) + 1)
     points = (lane.center_line(0.0, edge.length_m)[1][:, None]
               + 1j * complex(edge.ux, edge.uy) * across_m).ravel()
-    nodes = lane.locks(points)
-    is_possible = lane.fits(points).all() and set(nodes) <= lane.reservable()
+    nodes = lane.locks(points, lane.reservable())
+    is_possible = lane.fits(points).all() and lane.is_clear(points, set(nodes)).all()
     return Corridor(left_m, right_m, nodes) if is_possible else None

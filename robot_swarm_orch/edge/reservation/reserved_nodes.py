@@ -7,7 +7,7 @@ Here geometry (`edge/track/track_geometry.py`) meets the rules of movement autho
 (`authority.py`).
 """
 
-from typing import FrozenSet, List, Optional, Sequence
+from typing import FrozenSet, List, NamedTuple, Optional, Sequence
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
@@ -17,7 +17,14 @@ from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.track.track_geometry import Base, Track, until_return
-from robot_swarm_orch.types import Odometry
+from robot_swarm_orch.types import Nodes, Odometry
+
+
+class PassingRequest(NamedTuple):
+    """All nodes that a robot needs to pass an obstacle, and that part of its route."""
+
+    nodes: Nodes
+    route: Nodes
 
 
 class ReservedNodes:
@@ -30,9 +37,47 @@ class ReservedNodes:
         self._following, self._clock, self._guide = following, clock, guide
         self._settled: Optional[tuple] = None  # `_keep` changes nothing while this is the same
         self._ahead: List[int] = []  # the horizon that it was given
+        self._passing: Optional[PassingRequest] = None
+        self._beside: Nodes = ()
+
+    @property
+    def passing_nodes(self) -> Nodes:
+        """Return the reserved and requested nodes that are only for passing."""
+        return self._beside and tuple(
+            node for node in self._beside if node in self._book.held or node in self._book.wanted)
+
+    @property
+    def passing_ahead(self) -> int:
+        """Return how many of the first requested nodes a pass needs."""
+        if self._passing is None:
+            return 0
+        return max((count for count, node in enumerate(self._book.wanted, 1)
+                    if node in self._passing.nodes and node not in self._beside), default=0)
+
+    def hold_beside(self, track: Track, locked: Sequence[int], passing: PassingRequest) -> None:
+        """Keep the nodes of a robot that has left its lanes, which lock some; request the next."""
+        book, self._passing, self._settled = self._book, passing, None
+        needed = [node for node in locked if node in book.held and node in passing.nodes]
+        ahead = self._following.to_want(track, until_return(
+            [node for node in track.horizon(len(passing.route) + self._config.horizon)
+             if node not in locked], book.held, passing.nodes))
+        in_order = self._with_passing([*needed, *ahead])
+        book.drop(left=set(book.held).difference(in_order),
+                  stoppable=book.heir_of.keys() - (in_order if book.is_willing else ()))
+        book.order(in_order)
+        book.want([*ahead, *self._beside])
+
+    def _with_passing(self, on_route: List[int]) -> List[int]:
+        """Return some nodes of the route, and then the others that a pass needs."""
+        passing = self._passing
+        self._beside = () if passing is None else tuple(
+            node for node in dict.fromkeys(passing.nodes) if node not in on_route
+            and (node in self._book.held or node not in passing.route[1:]))
+        return [*on_route, *self._beside]
 
     def hold(self, now_s: float, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
-             instead: Optional[Sequence[int]], looks_ahead: bool = False) -> Base:
+             instead: Optional[Sequence[int]], looks_ahead: bool = False,
+             passing: Optional[PassingRequest] = None) -> Base:
         """
         Give back what is not needed, ask for what comes next; return where the robot may go.
 
@@ -42,6 +87,7 @@ class ReservedNodes:
         book, where, x, y = self._book, self._where, seen.pose.x_m, seen.pose.y_m
         zone, held = where.zone(), frozenset(book.held)
         speed = max(abs(seen.motion.speed_mps), asked_mps)
+        self._passing = passing
         if where.is_inside:
             needed = (track.needed(x, y, where.committed) if zone is None
                       else where.floor.needed(track, held, (seen.pose, body.pose), speed))
@@ -49,10 +95,12 @@ class ReservedNodes:
             if start in held and start not in needed and track.is_near_fork(x, y):
                 needed = [start, *needed]
             given = (track, track.nodes, needed, instead, book.is_willing, tuple(book.heir_of),
-                     tuple(book.vows.followed), looks_ahead)
+                     tuple(book.vows.followed), looks_ahead, passing)
             if self._settled != (given, book.held, book.wanted):
                 awaited, config = len(book.heir_of), self._config
                 count = max(config.horizon, looks_ahead * config.forecast_horizon)
+                if passing is not None and passing.route[-1] in track.nodes:
+                    count = max(count, track.nodes.index(passing.route[-1]))
                 self._ahead = self._following.to_want(track, until_return(
                     track.horizon(count), book.held, needed)
                     if instead is None else list(instead))
@@ -60,9 +108,10 @@ class ReservedNodes:
                 self._settled = (given, book.held, book.wanted) if (
                     keeps_all and self._guide is None and len(book.heir_of) == awaited) else None
                 held = frozenset(book.held)
-            if book.vows.followed:
+            if book.vows.followed and passing is None:
                 self._following.vow(track, seen, self._ahead)
         else:
+            self._beside, self._settled = (), None
             book.want(() if zone is not None else track.missing(book.held, x, y))
         if zone is not None:
             return where.floor.base(track, held, seen, bool(book.wanted))
@@ -76,7 +125,7 @@ class ReservedNodes:
               needed: List[int], ahead: List[int]) -> bool:
         """Keep what is needed or lies ahead, and let go of the rest; return whether none was."""
         book, where = self._book, self._where
-        in_order = [*self._following.kept(track), *needed, *ahead]
+        in_order = self._with_passing([*self._following.kept(track), *needed, *ahead])
         keep = set(in_order)
         if self._guide is not None:
             keep |= track.roadmap.locked_on(self._guide.committed, seen.pose.x_m, seen.pose.y_m)
@@ -87,5 +136,5 @@ class ReservedNodes:
         if book.heir_of:
             book.drop(stoppable=book.heir_of.keys() - (keep if book.is_willing else needed))
         book.order(in_order)
-        book.want(ahead)
+        book.want([*ahead, *self._beside])
         return not left

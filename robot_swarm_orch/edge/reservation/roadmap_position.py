@@ -43,6 +43,7 @@ class RoadmapPosition:
         self.roadmap, self.floor = roadmap_of(site), floor
         self.track: Optional[Track] = None
         self.committed, self.standing_at, self.is_inside = 0, -1, False
+        self.is_passing = False   # it has reserved its full circle, on or beside its lanes
         self.was_brought = False  # by a person, and is not on a node that it holds
         self._config, self._book, self._following, self._guide = config, book, following, guide
         self._drives_round = guide is None and not site.has_polygons and drives_round(config)
@@ -150,11 +151,17 @@ class RoadmapPosition:
         """Return a new track, inside whose nodes the robot stands."""
         track = self.track = self._lay(nodes)
         self.committed, self.is_inside = len(nodes) - 1, True
+        self.is_passing = False
         return track
+
+    def leave_lane(self, nodes: Nodes, lanes: int) -> None:
+        """Begin a track beside whose first lanes the robot passes an obstacle."""
+        self.begin(nodes)
+        self.committed, self.standing_at, self.is_passing = lanes, -1, True
 
     def forget(self) -> None:
         """Have no place: the robot joins anew."""
-        self.track, self.is_inside = None, False
+        self.track, self.is_inside, self.is_passing = None, False, False
 
     def _lay(self, nodes: Iterable[int]) -> Track:
         return (RoundTrack if self._drives_round else Track)(self.roadmap, self._config, nodes)

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot's place in the fleet: the coordinators' messages, joining, and the operating mode."""
 
-from typing import Tuple
+from typing import Optional, Tuple
 
+from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.edge.reservation.authority import Heard
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
+from robot_swarm_orch.edge.tick.passing import interrupted_pass, resume
 from robot_swarm_orch.edge.tick.state import AgentState
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Ack, Grant, GrantStatus, Mode, Nodes, Odometry
@@ -27,7 +29,11 @@ def update_operating_mode(agent: AgentState, inputs: Inputs, odometry: Odometry)
     if previous == Mode.LOST and agent.zone_roster():
         rejoin(agent)  # its neighbors in the free zone assume that it does not move
     elif mode == Mode.AUTOMATIC and where.track is not None:
+        if where.is_passing and previous == Mode.LOST:
+            return
+        beside = interrupted_pass(agent, book.held, odometry) if where.is_passing else None
         where.find_place(where.track, odometry, agent.runner.goal)
+        resume(agent, beside)
 
 
 def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
@@ -71,6 +77,7 @@ def rejoin(agent: AgentState, is_fenced: bool = False) -> None:
     agent.runner.boot_id = boot_id
     agent.clock.forget()
     agent.where.forget()
+    agent.passing.end()
     agent.is_fenced = is_fenced
 
 
@@ -97,12 +104,14 @@ def _receive_grant(agent: AgentState, grant: Grant, inputs: Inputs) -> None:
         agent.counters.refuse(f'grant_{Heard.OTHER_SITE.value}')
         return
     nodes = _track_inside(agent, grant, inputs) if is_joining else ()
-    result = book.hear(grant, bool(nodes))
+    beside = _pass_inside(agent, grant, inputs) if is_joining else None
+    result = book.hear(grant, bool(nodes or beside))
     if where.floor is not None and result in (Heard.JOINED, Heard.GAINED):
         where.floor.granted(before, book.held, grant.commit_index)
     if result == Heard.JOINED:
         agent.clock.forget()
         where.begin(nodes)
+        resume(agent, beside)
         agent.is_fenced = agent.is_outside_grant = False
     elif result == Heard.OUTSIDE:
         agent.is_outside_grant = True
@@ -122,6 +131,15 @@ def _track_inside(agent: AgentState, grant: Grant, inputs: Inputs) -> Nodes:
     return (where.place(grant.nodes, odometry)
             or agent.following.place(where.roadmap, grant, odometry)
             or where.place_beside(grant.nodes, odometry))
+
+
+def _pass_inside(agent: AgentState, grant: Grant, inputs: Inputs) -> Optional[WideLane]:
+    """Return the lanes of a robot that has come to rest inside the granted nodes while passing."""
+    odometry = inputs.odometry
+    if (odometry is None or not agent.is_at_rest(inputs)
+            or agent.following.place(agent.where.roadmap, grant, odometry)):
+        return None
+    return interrupted_pass(agent, grant.nodes, odometry)
 
 
 def _receive_instructions(agent: AgentState, grant: Grant, result: Heard, now_s: float) -> None:

@@ -33,7 +33,8 @@ def _can_switch(agent: AgentState, site: Site, odometry: Optional[Odometry]) -> 
     """Return whether the robot fits a version of the site, and is on one of its lanes."""
     target, robot = site.following or site, agent.robot
     config = config_on(target, robot, agent.given_config)
-    return (odometry is not None and not why_too_large(config, target, robot)
+    return (odometry is not None and not agent.where.is_passing
+            and not why_too_large(config, target, robot)
             and not why_not_on(target, robot, config, agent.driver, agent.guide)
             and not (forbids_curves(target, robot) and agent.where.may_be_in_curve)
             and agent.where.is_also_on(site, odometry))
@@ -60,3 +61,6 @@ def _switch(agent: AgentState, version: SiteVersion) -> None:
     if forbids_curves(target, robot):
         agent.where.stop_at_corners()
     agent.where.go_over(site, floor)
+    agent.passing.end()
+    if agent.where.is_passing:  # the change did not wait for it, so it has to find its place again
+        rejoin(agent)

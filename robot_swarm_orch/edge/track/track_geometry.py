@@ -69,7 +69,7 @@ class Base:
     """
 
     __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m',
-                 'turn_yaw_rad', 'final_yaw_rad')
+                 'turn_yaw_rad', 'final_yaw_rad', 'approach_mps')
 
     corner: Any = None  # the first turn, if the robot drives it as a curve (`rounded_track.py`)
 
@@ -80,6 +80,7 @@ class Base:
         # Set on sites with rules: the body yaw on `turn_edge`, and at the end of the route.
         self.turn_yaw_rad: Optional[float] = None
         self.final_yaw_rad: Optional[float] = None
+        self.approach_mps = inf  # the speed limit in front of an obstacle that is to be passed
         count, self.straight_m = straight_section(tuple(edges))
         self.turn_edge = edges[count] if count < len(edges) else next_edge
 
@@ -108,7 +109,7 @@ class Base:
 
     def speed_mps(self, x_m: float, y_m: float, brake_mps2: float) -> float:
         """Return the site's speed limit here, allowing for braking before slower edges."""
-        fastest, way_m = inf, 0.0
+        fastest, way_m = self.approach_mps, 0.0
         for number, edge in enumerate(self.edges):
             if edge.speed_mps < fastest:
                 fastest = min(fastest, sqrt(edge.speed_mps ** 2 + brake_mps2 * max(0.0, way_m)))

@@ -121,6 +121,7 @@ class Wire(OrderWire, LoadWire, OperationWire, BidWire, DeviceWire, FloorWire, S
 
     write_report, read_report, report_to_send, read_report_bytes = packed_layout(
         Report, RobotReport, **_FOOTPRINT, wanted=NODES, heir_of=NODES, followed=NODES,
+        passing_nodes=NODES,
         goal=NODE_OR_NONE, speed_mps=_SPEED, errors=each(TEXT, 32, 'errors'),
         load_mass_kg=between(-MASS_KG, MASS_KG, may_be_nan=True),
         battery=between(0.0, 1.0, may_be_nan=True))
