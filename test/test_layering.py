@@ -58,6 +58,7 @@ ALLOWED = {
     'nodes': {'bringup', 'client', 'commissioning', 'coordinator', 'devices', 'edge', 'gateway',
               'insight', 'link', 'maps', 'perception', 'plugins', 'raft', 'routing', 'security',
               'sim', 'telemetry', 'vda5050', 'viz'},
+    'provisioning': {'bringup', 'gateway', 'maps', 'nodes', 'security'},
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
                    'nodes', 'perception', 'raft', 'routing', 'security', 'sim'},
@@ -66,7 +67,7 @@ ALLOWED = {
                    'sheets', 'sim', 'sizing', 'telemetry'},
     'cli': {'benchmarks', 'bringup', 'capacity', 'client', 'commissioning', 'coordinator',
             'evaluation', 'gateway', 'insight', 'maps', 'nodes', 'perception', 'plugins', 'raft',
-            'security', 'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
+            'provisioning', 'security', 'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {

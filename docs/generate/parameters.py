@@ -31,6 +31,15 @@ SHARED = {'HostParams': 'Common', 'HealthParams': 'Diagnostics', 'RobotConfig': 
           'EffortOptions': 'Camera inference', 'AvoidanceConfig': 'Collision avoidance'}
 NODES = {'sim': 'Simulator', 'viz': 'Visualization', 'vda5050': 'VDA 5050 master control',
          'vda5050_robot': 'VDA 5050 vehicle'}
+# The parameters that the page opens with, by kind of node.
+USUAL = {'edge': ('footprint_radius_m', 'speed_mps', 'brake_mps2', 'watchdog_s',
+                  'position_error_m', 'pose_source', 'driver', 'cmd_vel_stamped',
+                  'battery_drive_h'),
+         'coordinator': ('charge_below', 'metrics_port'), 'gateway': ('shifts',)}
+ABOUT_USUAL = """
+[`swarm init`](../how_to/deploy.md) sets the site, keys, relays, HTTPS and login, and
+[`swarm robot check`](../how_to/commission.md) measures most of a robot's values.
+"""
 _UNIT = re.compile(r' ?\[([^][]{1,12})\]')
 
 
@@ -48,10 +57,21 @@ def row(owner: type, item: Field) -> List[str]:
             '' if low is None else f'{low:,} to {high:,}', text]
 
 
+def usual_rows() -> Iterator[List[str]]:
+    """Yield the rows of USUAL."""
+    for kind, names in USUAL.items():
+        rows = {prefix + item.name: row(owner, item)
+                for owner, prefix in KINDS[kind].classes() for item in fields(owner)}
+        yield from ([*rows[name], kind] for name in names)
+
+
 def blocks() -> Iterator[str]:
     """Yield the page."""
     yield '# Parameters'
     yield wrapped(INTRODUCTION)
+    yield '## Parameters that most sites set'
+    yield wrapped(ABOUT_USUAL)
+    yield table(('Parameter', *COLUMNS, 'Node'), usual_rows())
     users: Dict[type, List[Tuple[str, str]]] = {}
     for name, kind in KINDS.items():
         for owner, prefix in kind.classes():

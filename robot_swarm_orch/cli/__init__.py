@@ -15,7 +15,8 @@ from typing import Any, Callable, List, NoReturn, Optional, Sequence, Tuple
 
 from robot_swarm_orch.about import release
 from robot_swarm_orch.cli.commands import (
-    adder, COMMANDS, commands_in, GROUPS, help_of, Subcommands)
+    adder, COMMANDS, commands_in, FIRST_COMMANDS, GROUPS, help_of, Subcommands)
+from robot_swarm_orch.cli.installed import command_in, use_installation
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.util.interrupts import EXIT_INTERRUPTED, raise_from_now_on
 from robot_swarm_orch.util.missing_packages import advice_for
@@ -29,7 +30,8 @@ _VERSION_HELP = 'print the version and exit'
 def main(arguments: Optional[Sequence[str]] = None) -> int:
     """Carry out one command; return the exit status."""
     arguments = sys.argv[1:] if arguments is None else arguments
-    named = next((word for word in arguments if not word.startswith('-')), '')
+    named = command_in(arguments)
+    use_installation(named)
     options = parser(named).parse_args(arguments)
     if isinstance(sys.stdout, TextIOWrapper):  # names of places may be of any language
         sys.stdout.reconfigure(errors='backslashreplace')
@@ -85,12 +87,17 @@ class _GroupedParser(argparse.ArgumentParser):
         """Return the help of a stand-in parser, because argparse cannot group subcommands."""
         listing = argparse.ArgumentParser(
             prog=self.prog, usage='%(prog)s [-h] [--version] COMMAND ...',
-            description=self.description, epilog=self.epilog)
-        listing.add_argument('--version', action='store_true', help=_VERSION_HELP)
+            description=self.description, epilog=self.epilog, add_help=False)
+        section = listing.add_argument_group('Start with these')
+        for name in FIRST_COMMANDS:
+            section.add_argument(name, help=help_of(name))
         for group, heading in GROUPS.items():
             section = listing.add_argument_group(heading)
             for name in commands_in(group):
                 section.add_argument(name, help=help_of(name))
+        section = listing.add_argument_group('options')
+        section.add_argument('-h', '--help', action='help', help='show this help message and exit')
+        section.add_argument('--version', action='store_true', help=_VERSION_HELP)
         return listing.format_help()
 
     def error(self, message: str) -> NoReturn:

@@ -89,6 +89,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                'replay past fleet state: robots, orders and node reservations'),
     'map': ('sites.maps.add_map', 'inspect, validate, import, draw and edit site roadmaps'),
     'site': ('sites.site.add_site', 'show or change the site of a running fleet'),
+    'init': ('administer.init.add_init',
+             'write the keys, settings and units of each server and robot'),
     'robot': ('administer.robot.add_robot', 'commission a robot: check and measure it'),
     'coordinators': ('administer.coordinators.add_coordinators',
                      'list, add or remove coordinators, or transfer leadership'),
@@ -102,6 +104,9 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'token': ('administer.gateway.add_token', 'create gateway keys and issue access tokens'),
     'completion': ('completion.add_completion', 'print a shell completion script'),
 })
+
+# What `swarm --help` opens with, in the order in which a new user needs them.
+FIRST_COMMANDS = ('demo', 'map', 'init', 'order', 'why')
 
 # Folder of this package -> heading in `swarm --help`.
 GROUPS: Mapping[str, str] = MappingProxyType({

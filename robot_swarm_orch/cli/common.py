@@ -65,7 +65,8 @@ def add_common(command) -> None:
 def add_site_id(command, text: str = 'site ID of the fleet') -> None:
     """Add the option that names a site."""
     command.add_argument('--site', default=default_site_id(), metavar='ID', action=_SiteOption,
-                         help=f'{text} (default: the site of {KEYS}, else {DEFAULT_SITE})')
+                         help=f'{text} (default: the site of {KEYS} or of this machine, else '
+                         f'{DEFAULT_SITE})')
     command.set_defaults(site_is_default=True)
 
 

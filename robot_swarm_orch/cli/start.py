@@ -17,6 +17,7 @@ It uses the standard library alone until then.
 import os
 import sys
 
+from robot_swarm_orch.cli.installed import command_in, use_installation
 from robot_swarm_orch.util.interrupts import hold_back
 from robot_swarm_orch.util.ros_environment import (  # noqa: F401
     DEMO_DOMAIN, has_wheels, how_to_get_ros, ignored_variables, PACKAGE, PACKAGES, surroundings,
@@ -25,6 +26,7 @@ from robot_swarm_orch.util.ros_environment import (  # noqa: F401
 
 def main() -> int:
     """Run `swarm`; return its exit status."""
+    use_installation(command_in(sys.argv[1:]))  # before the wheels default to the demo's domain
     wanted = surroundings(os.environ, PACKAGES)
     if wanted is not None:
         prefix = PACKAGES.parents[2]

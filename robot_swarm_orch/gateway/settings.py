@@ -7,6 +7,7 @@ from ipaddress import ip_address, ip_network
 import os
 from pathlib import Path
 import re
+from typing import Optional
 from urllib.parse import urlsplit
 
 from robot_swarm_orch.about import PACKAGE
@@ -46,9 +47,12 @@ def origin_of(url: str) -> str:
     return f'{scheme}://{host}'
 
 
-def default_data_dir(site_id: str) -> Path:
-    """Return the directory that an empty `data_dir` stands for."""
-    return Path(os.environ.get('ROS_HOME') or Path.home() / '.ros') / PACKAGE / site_id / 'gateway'
+def default_data_dir(site_id: str, preferred: Optional[Path] = None) -> Path:
+    """Return the directory that an empty `data_dir` stands for; existing data stays in use."""
+    home = Path(os.environ.get('ROS_HOME') or Path.home() / '.ros') / PACKAGE / site_id / 'gateway'
+    if preferred and (os.path.isdir(preferred) or not os.path.isdir(home)):
+        return preferred
+    return home
 
 
 @dataclass(frozen=True)
@@ -187,6 +191,9 @@ class GatewayConfig:
     floor_plans: tuple = param(
         (), 'Nav2 maps to draw in the web UI: one map.yaml, or LEVEL=map.yaml for each level; '
         "empty: the site's building, or else the floor plan chosen in the site editor")
+    default_data_dir: str = param(
+        '', 'what an empty data_dir stands for, unless only the directory in ROS_HOME exists; '
+        'the systemd unit sets it')
 
     def __post_init__(self):
         """Check ranges and relations; a gateway without keys must not be reached from outside."""

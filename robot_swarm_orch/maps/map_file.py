@@ -130,6 +130,11 @@ def read_mask(path: Path) -> Tuple[Floor, np.ndarray]:
     return Floor(values == 0, resolution_m, _origin(path, told)), values
 
 
+def image_path(path: Path) -> Path:
+    """Return the image file of a map or mask; raises SiteError."""
+    return _beside(path, str(_metadata(path)[0]['image']))
+
+
 def _metadata(path: Path) -> Tuple[dict, float]:
     """Return the content of a map.yaml, and its resolution [m]."""
     told = read_yaml(path, 'map')

@@ -48,6 +48,10 @@ class GatewayNode(Host):
         self._restarts, self._restart_s = Restarts('the web server', self._count), None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
+        if self._config.default_data_dir and not self._config.data_dir:
+            self.data_dir = str(
+                default_data_dir(self.site_id, Path(self._config.default_data_dir)))
+            self._config = replace(self._config, data_dir=self.data_dir)
         self._plans = read_floor_plans(self._config.floor_plans, self.site)
 
     def build(self) -> None:

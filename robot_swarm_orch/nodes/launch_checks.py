@@ -50,7 +50,7 @@ def judge(specs: Iterable[ProcessSpec],
             path = values.get('site_file') or default_site_file()
             if path not in site_ids:
                 site_ids[path] = load_site(path).name
-            made = _judge(spec, values, values.get('site_id') or site_ids[path])
+            made = checked_settings(spec, values, values.get('site_id') or site_ids[path])
             if check_more is not None:
                 check_more(spec.kind, {
                     start + item.name: getattr(made[settings], item.name)
@@ -103,7 +103,7 @@ def _site_of(values: Document) -> Tuple[str, str]:
     return path, values.get('site_id') or load_site(path).name
 
 
-def _judge(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]:
+def checked_settings(spec: ProcessSpec, values: Document, site_id: str) -> Dict[type, Any]:
     """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
     check_policies(values)

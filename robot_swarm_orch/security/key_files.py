@@ -38,6 +38,9 @@ def own_files(place: Path, names: Sequence[str], usual: str = '') -> List[Path]:
 KEYS = 'SWARM_KEYS'
 """Variable with the keys of who uses the command line: their file, or its folder."""
 
+SITE = 'SWARM_SITE'
+"""Variable with the site of commands that have no key, as on an installed robot."""
+
 SETTLES_S = 5.0
 """A new key speaks so long after it was found: by then the others have read the roster, too."""
 
@@ -52,14 +55,15 @@ def user_name() -> str:
 
 def default_site_id() -> str:
     """Return the site of a command without `--site`: that of the user's key, if there is one."""
+    without_key = os.environ.get(SITE) or DEFAULT_SITE
     if not os.environ.get(KEYS):
-        return DEFAULT_SITE
+        return without_key
     try:
         key, = own_files(Path(os.environ[KEYS]).expanduser(), (), user_name())
         roster = key.parent / ROSTER
         return read_roster(read_text(roster, 'roster'), read_secret(key)[1], roster).site
     except (ConfigError, OSError):
-        return DEFAULT_SITE  # a command that needs the key reports what is wrong with it
+        return without_key  # a command that needs the key reports what is wrong with it
 
 
 class KeyFiles:
@@ -90,6 +94,10 @@ class KeyFiles:
             raise ConfigError(f'{self._roster.parent} has no key for the {self._role} '
                               f'{", ".join(missing[:8])}: copy it there; see `swarm keys issue '
                               '--help` to create one')
+        for path in self._own:
+            if not os.access(path, os.R_OK):
+                raise ConfigError(f'{user_name() or "this user"} may not read the key {path}: '
+                                  f'run commands with sudo, or set {KEYS} to a key of your own')
         read = [read_secret(path) for path in self._own]
         return [secret for secret, _ in read], read_roster(
             read_text(self._roster, 'roster'), read[0][1], self._roster)

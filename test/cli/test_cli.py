@@ -120,7 +120,9 @@ def test_help_lists_each_command_once_in_the_group_of_its_folder(monkeypatch, ca
     assert end.value.code == 0
     sections = dict(re.findall(r'^(\S.*):\n((?:  .*\n)+)', capsys.readouterr().out, re.MULTILINE))
     assert list(GROUPS) == ['simulate', 'operate', 'monitor', 'sites', 'administer']
-    assert list(sections)[1:] == list(GROUPS.values())
+    assert list(sections) == ['Start with these', *GROUPS.values(), 'options']
+    assert [line.split()[0] for line in sections['Start with these'].splitlines()] == [
+        'demo', 'map', 'init', 'order', 'why']
     listed = [(*line.split(None, 1), group) for group, heading in GROUPS.items()
               for line in sections[heading].splitlines()]
     assert sorted(listed) == sorted(

@@ -5,7 +5,6 @@
 import os
 from pathlib import Path
 import re
-import shlex
 import socket
 import subprocess
 import time
@@ -14,6 +13,7 @@ from urllib.request import urlopen
 
 from control_plane import until
 import pytest
+import unit_files
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
@@ -42,18 +42,8 @@ def of_pod(name, ordinal=''):
 
 def of_unit(name, **changed):
     """Return the command of a unit, as systemd makes it of `fleet.env` and some other values."""
-    lines = (DEPLOY / 'systemd/fleet.env').read_text().splitlines()
-    values = {**dict(line.split('=', 1) for line in lines if line[:1] not in ('', '#')), **changed}
-    text = (DEPLOY / f'systemd/{name}.service').read_text().replace('\\\n', ' ')
-    words = shlex.split(re.search(r'(?m)^ExecStart=(.*)$', text)[1])
-    result = []
-    for word in words:
-        if re.fullmatch(r'\$\w+', word):
-            result += values[word[1:]].split()
-        else:
-            result.append(re.sub(r'\$\{(\w+)}', lambda found: values[found[1]],
-                                 word).replace('$$', '$'))
-    return result
+    return unit_files.command(DEPLOY / f'systemd/{name}.service',
+                              {**unit_files.variables(DEPLOY / 'systemd/fleet.env'), **changed})
 
 
 def free_port():
@@ -122,7 +112,7 @@ def test_pods_and_units_make_one_fleet(tmp_path):
         keys = tmp_path / 'keys.json'
         add_to_set(keys, make_key('wms', 'EdDSA'))
         started.append(Process(of_pod('gateway'), tmp_path / 'gateway', keys_file=keys,
-                               address='127.0.0.1', port=free_port()))
+                               address='127.0.0.1', port=free_port(), data_dir=tmp_path / 'data'))
         for process in started:
             process.until(READY, 'ready')
         assert [process.end() for process in started] == [0] * 4

@@ -26,13 +26,14 @@ _FEW_FRAMES = """{
 }"""
 
 
-@pytest.fixture(scope='module')  # its event loop would be in the way of other tests
-def browser():
-    """Return a headless Chromium."""
+@pytest.fixture(scope='session')
+def chromium():
+    """Return a function that starts a headless Chromium."""
     if not CHROMIUM:
         pytest.skip('no Chromium is installed: apt install chromium, or name one in CHROMIUM')
-    with _playwright.sync_playwright() as playwright:
-        started = playwright.chromium.launch(executable_path=CHROMIUM, args=_QUIET)
+
+    def launch(playwright, *options):
+        started = playwright.chromium.launch(executable_path=CHROMIUM, args=_QUIET + options)
         new_context = started.new_context
 
         def with_few_frames(**options):
@@ -40,6 +41,15 @@ def browser():
             context.add_init_script(_FEW_FRAMES)
             return context
         started.new_context = with_few_frames
+        return started
+    return launch
+
+
+@pytest.fixture(scope='module')  # its event loop would be in the way of other tests
+def browser(chromium):
+    """Return a headless Chromium."""
+    with _playwright.sync_playwright() as playwright:
+        started = chromium(playwright)
         yield started
         started.close()
 

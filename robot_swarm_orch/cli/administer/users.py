@@ -8,7 +8,7 @@ from dataclasses import replace
 from getpass import getpass
 from pathlib import Path
 import sys
-from typing import Callable, Dict
+from typing import Callable, Dict, Optional
 
 from robot_swarm_orch.cli.common import add_command, add_site_id
 from robot_swarm_orch.config import check
@@ -17,6 +17,8 @@ from robot_swarm_orch.gateway.login.users import (
     editing, FILE_NAME, hash_password, PASSWORD_MIN, read_users, User)
 from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
 from robot_swarm_orch.gateway.settings import default_data_dir, ROLES
+from robot_swarm_orch.security.key_files import SITE
+from robot_swarm_orch.util.installation import find_installation, Installation
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _PASSWORD = (f'The password has at least {PASSWORD_MIN} characters. It is asked for on a '
@@ -40,7 +42,8 @@ def add_user(verbs: _SubParsersAction) -> None:
         add = parser.add_argument
         add_site_id(parser, 'site ID, which selects the default data directory')
         add('--data-dir', default='', metavar='DIR', help="the gateway's data_dir (default: "
-            'robot_swarm_orch/SITE/gateway in ROS_HOME or ~/.ros)')
+            'that of the installed gateway, else robot_swarm_orch/SITE/gateway in ROS_HOME or '
+            '~/.ros)')
         add('--file', default='', metavar='FILE',
             help=f"the gateway's users_file (default: {FILE_NAME} in the data directory)")
         return parser
@@ -57,18 +60,37 @@ def add_user(verbs: _SubParsersAction) -> None:
                'single sign-on: run it after you disable their account at the provider.')
 
 
+def _installation(options: Namespace) -> Optional[Installation]:
+    """Return the installation whose gateway the command is about, unless it names another."""
+    found = None if options.data_dir else find_installation()
+    if found is None or (not options.site_is_default
+                         and found.settings.get(SITE, options.site) != options.site):
+        return None
+    if found.gateway_data is None:
+        check(not (found.coordinator_data or found.robot_data), 'this machine has no gateway '
+              "unit: run this on the gateway's server, or give --data-dir")
+        return None
+    return found
+
+
 def _data_dir(options: Namespace) -> Path:
-    return Path(options.data_dir or default_data_dir(options.site)).resolve()
+    found = _installation(options)
+    folder = found.gateway_data if found else options.data_dir
+    return Path(folder or default_data_dir(options.site)).resolve()
 
 
 def _path(options: Namespace) -> Path:
+    found = None if options.file else _installation(options)
+    if found and (named := found.parameter('gateway', 'users_file')):
+        return found.path(named)
     return Path(options.file or _data_dir(options) / FILE_NAME).resolve()
 
 
-def _new_password_hash() -> str:
+def new_password_hash(prompt: str = 'Password: ') -> str:
+    """Return the hash of a password from the terminal or standard input."""
     if not sys.stdin.isatty():
         return hash_password(sys.stdin.readline().rstrip('\r\n'))
-    password = getpass('Password: ')
+    password = getpass(prompt)
     hashed = hash_password(password)
     check(getpass('Repeat the password: ') == password, 'the passwords differ: try again')
     return hashed
@@ -86,7 +108,7 @@ def _add(options: Namespace) -> int:
           'a letter or digit')
     taken = f'{path} already has a user {name!r}: use `swarm user change`'
     check(name not in read_users(path), taken)
-    user = User(options.role, _new_password_hash())
+    user = User(options.role, new_password_hash())
     with editing(path) as users:
         check(users.setdefault(name, user) is user, taken)
         is_first = len(users) == 1
@@ -107,7 +129,7 @@ def _list(options: Namespace) -> int:
 def _change(options: Namespace) -> int:
     check(bool(options.role or options.password), 'nothing to change: give --role or --password')
     _existing(read_users(_path(options)), options)
-    hashed = _new_password_hash() if options.password else ''
+    hashed = new_password_hash() if options.password else ''
     with editing(_path(options)) as users:
         user = _existing(users, options)
         users[options.name] = user = replace(

@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.domain.orders import LogLine
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _RECENT = '1h'
@@ -77,8 +78,11 @@ def add_replay(verbs) -> None:
 
 
 def _add_data(command, required=True) -> None:
-    command.add_argument('--data', required=required, default='', metavar='DIR',
-                         help='read this data_dir of a coordinator, or a copy of it')
+    installation = find_installation() if required else None
+    own = installation.coordinator_data if installation else None
+    command.add_argument('--data', required=required and not own, default=str(own or ''),
+                         metavar='DIR', help='read this data_dir of a coordinator, or a copy of it'
+                         + '; an installed server defaults to its own' * required)
 
 
 def _replay(options) -> int:

@@ -112,15 +112,19 @@ class Host:
 class Network:
     """The floor, and a wired host for each coordinator. Use it as a context."""
 
-    def __init__(self, coordinators: Tuple[str, ...]):
-        """Build it around this process, which has to be in a namespace of its own."""
-        if os.environ.get(_ENTERED) != str(os.getpid()):
+    def __init__(self, coordinators: Tuple[str, ...], apart: bool = False):
+        """
+        Build it around this process, which has to be in a namespace of its own.
+
+        apart: the floor is a new namespace, and this process stays outside; that needs root.
+        """
+        if not apart and os.environ.get(_ENTERED) != str(os.getpid()):
             raise InvariantError('cannot build the test network outside its own network namespace')
         self._coordinators = coordinators
         self.addresses: Dict[str, str] = {}  # of coordinators
         self.hosts: Dict[str, Host] = {}
         self._descriptors: List[int] = []
-        self.floor = self._keep_namespace()
+        self.floor = self.add_host(BRIDGE) if apart else self._keep_namespace()
         self._lies: Dict[str, list] = {}  # coordinator -> (who was lied to, about which address)
 
     def __enter__(self):

@@ -107,6 +107,7 @@ def _folder_of(host: Any) -> Optional[Path]:
     if host.shared.crash_dir:
         return Path(host.shared.crash_dir)
     data = host.get_parameter('data_dir').value if host.has_parameter('data_dir') else ''
+    data = getattr(host, 'data_dir', data)  # a node may have chosen a default
     return Path(data) / crashes.FOLDER if data else None
 
 
