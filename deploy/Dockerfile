@@ -2,7 +2,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 #
-# One image for all nodes and for `swarm`; see docs/how_to/deploy.md.
+# One image for all nodes and for `swarm`; see docs/how_to/containers.md.
 # Build it from the repository root:
 #   docker build -f deploy/Dockerfile -t robot_swarm_orch:0.3.0 .
 #

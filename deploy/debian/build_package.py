@@ -102,7 +102,7 @@ def fill(stage: Path, wheel: Path, ros: str) -> None:
         put(stage / PREFIX / 'lib' / NAME / program, text.encode(), 0o755)
     put(stage / PREFIX / 'setup.bash', SETUP.format(
         prefix=PREFIX, ros=ros, python=python, name=NAME).encode())
-    for unit in UNITS.glob('*.service'):
+    for unit in UNITS.glob('swarm-*'):
         put(stage / 'usr/lib/systemd/system' / unit.name, unit.read_bytes())
     put(stage / 'usr/lib/sysusers.d/fleet.conf', (UNITS / 'sysusers.conf').read_bytes())
     put(stage / 'usr/lib/sysctl.d/60-fleet.conf', (UNITS / '60-fleet.conf').read_bytes())

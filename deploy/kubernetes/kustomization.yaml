@@ -1,4 +1,4 @@
-# The coordinators, relays, gateways and action servers of one site; see docs/how_to/deploy.md. Copy this
+# The coordinators, relays, gateways and action servers of one site; see docs/how_to/containers.md. Copy this
 # folder for each site, set the site here and in the parameter files, then run: kubectl apply -k .
 # After a change, also run: python3 rollout.py
 apiVersion: kustomize.config.k8s.io/v1beta1

@@ -77,6 +77,7 @@ class FleetFolder:
         _mirror(self.site_file.parent, plan.site_files)
         _mirror(self.path / 'params', plan.parameter_files)
         write_whole(self._inventory, inventory.to_json())
+        _put(self.path / '.gitignore', b'*\n')
         with editing(self.users) as stored:
             stored.update(users)
         issuer = tls.authority(self.path / 'tls' / AUTHORITY, plan.site.name,

@@ -20,6 +20,9 @@ DISCOVERY = ('multicast', 'servers')
 
 _RESERVED = ('authority', 'gateway', 'operator', *GROUPS.values())
 _NAME_MAX = 56  # leaves room for the prefix of a key's name
+_is_plain = re.compile(r'[^"$`\\\n]+').fullmatch  # means the same to systemd and to a shell
+_is_managed = re.compile(r'(FLEET|NODE|ROBOT|ROS_DOMAIN|DISCOVERY)_ID|MACHINE|UNITS|ROS_SETUP'
+                         r'|SWARM_(SITE|KEYS)|RELAY_PORT|ROBOT_ARGS').fullmatch
 _is_host_name = re.compile(r'([a-z0-9][a-z0-9-]{0,62}\.)*[a-z][a-z0-9-]{0,62}').fullmatch
 
 
@@ -36,6 +39,7 @@ class Inventory:
     robots: List[str] = field(default_factory=list)
     gateways: List[str] = field(default_factory=list)
     remappings: Dict[str, str] = field(default_factory=dict)
+    variables: Dict[str, str] = field(default_factory=dict)
     domain: int = 0
     discovery: str = 'multicast'
     setup: str = '/opt/fleet/setup.bash'
@@ -82,7 +86,11 @@ class Inventory:
                   f'--servers: two servers have the address {host}; each needs its own machine')
         check(bool(self.gateways) and set(self.gateways) <= set(self.servers),
               f'--gateways must name one or more of the servers {", ".join(self.servers)}')
-        check(bool(re.fullmatch(r'/[^"$`\\\n]+', self.setup)),
+        for name, value in self.variables.items():
+            check(bool(re.fullmatch(r'[A-Z][A-Z0-9_]*', name) and _is_plain(value)),
+                  f'--env {name}: use capitals in the name, and no quotes or $ in the value')
+            check(not _is_managed(name), f'--env cannot set {name}, which `swarm init` chooses')
+        check(self.setup.startswith('/') and bool(_is_plain(self.setup)),
               f'--setup {self.setup!r} must be an absolute path without quotes or variables')
 
     def to_json(self) -> bytes:

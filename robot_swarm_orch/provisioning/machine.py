@@ -19,7 +19,8 @@ Files = Dict[Path, bytes]
 
 _HEADER = '# Written by `swarm init`. To change it, run that and install.sh again.'
 _UNIT_DIR = Path('/etc/systemd/system')
-_STARTED_BY = {'swarm-coordinator.service': 'swarm-action.service'}
+_STARTS = {'swarm-coordinator.service': 'swarm-action.service',
+           'swarm-backup.timer': 'swarm-backup.service'}
 _PROFILES = {variable: CONFIG_DIR / f'{middleware}_one_host.xml'
              for middleware, variables in PROFILE_VARIABLES.items() for variable in variables}
 _DISCOVERY_PORT = 11811  # as in swarm-discovery.service
@@ -32,7 +33,7 @@ def machine_files(inventory: Inventory, machine: str, roster: Roster,
     copies = {Path('/install.sh'): source / 'install.sh',
               Path('/etc/sysusers.d/fleet.conf'): source / 'sysusers.conf',
               Path('/etc/sysctl.d/60-fleet.conf'): source / '60-fleet.conf'}
-    for unit in (*units, *filter(None, map(_STARTED_BY.get, units))):
+    for unit in (*units, *filter(None, map(_STARTS.get, units))):
         copies[_UNIT_DIR / unit] = source / unit
     settings = {'MACHINE': machine, 'FLEET_ID': roster.fleet, 'UNITS': ' '.join(units),
                 SITE: roster.site, 'ROS_SETUP': inventory.setup, 'ROS_DOMAIN_ID': inventory.domain}
@@ -41,6 +42,7 @@ def machine_files(inventory: Inventory, machine: str, roster: Roster,
         copies.update({path: share_dir() / 'config' / path.name for path in _PROFILES.values()})
     else:
         settings.update(_server_settings(inventory, machine))
+    settings.update(inventory.variables)
     return {**{path: original.read_bytes() for path, original in copies.items()},
             CONFIG_DIR / 'fleet.env': _text([f'{name}="{value}"'
                                              for name, value in settings.items()]),
@@ -51,7 +53,8 @@ def machine_files(inventory: Inventory, machine: str, roster: Roster,
 def _enabled_units(inventory: Inventory, machine: str) -> List[str]:
     if machine in inventory.robots:
         return ['swarm-robot.service']
-    units = ['swarm-coordinator.service', 'swarm-relay.service']
+    timers = sorted(path.name for path in share_dir().glob('deploy/systemd/*.timer'))
+    units = ['swarm-coordinator.service', 'swarm-relay.service', *timers]
     if machine in inventory.gateways:
         units.append('swarm-gateway.service')
     if machine in _discovery_servers(inventory):

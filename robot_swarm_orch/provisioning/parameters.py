@@ -19,10 +19,11 @@ from robot_swarm_orch.util.installation import CONFIG_DIR, KEYS_DIR, SITE_FILE, 
 TLS_CERTIFICATE, TLS_KEY = CONFIG_DIR / 'tls/gateway.crt', CONFIG_DIR / 'tls/gateway.key'
 
 _ANY_ROBOT = '_'  # only wildcards match it
-_GATEWAY = {'address': '0.0.0.0', 'port': 8443, 'login': True,
-            'tls_cert_file': str(TLS_CERTIFICATE), 'tls_key_file': str(TLS_KEY)}
+_SECURITY = {'login': True, 'tls_cert_file': str(TLS_CERTIFICATE), 'tls_key_file': str(TLS_KEY),
+             'require_encryption': True}
+_ALSO_READ_BY = {'coordinator': ('relay', 'action')}
 _MANAGED = ('site_file', 'site_id', 'fleet_keys', 'data_dir', 'default_data_dir', 'users_file',
-            'node_id', 'cluster_id', 'voters', 'join', 'relays', 'robots')
+            'node_id', 'cluster_id', 'voters', 'join', 'relays', 'relay_port', 'robots')
 
 
 class FleetParameters:
@@ -38,8 +39,9 @@ class FleetParameters:
 
     def _of(self, kind: str, machine: str) -> Document:
         values = _without_defaults(kind, {
-            'site_file': str(SITE_FILE), 'fleet_keys': str(KEYS_DIR), **self._preset(kind),
-            **self._given(kind, machine, GROUPS[kind]), **self._given(kind, machine, machine)})
+            'site_file': str(SITE_FILE), 'fleet_keys': str(KEYS_DIR), **_SECURITY,
+            **self._preset(kind), **self._given(kind, machine, GROUPS[kind]),
+            **self._given(kind, machine, machine)})
         of_unit = {'node_id': machine, 'data_dir': str(STATE_DIR)}
         with located(f'the parameters of the {kind} node on {machine}'):
             made = checked_settings(self._spec(kind, machine), {**values, **of_unit},
@@ -52,7 +54,7 @@ class FleetParameters:
     def _preset(self, kind: str) -> Document:
         inventory = self._inventory
         if kind == 'gateway':
-            return _GATEWAY
+            return {'address': '0.0.0.0', 'port': 8443}
         if kind == 'edge':
             return {'relays': list(inventory.servers.values())}
         limits = self._given('edge', _ANY_ROBOT, GROUPS['edge'])
@@ -74,7 +76,7 @@ class FleetParameters:
             check(not managed, f'remove {", ".join(managed)}, which `swarm init` sets')
         # The defaults in a copy of config/gateway.yaml must not turn off keys, login or TLS.
         return {name: value for name, value in values.items()
-                if name in changed or name not in (*_MANAGED, *_GATEWAY)}
+                if name in changed or name not in (*_MANAGED, *_SECURITY)}
 
     def _spec(self, kind: str, machine: str, *files: str) -> ProcessSpec:
         """Return a node as its unit names it."""
@@ -84,9 +86,12 @@ class FleetParameters:
 
 
 def _without_defaults(kind: str, values: Document) -> Document:
-    """Return the values that change something on a kind of node."""
+    """Return the values that change something in the parameter file of a kind of node."""
+    others = _ALSO_READ_BY.get(kind, ())
     defaults = {
         prefix + item.name: list(item.default) if isinstance(item.default, tuple) else item.default
-        for settings, prefix in KINDS[kind].classes() for item in fields(settings)}
-    return {name: value for name, value in values.items() if value != defaults.get(name, value)
-            or name.startswith(('qos_overrides.', 'use_sim_time'))}
+        for reader in (*others, kind) for settings, prefix in KINDS[reader].classes()
+        for item in fields(settings)}
+    kept = ('qos_overrides.', 'use_sim_time', *(f'{other}.' for other in others))
+    return {name: value for name, value in values.items()
+            if value != defaults.get(name, value) or name.startswith(kept)}

@@ -104,6 +104,8 @@ class Machine:
                 unit, 'Environment'))
             for path in unit_files.values(unit, 'EnvironmentFile'):
                 environment.update(unit_files.variables(self.root / path.lstrip('/')))
+            if prepare := unit_files.values(unit, 'ExecStartPre'):
+                self.run(shlex.join(prepare).removeprefix('+'))
             self.spawn(name, unit_files.command(unit, environment), environment, user)
             for wanted in unit_files.values(unit, 'Wants'):
                 if wanted.startswith('swarm-'):

@@ -88,9 +88,9 @@ def test_parameter_files_hold_only_what_differs_from_the_defaults():
     robot = {**common, 'relays': ['10.0.0.1', '10.0.0.2', 'three.example'], 'speed_mps': 0.8}
     assert parameters('r001', 'robot') == {**robot, 'pose_source': 'pose'}
     assert parameters('r002', 'robot') == {**robot, 'laser_x_m': 0.2}
-    assert parameters('c3', 'coordinator') == {**common, 'robot.speed_mps': 0.8}
-    assert set(parameters('c1', 'gateway')) == {
-        *common, 'address', 'port', 'login', 'tls_cert_file', 'tls_key_file'}
+    assert parameters('c3', 'coordinator') == {
+        **common, 'require_encryption': True, 'robot.speed_mps': 0.8}
+    assert set(parameters('c1', 'gateway')) == {*common, 'login', 'tls_cert_file', 'tls_key_file'}
 
 
 def test_the_units_are_those_of_the_package_and_have_their_variables(judge):
@@ -156,6 +156,7 @@ def test_the_maps_of_a_site_go_to_the_servers(tmp_path):
     ('--servers operator=10.0.0.9', {}, 'reserved'), ('--servers 10.0.0.256', {}, 'not an IPv4'),
     ('--servers c4=10.0.0.1', {}, 'two servers'), ('--gateways r001', {}, 'of the servers'),
     ('--remove r01', {}, 'r001'), ('--remap pose', {}, 'FROM:=TO'), ('--admin a/b', {}, 'name'),
+    ('--env NODE_ID=c9', {}, 'cannot set'), ('--env A=$B', {}, 'no quotes'),
     ('--setup setup.bash', {}, 'absolute'), ('--params p.yaml', {}, 'TARGET=YAML'),
     ('--out .', {}, 'not empty'), ('--params robots=p.yaml', {'sped_mps': 1.0}, 'speed_mps'),
     ('--params r001=p.yaml', {'speed_mps': 99.0}, 'edge node on r001'),
@@ -211,13 +212,14 @@ def test_a_certificate_is_renewed_in_its_last_year_by_the_same_authority():
 
 
 def test_commands_find_site_domain_key_discovery_and_data_but_simulations_do_not():
-    swarm(f'{FIRST} --discovery servers')
+    swarm(f'{FIRST} --discovery servers --env RMW_IMPLEMENTATION=rmw_fastrtps_cpp')
     root = (MACHINES / 'c3').absolute()
     with mock.patch.dict(os.environ, {'SWARM_ROOT': str(root)}, clear=True):
         use_installation('demo')
         assert len(os.environ) == 1
         use_installation('estop')
         assert os.environ['ROS_DOMAIN_ID'] == '21'
+        assert os.environ['RMW_IMPLEMENTATION'] == 'rmw_fastrtps_cpp'
         assert os.environ['ROS_DISCOVERY_SERVER'] == '10.0.0.1:11811;10.0.0.2:11811'
         assert os.environ['SWARM_KEYS'] == f'{root}/etc/fleet/keys/operator.key'
         assert parser('estop').parse_args(['estop']).site == 'plant'

@@ -60,9 +60,9 @@ def test_the_gateway_unit_keeps_its_data_folder_with_the_packaged_parameter_file
     try:
         with server.host.inside():
             answer = site.until(lambda: httpx.post(
-                'http://127.0.0.1:8080/v1/login', json={'name': 'admin', 'password': PASSWORD},
+                'http://127.0.0.1:8080/v1/session', json={'name': 'admin', 'password': PASSWORD},
                 trust_env=False, timeout=60.0), 'the gateway')
-        assert answer.status_code == 200, answer.text
+        assert answer.status_code == 204, answer.text
     finally:
         server.stop()
         site.install('c1')

@@ -95,7 +95,7 @@ def test_a_pod_keeps_its_data_and_only_its_group_reads_its_keys(found, name):
 
 
 def test_the_image_of_the_pods_is_the_one_that_the_manual_pushes(found):
-    manual = (FOLDER.parents[1] / 'docs/how_to/deploy.md').read_text()
+    manual = (FOLDER.parents[1] / 'docs/how_to/containers.md').read_text()
     pushed = re.findall(r'docker push (\S+)', manual)
     assert {container['image'] for (kind, _), one in found.items() if kind == 'StatefulSet'
             for container in one['spec']['template']['spec']['containers']} == set(pushed)

@@ -28,7 +28,7 @@ class Site:
     """A copy of `deploy/kubernetes` in a cluster, with the kubelets' part played here."""
 
     def __init__(self, plane, folder):
-        """Register three machines, and apply the manifests as docs/how_to/deploy.md does."""
+        """Register three machines, and apply the manifests as docs/how_to/containers.md does."""
         self.plane, self.folder = plane, folder
         shutil.copytree(ROOT / 'deploy' / 'kubernetes', folder)
         room = {'cpu': '4', 'memory': '8Gi', 'pods': '20'}

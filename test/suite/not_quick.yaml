@@ -4,7 +4,7 @@
 need large tools, such as a browser, Gazebo or Kubernetes:
   benchmarks: [bench_desk, bench_etcd]
   deploy: [chaos_manifests, commands_over_dds, containers, debian_package, image, kubernetes, logs,
-    pip_install, rolling_upgrade, units_booted]
+    init, installer, pip_install, rolling_upgrade, units_booted]
   desk: ['*']
   docs: [built_manual]
   gateway: [broker_failures, examples, generated_clients]

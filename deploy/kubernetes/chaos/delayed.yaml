@@ -1,6 +1,6 @@
 # Delays one coordinator's messages by 0.3 s. Expected: another coordinator leads.
 # Affects all traffic between the machines, and needs allowHostNetworkTesting.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

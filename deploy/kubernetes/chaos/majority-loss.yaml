@@ -1,6 +1,6 @@
 # Kills two of three coordinators at once.
 # Expected: all robots stop when their lease expires, and resume automatically.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

@@ -1,7 +1,7 @@
 # Partitions one coordinator: both directions, then outbound, then inbound.
 # Expected: another coordinator leads.
 # Affects all traffic between the machines, and needs allowHostNetworkTesting.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

@@ -1,5 +1,5 @@
 # Kills one coordinator every two minutes until deleted. Expected: no robot stops.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Schedule
 metadata:

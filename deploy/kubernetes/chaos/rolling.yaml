@@ -1,5 +1,5 @@
 # Stops each coordinator gracefully, one at a time. Expected: no robot stops.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

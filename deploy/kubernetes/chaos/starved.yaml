@@ -1,5 +1,5 @@
 # Loads the CPU of each coordinator in turn. Expected: no robot stops.
-# See docs/how_to/deploy.md.
+# See docs/how_to/containers.md.
 apiVersion: chaos-mesh.org/v1alpha1
 kind: Workflow
 metadata:

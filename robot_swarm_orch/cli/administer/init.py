@@ -17,6 +17,7 @@ from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.login.users import read_users, User
 from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
+from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.provisioning.inventory import DISCOVERY, GROUPS, Inventory
 from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -48,6 +49,8 @@ def add_init(verbs: Subcommands) -> None:
     add_list('--params', 'TARGET=YAML', 'parameter file for all `robots`, `coordinators` or '
              "`gateways`, or for one robot by its ID; it replaces that target's earlier file")
     add_list('--remap', 'FROM:=TO', 'topic remapping on all robots, such as pose:=amcl_pose')
+    add_list('--env', 'NAME=VALUE', 'variable for the units on all machines, such as '
+             'RMW_IMPLEMENTATION; NAME= removes it')
     add_list('--gateways', 'NAME', 'servers that serve the web UI, each with its own users '
              '(default: the first)')
     add('--admin', metavar='NAME', help='user name of the first administrator (default: admin)')
@@ -98,6 +101,17 @@ def _updated(before: Optional[Inventory], options: Namespace) -> Inventory:
     inventory.robots = list(robots)
     inventory.gateways = options.gateways or [
         name for name in inventory.gateways or list(servers)[:1] if name in servers]
+    if before and set(before.servers) != set(servers):
+        inventory.bootstraps = False
+    _take_settings(inventory, options)
+    return inventory
+
+
+def _take_settings(inventory: Inventory, options: Namespace) -> None:
+    for entry in options.env:
+        check('=' in entry, f'--env {entry!r} is not NAME=VALUE')
+        inventory.variables.update([entry.split('=', 1)])
+    inventory.variables = {name: value for name, value in inventory.variables.items() if value}
     for entry in options.remap:
         check(bool(re.fullmatch(r'[\w/~]+:=[\w/~]+', entry, re.ASCII)),
               f'--remap {entry!r} is not FROM:=TO with two topic names')
@@ -105,9 +119,6 @@ def _updated(before: Optional[Inventory], options: Namespace) -> Inventory:
     for name in ('domain', 'discovery', 'setup'):
         if getattr(options, name) is not None:
             setattr(inventory, name, getattr(options, name))
-    if before and set(before.servers) != set(servers):
-        inventory.bootstraps = False
-    return inventory
 
 
 def _parameter_files(folder: 'FleetFolder', inventory: Inventory, options: Namespace
@@ -148,13 +159,13 @@ def _report(folder: 'FleetFolder', plan: 'Plan', written: 'Written') -> Iterator
     yield f'  scp -r {folder.machines / first} {host}:'
     yield f"  ssh -t {host} 'sudo sh {first}/install.sh && rm -r {first}'"
     for name in inventory.gateways:
-        port = plan.parameters[name]['gateway']['port']
+        port = plan.parameters[name]['gateway'].get('port', GatewayConfig.port)
         yield f'Web UI: https://{inventory.servers[name]}:{port}/'
     if written.has_new_authority:
         yield f'Import {folder.ca} into your browsers as a certificate authority.'
     yield f'To renew the HTTPS certificate, run `swarm init` before {written.expires:%Y-%m-%d}.'
     if before is None:
-        yield f'{folder.path} holds all keys: back it up, and keep it off servers and robots.'
+        yield f'{folder.path}/ holds all keys: back it up, and keep it off servers and robots.'
     elif set(before.servers) != set(inventory.servers):
         yield ('The servers have changed: finish with `swarm coordinators add` or `remove`. These '
                f'folders start no new cluster; if the fleet never ran, delete {folder.path} and '
