@@ -97,3 +97,4 @@
     shifts: ['Early 06:00-14:00', 'Late 14:00-22:00', 'Night 22:00-06:00']  # shifts in reports: each a name and two times on quarter hours; they must not overlap. A time zone after one of them, as in "Early 06:00-14:00 Europe/Rome", applies to all; otherwise the viewer's does
     demo_dir: ''  # directory through which the web UI injects faults; set by `swarm demo`; empty: not a demo
     floor_plans: []  # Nav2 maps to draw in the web UI: one map.yaml, or LEVEL=map.yaml for each level; empty: the site's building, or else the floor plan chosen in the site editor
+    default_data_dir: ''  # what an empty data_dir stands for, unless only the directory in ROS_HOME exists; the systemd unit sets it
