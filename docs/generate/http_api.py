@@ -24,7 +24,8 @@ webhooks, [Authentication](../how_to/authentication.md) for tokens and roles, an
 LIMITS = {'minimum': 'at least {}', 'exclusiveMinimum': 'above {}', 'maximum': 'at most {}',
           'exclusiveMaximum': 'below {}', 'maxItems': 'at most {} items',
           'maxLength': 'at most {} characters'}
-TAG_TITLES = {'sights': 'status and monitoring', 'acts': 'operator commands'}
+TAG_TITLES = {'sights': 'status and monitoring', 'acts': 'operator commands',
+              'admin': 'administration'}
 
 
 def document() -> Json:

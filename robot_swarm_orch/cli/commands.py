@@ -94,6 +94,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'robot': ('administer.robot.add_robot', 'commission a robot: check and measure it'),
     'coordinators': ('administer.coordinators.add_coordinators',
                      'list, add or remove coordinators, or transfer leadership'),
+    'backup': ('administer.archives.add_backup', 'back up this server while the fleet runs'),
+    'restore': ('administer.archives.add_restore', 'restore this server from backups'),
     'shards': ('administer.shards.add_shards', 'run several sites on this machine from one file'),
     'keys': ('administer.keys.add_keys',
              'create, rotate and revoke keys for message authentication'),

@@ -235,7 +235,8 @@ class Leader:
                 return ''
             waiting = len(self.state.waiting) + len(self._orders_in) + len(self._orders_proposed)
             reason = self.changing.why_not(order) or why_refused(
-                order, self._site, self.state.robots, self._config.inspect_places_max)
+                order, self._site, self.state.known_robots() if order.robot else None,
+                self._config.inspect_places_max)
             reason = reason or why_not_after(order, self._state_of) or self._memory.why_too_old(
                 order, self.log_time_ms(now_s), self._parts.ros_time())
             if not reason and self.requests.earlier_members and visits_group(order, self._site):

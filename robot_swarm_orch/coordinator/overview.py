@@ -160,7 +160,7 @@ def status_of(raft: Status, state: FleetState, leader: Optional[_Leader],
         'disk_refusal': disk.refusal, 'disk_refusals': disk.refusals,
         'orders_waiting': len(state.waiting), 'orders_live': len(state.live),
         'orders_done': state.done, 'orders_failed': state.failed,
-        'robots': len(state.robots), 'refused': dict(state.counters.refused),
+        'robots': len(state.known_robots()), 'refused': dict(state.counters.refused),
         'modes': [] if leader is None else [
             leader.reports.mode_of(number)
             for number, is_enrolled in enumerate(state.keeper.enrolled) if is_enrolled],

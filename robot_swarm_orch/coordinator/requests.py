@@ -31,7 +31,8 @@ from robot_swarm_orch.coordinator.state.operating import event_of, events_of, wh
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.unloading import unload, why_not_unload
-from robot_swarm_orch.domain.operator_commands import given_by, Recovery, SchedulePause, Stranding
+from robot_swarm_orch.domain.operator_commands import (
+    given_by, Recovery, Retirement, SchedulePause, Stranding)
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan, STOCK_DIFFERENCE
 from robot_swarm_orch.site.named_areas import part_named, part_names
@@ -123,6 +124,9 @@ class Requests:
             event = replace(event, excused=self._panels.silent(now_s, panels), area=area)
         elif isinstance(act, SchedulePause):
             why_not = self.why_too_early('paused schedules')
+        elif isinstance(act, Retirement) and not self._state.ledger.is_open:
+            # The ledger opens once all members run a release that can read both.
+            why_not = 'upgrade all coordinators before you retire a robot'
         elif isinstance(event, LoadStranded) and self.earlier_members:
             event, why_not = replace(event, rules=EARLIER_RULES), self._why_upgrade_first(event)
         if not why_not and isinstance(act, Clearance):
@@ -163,7 +167,7 @@ class Requests:
                        'later')
             return
         now, workshop = self._changing.now, self._parts.workshop
-        robots = tuple(self._state.robots)
+        robots = tuple(self._state.known_robots())
         job = workshop.screening.start(lambda: proposal(act, now, workshop.why_not_change, robots))
         self._proposals.append((act, job, request_id))
 
@@ -172,7 +176,7 @@ class Requests:
         if isinstance(event, OF_GROUPS):
             self.answers += self._group_acts.begin(event, request_id)
         elif isinstance(event, Together):
-            several, why_not = events_of(event.acts, self._state.robots, self._parts.site)
+            several, why_not = events_of(event.acts, self._state.known_robots(), self._parts.site)
             self._acts += [(one, None) for one in several[:-1]]
             self._take(several[-1] if several else None, request_id, why_not)
         else:

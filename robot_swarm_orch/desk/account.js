@@ -12,7 +12,7 @@ import { Refused } from './link.js';
  */
 
 /** @type {Record<string, [string, string]>} */
-const ROLES = {
+export const ROLES = {
   viewer: ['Viewer', 'You can see everything, but change nothing.'],
   operator: ['Operator', 'You can create orders and stop the fleet. Releasing a stop needs an administrator.'],
   admin: ['Administrator', 'You can do everything.'],

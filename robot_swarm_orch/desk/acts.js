@@ -143,11 +143,12 @@ export class Acts {
     if (given) await this.act(`${robot} is switching mode`, `/robots/${robot}/${byHand ? 'manual' : 'automatic'}`);
   }
 
-  /** Add a robot that the fleet has never had. @param {string} robot */
-  async enrol(robot) {
+  /** Add a robot that the fleet has never had. @param {string} robot @param {string} [place] to suggest */
+  async enrol(robot, place) {
     const given = await ask(`Add ${robot} to the fleet?`, [
       el('p', {}, 'Enter the place where the robot is now. The fleet may then move it.'),
-      field('Place', { name: 'place', required: true, list: 'known' })], 'Add robot', { isDanger: true });
+      field('Place', { name: 'place', required: true, list: 'known', value: place })],
+    'Add robot', { isDanger: true });
     if (given) await this.act(`${robot} added to the fleet`, `/robots/${robot}/enrol`, { place: given.place });
   }
 

@@ -430,6 +430,7 @@ export class Desk {
   showTexts(now) {
     this.building.update();
     this.incidents.poll.update();
+    this.fleet.hideGone((name) => this.incidents.byRobot.has(name));
     this.side?.update?.();
     showHead(this, now);
     showBanners(this);

@@ -9,7 +9,7 @@
  *
  * @typedef {{mode: string, limited_by: string, battery: number | null, order_id: string | null,
  *   carrying: boolean, held: number[], wanted: number[], goal: number | null,
- *   emergency_stop: boolean, errors: string[], passing: string, is_heard: boolean}} Facts
+ *   emergency_stop: boolean, errors: string[], passing: string, is_heard: boolean, is_unenrolled?: boolean}} Facts
  * @typedef {{number: number, time: number, is_full?: boolean, names?: string[], places: number[],
  *   facts?: Record<string, Partial<Facts>>}} Frame  as the topic `frames` of /ws tells it
  */
@@ -76,6 +76,8 @@ export class Robot {
 export class Fleet {
   constructor() {
     /** @type {Robot[]} by number */
+    this.numbered = [];
+    /** @type {Robot[]} those to show */
     this.robots = [];
     /** @type {Map<string, Robot>} */
     this.byName = new Map();
@@ -95,10 +97,10 @@ export class Fleet {
     this.time = frame.time;
     const { places } = frame;
     for (let at = 0; at < places.length; at += 5) {
-      this.robots[places[at]].place(places, at, now, frame.time);
+      this.numbered[places[at]].place(places, at, now, frame.time);
     }
     for (const [number, facts] of Object.entries(frame.facts ?? {})) {
-      Object.assign(this.robots[Number(number)].facts, facts);
+      Object.assign(this.numbered[Number(number)].facts, facts);
       this.changes += 1;
     }
     return true;
@@ -107,6 +109,7 @@ export class Fleet {
   /** Keep the robots that are known, so that they do not jump. @param {string[]} names */
   begin(names) {
     const known = this.byName;
+    this.numbered = [];
     this.robots = [];
     this.byName = new Map();
     for (const name of names) this.add(name, known.get(name));
@@ -115,11 +118,22 @@ export class Fleet {
 
   /** @param {string} name @param {Robot} [known] */
   add(name, known) {
-    const robot = known ?? new Robot(name, this.robots.length);
-    robot.number = this.robots.length;
+    const robot = known ?? new Robot(name, this.numbered.length);
+    robot.number = this.numbered.length;
     if (known) robot.facts = { ...NOTHING };
+    this.numbered.push(robot);
     this.robots.push(robot);
     this.byName.set(name, robot);
+    this.changes += 1;
+  }
+
+  /** Hide robots that are neither enrolled nor online, such as retired ones.
+   * @param {(name: string) => boolean} isExpected whether such a robot may come back */
+  hideGone(isExpected) {
+    const shown = this.numbered.filter(({ name, facts }) => !facts.is_unenrolled || facts.is_heard || isExpected(name));
+    if (shown.length === this.robots.length && shown.every((robot, at) => robot === this.robots[at])) return;
+    this.robots = shown;
+    this.byName = new Map(shown.map((robot) => [robot.name, robot]));
     this.changes += 1;
   }
 

@@ -35,8 +35,13 @@ export class Router {
     this.visits = 0;
   }
 
+  /** The pages for this user's role. */
+  get pages() {
+    return PAGES.filter(({ needs }) => !needs || this.desk.acts.may(needs));
+  }
+
   start() {
-    byId('nav', HTMLElement).prepend(...[{ name: '', title: 'Map' }, ...PAGES].map(({ name, title }) => el(
+    byId('nav', HTMLElement).prepend(...[{ name: '', title: 'Map' }, ...this.pages].map(({ name, title }) => el(
       'a', { href: `#/${name}`, id: `nav-${name || 'map'}` }, icon(name || 'map'), el('span', {}, title))));
     window.addEventListener('hashchange', () => this.follow());
     setInterval(() => document.hidden || this.page?.update(), UPDATE_PERIOD_MS);
@@ -51,7 +56,7 @@ export class Router {
   /** Show what the address names. */
   async follow() {
     const [wanted, ...args] = window.location.hash.split('/').slice(1).filter(Boolean).map(decoded);
-    const entry = PAGES.find((one) => one.name === wanted);
+    const entry = this.pages.find((one) => one.name === wanted);
     const name = entry?.name ?? '';
     const visit = ++this.visits;
     const isOther = name !== this.name;

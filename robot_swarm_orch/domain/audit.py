@@ -49,6 +49,10 @@ class NoteTopic(ReasonTable):
                          'Saved the order template {name}')
     DELETE_TEMPLATE = Code(INFO, 'deleted the order template {name}',
                            'Deleted the order template {name}')
+    ADD_USER = Code(INFO, 'added the user {name} as {role}', 'Added the user {name} as {role}')
+    SET_ROLE = Code(INFO, 'gave {name} the role {role}', 'Gave {name} the role {role}')
+    SET_PASSWORD = Code(INFO, 'set the password of {name}', 'Set the password of {name}')
+    REMOVE_USER = Code(INFO, 'removed the user {name}', 'Removed the user {name}')
     REASON = Code(INFO, REASON_FOR + '{subject}')
 
 

@@ -169,6 +169,18 @@ class Clearance:
     operator_id: str = ''
 
 
+@command('retire', 34, 'delete a robot that has left the site for good', ROBOT,
+         details='Take it out of the fleet first, with recover or clear. Its history is kept, and '
+         'its ID can be enrolled again.', role='admin', generated=Interface.ALL & ~Interface.HTTP,
+         event='Retired', audit='Retired {robot}')
+@dataclass(frozen=True)
+class Retirement:
+    """Operator command: delete `robot`, which is already cleared."""
+
+    robot: str
+    operator_id: str = ''
+
+
 @command('settle', 3, "record whether a robot's in-doubt pick or drop took place",
          ROBOT, Argument('happened', Kind.FLAG, 'whether the pick or drop took place'),
          details='Check on site first.', once=True, generated=Interface.CLI | Interface.HTTP,

@@ -298,6 +298,10 @@ class OrderReason(Bar):
     ORDER_UNKNOWN = Code(ERROR, 'unknown order {order}: it was never accepted, or ended long ago')
     ORDER_IS_GROUP = Code(ERROR, '{order} is a group, not an order: use `--group {order}`',
                           '{order} is a group, not an order')
+    ROBOT_ON_FLOOR = Code(ERROR, '{robot} is still in the fleet or blocks a lane: switch it off, '
+                          'move it away, and recover it as removed first')
+    ROBOT_STILL_NEEDED = Code(ERROR, 'order {order} still depends on {robot}: recover its load or '
+                              'cancel it first')
     ROBOT_UNKNOWN = Code(ERROR, '{robot:s} is unknown')
     ALREADY_ENROLLED = Code(ERROR, '{robot:s} is already enrolled and has reserved {nodes}: clear '
                             'it first', '{robot} is already part of the fleet: remove it first')

@@ -25,6 +25,7 @@ from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
 from robot_swarm_orch.gateway.login.routes import add_login_routes
+from robot_swarm_orch.gateway.login.user_routes import add_user_routes
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import Shield
@@ -33,6 +34,7 @@ from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes import (
     acts, alarm, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
     sights, simulation, site_editor, stops, streams, webhooks)
+from robot_swarm_orch.gateway.routes.admin import add_admin_routes, VersionSource
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.links import add_link_routes, LinkSource, no_links
@@ -68,7 +70,7 @@ class Gateway:
                  count: Callable[[str], None] = lambda name: None,
                  site_word: Callable[[], Optional[SiteWord]] = lambda: None,
                  sensors: SensorSources = SensorSources(), links: LinkSource = no_links,
-                 site_file: Optional[str] = None, **clocks):
+                 site_file: Optional[str] = None, versions: VersionSource = dict, **clocks):
         """
         Build it. Raises ConfigError.
 
@@ -76,6 +78,7 @@ class Gateway:
         `wall_clock` for the Gate. site_file: the maps that it names may be shown.
         """
         self._site_word, self._sensors, self._links = site_word, sensors, links
+        self._versions = versions
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
         self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
         config = replace(config, audience=config.audience or site.name,
@@ -138,6 +141,8 @@ class Gateway:
                             bool(config.demo_dir))
         fault_injection.add_demo_routes(app, config.demo_dir)
         simulation.add_simulation_routes(app, self.gate)
+        add_admin_routes(app, self.gate, names, self._versions)
+        add_user_routes(app, self.gate, self.login)
         if self.login:
             add_login_routes(app, self.gate, self.login)
         if config.desk:

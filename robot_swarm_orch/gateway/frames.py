@@ -79,6 +79,7 @@ class Frames(Listener):
         self._heard_s: Dict[int, float] = {}
         self._fresh: Dict[str, Report] = {}
         self._enrolled: Dict[str, Mode] = {}
+        self._has_view = False
         self._offline: Dict[str, LastPlace] = {}
         self._full: Optional[Frame] = None
 
@@ -88,6 +89,7 @@ class Frames(Listener):
         """Remember who is enrolled, and where the offline robots are."""
         self._offline = {last.robot: last for last in view.silent}
         self._enrolled = dict(zip(view.robots, view.modes))
+        self._has_view = True
 
     def hear_report(self, report: Report) -> None:
         """Keep the newest report of a robot for the next frame."""
@@ -118,6 +120,9 @@ class Frames(Listener):
         for name in self._enrolled:
             self._number_of(name)
         for name, index in self._numbers.items():
+            is_unenrolled = self._has_view and name not in self._enrolled
+            if is_unenrolled or 'is_unenrolled' in self._facts.get(index, ()):
+                self._note(index, {'is_unenrolled': is_unenrolled}, facts)
             if now_s - self._heard_s.get(index, -inf) > SILENT_S * age_scale:
                 mode = self._enrolled.get(name)
                 self._note(index, {'is_heard': False, 'mode': (

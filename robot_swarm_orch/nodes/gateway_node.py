@@ -20,6 +20,7 @@ from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
 from robot_swarm_orch.maps.floor_plans import BuildingPlans, read_floor_plans
+from robot_swarm_orch.nodes.client.diagnostics_feed import VersionFeed
 from robot_swarm_orch.nodes.client.link_feed import LinkFeed
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
@@ -73,6 +74,7 @@ class GatewayNode(Host):
                                              ServedSite)
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
+        versions = self._versions = VersionFeed(node, self.endpoints, self.site_id)
         site_file = self.shared.site_file
         maps = MapStore(str(Path(self._config.data_dir, 'editor', 'maps')), site_file or None)
         sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
@@ -84,6 +86,7 @@ class GatewayNode(Host):
             self._gateway = Gateway(self._desk, self.site, self._config, count=self._count,
                                     site_word=lambda: watch.word, sensors=sensors,
                                     links=lambda: links.look(time.monotonic()),
+                                    versions=lambda: versions.look(time.monotonic()),
                                     site_file=site_file or None)
             return self._gateway
         self._server = WebServer(make, self._config)
@@ -123,6 +126,7 @@ class GatewayNode(Host):
         if self.active:
             self._sensor_views.turn(time.monotonic())
         self._links.turn(time.monotonic())
+        self._versions.turn(time.monotonic())
         if self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
 

@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Loads the key files of one process, and reloads them when they change."""
 
+from contextlib import suppress
 import getpass
 from math import inf
 import os
 from pathlib import Path
-from typing import Dict, List, Sequence, Tuple
+from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.errors import ConfigError
@@ -51,6 +52,16 @@ def user_name() -> str:
         return getpass.getuser()
     except (ImportError, KeyError, OSError):
         return ''
+
+
+def operator_name(place: Optional[str] = None) -> str:
+    """Return the name for the audit trail: the owner of the key in use, else the Unix account."""
+    place = place or os.environ.get(KEYS)
+    if place:
+        with suppress(ConfigError, OSError):  # connecting reports what is wrong with the key
+            key, = own_files(Path(place).expanduser(), (), user_name())
+            return read_secret(key)[0].name
+    return user_name() or 'operator'
 
 
 def default_site_id() -> str:

@@ -21,7 +21,8 @@ CHANGE_NOTHING = {
     'POST /drafts/building', 'POST /drafts/check', 'POST /drafts/read', 'POST /drafts/write',
     'POST /order-sheets/export'}
 """Routes other than GET that a viewer may call."""
-FOR_ADMINS = {'POST /emergency-stop/release', 'POST /robots/{robot}/clear'}
+FOR_ADMINS = {'POST /emergency-stop/release', 'POST /robots/{robot}/clear',
+              'POST /robots/{robot}/retire'}
 SOCKETS = {'/ws'}
 ADMITTED = 299
 
@@ -69,6 +70,7 @@ def test_only_the_listed_routes_are_public_or_let_a_viewer_post(rig):
     assert {name for name, role in routes.items()
             if role == 'viewer' and not name.startswith('GET ')} == CHANGE_NOTHING
     assert {routes[name] for name in FOR_ADMINS} == {'admin'}
+    assert {role for name, role in routes.items() if ' /admin/' in name} == {'admin'}
     assert routes['POST /emergency-stop'] == 'operator'
 
 

@@ -15,6 +15,7 @@ need large tools, such as a browser, Gazebo or Kubernetes:
   vda5050: [bought_vehicles, broker, foreign_master, library_peers]
 
 are longer simulations and searches, or start more fleets over DDS:
+  backups: [archives, lost_servers]
   benchmarks: [bench_avoidance, bench_contacts, bench_lidars, bench_overload, bench_site,
     bench_throughput, bench_traffic]
   commissioning: [recorded_robots]

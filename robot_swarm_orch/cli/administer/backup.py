@@ -81,11 +81,17 @@ def read_copy(source: Path) -> Tuple[str, StoredLog]:
 
 def _lines(result: Restored, target, cluster_id, node_id, voters) -> list:
     """Return what was written and what a person has to do next."""
-    def named(names):
-        return ', '.join(names) or 'none'
     return [
         f'{target}: initial state of {node_id}, cluster_id {cluster_id}, voters '
         f'{",".join(voters)}, up to entry {result.snapshot.index} of the backup',
+        *follow_up(result)]
+
+
+def follow_up(result: Restored) -> List[str]:
+    """Return the robots and orders that need an operator after a restore."""
+    def named(names):
+        return ', '.join(names) or 'none'
+    return [
         f'robots to enroll at their current positions (`swarm enrol`): {named(result.robots)}',
         f'orders in doubt, for an operator to settle: {named(result.in_doubt)}',
         'orders marked FAILED because they may already have been executed: '

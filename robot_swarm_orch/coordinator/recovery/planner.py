@@ -46,13 +46,13 @@ def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, s
     if not asked.robot:
         return RecoveryPlan(tuple(filter(None, (
             incident_of(Situation(robot, state, reports, site, now_s))
-            for robot in sorted(state.robots)))) + tuple(
+            for robot in sorted(state.known_robots())))) + tuple(
             stock_incident(key, state, site) for key in state.ledger.differences)), ()
     if asked.robot in state.ledger.differences:
         return _plan_difference(asked, state, site)
-    if asked.robot not in state.robots:
+    if asked.robot not in state.known_robots():
         return RecoveryPlan(problem=OrderReason.ROBOT_UNKNOWN(robot=asked.robot)
-                            + did_you_mean(asked.robot, state.robots)), ()
+                            + did_you_mean(asked.robot, state.known_robots())), ()
     now = Situation(asked.robot, state, reports, site, now_s)
     incident = incident_of(now)
     if incident is None:

@@ -14,7 +14,8 @@ acted on. The new log starts with one snapshot, made alike for each founder, in 
   person settles it. Ended orders keep answering for their ids.
 """
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+import hashlib
 from typing import Tuple
 
 from robot_swarm_orch.coordinator.replication.stored_log import StoredLog
@@ -22,7 +23,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import Diverged
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.raft import HardState, Members, Snapshot
+from robot_swarm_orch.raft import FOUNDED, HardState, Members, Snapshot
 from robot_swarm_orch.types import first_seq
 
 # Far more than a group can have used between a backup and its end, and far below what fits.
@@ -64,8 +65,24 @@ def restored(hard_state, snapshot, entries, voters) -> Restored:
     return Restored(
         HardState(max(term, hard_state.term) + _TERMS, None, state.index),
         Snapshot(state.index, term, state.snapshot(), Members(tuple(voters), ())),
-        tuple(sorted(state.robots)), given_up,
+        tuple(sorted(state.known_robots())), given_up,
         tuple(sorted(order_id for order_id in state.live)), has_diverged)
+
+
+def as_new_group(log: StoredLog, label: str) -> Restored:
+    """
+    Return the same for the log's own voters, with a group ID that follows from its input.
+
+    The cluster_id can therefore stay. A survivor of the old group, or a server that was restored
+    from another backup, has another group ID, and Raft never mixes their logs. `label`
+    tells two restores of one backup apart, which would repeat command numbers in one group.
+    """
+    old = log.members()
+    result = restored(*log, old.voters)
+    digest = hashlib.sha256(repr((label, old.group_id, old.voters, result.snapshot.term)).encode())
+    digest.update(result.snapshot.data)
+    members = Members(old.voters, (), FOUNDED | int(digest.hexdigest()[:15], 16))
+    return replace(result, snapshot=replace(result.snapshot, members=members))
 
 
 def _fence(state) -> Tuple[str, ...]:

@@ -5,7 +5,8 @@
 from typing import NamedTuple, Optional, Sequence
 
 from robot_swarm_orch.coordinator.state.fleet_state import Diverged, FleetState
-from robot_swarm_orch.raft import Entry, HardState, NORMAL, Snapshot
+from robot_swarm_orch.raft import CONFIG, Entry, HardState, Members, NORMAL, Snapshot
+from robot_swarm_orch.raft.members import unpack_members
 from robot_swarm_orch.util.codec import unpack
 
 
@@ -25,6 +26,12 @@ class StoredLog(NamedTuple):
         """Return the term of an entry behind the snapshot, None if it is not stored."""
         offset = index - self.first_index - 1
         return self.entries[offset].term if 0 <= offset < len(self.entries) else None
+
+    def members(self) -> Members:
+        """Return the newest configuration of the cluster; an empty log has no members."""
+        return next((unpack_members(entry.data) for entry in reversed(self.entries)
+                     if entry.kind == CONFIG),
+                    self.snapshot.members if self.snapshot else Members((), ()))
 
     def replay(self, last_index: Optional[int] = None, compares: bool = True) -> FleetState:
         """

@@ -72,6 +72,14 @@ class Cleared:
     operator_id: str = ''
 
 
+@stored(118)
+class Retired:
+    """An operator has deleted a cleared robot."""
+
+    robot: str
+    operator_id: str = ''
+
+
 @stored(20, grown=(1,))
 class BootRegistered:
     """

@@ -137,6 +137,10 @@ class FleetState(OrderBook):
             raise InvariantError(f'entry {index} was applied after entry {self.index}')
         self.index = index
 
+    def known_robots(self) -> list:
+        """Return the names of all robots that are not retired, enrolled or not."""
+        return [name for name, record in self.robots.items() if not record.is_retired]
+
     def is_idle(self, name: str) -> bool:
         """Return whether a robot could be given an order, as far as the log knows."""
         return self.why_not_idle(name) is None

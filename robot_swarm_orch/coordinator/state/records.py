@@ -39,14 +39,15 @@ class OpenCommand:
     target_seq: int = 0
 
 
-@register(32)
+@register(32, grown=(1,))
 @dataclass(slots=True)
 class RobotRecord:
     """
     What the log knows of a robot, its nodes and boot aside.
 
     order_id: the order that it carries out, or ''. parking: the parking place kept for it, or ''.
-    idle_ms: log time since which it has no order.
+    idle_ms: log time since which it has no order. is_retired: deleted for users; the record stays,
+    so that a robot with the same ID never reuses a command number or an incarnation.
     """
 
     lost: bool = False
@@ -55,6 +56,7 @@ class RobotRecord:
     order_id: str = ''
     parking: str = ''
     idle_ms: int = 0
+    is_retired: bool = False
 
 
 @stored_flat(33, 'order_id trace_id kind pick drop load_id priority deadline_s placed_ms state '

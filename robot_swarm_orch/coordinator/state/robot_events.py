@@ -33,6 +33,8 @@ def enrol(state: Fleet, event: events.Enrolled, effects: Effects) -> str:
     why_not = state.keeper.enrol(event.robot, event.node)
     if not why_not and event.robot not in state.robots:
         state.robots[event.robot] = RobotRecord(idle_ms=state.time_ms)
+    if not why_not:
+        state.robots[event.robot].is_retired = False
     if not why_not and event.stays and not was_enrolled:
         state.pauses.newcomers.add(event.robot)
     return why_not
@@ -40,6 +42,8 @@ def enrol(state: Fleet, event: events.Enrolled, effects: Effects) -> str:
 
 def clear(state: Fleet, event: events.Cleared, effects: Effects) -> str:
     """Apply a Cleared."""
+    if _is_unknown(state, event.robot):
+        return OrderReason.ROBOT_UNKNOWN(robot=event.robot)
     why_not = state.keeper.clear(event.robot, event.occupied)
     if why_not:
         return why_not
@@ -49,6 +53,28 @@ def clear(state: Fleet, event: events.Cleared, effects: Effects) -> str:
     state.pauses.manual.discard(event.robot)
     state.tell_order(record, Event.CLEARED, effects, OrderReason.ROBOT_CLEARED(robot=event.robot))
     return ''
+
+
+def retire(state: Fleet, event: events.Retired, effects: Effects) -> str:
+    """Apply a Retired."""
+    robot, keeper = event.robot, state.keeper
+    if robot not in state.robots:
+        return OrderReason.ROBOT_UNKNOWN(robot=robot)
+    record, number = state.robots[robot], keeper.numbers[robot]
+    if keeper.enrolled[number] or keeper.reserved_by(number) or number in keeper.blocked.values():
+        return OrderReason.ROBOT_ON_FLOOR(robot=robot)
+    order_id = record.order_id or min((order_id for order_id, order in state.live.items()
+                                       if order.only_robot == robot), default=None)
+    if order_id:
+        return OrderReason.ROBOT_STILL_NEEDED(robot=robot, order=order_id)
+    record.is_retired = effects.ways = True
+    for listed in (state.pauses.robots, state.pauses.drained, state.pauses.manual):
+        listed.discard(robot)
+    return ''
+
+
+def _is_unknown(state: Fleet, robot: str) -> bool:
+    return robot not in state.robots or state.robots[robot].is_retired
 
 
 def register_boot(state: Fleet, event: events.BootRegistered, effects: Effects) -> str:
@@ -123,7 +149,7 @@ def unblock(state: Fleet, event: events.WayUnblocked, effects: Effects) -> str:
 
 def pause(state: Fleet, event: events.PauseSet, effects: Effects) -> str:
     """Apply a PauseSet."""
-    if event.robot and event.robot not in state.robots:
+    if event.robot and _is_unknown(state, event.robot):
         return OrderReason.ROBOT_UNKNOWN(robot=event.robot)
     state.pauses.set(event.robot, event.area, event.is_paused)
     effects.ways = True
@@ -147,7 +173,7 @@ def take_over(state: Fleet, event: events.ManualSet, effects: Effects) -> str:
 
 def _list(state: Fleet, robot: str, listed: Set[str], is_in: bool) -> str:
     """Put a robot on a list, or take it off."""
-    if robot not in state.robots:
+    if _is_unknown(state, robot):
         return OrderReason.ROBOT_UNKNOWN(robot=robot)
     (listed.add if is_in else listed.discard)(robot)
     return ''
@@ -157,6 +183,7 @@ APPLY = {
     events.SiteLaid: lay_site,
     events.Enrolled: enrol,
     events.Cleared: clear,
+    events.Retired: retire,
     events.BootRegistered: register_boot,
     events.AuthorityChanged: change_authority,
     events.RobotLost: lose,

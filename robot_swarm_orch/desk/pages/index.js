@@ -9,7 +9,7 @@
  * @typedef {{mount: (root: HTMLElement, desk: import('../desk.js').Desk) => Page}} PageModule
  */
 
-/** @type {{name: string, title: string, load: () => Promise<PageModule>}[]} */
+/** @type {{name: string, title: string, needs?: 'admin', load: () => Promise<PageModule>}[]} */
 export const PAGES = [
   { name: 'orders', title: 'Orders', load: () => import('./orders.js') },
   { name: 'robots', title: 'Robots', load: () => import('./robots.js') },
@@ -17,4 +17,5 @@ export const PAGES = [
   { name: 'alerts', title: 'Alerts', load: () => import('./alerts.js') },
   { name: 'audit', title: 'Audit', load: () => import('./audit.js') },
   { name: 'reports', title: 'Reports', load: () => import('./reports.js') },
+  { name: 'admin', title: 'Admin', needs: 'admin', load: () => import('./admin.js') },
 ];

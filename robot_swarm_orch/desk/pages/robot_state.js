@@ -43,6 +43,7 @@ const live = (fact) => (desk, robot, isPast) => (isPast ? null : fact(desk, robo
 /** What a state may depend on, besides the facts in frames. @type {Record<string, Fact>} */
 const FACTS = {
   is_offline: (_, { facts }) => !facts.is_heard,
+  awaits_enrolment: (_, { facts }) => facts.is_heard && Boolean(facts.is_unenrolled),
   incident: live(({ incidents }, { name }) => incidents.of(name)?.kind ?? null),
   needs_recovery: live(({ incidents }, { name }) => Boolean(incidents.of(name)?.needs_person)),
   is_moving: (_, { speed }) => Math.abs(speed) > MOVING_MPS,

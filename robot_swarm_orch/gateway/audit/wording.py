@@ -32,6 +32,7 @@ _REQUESTS: Tuple[Tuple[str, str], ...] = (
     ('DELETE /(?:orders|groups)/(.+)', 'cancel {}'),
     ('PATCH /(?:orders|groups)/(.+)', 'change {}'),
     ('POST /orders(?:/batch)?', 'submit orders'),
+    ('GET /admin/.*', 'read administration data'), (r'\w+ /admin/users.*', 'change users'),
     ('POST /order.*', 'change orders'),
     (r'\w+ /(?:places|slots|loads).*', 'correct the stock'), (r'\w+ /site.*', 'change the site'),
     (r'[A-Z]+ /([\w-]+).*', 'change {}'))

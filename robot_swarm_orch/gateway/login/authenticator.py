@@ -63,8 +63,9 @@ class Authenticator:
                 self.openid = openid.OpenIdClient(config, self.provider)
         self.passwords = PasswordChecker(clock)
         self.sessions = Sessions(Path(config.data_dir) / FOLDER_NAME)
-        self._users_path = Path(config.users_file or Path(config.data_dir) / FILE_NAME)
+        self.users_path = Path(config.users_file or Path(config.data_dir) / FILE_NAME)
         self._users_trouble = Trouble('local users')
+        self._reading = asyncio.Lock()
         self.users: Dict[str, User] = {}
         self.users = self._read_users()
         self.task = Supervised('the session store', self._poll, count)
@@ -171,19 +172,20 @@ class Authenticator:
 
     async def reload(self) -> None:
         """Apply the changes of `swarm user`, and those of gateways with the same data_dir."""
-        self.users = await asyncio.to_thread(self._read_users)
+        async with self._reading:  # an earlier read must not overwrite a later one
+            self.users = await asyncio.to_thread(self._read_users)
         await self.sessions.synchronize(self._wall_clock())
 
     def _read_users(self) -> Dict[str, User]:
         """Return the users; those known so far if the file is damaged, so they can still stop."""
         try:
-            users = read_users(self._users_path)
+            users = read_users(self.users_path)
         except ConfigError as error:
             self._users_trouble.set(str(error))
             return self.users
         is_locked = not (users or self._file_keys or self.provider)
         self._users_trouble.set(f'nobody can sign in: run `swarm user add NAME --file '
-                                f'{self._users_path}`' if is_locked else '')
+                                f'{self.users_path}`' if is_locked else '')
         return users
 
     async def _poll(self) -> None:

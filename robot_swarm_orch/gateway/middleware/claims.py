@@ -10,7 +10,8 @@ from typing import Any, Mapping, Optional, Tuple
 from robot_swarm_orch.gateway.settings import GatewayConfig, ROLES
 
 NAME_RULE = '1 to 64 characters from A-Z a-z 0-9 _ . @ : -'
-is_name = re.compile(r'[A-Za-z0-9][A-Za-z0-9_.@:-]{0,63}').fullmatch
+NAME_PATTERN = '[A-Za-z0-9][A-Za-z0-9_.@:-]{0,63}'
+is_name = re.compile(NAME_PATTERN).fullmatch
 REALM_ROLES = 'realm_access.roles'
 """Keycloak's roles for all applications of a realm: `admin` there is not meant for the fleet."""
 _OTHER_CHARACTERS = re.compile(r'[^A-Za-z0-9_.@:-]')

@@ -34,6 +34,7 @@ def add_act_routes(app: Api, gate: Gate, names: Names) -> None:
     """Add the routes to an application."""
     for one in generated_for(Interface.HTTP):
         add_command_routes(app, gate, names, one, **_RELEASED.get(one.name, {}))
+    add_command_routes(app, gate, None, DESCRIPTORS['retire'])  # its robot is not enrolled
     _add_robot_acts(app, gate, names)
     _add_clear(app, gate, names)
     _add_ways(app, gate, names, 'block')

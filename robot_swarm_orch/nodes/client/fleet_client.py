@@ -29,7 +29,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.nodes.process.signed_endpoints import user_name
+from robot_swarm_orch.security.key_files import operator_name
 from robot_swarm_orch.types import FleetView
 
 _LOOK_EVERY_S = 0.02
@@ -227,4 +227,4 @@ class FleetClient(Connection):
 
 def operator() -> str:
     """Return who acts, for the record."""
-    return user_name() or 'operator'
+    return operator_name()

@@ -24,11 +24,10 @@ from robot_swarm_orch.domain.operator_commands import Cancellation, Confirmation
 from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError, WireError
 from robot_swarm_orch.nodes.client.connection import Connection, where_else
-from robot_swarm_orch.nodes.client.fleet_client import operator
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user, NO_KEYS
-from robot_swarm_orch.security.key_files import KeyFiles
+from robot_swarm_orch.security.key_files import KeyFiles, operator_name, user_name
 from robot_swarm_orch.types import FleetView, Report
 
 _IDLE_S = 0.25  # requests and their answers wake the thread at once
@@ -51,19 +50,20 @@ class RosTransport:
         """
         Join ROS; raise ConfigError for a bad site id or key.
 
-        who: the name under which commands are logged; the user's by default. context, guard: of a
-        node that hosts it, instead of `domain_id` and `keys`.
+        who: the name under which commands are logged; the key's owner by default. context, guard:
+        of a node that hosts it, instead of `domain_id` and `keys`.
         """
         if not is_robot_id(site_id):
             raise ConfigError(f'{site_id!r} is not a valid site id: use letters, digits and '
                               'underscores, as in ros://warehouse')
-        self._who, self._checker = who or operator(), Wire(site_id)  # the other thread has its own
+        self._who = who or operator_name(keys)
+        self._checker = Wire(site_id)  # the other thread has its own
         self._owns_guard = context is None
 
         def make_guard(wire: Wire) -> Optional[Guard]:
             if context is not None:
                 return guard
-            return (Guard(KeyFiles(keys, site_id, usual=self._who), wire) if keys
+            return (Guard(KeyFiles(keys, site_id, usual=who or user_name()), wire) if keys
                     else guard_of_user(wire))
         self._subscribers: List[Subscriber] = []
         self._leader: Optional[tuple] = None

@@ -21,7 +21,7 @@ from diagnostic_msgs.msg import DiagnosticArray, DiagnosticStatus, KeyValue
 from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
-from robot_swarm_orch.about import default_site_file
+from robot_swarm_orch.about import default_site_file, version
 from robot_swarm_orch.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
@@ -53,6 +53,7 @@ CLOCK_COMES_S = 3.0
 # What follows the refusal of a parameter that is fixed.
 FIXED = (' Other nodes depend on it, so it is read only at startup: change the parameter file and '
          'restart the node')
+_VERSION = version()  # read once: an upgrade replaces the file while this code runs
 _LEVELS = (DiagnosticStatus.OK, DiagnosticStatus.WARN, DiagnosticStatus.ERROR)
 
 
@@ -412,7 +413,7 @@ class Host(LifecycleNode):
         counters = self.metrics.counters
         if self.aftermath is not None:
             self.aftermath.tell({'health': word, **self.digest(), 'counters': counters})
-        values = {'metrics': self.metrics.to_json(), 'pid': str(os.getpid()),
+        values = {'metrics': self.metrics.to_json(), 'pid': str(os.getpid()), 'version': _VERSION,
                   'cpu_share': f"{counters['cpu_s'] / max(counters['wall_s'], 1e-3):.3f}",
                   'memory_peak_mib': f"{counters['memory_peak_bytes'] / 2 ** 20:.1f}",
                   'endpoints': str(self.traffic.endpoints), **self.words()}
