@@ -30,6 +30,7 @@ from robot_swarm_orch.coordinator.intake import (
     why_refused)
 from robot_swarm_orch.coordinator.itineraries import ExpectedWaits, itinerary_of
 from robot_swarm_orch.coordinator.mileage import Mileage
+from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
 from robot_swarm_orch.coordinator.questions import Questions
@@ -110,6 +111,7 @@ class Leader:
         self.batteries = BatteryMonitor(state, parts.site, parts.robot, now_s)
         self._begin_dispatch()
         self.panels = FirePanels(state, self.node_id, term, now_s)
+        self._clearing = ObstacleClearing(parts.floor, self.term)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
@@ -481,6 +483,8 @@ class Leader:
             self.outbox.statuses.append(self._status_of(order))
         if effects.ways:
             self._view_s = now_s
+        for nodes, lanes in effects.unblocked:
+            self._clearing.clear(now_s, nodes, lanes)
         if effects.alarm:
             self._traffic_s = now_s
         self.requests.applied(effects)
@@ -521,6 +525,7 @@ class Leader:
         if self.reports.has_stranger:
             self.reports.has_stranger = False
             self.changing.ask(now_s)
+        outbox.news += self._clearing.due(now_s)
         outbox.site = self.changing.word(now_s)
         outbox.devices = (self.devices.requests(now_s) + self.handovers.requests(now_s)
                           + self.panels.requests(now_s, self._site.panels)

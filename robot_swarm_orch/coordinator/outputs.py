@@ -9,7 +9,7 @@ from typing import List, Optional, Protocol, Sequence, Tuple
 from robot_swarm_orch.domain.bids import CallForBids
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.types import (
-    Command, DeviceRequest, FleetView, Grant, Lease, OrderStatus)
+    Command, DeviceRequest, FleetView, FloorNews, Grant, Lease, OrderStatus)
 from robot_swarm_orch.util.fast_dataclass import quick
 
 STATUSES_AT_ONCE = 50
@@ -24,7 +24,7 @@ class Outputs:
 
     answers: (request_id, done, reason) for the requests handed to `operate`. reads: request ids
     handed to `read` whose state is now new enough to look at. site: for robots and newcomers.
-    devices: what doors on the way are asked for.
+    devices: what doors on the way are asked for. news: obstacle reports that operators cleared.
     """
 
     messages: tuple = ()
@@ -38,6 +38,7 @@ class Outputs:
     call: Optional[CallForBids] = None
     site: Optional[SiteWord] = None
     devices: Tuple[DeviceRequest, ...] = ()
+    news: Tuple[FloorNews, ...] = ()
 
 
 NOTHING = Outputs()
@@ -56,6 +57,7 @@ class Outbox:
     call: Optional[CallForBids] = None
     site: Optional[SiteWord] = None
     devices: Tuple[DeviceRequest, ...] = ()
+    news: Tuple[FloorNews, ...] = ()
 
     def __bool__(self) -> bool:
         """Return whether anything is in it."""
@@ -83,4 +85,4 @@ def gathered(messages: Sequence[object], answers: List[Tuple[object, bool, str]]
     return Outputs(
         tuple(messages), lease, tuple(box.grants), tuple(box.commands),
         tuple(box.statuses[:STATUSES_AT_ONCE]), box.view, tuple(answers + box.answers),
-        tuple(box.reads), box.call, box.site, box.devices)
+        tuple(box.reads), box.call, box.site, box.devices, box.news)

@@ -399,6 +399,7 @@ class CoordinatorNode(Host):
             self._call_out.send(wire.write_call(outputs.call))
         for request in outputs.devices:
             self._asking_out.send(wire.write_device_request(request))
+        self._floor.publish(outputs.news)
         if outputs.view is not None:
             self._view_out.send(wire.write_view(outputs.view))
         if outputs.site is not None:

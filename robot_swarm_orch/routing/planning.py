@@ -247,7 +247,8 @@ class Planner:
 
     Penalties are extra seconds for driving into a node (blocked, held by others, congestion), 0 or
     more. Blocked edges are pairs (a, b) of nodes: nobody drives from a to b, while b to a is
-    another edge. Both are part of a table's key, so pass penalties rounded.
+    another edge. Given as a dict, they cost its values in extra seconds instead. Both are part of
+    a table's key, so pass costs rounded.
     """
 
     def __init__(self, site: Site, robot: RobotConfig, keep: Optional[int] = None,
@@ -328,7 +329,8 @@ class Planner:
         penalties = penalties or {}
         if loads:
             return self._made(goal, penalties, blocked_edges, towards, loads)
-        key = (goal, tuple(sorted(penalties.items())), tuple(sorted(set(blocked_edges))))
+        key = (goal, tuple(sorted(penalties.items())),
+               tuple(sorted(route_search.lane_costs(blocked_edges).items())))
         found = self._tables.get(key)
         if found is not None:
             self._tables.move_to_end(key)

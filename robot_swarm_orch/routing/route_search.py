@@ -201,9 +201,14 @@ class ArcGraph:
         for node in penalties.keys() & self._beside.keys():
             if penalties[node] >= OBSTRUCTED_S:
                 cost[self._beside[node]] += penalties[node]
-        for a, b in blocked_edges:
-            cost[self.arc(a, b)] = inf
+        for (a, b), delay_s in lane_costs(blocked_edges).items():
+            cost[self.arc(a, b)] += delay_s
         return cost
+
+
+def lane_costs(blocked_edges):
+    """Return the extra cost of each blocked edge [s]: inf, unless a dict gives another."""
+    return blocked_edges if isinstance(blocked_edges, dict) else dict.fromkeys(blocked_edges, inf)
 
 
 def _to_aisle_end_m(site, rules, a, b):

@@ -540,6 +540,8 @@ class Cluster:
             self._send(outputs.call.robots, name, ('call', outputs.call))
         if outputs.view is not None:
             self._send(self.robots, name, ('view', outputs.view))
+        for news in outputs.news:
+            self._send((*self.robots, *self.hosts), name, ('news', news))
         for request in outputs.devices:
             send(now, name, 'doors', (None, request))
         if outputs.site is not None:

@@ -1604,6 +1604,11 @@ types:
   - uint64 seq
   - FloorSighting[] sightings
   - bool asks
+  - float32[] seen_for
+  - float32[] remaining
+  - float32[] passing_delay
+  - float32[] x
+  - float32[] y
   robot_swarm_orch/msg/FloorSighting:
   - uint32 node
   - string what

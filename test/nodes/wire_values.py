@@ -63,7 +63,8 @@ VALUES = {
         choices),
     'floor_news': st.builds(
         t.FloorNews, robots, numbers, st.lists(st.builds(
-            t.Sighting, node, texts, small, st.one_of(st.just(-1), node)),
+            t.Sighting, node, texts, small, st.one_of(st.just(-1), node),
+            *[st.none() | small] * 3, st.none() | st.tuples(small, small)),
             max_size=16).map(tuple), st.booleans()),
     'device_request': st.builds(
         t.DeviceRequest, names, st.sampled_from((t.OPEN, t.SHUT, '1. Stock')), numbers, ids),

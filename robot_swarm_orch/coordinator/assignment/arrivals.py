@@ -58,7 +58,7 @@ def visits(view: Availability, robot: str, stops: Sequence[Stop],
     It sets out from where it is, or `after` another visit. The result is None if it has no route,
     or if the round has used up its route searches.
     """
-    routes, pace = view.routes(robot), view.consumption(robot).pace
+    routes, pace = view.timed_routes(robot), view.consumption(robot).pace
     if view.node(robot) < 0:
         return None
     start_s = pace * view.to_node_s(robot)

@@ -19,7 +19,7 @@ from typing import (
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
-from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
+from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -34,6 +34,7 @@ from robot_swarm_orch.util.bounded_dict import BoundedDict
 SWAP_S = 15.0
 """Time that a change of robots at a place takes, besides their trips."""
 
+_LOOK_S = 5.0  # for a robot that is already waiting to renew a report, before another is sent
 _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searched
 _REGIONS_EXPLAINED = 4  # the most numerous ones; each costs a route search
 _CULPRITS = 2  # a summary names no more
@@ -115,7 +116,8 @@ class Availability(RobotFacts):
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
         self._shut: Lanes = frozenset()            # closed by operators and alarms
         self._alarms: FrozenSet[str] = frozenset()  # the areas that have one
-        self._sighted: Lanes = frozenset()         # where robots have seen obstacles
+        self._sighted: Lanes = frozenset()         # where robots see lasting obstacles
+        self._delays: Delays = {}
         self._robot_at: Dict[int, str] = {}        # nodes that robots out of service take up
         self._lanes: Dict[Tuple[Optional[str], bool, bool, bool, bool], TypeLanes] = {}
         self._unpaused: BoundedDict[object, OpenLanes] = BoundedDict(16)
@@ -134,8 +136,9 @@ class Availability(RobotFacts):
         self._observe(now_s, now_ms)
         self.out_of_order, self.may_interrupt, self._regions = out_of_order, may_interrupt, None
         keeper = self.state.keeper
+        self._delays = self.parts.floor.delays(now_s, self.site)
         floor = (frozenset(closed).union(keeper.shut_nodes),
-                 frozenset(keeper.shut_edges), self.parts.floor.barred(now_s, self.site),
+                 frozenset(keeper.shut_edges), self.parts.floor.closed(now_s, self.site, _LOOK_S),
                  self._obstacles(), self.state.alarms.areas)
         if floor != (self._nodes, self._shut, self._sighted, self._robot_at, self._alarms):
             self._nodes, self._shut, self._sighted, self._robot_at, self._alarms = floor
@@ -201,6 +204,10 @@ class Availability(RobotFacts):
             self._unpaused[lanes, areas] = self.parts.reach.without(
                 frozenset().union(*(part.nodes for part in parts)), lanes.reach.closed_ways)
         return not self._unpaused[lanes, areas].leads(self.node(robot), goal)
+
+    def timed_routes(self, robot: Optional[str]) -> RouteCosts:
+        """Return the route costs with the expected waits for obstacles, to choose by."""
+        return self.lanes(robot).routes_with(self._delays)
 
     def routes(self, robot: Optional[str]) -> RouteCosts:
         """Return the route costs that hold for a robot now."""
@@ -342,7 +349,8 @@ class Availability(RobotFacts):
 
     def times_s(self, robot: str, places: Iterable[str]) -> Dict[str, float]:
         """Return how long it takes a robot to drive to each place, and to wait for its turn."""
-        ways_s, pace = self.routes(robot).from_node(self.node(robot)), self.consumption(robot).pace
+        ways_s = self.timed_routes(robot).from_node(self.node(robot))
+        pace = self.consumption(robot).pace
         times_s = {name: pace * ways_s.item(self.site.places[name].node) for name in places}
         for order in map(self.state.live.__getitem__, sorted(self.state.engaged)):
             if order.robot != robot and order.robot not in self.out_of_service:
@@ -382,7 +390,7 @@ class Availability(RobotFacts):
         that nobody reaches keep their costs, so that their orders are offered and then held.
         """
         columns = [column for column, nodes in enumerate(goals) if nodes]
-        if self.is_uniform or not columns:
+        if self.is_uniform and not self._delays or not columns:
             return costs_s
         flat = np.array([node for nodes in goals for node in nodes])
         first = np.cumsum([0, *(len(goals[column]) for column in columns[:-1])])
@@ -398,7 +406,7 @@ class Availability(RobotFacts):
             starts = np.array([robots[row].node for row in rows])
             able, own_s = reaches(robots[rows[0]].name, starts[0]), result[np.ix_(rows, columns)]
             for index in np.flatnonzero(able)[:_EXACT_GOALS].tolist():
-                table = lanes.routes.within_budget(*goals[columns[index]])
+                table = lanes.routes_with(self._delays).within_budget(*goals[columns[index]])
                 if table is not None:
                     own_s[:, index] = np.maximum(own_s[:, index], table[starts])
             result[np.ix_(rows, columns)] = np.where(anybody & ~able, inf, own_s)

@@ -132,7 +132,7 @@ def _costs(view, name, places, goal, load):
     if len(places) == 1:
         return [0.0]
     nodes = np.array([place.node for place in places])
-    there_s = view.routes(name).from_node(view.node(name))[nodes]
+    there_s = view.timed_routes(name).from_node(view.node(name))[nodes]
     if goal is None:
         return there_s.tolist()
     on_s, = view.parts.travel.to_each([goal], nodes, np.zeros(len(nodes)))

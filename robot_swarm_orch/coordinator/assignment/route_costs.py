@@ -9,7 +9,7 @@ plain time, may lead to the nearest of several goals, and can also be searched f
 
 from functools import cached_property
 from math import inf, pi
-from typing import FrozenSet, List, Optional, Sequence, Tuple
+from typing import FrozenSet, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.routing.planning import Planner, stop_cost_s, turn_time_s
@@ -18,6 +18,7 @@ from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
 
 Lanes = FrozenSet[Tuple[int, int]]
+Delays = Mapping[Tuple[int, int], float]  # the expected wait for an obstacle on a lane [s]
 
 _TABLES = 256
 _ARCS_PER_DECISION = 10_000  # about two milliseconds of searching
@@ -45,9 +46,10 @@ class RouteCosts:
     """
 
     def __init__(self, planner: Planner, closed: Lanes = frozenset(),
-                 budget: Optional[Budget] = None):
+                 budget: Optional[Budget] = None, delays: Delays = {}):
         """Use a planner's site and robot; no route takes a closed lane."""
         self._planner, self._closed, self.graph = planner, closed, planner.graph
+        self._delays = delays
         self.budget = budget or Budget(planner.graph.count)
         self._departure = planner.graph.count
         self._arrival = self._departure + planner.site.node_count
@@ -119,6 +121,8 @@ class RouteCosts:
         following = np.repeat(arcs, np.diff(graph.row))
         drive_s = graph.plain_s.copy()
         drive_s[[graph.arc(*lane) for lane in self._closed]] = inf
+        for lane, delay_s in self._delays.items():
+            drive_s[graph.arc(*lane)] += delay_s
         start_s = stop_cost_s(robot) + turn_time_s(0.5 * pi, robot)
         costs = np.concatenate([graph.turn_s + drive_s[following], start_s + drive_s,
                                 np.full(graph.count, _NO_TIME_S)])

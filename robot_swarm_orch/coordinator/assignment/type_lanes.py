@@ -3,10 +3,10 @@
 """The lanes that one robot type can drive while some nodes and lanes are closed."""
 
 from functools import cached_property
-from typing import Dict, FrozenSet, List
+from typing import Dict, FrozenSet, List, Optional, Tuple
 
 import numpy as np
-from robot_swarm_orch.coordinator.assignment.route_costs import Lanes, RouteCosts
+from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
 from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.routing.planning import Planner
 
@@ -20,6 +20,7 @@ class TypeLanes:
         """Take the type's planner; `plain` is shared if it has the same costs."""
         self._planner, self._plain, self.reach = planner, plain, reach
         self._usable: Dict[int, np.ndarray] = {}
+        self._delayed: Optional[Tuple[Delays, RouteCosts]] = None
 
     @cached_property
     def routes(self) -> RouteCosts:
@@ -27,6 +28,15 @@ class TypeLanes:
         if self._planner.graph is self._plain.graph and not self.reach.closed_ways:
             return self._plain
         return RouteCosts(self._planner, self.reach.closed_ways, self._plain.budget)
+
+    def routes_with(self, delays: Delays) -> RouteCosts:
+        """Return the travel times with the expected waits for obstacles."""
+        if not delays:
+            return self.routes
+        if self._delayed is None or self._delayed[0] != delays:
+            self._delayed = delays, RouteCosts(self._planner, self.reach.closed_ways,
+                                               self._plain.budget, delays)
+        return self._delayed[1]
 
     def usable_from(self, start: int) -> np.ndarray:
         """

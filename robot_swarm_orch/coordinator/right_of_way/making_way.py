@@ -49,7 +49,7 @@ class MakingWay:
         self._graph, self._requests, self._units = graph, requests, units
         self._claims, self._waits, self._restrictions = claims, waits, restrictions
         self._situation, self._scheduling = situation, scheduling
-        self._watch = ProgressWatch(requests, waits, situation.waits_for_device)
+        self._watch = ProgressWatch(requests, waits, situation.waits_with_reason)
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit,
                                situation.obstructions.barred_to, restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)

@@ -90,6 +90,13 @@ class NextUnits:
             self.step(wish, wanted[wish.count] in awaited)
         return not by_pose
 
+    def leaves_route(self, wish: ReservationRequest) -> bool:
+        """Return whether a robot asks for nodes that do not extend its base, as behind it."""
+        report = wish.report
+        return bool(report.wanted and report.held) and (
+            wish.unit is not None and not wish.unit[2]
+            or report.safety in _SEES_SOMETHING and self._turns_back(report))
+
     def _turns_back(self, report: Report) -> bool:
         """Return whether a robot wants back to the node behind it, before what bars its way."""
         a, b = report.wanted[-1], report.held[0]

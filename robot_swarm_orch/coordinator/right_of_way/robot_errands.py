@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Describes each robot to the schedule: where its base ends, when it gets there, and its stops."""
 
+from functools import partial
 from itertools import pairwise
 from math import atan2, hypot
 from typing import Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple
@@ -76,6 +77,13 @@ class Base:
             request.goal < 0 and now_s - request.worked_s < _NEXT_COMMAND_S)
 
 
+def _within(errand: Errand, moves: OpenMoves) -> Tuple[Stop, ...]:
+    """Return the stops of an errand up to the first to which some moves do not lead."""
+    nodes = errand.node, *(stop.node for stop in errand.stops)
+    return errand.stops[:next((index for index, leg in enumerate(pairwise(nodes))
+                               if not moves.leads(*leg)), None)]
+
+
 class RobotErrands:
     """Reads errands off the reports, as they change."""
 
@@ -92,12 +100,22 @@ class RobotErrands:
         situation, limits = self._situation, self._restrictions
         closed: FrozenSet[int] = frozenset(situation.closed_nodes()).union(
             node for node, robot in situation.keeper.owner.items() if robot not in bases)
-        lanes, people = situation.closed_lanes(now_s), situation.people(now_s)
+        shut, people = frozenset(situation.keeper.shut_edges), situation.people(now_s)
+        board, site = situation.obstacles, situation.site
+        delays = frozenset(board.delays(now_s, site).items())
+        lasting, reported = board.closed(now_s, site), board.barred(now_s, site)
         errands = {}
         for robot, base in bases.items():
-            open_moves = self._moves.open_to(situation.obstructions.barred_to(robot), closed,
-                                             lanes | limits.closed_to(robot))
-            errands[robot] = self._errand(now_s, self._requests[robot], base, people, open_moves)
+            open_to = partial(self._moves.open_to, situation.obstructions.barred_to(robot), closed)
+            lanes = shut | limits.closed_to(robot)
+            errand = self._errand(now_s, self._requests[robot], base, people,
+                                  open_to(lanes, delays))
+            # As in `edge/routes/detours.py`: without a free route, a robot waits out of the way.
+            if lasting and not (
+                    errand.stops and _within(errand, open_to(lanes | reported)) == errand.stops):
+                errand = errand._replace(open_moves=open_to(lanes | lasting, delays))
+                errand = errand._replace(stops=_within(errand, errand.open_moves))
+            errands[robot] = errand
         return errands
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
@@ -105,6 +123,7 @@ class RobotErrands:
         order_stops, pace, is_charge_short = self._itinerary(request.number)
         idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
         arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
+        arrives_s += self._situation.obstacle_wait_s(request.number) or 0.0
         stay_s, stops = self._stops(now_s, request, base, order_stops)
         is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
         leaves_anyway = has_order or is_detained and request.goal < 0

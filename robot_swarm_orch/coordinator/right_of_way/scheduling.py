@@ -6,6 +6,7 @@ Runs the schedule for the leader: keeps it up to date, and grants nodes in its o
 The schedule is *in force* from when every robot has a route in it. Robots are then sent these
 routes as advice. It ends when a robot finds no route, cannot drive or stalls; robots then plan for
 themselves under the other traffic rules, until a complete schedule has been found again.
+A robot that waits at an obstacle is only late; one that backs out suspends the schedule.
 Nothing is replicated: a new leader starts from the robots' bases.
 """
 
@@ -38,6 +39,12 @@ _PATIENCE_S = 2.0
 
 _RESUME_S = 0.5
 """A schedule that was suspended is sought again after this long [s]."""
+
+_BACKING_S = 15.0
+"""A robot that was granted a one-way lane backwards asks for the next within this time [s]."""
+
+_OWN_CHOICE_S = 3.0
+"""A robot that has waited at an obstacle for this long gets no route, so it can turn back [s]."""
 
 
 class ScheduleInputs(NamedTuple):
@@ -73,6 +80,7 @@ class Scheduling:
         self._period_s = _PERIOD_S
         self._trouble_s: Dict[int, float] = {}  # robot -> since when it has no route
         self._able_s: Dict[int, float] = {}     # robot -> when it last could drive or worked
+        self._backing_s: Dict[int, float] = {}  # robot -> until when it may be backing out
         self.is_in_force = self.has_news = False
 
     def suspend(self, now_s: float) -> None:
@@ -93,8 +101,9 @@ class Scheduling:
             return
         strayed = [robot for robot in robots if self._follow(now_s, robot)]
         goals = {robot: self._requests[robot].goal for robot in robots}
-        keeper = self._situation.keeper
-        closures = len(keeper.shut_nodes), len(keeper.shut_edges)
+        situation = self._situation
+        closures = (len(situation.keeper.shut_nodes), situation.closed_lanes(now_s),
+                    situation.obstacles.delays(now_s, situation.site))
         if strayed or (goals, closures) != self._planned_for:
             self._bases = {robot: self._bases[robot] for robot in robots}
             self._planned_for, self.has_news = (goals, closures), True
@@ -107,12 +116,26 @@ class Scheduling:
     def _is_able(self, now_s: float, robot: int) -> bool:
         """Return whether a robot works or follows routes, or did so a moment ago."""
         request = self._requests[robot]
+        if self._backs_out(now_s, request):
+            return False
         has_just_joined = robot not in self._able_s and request.report.safety == Reason.LEASE
         if (has_just_joined or request.is_at_work or request.report.safety == Reason.PAYLOAD
-                or self._situation.can_drive(now_s, robot)):
+                or self._situation.can_drive(now_s, robot)
+                or self._situation.obstacle_wait_s(robot) is not None):
             self._able_s[robot] = now_s
         return (now_s - self._able_s.get(robot, -inf) < _PATIENCE_S
                 and self._situation.site.is_point(request.end))
+
+    def _backs_out(self, now_s: float, request: ReservationRequest) -> bool:
+        """Return whether a robot leaves an obstructed lane by moves that no schedule has."""
+        if self._situation.leaves_route(request.number):
+            site, back = self._situation.site, (request.end, request.report.wanted[-1])
+            if site.is_edge(*back[::-1]) and not site.is_edge(*back):
+                self._backing_s[request.number] = now_s + _BACKING_S
+            return True
+        if request.unit is not None:
+            self._backing_s.pop(request.number, None)
+        return now_s < self._backing_s.get(request.number, -inf)
 
     def _follow(self, now_s: float, robot: int) -> bool:
         """Extend a robot's base by what it was granted; return whether it has left its route."""
@@ -221,6 +244,8 @@ class Scheduling:
         """Return the route of each robot that drives or is to, from the end of its base."""
         routes = {robot: (base.node, *(node for move in self._run(robot)
                                        for node in move.path[1:]))
-                  for robot, base in self._bases.items()}
+                  for robot, base in self._bases.items()
+                  if self._now_s - self._requests[robot].moved_s < _OWN_CHOICE_S
+                  or self._situation.obstacle_wait_s(robot) is None}
         return {robot: route for robot, route in routes.items()
                 if len(route) > 1 or self._bases[robot].behind}

@@ -42,7 +42,7 @@ class Situation:
         """Keep the sources."""
         self._graph, self.keeper, self._requests, self._units = graph, keeper, requests, units
         self._restrictions, self._devices, self._manual = restrictions, devices, manual
-        self.site, self._obstacles, self.obstructions = graph.site, obstacles, obstructions
+        self.site, self.obstacles, self.obstructions = graph.site, obstacles, obstructions
         self._unwelcome = graph.site.escape.union(
             (graph.site.places[name].node for name in graph.site.stations),
             *(zone.doors for zone in graph.site.free_zones))
@@ -114,12 +114,31 @@ class Situation:
                 *self._restrictions.paused_nodes(), *self.obstructions.nodes}
 
     def closed_lanes(self, now_s: float) -> FrozenSet[Lane]:
-        """Return the lanes that people have closed, or on which robots have seen an obstacle."""
-        return self._obstacles.barred(now_s, self._graph.site).union(self.keeper.shut_edges)
+        """Return the lanes that people have closed, or on which robots see a lasting obstacle."""
+        return self.obstacles.closed(now_s, self.site).union(self.keeper.shut_edges)
+
+    def obstacle_wait_s(self, robot: int) -> Optional[float]:
+        """Return the expected wait of a robot that is stopped at a reported obstacle."""
+        request = self._requests[robot]
+        report, now_s = request.report, request.heard_s
+        if (report.safety not in (Reason.SCAN, Reason.DETECTION) or request.moved_s >= now_s
+                or self.leaves_route(robot)):
+            return None
+        return max((one.delay_s(now_s) for lane, one in self.obstacles.reports(now_s).items()
+                    if one.is_fresh(now_s) and any(node in report.held for node in lane)),
+                   default=None)
+
+    def leaves_route(self, robot: int) -> bool:
+        """Return whether a robot asks for a move that no plan has, such as turning in a lane."""
+        return self._units.leaves_route(self._requests[robot])
+
+    def waits_with_reason(self, robot: int) -> bool:
+        """Return whether a robot waits for something other than robots: a device or obstacle."""
+        return self.waits_for_device(robot) or self.obstacle_wait_s(robot) is not None
 
     def people(self, now_s: float) -> Mapping[int, float]:
         """Return the cost of entering each node near which robots have seen a person [s]."""
-        return self._obstacles.people(now_s, self.site)
+        return self.obstacles.people(now_s, self.site)
 
     def problem(self, now_s: float, first: int, horizon: int, reserved: Iterable[int],
                 busy: FrozenSet[int], estimate_s: Callable[[int], float]) -> Optional[Problem]:

@@ -15,7 +15,7 @@ from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.safety import clamp
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.types import Motion, Odometry, Reason, Scan
+from robot_swarm_orch.types import Motion, Odometry, Reason
 
 _LONG_STOPS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
 
@@ -44,9 +44,7 @@ class RoutedMode(DrivingMode):
         way.lead(inputs.now_s, estimate, track, where.committed, where.standing_at,
                  agent.book.held, agent.runner.goal, agent.safety, agent.book.heir_of)
         steering.avoid_closed_lanes(track, tick.is_empty)
-        if (way.no_way and where.standing_at >= 0 and inputs.scan is not None
-                and not agent.safety.stopped):  # it is stopped if the scan is stale
-            _check_obstructed_lanes(agent, inputs.now_s, inputs.scan, estimate)
+        way.obstacles.survey(inputs.now_s, inputs.control_s, estimate, track, inputs.scan)
 
     def reserve(self, agent: AgentState, tick: Tick) -> Optional[Base]:
         """Keep the nodes that the robot needs, and request the next ones unless it stays."""
@@ -108,13 +106,3 @@ def follow(agent: AgentState, tick: Tick, follower: Follower, track: Track, esti
     """Return the limited velocity that follows a base."""
     wanted = agent.steering.follow(follower, estimate, base, track, tick.inputs.scan)
     return clamp(wanted, limit(agent, tick, wanted))
-
-
-def _check_obstructed_lanes(agent: AgentState, now_s: float, scan: Scan,
-                            estimate: Odometry) -> None:
-    """Check by lidar whether the obstructed lanes at the robot's node are free again."""
-    obstacles = agent.way.obstacles
-    for lane in obstacles.to_look_at(now_s, agent.where.standing_at):
-        edge = agent.where.roadmap.edge(*lane)
-        obstacles.see(now_s, edge,
-                      agent.body.limiter.free_m(scan, edge.yaw_rad - estimate.pose.yaw_rad))

@@ -26,6 +26,9 @@ class PassingRequest(NamedTuple):
     nodes: Nodes
     route: Nodes
 
+_SLOW_MPS = 0.4
+"""A faster robot cannot come to rest just beyond the point where it releases a node [m/s]."""
+
 
 class ReservedNodes:
     """Keeps one robot's book in step with where it is and where it goes."""
@@ -94,6 +97,9 @@ class ReservedNodes:
             start = track.nodes[0]
             if start in held and start not in needed and track.is_near_fork(x, y):
                 needed = [start, *needed]
+            if speed < _SLOW_MPS and where.committed and zone is None:
+                needed = [*(node for node in track.just_left(x, y)
+                            if node in held and node not in needed), *needed]
             given = (track, track.nodes, needed, instead, book.is_willing, tuple(book.heir_of),
                      tuple(book.vows.followed), looks_ahead, passing)
             if self._settled != (given, book.held, book.wanted):

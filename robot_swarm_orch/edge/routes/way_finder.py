@@ -14,6 +14,7 @@ from typing import Container, Optional
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.advice import Advice
+from robot_swarm_orch.edge.routes.detours import BLOCKED_COST_S, Detours
 from robot_swarm_orch.edge.routes.navigator import Navigator
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
 from robot_swarm_orch.edge.track.track_geometry import Track
@@ -22,9 +23,8 @@ from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.routing.route_search import OBSTRUCTED_S
 from robot_swarm_orch.types import FleetView, Odometry, Reason, Safety
 
-# What driving into a node costs while somebody stands in it, and while people have blocked it [s].
+# What driving into a node costs while somebody stands in it [s].
 _HELD_COST_S = 20.0
-_BLOCKED_COST_S = 86_400.0  # more than any detour, however slow the robot
 # A robot that found no way to its goal looks again after this long [s].
 _NO_WAY_RETRY_S = 1.0
 # In a knot of robots some queue always moves: who has stood for so long looks ahead anew [s].
@@ -59,6 +59,7 @@ class WayFinder:
         self._stuck_s = inf  # from when on it has waited for too long
         self._passed = -1  # the node at which it last thought of a better way
         self._planned_around = None  # what was in the way when the way was found
+        self._avoided = frozenset()  # the lanes with obstacles at that time
         self._waiting_since_s = self._look_again_s = None
         self._patience_s = config.replan_after_s
 
@@ -109,7 +110,9 @@ class WayFinder:
         if is_advised:
             self.no_way = self.no_way and track.nodes[-1] != goal
             return
-        if self.obstacles.turn_back(now_s, body, track, committed, held):
+        if self.obstacles.edges and self.obstacles.turn_back(
+                now_s, body, track, committed, held,
+                lambda watches: self._detours(goal).turning_back_pays(body, track, watches)):
             return
         if goal < 0:
             track.nodes = track.nodes[:committed + 1]
@@ -123,7 +126,7 @@ class WayFinder:
             if track.nodes[0] != self._passed and body.motion.speed_mps >= STILL_MPS:
                 self._revise(now_s, body, track, committed, held, awaited)
             elif self._is_stuck(now_s, standing_at, safety) and len(held) == 1 and not awaited:
-                self._tell_navigator(goal)
+                self._tell_navigator(goal, standing_at, body.pose.yaw_rad)
                 track.nodes = self._navigator.revised_at_rest(now_s, body, track)
             return
         costs = self._blocked_costs(goal)
@@ -133,12 +136,14 @@ class WayFinder:
         node, yaw_rad = self.set_out(body, track, committed)
         if self.is_back and node in track.roadmap.site.driving_of(self._robot).either_way:
             yaw_rad += pi  # what it costs to drive on depends on where the front points
-        route = self._navigator.route(now_s, body, track, committed, yaw_rad, goal, costs,
-                                      self._barred())
+        detours = self._detours(goal)
+        way_out = detours.way_out(track.roadmap, node)
+        route = () if way_out >= 0 else self._navigator.route(
+            now_s, body, track, committed, yaw_rad, goal, costs, detours.lane_costs(node, yaw_rad))
         self.no_way, self._is_outdated = not route, False
-        self._planned_around = self._in_the_way()
-        if not route and standing_at >= 0 and self.obstacles.edges:
-            route = self._way_out(track.roadmap, node, goal)
+        self._planned_around, self._avoided = self._in_the_way(), self.obstacles.edges
+        if way_out >= 0 and standing_at >= 0:
+            route = node, way_out
         track.nodes = (track.nodes[:committed] + tuple(route) if route
                        else track.nodes[:committed + 1])
         self._waiting_since_s, self._look_again_s = None, now_s + _NO_WAY_RETRY_S
@@ -153,14 +158,15 @@ class WayFinder:
         nodes, given = track.nodes, committed
         while given + 1 < len(nodes) and (nodes[given + 1] in held or nodes[given + 1] in awaited):
             given += 1
-        self._tell_navigator(nodes[-1])
+        self._tell_navigator(nodes[-1], *self.set_out(body, track, given))
         self._passed, track.nodes = nodes[0], self._navigator.revised(now_s, body, track, given)
 
-    def _tell_navigator(self, goal):
+    def _tell_navigator(self, goal, node, yaw_rad):
         """Let no better way lead through what has come into the way since the route was found."""
         if self._in_the_way() != self._planned_around:
             self._planned_around = self._in_the_way()
-            self._navigator.avoid(self._blocked_costs(goal), self._barred())
+            self._navigator.avoid(self._blocked_costs(goal),
+                                  self._detours(goal).lane_costs(node, yaw_rad))
 
     def _is_stuck(self, now_s, standing_at, safety):
         """Return, now and then, that the robot has long waited at one node, whatever its queue."""
@@ -173,16 +179,14 @@ class WayFinder:
             return True
         return False
 
-    def _way_out(self, roadmap, node, goal):
-        """Return the way to the node behind, if that is how to get out of a trap; else ()."""
-        before = self.obstacles.step_out(
-            roadmap, node, lambda other: self.cost_s(other, 0.0, goal) < inf)
-        return (node, before) if before >= 0 else ()
+    def _detours(self, goal):
+        """Return the routes to a goal, with all that is in the way now."""
+        return Detours(self._navigator.planner, self.obstacles, goal, self._blocked_costs(goal),
+                       self._blocked_edges | self.closed)
 
     def cost_s(self, node: int, yaw_rad: float, goal: int) -> float:
         """Return the travel time from a node and heading [s], inf if there is no way."""
-        return self._navigator.planner.cost_s(
-            node, yaw_rad, goal, self._blocked_costs(goal) or None, self._barred())
+        return self._detours(goal).cost_s(node, yaw_rad)
 
     @staticmethod
     def set_out(body: Odometry, track: Track, committed: int):
@@ -196,21 +200,20 @@ class WayFinder:
         """Return whether the way ahead still is the one to the goal."""
         return ahead[-1] == goal and (
             self._in_the_way() == self._planned_around
-            or self._blocked_costs(goal).keys().isdisjoint(ahead[1:])
-            and self._barred().isdisjoint(zip(ahead, ahead[1:])))
+            or self._avoided <= self.obstacles.edges
+            and self._blocked_costs(goal).keys().isdisjoint(ahead[1:])
+            and self._blocked_edges.union(self.closed, self.obstacles.delays).isdisjoint(
+                zip(ahead, ahead[1:])))
 
     def _in_the_way(self):
         """Return all that a way goes round."""
-        return (self._blocked, self._blocked_edges, self.obstacles.edges, self.obstacles.people,
-                self.closed)
-
-    def _barred(self):
-        """Return the edges that no way leads over."""
-        return self._blocked_edges | self.obstacles.edges | self.closed
+        obstacles = self.obstacles
+        return (self._blocked, self._blocked_edges, obstacles.delays, obstacles.closed,
+                obstacles.people, self.closed)
 
     def _blocked_costs(self, goal):
         """Return the cost of driving into blocked nodes [s]; the goal may be one."""
-        costs = {**self.obstacles.people, **dict.fromkeys(self._blocked, _BLOCKED_COST_S),
+        costs = {**self.obstacles.people, **dict.fromkeys(self._blocked, BLOCKED_COST_S),
                  **dict.fromkeys(self._obstructed, OBSTRUCTED_S)}
         costs.pop(goal, None)
         return costs

@@ -240,6 +240,15 @@ class Track:
         edge = self.first
         return () if edge is None else edge.touched(edge.along_m(x_m, y_m))
 
+    def just_left(self, x_m: float, y_m: float) -> List[int]:
+        """Return the nodes whose release point is so close behind that pose noise may undo it."""
+        edge = self.first
+        if edge is None:
+            return []
+        along_m = edge.along_m(x_m, y_m)
+        return [node for node, release_m in edge.release_m
+                if 0.0 <= along_m - release_m < self.config.arrive_m]
+
     def is_near_fork(self, x_m: float, y_m: float) -> bool:
         """
         Return whether a lane that leaves `nodes[0]` at an acute angle may still be in reach.

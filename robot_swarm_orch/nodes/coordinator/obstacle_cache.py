@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Caches the obstacles that robots report, for joining robots and for operators."""
 
-from typing import Dict, List
+from typing import Dict, Iterable, List
 
 from rclpy.node import Node
 from robot_swarm_orch.domain.robot_reasons import Diagnosis
@@ -11,6 +11,7 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.routing.obstacle_reports import ANYWHERE, ObstacleBoard, PERSON, Way
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.types import FloorNews
 
 # What lies about for so long a person has to clear away [s].
 STAYS_S = 30.0
@@ -36,8 +37,12 @@ class ObstacleCache:
         if blocked.keys() != self._since_s.keys():
             self._since_s = {way: self._since_s.get(way, now_s) for way in blocked}
         if is_asked and leads:
-            for news in self._board.all_news(now_s):
-                self._out.send(self._wire.write_floor_news(news))
+            self.publish(self._board.all_news(now_s))
+
+    def publish(self, messages: Iterable[FloorNews]) -> None:
+        """Send obstacle reports to all robots."""
+        for news in messages:
+            self._out.send(self._wire.write_floor_news(news))
 
     def troubles(self, now_s: float, site: Site) -> List[str]:
         """Return what people should clear away."""

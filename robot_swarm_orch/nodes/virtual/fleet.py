@@ -161,6 +161,8 @@ class FleetRelays:
             publish(topics.COMMAND, wire.write_command(command), robot=command.robot)
         if outputs.call is not None:
             publish(topics.CALL_FOR_BIDS, wire.write_call(outputs.call))
+        for news in outputs.news:
+            publish(topics.FLOOR_NEWS, wire.write_floor_news(news))
         if outputs.view is not None:
             self._view = outputs.view
             publish(topics.FLEET_STATUS, wire.write_view(outputs.view))

@@ -90,10 +90,10 @@ class Errand(NamedTuple):
     def alone(self) -> Optional[List[Step]]:
         """Return the quickest route along the stops without traffic; None if there is none."""
         steps: List[Step] = []
-        walk = Walk(self)
+        walk, waits_s = Walk(self), self.open_moves.waits_s
         while walk.stops:
             costs_s, turns = self.open_moves.costs_to(walk.stops[0].node), walk.turns
-            cost_s, number = min(((turn_s + costs_s[number], number)
+            cost_s, number = min(((turn_s + waits_s[number] + costs_s[number], number)
                                   for number, turn_s in turns.items()), default=(inf, -1))
             if cost_s == inf:
                 return None
@@ -112,7 +112,8 @@ class Walk:
     def take(self, move: TimedMove, not_before_s: float = -inf) -> Step:
         """Return the next step, as early as possible."""
         moves, pace = self._errand.moves, self._errand.pace
-        depart_s = max(not_before_s, self.ready_s + pace * self.turns[move.number])
+        lost_s = self.turns[move.number] + self._errand.open_moves.waits_s[move.number]
+        depart_s = max(not_before_s, self.ready_s + pace * lost_s)
         self.ready_s, self.turns = depart_s + pace * move.drive_s, moves.rolling[move.number]
         if self.stops and move.end == self.stops[0].node:
             self.ready_s += self.stops[0].stay_s

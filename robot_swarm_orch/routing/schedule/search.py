@@ -113,10 +113,11 @@ class Search:
         goal, stay_s = errand.stops[stage] if stage < len(errand.stops) else (-1, 0.0)
         turns = errand.turns if last < 0 else (
             moves.after_stop if has_stopped else moves.rolling)[last]
+        is_open, waits_s = errand.open_moves.is_open, errand.open_moves.waits_s
         for number, turn_s in turns.items():
-            if not errand.open_moves.is_open[number]:
+            if not is_open[number]:
                 continue
-            move, depart_s = moves.all[number], ready_s + pace * turn_s
+            move, depart_s = moves.all[number], ready_s + pace * (turn_s + waits_s[number])
             stops, latest_s = move.end == goal, gone_s - pace * move.clear_s
             spent_s = penalty_s + errand.penalties_s.get(move.end, 0.0)
             while (depart_s := reserved.earliest_s(move, depart_s, lead_s, pace)) < latest_s:
@@ -148,6 +149,7 @@ def _beyond_s(errand: Errand, tables: Sequence[Sequence[float]]) -> List[float]:
     moves, costs_s = errand.moves, [0.0]
     for stop, table in zip(errand.stops[-2::-1], tables[:0:-1]):
         costs_s.append(costs_s[-1] + stop.stay_s + errand.pace * min(
-            (turn_s + table[number] for move in moves.into.get(stop.node, ())
+            (turn_s + errand.open_moves.waits_s[number] + table[number]
+             for move in moves.into.get(stop.node, ())
              for number, turn_s in moves.after_stop[move.number].items()), default=inf))
     return costs_s[::-1]

@@ -78,6 +78,9 @@ class TimedMove(NamedTuple):
 Turns = Dict[int, float]
 """The moves from one node by number, each with the time lost before it by turning [s]."""
 
+Delays = FrozenSet[Tuple[Lane, float]]
+"""Lanes with an obstacle, each with the expected wait [s]."""
+
 
 class TimedMoves:
     """
@@ -98,7 +101,10 @@ class TimedMoves:
         self.along = {move.path: move for move in self.all}
         self._from: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
         self.into: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
+        self.over: Dict[Lane, List[int]] = {}  # the numbers of the moves that drive a lane
         for move in self.all:
+            for lane in zip(move.path, move.path[1:]):
+                self.over.setdefault(lane, []).append(move.number)
             self._from[move.start].append(move)
             self.into[move.end].append(move)
         self.rolling = [self.turns(move.end, move.last_yaw_rad, True) for move in self.all]
@@ -111,9 +117,9 @@ class TimedMoves:
                 for move in self._from[node]}
 
     def open_to(self, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
-                closed_lanes: FrozenSet[Lane]) -> 'OpenMoves':
+                closed_lanes: FrozenSet[Lane], delays: Delays = frozenset()) -> 'OpenMoves':
         """Return the moves that enter no `barred` node, and lock or drive nothing closed."""
-        key = barred, closed_nodes, closed_lanes
+        key = barred, closed_nodes, closed_lanes, delays
         if key not in self._views:
             self._views[key] = OpenMoves(self, *key)
         self._views.move_to_end(key)
@@ -162,13 +168,17 @@ class OpenMoves:
     """The moves that one robot may make, and what they cost without traffic."""
 
     def __init__(self, moves: TimedMoves, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
-                 closed_lanes: FrozenSet[Lane]):
+                 closed_lanes: FrozenSet[Lane], delays: Delays = frozenset()):
         """Find the open moves; see `TimedMoves.open_to`."""
         self._moves, self.barred = moves, barred
         self.closed_nodes, self.closed_lanes = closed_nodes, closed_lanes
         self.is_open = [
             barred.isdisjoint(move.path[1:]) and closed_nodes.isdisjoint(move.locks)
             and closed_lanes.isdisjoint(zip(move.path, move.path[1:])) for move in moves.all]
+        self.waits_s = [0.0] * len(moves.all)  # for obstacles, before each move
+        for lane, delay_s in sorted(delays):
+            for number in moves.over.get(lane, ()):
+                self.waits_s[number] += delay_s
         self._tables: BoundedDict[int, List[float]] = BoundedDict(_TABLES)
 
     def costs_to(self, goal: int) -> List[float]:
@@ -177,6 +187,12 @@ class OpenMoves:
             self._tables[goal] = self._search(goal)
         self._tables.move_to_end(goal)
         return self._tables[goal]
+
+    def leads(self, start: int, goal: int) -> bool:
+        """Return whether there is a route from one node to another."""
+        costs_s = self.costs_to(goal)
+        return start == goal or any(costs_s[number] < inf
+                                    for number in self._moves.turns(start, 0.0, False))
 
     def _search(self, goal: int) -> List[float]:
         moves, is_open = self._moves, self.is_open
@@ -189,6 +205,7 @@ class OpenMoves:
             if costs_s[number] < inf:
                 continue
             costs_s[number] = cost_s
+            cost_s += self.waits_s[number]
             for before in moves.into[moves.all[number].start]:
                 if is_open[before.number] and costs_s[before.number] == inf:
                     heappush(heap, (before.drive_s + before.penalty_s + cost_s

@@ -187,10 +187,11 @@ class Forecast:
                 name in working or battery - _TRIAL - 0.5 * self._config.battery_reserve
                 > self._trip(robot, [self.node_at[name]]))]
         rests = self.view.rests(robot)
+        times_s = self.view.timed_routes(robot).from_node(self.view.node(robot))
         return sorted(able, key=lambda name: (
             name in working, self.node_at[name] not in rests,
             not self._site.is_assigned(name, robot), not self._site.may_rest_at(name, robot),
-            ways_s[name], name))
+            times_s.item(self.node_at[name]), name))
 
     def note_clearing(self, chargers: Sequence[str]) -> List[str]:
         """Take in the chargers that robots are driving off; return those where it takes long."""
