@@ -32,7 +32,7 @@ ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'benchmarks/fleet/'
 
 # Anybody may import these, and each of them those before it.
 BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'description', 'site',
-        'simtime', 'stops')
+        'simtime', 'stops', 'standstills')
 # What each other unit may import, besides those.
 ALLOWED = {
     **dict.fromkeys(('client', 'devices', 'raft', 'routing', 'security', 'sheets', 'telemetry'),
@@ -85,6 +85,7 @@ SIBLINGS = {
     'coordinator.replication': {'state'},
     'coordinator.right_of_way': {'state'},
     'coordinator.stalls': {'right_of_way', 'state'},
+    'coordinator.standstills': {'event_log'},
     'edge.control': {'ranging', 'track'},
     'edge.docking': {'reservation'},
     'edge.modes': {'control', 'docking', 'tick', 'track'},

@@ -85,6 +85,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'log': ('monitor.log.add_log', 'show the event log of orders, robots and operator commands'),
     'report': ('monitor.report.add_report',
                'report orders, waiting times, lateness and robot utilization'),
+    'lost-time': ('monitor.standstills.add_lost_time',
+                  'rank the causes and places of stops by lost time'),
     'replay': ('monitor.log.add_replay',
                'replay past fleet state: robots, orders and node reservations'),
     'map': ('sites.maps.add_map', 'inspect, validate, import, draw and edit site roadmaps'),

@@ -599,6 +599,10 @@ class Replica:
         return (self.containment.call('an explanation', [], waits, self._leader, self._awake_s),
                 silent(self._leader, self._awake_s))
 
+    def last_report(self, robot: str):
+        """Return the last report that this leader has accepted from an enrolled robot, if any."""
+        return self._leader and self._leader.reports.report_of(self.state.keeper.numbers[robot])
+
     def leading_s(self):
         """Return for how long this one has led [s], which bounds the times in `words`."""
         return 0.0 if self._leader is None else self._awake_s - self._leader.reports.since_s

@@ -40,11 +40,21 @@ export function confirmButton(desk, order) {
   return order?.wait ? command('Confirm', () => desk.acts.confirm(order), { className: 'main' }) : null;
 }
 
+/** @param {import('./standstills.js').Recorded} recorded @returns {[string, string | null][]} */
+function recordedRows({ stop, previous, next }) {
+  const brief = (/** @type {typeof previous} */ one) => (
+    one ? `${clockTime(1000 * one.time_s)}: ${one.label}, ${one.location}` : null);
+  return stop ? [['Detail', stop.detail], ['Stopped', `${clockTime(1000 * stop.time_s)}, for ${stop.duration}`],
+    ['Location', stop.location]]
+    : [['Location', 'unknown'], ['Previous stop', brief(previous)], ['Next stop', brief(next)]];
+}
+
 /** @param {Desk} desk @param {Robot} robot @param {Why | null} why */
 function robotCard(desk, robot, why) {
   const { acts, floor, past, view } = desk;
   const { facts: told, name } = robot;
-  const near = floor.nearest(robot.nowX, robot.nowY, 3);
+  const recorded = past.recorded(robot);
+  const near = recorded ? -1 : floor.nearest(robot.nowX, robot.nowY, 3);
   const orders = past.isPast ? [] : [...desk.orders.live.values()].filter((order) => order.robot === name);
   const state = stateOf(desk, robot);
   const post = (/** @type {string} */ done, /** @type {string} */ verb) => () => acts.act(
@@ -59,9 +69,10 @@ function robotCard(desk, robot, why) {
       !past.isPast && command('Stop robot', () => acts.stop(name), { className: 'danger' })),
     ...incident ? incidentView(desk, incident, why) : why ? whyView(desk, why) : [],
     facts([
+      ...recorded ? recordedRows(recorded) : [],
       ['Order', linkTo(desk, incident ? incident.order_id : told.order_id, 'order')],
       ['Destination', told.goal === null || !told.is_heard ? null : floor.describe(told.goal)],
-      ['Load', reported(robot, incident && !told.is_heard ? incident.load_id ?? 'none'
+      ['Load', told.carrying === null ? 'unknown' : reported(robot, incident && !told.is_heard ? incident.load_id ?? 'none'
         : told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none')],
       ['Battery', told.battery === null ? 'unknown' : reported(robot, `${Math.round(100 * told.battery)} %`)],
       ['Speed', !past.isTold && (told.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown')],

@@ -70,6 +70,7 @@ export function ask(title, content, yes, { isDanger = false } = {}) {
 /** Whether a node can become another by changing what is in it; a button never becomes one that
  * does something else. @param {Node} old @param {Node} fresh */
 function isLike(old, fresh) {
+  if (old instanceof SVGElement) return old.isEqualNode(fresh);
   return old.nodeName === fresh.nodeName && (old.nodeName !== 'BUTTON' || old.textContent === fresh.textContent);
 }
 

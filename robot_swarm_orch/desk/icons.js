@@ -13,6 +13,7 @@ const PATHS = {
   stock: 'M12 3l8 4.5v9L12 21l-8-4.5v-9zM4 7.5l8 4.5 8-4.5M12 12v9',
   alerts: 'M6 10a6 6 0 0112 0v4l2 4H4l2-4zM10 21h4',
   audit: 'M12 3a9 9 0 100 18 9 9 0 000-18zM12 7v5l3 2',
+  stops: 'M8 3h8l5 5v8l-5 5H8l-5-5V8zM10 9v6M14 9v6',
   reports: 'M4 4v16h16M9 16v-5M13 16V7M17 16v-3',
   admin: 'M4 7h9M17 7h3M13 5h4v4h-4zM4 17h3M11 17h9M7 15h4v4H7z',
   edit: 'M4 20l1-4L16 5l3 3L8 19zM14 7l3 3',

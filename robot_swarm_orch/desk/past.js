@@ -4,12 +4,13 @@
 import { byId } from './dom.js';
 import { Fleet } from './fleet.js';
 import { showRefusal } from './link.js';
+import { readStops } from './standstills.js';
 import { clockTime } from './wording.js';
 
 /**
  * Looking back: the slider over the last minutes. The gateway keeps the frames; a piece of them is
- * read when it is looked at, and plays on from there. Any other moment is asked of the event log, which
- * knows where robots were told to be: it stands still.
+ * read when it is looked at, and plays on from there. Any other moment is a still from the stop record,
+ * which knows where robots were stopped, but not where they drove.
  *
  * @typedef {import('./fleet.js').Frame} Frame
  * @typedef {import('./link.js').Link} Link
@@ -37,13 +38,16 @@ export class Past extends EventTarget {
     this.frames = [];
     /** The fleet's status around that time, oldest first. @type {(import('./desk.js').View & {time: number})[]} */
     this.views = [];
+    /** The stops around that time. @type {import('./standstills.js').Standstill[]} */
+    this.stops = [];
+    this.stopsTime = -Infinity;
     this.isReading = false;
     this.timer = 0;
     this.slider = byId('moment', HTMLInputElement);
     this.word = byId('when', HTMLOutputElement);
     this.liveButton = byId('live', HTMLButtonElement);
     this.picker = byId('then', HTMLInputElement);
-    /** Whether the event log tells what is shown. */
+    /** Whether the stop record tells what is shown. */
     this.isTold = false;
     this.picker.addEventListener('change', () => this.recall(new Date(this.picker.value).getTime() / 1000));
     this.slider.addEventListener('input', () => this.slide());
@@ -80,6 +84,45 @@ export class Past extends EventTarget {
       this.enter(Math.min(time, this.present - 2));
       return;
     }
+    await this.showRecord(time);
+  }
+
+  /** What the stop record has of a robot at the moment that is shown.
+   * @param {import('./fleet.js').Robot} robot @returns {import('./standstills.js').Recorded | undefined} */
+  recorded({ name, facts }) {
+    if (!this.isPast || this.isTold) return facts.recorded;
+    const stop = this.stops.find((one) => one.robot === name && this.isDuring(one));
+    return stop && { state: 'stopped', stop };
+  }
+
+  /** @param {import('./standstills.js').Standstill} stop */
+  isDuring({ time_s: begin, duration_s: duration }) {
+    return begin <= this.time && this.time < begin + duration;
+  }
+
+  /** Read the stops around the moment that is shown; the frames do not wait for them. */
+  async readStops() {
+    const { time } = this;
+    if (time >= this.stopsTime && time < this.stopsTime + PIECE_S / 2) return;
+    this.stopsTime = time;
+    const [since, until] = [time, time + PIECE_S].map((at) => new Date(1000 * at).toISOString());
+    const stops = await readStops(this.link, { since, until, limit: '500' });
+    if (time === this.stopsTime) this.stops = stops ?? [];
+  }
+
+  /** Put robots where they stopped: without a link or wheel data, frames lack that. @param {number} now */
+  placeStopped(now) {
+    for (const stop of this.stops) {
+      const robot = this.isDuring(stop) && this.fleet.byName.get(stop.robot);
+      if (!robot || stop.x_m === null || stop.y_m === null) continue;
+      if (Math.hypot(robot.x - stop.x_m, robot.y - stop.y_m) > (stop.position_error_m ?? Infinity) + 0.1) {
+        robot.place([0, 100 * stop.x_m, 100 * stop.y_m, 100 * robot.yaw, 0], 0, now, this.time);
+      }
+    }
+  }
+
+  /** Show a moment of the stop record [s]. @param {number} time */
+  async showRecord(time) {
     const told = await this.link.get(`/moment?time=${time}`).catch(showRefusal);
     if (!told) return;
     this.enter(time);
@@ -147,6 +190,8 @@ export class Past extends EventTarget {
     while (this.frames.length && this.frames[0].time <= this.time) {
       this.fleet.take(/** @type {Frame} */ (this.frames.shift()), now);
     }
+    if (this.frames.length) this.readStops();
+    this.placeStopped(now);
     if (this.frames.length < 10 && this.time < this.present - 2) this.read(this.time);
     if (this.time >= this.present - 1) this.leave();
     this.slider.value = String(Math.round(this.time - this.present));
@@ -157,7 +202,7 @@ export class Past extends EventTarget {
     const back = Math.round(this.present - this.time);
     const ago = `${Math.floor(back / 60)}:${String(back % 60).padStart(2, '0')} ago`;
     const at = new Date(1000 * this.time);
-    const text = this.isTold ? `${at.toLocaleString()}: last recorded positions`
+    const text = this.isTold ? `${at.toLocaleString()}: only stopped robots are on the map`
       : this.isPast ? `${at.toLocaleTimeString()} (${ago})` : 'now';
     if (this.word.value !== text) this.word.value = text;
     const sign = byId('replay', HTMLParagraphElement);

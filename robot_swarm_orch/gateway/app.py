@@ -33,7 +33,7 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import of_errors, of_status, Problem
 from robot_swarm_orch.gateway.routes import (
     acts, alarm, audit, bulk_commands, fault_injection, loads, maps, order_groups, orders, reports,
-    sights, simulation, site_editor, stops, streams, webhooks)
+    sights, simulation, site_editor, standstills, stops, streams, webhooks)
 from robot_swarm_orch.gateway.routes.admin import add_admin_routes, VersionSource
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
@@ -134,6 +134,7 @@ class Gateway:
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         add_link_routes(app, self.gate.port, self._links)
         audit.add_audit_routes(app, self.gate, names)
+        standstills.add_standstill_routes(app, self.gate.port)
         reports.add_report_routes(app, self.gate, config.shifts)
         streams.add_stream_routes(app, self.gate, self.hub, names, self.film, self.alerts)
         webhooks.add_webhook_routes(app, self.couriers)

@@ -1,17 +1,22 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Reconstructs the fleet's state at a past time from the event log.
+Reconstructs the fleet's state at a past time.
 
-They say what robots were told to do and what they answered, not how they drove. So a robot stands
-where it was when it answered last, and is on its way to where it was told to go.
+The stop record says where robots were stopped, and why. The event log adds their commands, for as
+long as it is kept. Neither has the position of a driving robot, so that one gets none.
 """
 
+import asyncio
 import json
-from typing import Dict, List, NamedTuple, Sequence, Tuple
+from typing import Dict, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.client.port import FleetPort, GetLog
+from robot_swarm_orch.client.port import FleetPort, GetLog, NoConsensus
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.standstills.causes import cause_named
+from robot_swarm_orch.standstills.records import (
+    robot_moments, RobotMoment, StandstillPage, StandstillQuery, to_ms, View)
+from robot_swarm_orch.standstills.wording import moment_as_json
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
 from robot_swarm_orch.util.documents import Document
 
@@ -31,12 +36,30 @@ class Moment(NamedTuple):
 
 
 async def recall(port: FleetPort, site: Site, time_s: float) -> Moment:
-    """Return the fleet as it was at the fleet's time `time_s`; entry 0: that is not kept."""
+    """Return the fleet as it was at the fleet's time `time_s`; no frame: that is not kept."""
+    time_ms = to_ms(time_s)
+    (entry, then_s, known), page = await asyncio.gather(_from_log(port, time_s),
+                                                        _from_stop_record(port, time_ms))
+    if not entry and not (page.stops and page.oldest_ms <= time_ms):
+        return Moment(0, min(filter(None, (then_s, page.oldest_ms / 1000)), default=0.0), {})
+    return Moment(entry, then_s if entry else time_s,
+                  frame_of(known, site, time_s, robot_moments(page.stops, time_ms)))
+
+
+async def _from_stop_record(port: FleetPort, time_ms: int) -> StandstillPage:
+    try:
+        return await port.ask(StandstillQuery(View.MOMENT, time_ms))
+    except NoConsensus:  # coordinators of earlier releases keep none
+        return StandstillPage()
+
+
+async def _from_log(port: FleetPort, time_s: float) -> Tuple[int, float, Dict[str, Document]]:
+    """Return the entry before a time, when it was, and `fold` up to it; entry 0: none is kept."""
     page = await port.ask(GetLog(0, 1))
     first = max(0, page.oldest - 1)
     oldest = await _first_stamp(port, first)
     if not oldest[1] or oldest[1] > time_s:
-        return Moment(0, oldest[1], {})
+        return 0, oldest[1], {}
     end, then_s = await _entry_before(port, oldest, time_s)
     view = port.last_view()
     wanted = set(view.robots) if view else set()
@@ -56,7 +79,7 @@ async def recall(port: FleetPort, site: Site, time_s: float) -> Moment:
         known = {name: {**earlier.get(name, {}), **known.get(name, {})}
                  for name in {**earlier, **known}}
         upto, span = begin, 2 * span
-    return Moment(end, then_s, frame_of(known, site, then_s))
+    return end, then_s, known
 
 
 async def _first_stamp(port: FleetPort, after: int) -> Tuple[int, float]:
@@ -106,7 +129,7 @@ def fold(lines: Sequence[LogLine]) -> Dict[str, Document]:
 def _hear(told: Document, kind: str, event: Document) -> None:
     """Note what an event tells of its robot."""
     if kind == 'Enrolled':
-        told.update(node=event['node'], goal=None, is_gone=False)
+        told.update(node=event['node'], goal=None, is_gone=False, carrying=False)
     elif kind == 'Cleared':
         told.update(is_gone=True)
     elif kind in ('RobotLost', 'RobotFound'):
@@ -121,19 +144,27 @@ def _hear(told: Document, kind: str, event: Document) -> None:
             told.update(carrying=told['does'] == CommandKind.PICK)
 
 
-def frame_of(known: Dict[str, Document], site: Site, time_s: float) -> Document:
-    """Return a full frame of what is known of robots; speeds and headings are not."""
-    names = sorted(name for name, told in known.items()
-                   if 'node' in told and not told.get('is_gone')
-                   and site.is_point(told['node']))
+def frame_of(known: Dict[str, Document], site: Site, time_s: float,
+             moments: Optional[Mapping[str, RobotMoment]] = None) -> Document:
+    """Return a full frame of what the event log and the stop record know of robots."""
+    moments, nothing = moments or {}, RobotMoment(to_ms(time_s))
+    names = sorted(name for name in {*known, *moments} if not known.get(name, {}).get('is_gone'))
     places: List[int] = []
+    facts = {}
     for index, name in enumerate(names):
-        places += [index, *(round(100.0 * float(value)) for value in site.xy[known[name]['node']]),
-                   0, 0]
-    return {
-        'number': 0, 'time': round(time_s, 2), 'is_full': True, 'names': names, 'places': places,
-        'facts': {index: {
-            'mode': 'automatic', 'held': [known[name]['node']], 'goal': known[name].get('goal'),
-            'order_id': known[name].get('order_id'),
-            'carrying': known[name].get('carrying', False),
-            'is_heard': known[name].get('is_heard', True)} for index, name in enumerate(names)}}
+        logged, moment = known.get(name, {}), moments.get(name, nothing)
+        facts[index] = {
+            'mode': 'unknown', 'held': [], 'goal': logged.get('goal'),
+            'last_node': logged['node'] if site.is_point(logged.get('node', -1)) else None,
+            'order_id': logged.get('order_id'), 'carrying': logged.get('carrying'),
+            'is_heard': logged.get('is_heard', True), 'recorded': moment_as_json(name, moment)}
+        if (stop := moment.stop) is not None:
+            facts[index].update(
+                mode='manual' if stop.cause == 'manual' else 'automatic', order_id=stop.order_id,
+                limited_by=cause_named(stop.best_cause).limited_by, carrying=stop.carrying,
+                emergency_stop=stop.cause == 'emergency_stop', is_heard=stop.cause != 'offline')
+            if stop.position_error_m is not None:
+                places += [index, *(round(100.0 * (value or 0.0))
+                                    for value in (stop.x_m, stop.y_m, stop.yaw_rad)), 0]
+    return {'number': 0, 'time': round(time_s, 2), 'is_full': True, 'names': names,
+            'places': places, 'facts': facts}

@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.replica import Lifeline, Replica
 from robot_swarm_orch.coordinator.replication.group import why_foreign
 from robot_swarm_orch.coordinator.replication.presence import marked_boot_id, Presence, RANDOM_BITS
+from robot_swarm_orch.coordinator.standstills.writer import Retention
 from robot_swarm_orch.coordinator.tally import initial_counts
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.insight.picture import waits_to_json
@@ -45,6 +46,7 @@ from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401 - re
     READING_S, ROBOTS_MAX, RobotTopics, STRANGERS_MAX)
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.coordinator.settings import CoordinatorParams
+from robot_swarm_orch.nodes.coordinator.standstill_service import StandstillService
 from robot_swarm_orch.nodes.coordinator.stop_keeper import StopKeeper
 from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.nodes.messages.operation_wire import read_alarm
@@ -143,6 +145,10 @@ class CoordinatorNode(Host):
             self.metrics.count(name, 0)
         self.metrics.histogram('failover_s')  # told from 0 as well, or the first one is no change
         self._node = self.open_io()
+        self._standstills = StandstillService(
+            self._node, self.endpoints, self.site_id, self._replica, config.node_id, folder,
+            Retention(options.stop_record_days, options.stop_record_mib << 20))
+        self.resources.callback(self._standstills.close)
         self._open(placement)
         self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
                                  lambda: self._replica.state.keeper.enrolled_names())
@@ -198,7 +204,7 @@ class CoordinatorNode(Host):
                                       endpoints.desk(node, topics.FIND_LOADS))
         self._ears_of_all = WaitSet(self.context, (self._raft_in,))
         self._ears_of_leader = WaitSet(self.context, (self._raft_in, *self._door.inboxes),
-                                       (*desks, *readers, *reports))
+                                       (*desks, *readers, *reports, self._standstills.calls))
         self._ears_when_behind = WaitSet(self.context, (self._raft_in,), desks[1:])
         self._talk = RobotTopics(
             node, endpoints, self.wire, self._replica, self._trail,
@@ -304,6 +310,8 @@ class CoordinatorNode(Host):
                 if not self._replica.raft.group_id:
                     self._replica.speakers = self._presence.speakers(now_s)
                 self._step(now_s)
+                self._contained('the stop record', None, self._standstills.step, now_s,
+                                self.clock.ros_ns() // 1_000_000)
                 self._has_begun = True
                 self.pulse.period_s = self._cadence.after_step(
                     now_s, self._is_elected, self._replica.hears_leader(now_s))
@@ -355,6 +363,7 @@ class CoordinatorNode(Host):
             self._contained('a query', None, self._reading_desk.serve, now_s)
             self._contained('a query', None, self._report_desk.serve, self._replica.leads)
             self._contained('a query', None, self._load_desk.serve, now_s)
+            self._contained('a query', None, self._standstills.serve)
 
     def _discard(self):
         """Empty the queues that only a leader reads."""
@@ -488,7 +497,7 @@ class CoordinatorNode(Host):
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
                     self._stops.trouble, *self._plugins.failures.values(),
-                    *self._errors.texts().values())
+                    *self._errors.texts().values(), self._standstills.trouble)
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

@@ -191,6 +191,15 @@ SENSOR_VIEW = _fleet(
     'sensor_view', 'SensorView', 'robot -> gateways', _best_effort(64),
     'Laser points and reservations for the web UI: only on request, and at most 1.4 kB twice a '
     'second per robot. Never retransmitted, because the next view replaces it.')
+STANDSTILLS = _fleet(
+    'standstills', 'StandstillBatch', 'robot -> coordinators', _best_effort(256),
+    'Stops for the stop record. Repeated until confirmed, so loss is harmless.')
+STANDSTILL_RECEIPTS = _fleet(
+    'standstill_receipts', 'StandstillReceipt', 'coordinators -> robots', _best_effort(16),
+    'Confirms stored stops. A robot that misses it sends them again.')
+STANDSTILL_SYNC = _fleet(
+    'standstill_sync', 'StandstillSync', 'coordinator -> coordinators', _best_effort(16),
+    'Copies the stop record between coordinators. Repeated until the others have it.')
 CALL_FOR_BIDS = _fleet(
     'call_for_bids', 'CallForBids', 'leader -> robots', _best_effort(2),
     'Calls for bids, sent only while orders wait. Best effort, because calls repeat and the '
@@ -282,6 +291,9 @@ GET_REPORT = _service(
 GET_AUDIT = _service(
     'get_audit', 'GetAudit', 'client -> leader',
     'Service: one page of the audit trail. Only the leader replies.')
+GET_STANDSTILLS = _service(
+    'get_standstills', 'GetStandstills', 'client -> coordinators',
+    'Service: the stop record. The leader replies, or the others if it does not keep the record.')
 FIND_ORDERS = _service(
     'find_orders', 'FindOrders', 'client -> leader',
     'Service: search orders by their contents, paginated. Only the leader replies.')

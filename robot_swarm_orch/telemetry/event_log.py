@@ -48,13 +48,14 @@ class EventLog:
         """Write text or json from now on; lines that wait are written in the new form."""
         self.wants_info = self._as_json = log_format == 'json'
 
-    def event(self, event: str, level: str = INFO, **fields) -> None:
+    def event(self, event: str, level: str = INFO, in_text_too: bool = False, **fields) -> None:
         """
         Note an event; values are texts and numbers.
 
-        The fields of `FIELDS` come first in the line, others after them.
+        The fields of `FIELDS` come first in the line, others after them. in_text_too: write it in
+        the text format as well, which otherwise has only warnings and errors.
         """
-        if level == INFO and not self.wants_info:
+        if level == INFO and not (self.wants_info or in_text_too):
             return
         now_s = time.time()
         if int(now_s) != self._second:

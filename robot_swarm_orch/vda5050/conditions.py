@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What is wrong with a vehicle, as diagnostics and `swarm why` show it."""
 
-from typing import Dict, Iterable, Iterator, NamedTuple
+from typing import Dict, Iterable, Iterator, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.vda5050.factsheet import Factsheet
 from robot_swarm_orch.vda5050.pause import Owner
@@ -10,6 +10,11 @@ from robot_swarm_orch.vda5050.state import Fault, State
 
 # Errors of one state beyond this number are not shown.
 _ERRORS_MAX = 8
+# The cause in the stop record, by the kind of a condition.
+_CAUSES = {'broker': 'no_link', 'connection': 'no_link', 'setup': 'vehicle_error',
+           'error': 'vehicle_error', 'emergency': 'emergency_stop', 'paused': 'paused',
+           'found_paused': 'paused', 'field': 'obstacle',
+           **dict.fromkeys(('foreign', 'rejects', 'restarted', 'disobeys'), 'vehicle_error')}
 
 
 class Condition(NamedTuple):
@@ -47,6 +52,12 @@ def warnings_of(state: State) -> Iterator[Condition]:
         stops = fault.level == 'CRITICAL' and bool(state.ahead) and not state.driving
         yield Condition(1 if fault.level in ('WARNING', 'URGENT') else 2,
                         f'reports {_described(fault)}', 'error' if stops else '')
+
+
+def stop_cause(conditions: Iterable[Condition]) -> Optional[Tuple[str, str]]:
+    """Return the cause and detail for the stop record, if a condition stops the vehicle."""
+    return next(((_CAUSES[one.kind], f'the vehicle {one.text}') for one in conditions
+                 if one.kind in _CAUSES), None)
 
 
 def envelope_advice(sheet: Factsheet) -> str:

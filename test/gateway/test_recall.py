@@ -10,6 +10,7 @@ import pytest
 from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.gateway.fleet_history import recall
+from robot_swarm_orch.standstills.records import StandstillPage, StandstillQuery
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
 from virtual_fleet import SITE
 
@@ -32,6 +33,8 @@ class Log:
 
     async def ask(self, question):
         self.asked += 1
+        if isinstance(question, StandstillQuery):
+            return StandstillPage()
         found = [line for line in self.lines if line.index > question.after][:question.limit]
         upto = found[-1].index if found else max(question.after, 10 * len(self.lines))
         return LogPage(tuple(found), upto, self.oldest)
@@ -53,15 +56,14 @@ def seen(log, entry):
     if not frame['names']:
         return [], None, None
     facts = frame['facts'][0]
-    x, y = SITE.xy[facts['held'][0]].tolist()
-    assert frame['places'] == [0, round(100 * x), round(100 * y), 0, 0]
-    return frame['names'], facts['held'][0], facts
+    assert (frame['places'], facts['held'], facts['recorded']['state']) == ([], [], 'unknown')
+    return frame['names'], facts['last_node'], facts
 
 
 @pytest.mark.parametrize('entry, node, goal, carrying', [
     (1, 3, None, False), (2, 3, SHELF, False), (3, SHELF, None, False), (5, SHELF, None, True),
     (6, SHELF, DESK, True), (7, DESK, None, True), (9, DESK, None, False)])
-def test_a_robot_stands_where_it_was_when_it_answered_last(entry, node, goal, carrying):
+def test_the_log_alone_gives_commands_but_no_position(entry, node, goal, carrying):
     names, at, facts = seen(Log(*DAY), entry)
     assert (names, at, facts['goal'], facts['carrying']) == (['r001'], node, goal, carrying)
 

@@ -25,6 +25,7 @@ from robot_swarm_orch.insight.group import offline_voters
 from robot_swarm_orch.insight.orders import explain_order
 from robot_swarm_orch.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.standstills.records import StandstillPage, StandstillQuery
 from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.spelling import alike, meant
 from staged_fleet import Staged
@@ -32,7 +33,8 @@ from staged_fleet import Staged
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 PATIENCE_S = 1.0
 TERMS = 'group', 'after', 'not_before_s', 'appointment_s', 'repeat'
-QUESTIONS = (GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport,
+QUESTIONS = (StandstillQuery,
+             GetGroup, GetOrder, ListOrders, OrderSearch, LoadSearch, GetLog, GetReport,
              AuditQuery, PlanRecovery)
 _READY = Mode.AUTOMATIC, Reason.NONE
 CLOCK = LogClock()
@@ -182,6 +184,8 @@ def read(replica, question):
         terms = record and dict(zip(TERMS, (
             record.group, record.after, record.not_before_s, record.appointment_s, record.repeat)))
         return GroupPage(group if any(counts) else '', tuple(counts), terms)
+    if isinstance(question, StandstillQuery):
+        return StandstillPage()  # `stop_record_rig.py` has a stop record
     if isinstance(question, AuditQuery):
         return AuditPage()  # `recorded_fleet.py` has an audit trail
     if isinstance(question, GetReport) and question.group.startswith(QUERY_MARK):

@@ -26,10 +26,12 @@ from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets  # noqa: E402
 from robot_swarm_orch.nodes.link.wired_side import WiredSide  # noqa: E402
 from robot_swarm_orch.nodes.messages.earlier_release import message_of  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
+from robot_swarm_orch.nodes.messages.standstill_wire import write_receipt  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process.authentication_rules import RULES  # noqa: E402
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics  # noqa: E402
 from robot_swarm_orch.site.versions import first_drawing, SiteWord  # noqa: E402
+from robot_swarm_orch.standstills.records import Receipt  # noqa: E402
 from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, FleetView, Lease, Mode, Ways  # noqa: E402
 
@@ -138,6 +140,13 @@ def test_only_robots_that_are_asked_get_a_call_for_bids(relay):
         relay.wire.write_call(CallForBids(term=3, seq=seq, robots=robots, goals=(1,)))
         for seq, robots in ((1, ROBOTS[:9]), (2, ROBOTS))])
     assert (call.seq, call.robots) == (2, ['r050'])
+
+
+def test_a_robot_gets_only_its_own_receipt_for_recorded_stops(relay):
+    receipt, = relay.passes(channels.STANDSTILL_RECEIPT, [
+        write_receipt(relay.wire, Receipt(tuple((robot, 7) for robot in robots)))
+        for robots in (ROBOTS[:9], ROBOTS)])
+    assert (receipt.robot_ids, list(receipt.batch_ids)) == (['r050'], [7])
 
 
 def test_a_robot_on_standby_learns_which_cluster_leads_there(relay):

@@ -27,6 +27,7 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
 from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
 from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer  # noqa: E402
+from robot_swarm_orch.nodes.robot.standstill_sender import StandstillSender  # noqa: E402
 from robot_swarm_orch.perception.model_rollout import Model, Plan, to_text  # noqa: E402
 from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
@@ -204,6 +205,15 @@ def flood_of_requests(rig, key):
     assert len(rig.box('sensor_view').all()) == 1
 
 
+def unpaired_receipt(rig, key):
+    """Confirm stops without naming their batch."""
+    sender = StandstillSender(SimpleNamespace(endpoints=rig.boxes, wire=rig.wire), None,
+                              [rig.hosted], None)
+    rig.box(key).send(topics.BY_KEY[key].message(site_id=rig.wire.site_id, robot_ids=['r1']))
+    sender.send()
+    assert 'StandstillReceipt' in rig.wire.refused
+
+
 SCANS = [beams(nan), changed(ranges=[]), changed(angle_increment=0.5), changed(angle_max=1.0),
          changed(header__frame_id='scaner'), changed(header__stamp=later), frozen(),
          beams(nan, True), beams(0.05), beams(-inf), beams(0.0, True)]
@@ -226,6 +236,7 @@ CASES = {
     'look_answer': (NOBODY, [answered(robot_id='r2'), answered(seq=7), answered(model='m' * 999)],
                     {'config': CAMERA}),
     'sensor_view_request': (NOBODY, [Act(flood_of_requests)], {}),
+    'standstill_receipts': (NOBODY, [Act(unpaired_receipt)], {}),
     'call_for_bids': (silent, [FOREIGN], {}),
     'status': (silent, [FOREIGN], {}),
     'site': (silent, [FOREIGN, changed(payload=[1, 2, 3])], {}),

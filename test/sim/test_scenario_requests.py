@@ -9,6 +9,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.client.queries import QUERIES as SERVICES
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
+from robot_swarm_orch.standstills.records import StandstillQuery
 from robot_swarm_orch.util.merge_patch import apply_patch, patch_between
 
 ALONE = {'r1': {'at': 'park_1'}}
@@ -68,7 +69,8 @@ def test_queries_are_answered_from_the_state_and_the_event_log():
 
 
 def test_every_query_service_can_be_asked():
-    assert set(SERVICES) <= {type(query.default) for query in QUERIES.values()}
+    """The stop record is no part of a replica: `test_stop_delivery.py` tries its service."""
+    assert set(SERVICES) - {StandstillQuery} <= {type(query.default) for query in QUERIES.values()}
 
 
 def test_check_log_finds_state_that_a_snapshot_loses(monkeypatch):

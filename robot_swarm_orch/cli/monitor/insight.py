@@ -4,6 +4,8 @@
 
 from robot_swarm_orch.cli.arguments import a_positive
 from robot_swarm_orch.cli.common import add_command, add_json, add_site_file, FleetVerb
+from robot_swarm_orch.cli.times import a_moment
+from robot_swarm_orch.errors import ConfigError
 
 _CHECKS = """\
 checks, and what they find:
@@ -33,6 +35,18 @@ checks, and what they find:
   processes      warnings on /diagnostics"""
 
 
+class _Why(FleetVerb):
+    """`swarm why`, which reads the stop record for a past time."""
+
+    def __call__(self, options) -> int:
+        if options.at is not None:
+            from robot_swarm_orch.cli.monitor.standstills import explain_past
+            return explain_past(options)
+        if options.data:
+            raise ConfigError('--data has only the past: give a time with --at')
+        return super().__call__(options)
+
+
 def add_insight(verbs) -> None:
     """Add `swarm why`, `swarm doctor` and `swarm top`."""
     def add(name, verb, more, **parser):
@@ -46,6 +60,11 @@ def add_insight(verbs) -> None:
     why.add_argument('subject', metavar='ROBOT|ORDER', nargs='?',
                      help='robot ID or order ID (default: list the stalls of the whole fleet)')
     why.add_argument('--order', action='store_true', help='treat the ID as an order ID')
+    why.add_argument('--at', type=a_moment, metavar='TIME', help='explain a past time from the '
+                     "stop record, such as 10m, 'yesterday 13:05' or 2026-05-04T13:05:20")
+    why.add_argument('--data', metavar='DIR',
+                     help='with --at: read this data_dir of a coordinator, or a copy of it')
+    why.set_defaults(verb=_Why(why.get_default('verb').place))
     doctor = add('doctor', 'insight_verbs.examine', ' Each finding comes\nwith a fix. The exit '
                  'status is 1 for anything more than a remark.', epilog=_CHECKS, raw=True)
     doctor.add_argument('--data', default='', metavar='DIR', help='data directory in which to '

@@ -8,18 +8,21 @@ With --data they read a coordinator's data_dir, running or not, and need no ROS.
 
 from dataclasses import asdict
 import json
+from math import inf
 from pathlib import Path
 import sys
 import time
 
 from robot_swarm_orch.cli.arguments import a_whole
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, add_site_id, on_fleet
-from robot_swarm_orch.cli.times import moment_s, when
+from robot_swarm_orch.cli.monitor.standstills import optional_record, StopLines
+from robot_swarm_orch.cli.times import a_moment, moment_s, when
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.domain.orders import LogLine
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.standstills.records import to_ms
 from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -31,9 +34,9 @@ def add_log(verbs) -> None:
     """Add `swarm log` and `swarm log export`."""
     command = add_command(
         verbs, 'log', _log,
-        description="Show the coordinators' decisions and the operator commands. Reads the event "
-        "log of the running fleet's leader or, with --data, a coordinator's data_dir, even while "
-        'it runs. See docs/concepts/consensus.md.')
+        description="Show the coordinators' decisions, operator commands and stops of robots. "
+        "Reads from the running fleet's leader or, with --data, a coordinator's data_dir, even "
+        'while it runs. See docs/concepts/consensus.md.')
     add = command.add_argument
     add_common(command)
     _add_data(command, required=False)
@@ -41,6 +44,7 @@ def add_log(verbs) -> None:
     add('--robot', default='', metavar='ID', help='only events of this robot')
     add('--since', default='', metavar='TIME', help='start time: 90s, 10m, 2h or 1d ago, 13:00, '
         f'2026-05-04T13:00, or all (default: {_RECENT}; all with --order or --robot)')
+    add('--no-stops', action='store_true', help='leave out the stops of robots')
     add('--follow', action='store_true', help='keep printing new events')
     add('--json', action='store_true', help='print one JSON object per line')
     export = command.add_subparsers(metavar='SUBCOMMAND').add_parser(
@@ -69,6 +73,8 @@ def add_replay(verbs) -> None:
     which = command.add_mutually_exclusive_group()
     which.add_argument('--at', type=a_whole, default=None, metavar='INDEX',
                        help='show the state after this log entry (default: the newest)')
+    which.add_argument('--time', type=a_moment, metavar='TIME', help='show the state at a time, '
+                       'such as 2h or 2026-05-04T13:05:20; stops are kept longer than the rest')
     which.add_argument('--order', default='', metavar='ID',
                        help="show the state at this order's last change, and its history")
     command.add_argument('--site-file', default='', metavar='YAML',
@@ -126,6 +132,7 @@ class _FileLog:
     def __init__(self, chronicle):
         self._chronicle = chronicle
         self._site = logged_site(chronicle)
+        self.ask_stops = optional_record(chronicle.path.parent)
 
     def now_ms(self) -> int:
         """Return the ROS time of the newest entry [ms]; durations count back from there."""
@@ -148,19 +155,30 @@ class _FileLog:
 
 def _show(log, options) -> int:
     """Print the lines that the options ask for; with --follow until it is interrupted."""
-    after = _begin(log, options)
-    if (options.order or options.robot) and not any(
+    since_ms = _since_ms(log, options)
+    after = log.index_at(since_ms) if since_ms else 0
+    stops = StopLines(None if options.no_stops else log.ask_stops, since_ms, options.robot or None,
+                      options.order or None)
+    if (options.order or options.robot) and stops.pending is None and not any(
             line.order_id or line.robot for line in log.page(0, options.order, options.robot)[0]):
         print(_nothing_about(log, options), file=sys.stderr)
     while True:
         lines, upto = log.page(after, options.order, options.robot)
         for line in lines:
-            print(json_of(line) if options.json else text_of(line), flush=options.follow)
+            _print(stops.until(line.time_s), options)
+            _print([line], options)
         if upto == after or not lines:
+            _print(stops.until(inf), options)
             if not options.follow:
                 return 0
             time.sleep(FOLLOW_PERIOD_S)
+            stops.refresh()
         after = upto
+
+
+def _print(lines, options) -> None:
+    for line in lines:
+        print(json_of(line) if options.json else text_of(line), flush=options.follow)
 
 
 def _nothing_about(log, options) -> str:
@@ -172,13 +190,13 @@ def _nothing_about(log, options) -> str:
         did_you_mean(options.robot, robots) if options.robot not in robots else '')
 
 
-def _begin(log, options) -> int:
-    """Return behind which index to begin; ConfigError for a --since that means nothing."""
+def _since_ms(log, options) -> int:
+    """Return at which time to begin [ms]; ConfigError for a --since that means nothing."""
     since = options.since or ('all' if options.order or options.robot else _RECENT)
     if since == 'all':
         return 0
     try:
-        return log.index_at(int(1000 * moment_s(since, 0.001 * log.now_ms())))
+        return to_ms(moment_s(since, 0.001 * log.now_ms()))
     except ValueError:
         raise ConfigError(f'--since {since!r} is not a time: use 90s, 10m, 2h, 1d, all, a time of '
                           'day such as 13:00, or 2026-05-04T13:00') from None
@@ -194,4 +212,4 @@ def json_of(line: LogLine) -> str:
 def text_of(line: LogLine) -> str:
     """Return a line for people: when, which entry, what, and who if somebody acted."""
     by = f'  [{line.who}]' if line.who else ''
-    return f'{when(line.time_s)}  {line.index:>8}  {line.text}{by}'
+    return f'{when(line.time_s)}  {line.index or "-":>8}  {line.text}{by}'

@@ -6,10 +6,11 @@ from dataclasses import asdict
 from functools import partial
 
 from robot_swarm_orch.cli.common import show
+from robot_swarm_orch.cli.monitor.standstills import dated, optional_record, robots_at
 from robot_swarm_orch.cli.times import when
 from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
-from robot_swarm_orch.coordinator.event_log.replay import state_at
+from robot_swarm_orch.coordinator.event_log.replay import first_entry, state_at
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
@@ -17,6 +18,8 @@ from robot_swarm_orch.domain.orders import OrderKind, OrderState
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.node_names import node_label, node_name
+from robot_swarm_orch.standstills.records import all_stops, StandstillQuery, to_ms
+from robot_swarm_orch.standstills.wording import as_json
 from robot_swarm_orch.types import CommandKind
 from robot_swarm_orch.util.wording import aligned
 
@@ -24,9 +27,19 @@ from robot_swarm_orch.util.wording import aligned
 def show_replay(chronicle: Chronicle, options) -> int:
     """Print the state that the options ask for."""
     history = chronicle.order_history(options.order) if options.order else []
-    if options.order and not history:
+    ask = optional_record(chronicle.path.parent)
+    recorded = {'stops': [*map(as_json, all_stops(ask, StandstillQuery(
+        order_id=options.order, lost_only=True)))]} if options.order else {}
+    if options.order and not history and not recorded['stops']:
         raise ConfigError(f'{chronicle.path}: no record of order {options.order!r}')
     index = options.at
+    if options.time is not None:
+        index, recorded['recorded'] = chronicle.index_at(to_ms(options.time)), robots_at(
+            ask, options.time)
+    if options.order and not history or (
+            options.time is not None and index < first_entry(chronicle)):
+        return show(options, recorded, ['The event log does not reach back that far.',
+                                        *_recorded_lines(recorded)])
     if index is None:
         index = history[-1].index if history else chronicle.reach()[1]
     state = state_at(chronicle, index)
@@ -41,7 +54,16 @@ def show_replay(chronicle: Chronicle, options) -> int:
     if options.order:
         facts['history'] = [{**asdict(event), 'state': OrderState(event.state).name}
                             for event in history]
-    return show(options, facts, lines_of(facts))
+    if options.time is None and facts['ros_time_s']:
+        recorded['recorded'] = robots_at(ask, facts['ros_time_s'])
+    return show(options, {**facts, **recorded}, lines_of(facts) + _recorded_lines(recorded))
+
+
+def _recorded_lines(recorded: dict) -> list:
+    """Return what the stop record adds."""
+    parts = {'stops during the order': [*map(dated, recorded.get('stops', ()))],
+             'stop record': [one['text'] for one in recorded.get('recorded', ())]}
+    return [line for title, lines in parts.items() if lines for line in ('', title, *lines)]
 
 
 def _namer(site_file, state):

@@ -15,6 +15,7 @@ class FleetLog:
     def __init__(self, client: FleetClient, timeout_s: float):
         """Read through a client; each answer may take `timeout_s`."""
         self._client, self._timeout_s = client, timeout_s
+        self.ask_stops = client.ask
 
     def now_ms(self) -> int:
         """Return the ROS time [ms]."""

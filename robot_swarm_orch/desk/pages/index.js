@@ -16,6 +16,7 @@ export const PAGES = [
   { name: 'stock', title: 'Stock', load: () => import('./stock.js') },
   { name: 'alerts', title: 'Alerts', load: () => import('./alerts.js') },
   { name: 'audit', title: 'Audit', load: () => import('./audit.js') },
+  { name: 'stops', title: 'Stops', load: () => import('./lost_time.js') },
   { name: 'reports', title: 'Reports', load: () => import('./reports.js') },
   { name: 'admin', title: 'Admin', needs: 'admin', load: () => import('./admin.js') },
 ];

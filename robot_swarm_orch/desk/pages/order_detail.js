@@ -5,6 +5,7 @@ import { facts, incidentView, whyView } from '../card_parts.js';
 import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
+import { causeOf, readStops, whereStopped } from '../standstills.js';
 import { cancelOrders, changeDeadline, changePriority } from './order_actions.js';
 import { parametersText } from './order_fields.js';
 import { openOrderForm } from './order_form.js';
@@ -58,12 +59,17 @@ export class OrderDetail {
     this.desk = desk;
     this.id = '';
     this.readAt = -Infinity;
+    /** @type {import('../standstills.js').Standstill[]} */
+    this.stops = [];
+    this.redraw = () => {};
     this.element = el('div', { className: 'order-detail' });
   }
 
   /** @param {string} id */
   show(id) {
     this.id = id;
+    this.stops = [];
+    this.redraw = () => {};
     this.element.replaceChildren(this.head(), el('p', { className: 'empty' }, 'Loading …'));
     this.read();
   }
@@ -81,16 +87,30 @@ export class OrderDetail {
       const isOpen = !ENDED.has(page.status.state);
       const why = isOpen ? await link.get(`${path}/why`).catch(() => null) : null;
       if (id !== this.id) return;
-      this.draw(page, why);
+      this.drawWithStops(() => this.draw(page, why));
       if (isOpen) this.readAt = performance.now();
     } catch (error) {
       if (!(error instanceof Refused)) throw error;
       if (id !== this.id) return;
       const isUnknown = [400, 404, 422].includes(error.problem.status);
       if (!isUnknown) this.readAt = performance.now();
-      refill(this.element, [this.head(), el('p', { className: 'empty' },
-        isUnknown ? `There is no order “${id}”.` : sentence(error))]);
+      const draw = () => refill(this.element, [this.head(), isUnknown && this.stops.length
+        ? el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline([], true))
+        : el('p', { className: 'empty' }, isUnknown ? `There is no order “${id}”.` : sentence(error))]);
+      if (error.problem.status === 404) this.drawWithStops(draw);  // stops are kept longer than orders
+      else draw();
     }
+  }
+
+  /** Draw now, and again once the order's stops are read. @param {() => void} draw */
+  async drawWithStops(draw) {
+    const { id } = this;
+    this.redraw = draw;
+    draw();
+    const stops = await readStops(this.desk.link, { order_id: id, limit: '500' });
+    if (!stops?.length || id !== this.id) return;
+    this.stops = stops;
+    this.redraw();
   }
 
   /** @param {...(Node | false)} more */
@@ -127,7 +147,7 @@ export class OrderDetail {
         Boolean(rescue) && el('div', {}, 'Follow the load in ', orderLink(rescue))),
       el('div', { className: 'columns' },
         el('section', { className: 'sheet' }, el('h3', {}, 'Details'), this.facts(order ?? {}, status)),
-        el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline(history, status)))]);
+        el('section', { className: 'sheet' }, el('h3', {}, 'Timeline'), this.timeline(history, !isOpen)))]);
   }
 
   /** @param {Body} order @param {import('../orders.js').Order} status */
@@ -153,9 +173,17 @@ export class OrderDetail {
     return facts(rows.filter(([, value]) => value));
   }
 
-  /** @param {Happening[]} history @param {import('../orders.js').Order} status */
-  timeline(history, status) {
+  /** @param {Happening[]} history @param {boolean} hasEnded */
+  timeline(history, hasEnded) {
+    /** @type {(ReturnType<typeof milestones>[number] & {where?: Node})[]} */
     const entries = milestones(history);
+    for (const stop of this.stops) {
+      const time = new Date(1000 * stop.time_s);
+      const later = entries.findIndex((one) => one.time && new Date(one.time) > time);
+      entries.splice(later < 0 ? entries.length : later, 0, {
+        time: time.toISOString(), title: causeOf(stop), state: 'stopped', robot: stop.robot, isNewState: false,
+        where: whereStopped(this.desk, stop), reason: '', reason_code: '', operator_reason: '', who: '', kind: '' });
+    }
     if (!entries.length) return el('p', { className: 'faint' }, 'No history is stored for this order.');
     const now = this.desk.fleetTime;
     const times = entries.map(({ time }) => (time ? new Date(time) : null));
@@ -163,7 +191,7 @@ export class OrderDetail {
       const { title, state, robot, reason, who, kind, isNewState } = entry;
       const time = times[index];
       const next = entries.findIndex((one, other) => other > index && one.isNewState);
-      const until = times[next]?.getTime() ?? (ENDED.has(status.state) ? 0 : now);
+      const until = times[next]?.getTime() ?? (hasEnded ? 0 : now);
       const took = time && isNewState ? (until - time.getTime()) / 1000 : 0;
       const isNewDay = time?.toDateString() !== (times[index - 1] ?? new Date(now)).toDateString();
       return el('li', { 'data-state': kind === 'DeadlinesMissed' ? 'failed' : state },
@@ -171,7 +199,7 @@ export class OrderDetail {
         el('div', {}, el('b', {}, title), el('span', { className: 'faint' },
           [robot !== entries[index - 1]?.robot && robot, who && `by ${who}`, took >= 1 && `for ${duration(took)}`]
             .filter(Boolean).map((part) => ` · ${part}`).join('')),
-        reason && el('p', {}, sentence(reason))));
+        reason && el('p', {}, sentence(reason)), entry.where && el('p', {}, entry.where)));
     }));
   }
 }

@@ -83,9 +83,17 @@ function firstWith(column) {
   };
 }
 
-/** The state that gives a robot its label, group and tone. */
-export const stateOf = firstWith('label');
-const [colored, severe] = [firstWith('color'), firstWith('severity')];
+const [labelled, colored, severe] = [firstWith('label'), firstWith('color'), firstWith('severity')];
+
+/** The state that gives a robot its label, group and tone. In a replay, the stop record comes first.
+ * @param {Desk} desk @param {Robot} robot @returns {State} */
+export function stateOf(desk, robot, isPast = desk.past.isPast) {
+  const state = labelled(desk, robot, isPast);
+  const recorded = isPast && desk.past.recorded(robot);
+  if (!recorded || (recorded.state === 'unknown' && !robot.facts.is_heard)) return state;
+  return { ...state, label: recorded.stop?.label ?? (recorded.state === 'driving' ? 'Driving' : 'Unknown'),
+    tone: state.tone === 'bad' ? 'bad' : recorded.stop?.lost_time ? 'warn' : '' };
+}
 
 /** How urgently a robot needs a person: 2 at once, 0 not at all. @param {Desk} desk @param {Robot} robot */
 export const severityOf = (desk, robot) => severe(desk, robot).severity;

@@ -6,6 +6,7 @@ import { button, el, refill } from '../dom.js';
 import { ENDED } from '../orders.js';
 import { Poll } from '../poll.js';
 import { SensorPanel, sensorSlot } from '../sensors/panel.js';
+import { causeOf, readStops, whereStopped } from '../standstills.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
 import { dateTime } from './records.js';
@@ -22,6 +23,7 @@ import { pauseOf, stateOf } from './robot_state.js';
 
 const PERIOD_MS = 2000;
 const HISTORY_MAX = 30;
+const STOPS_MAX = 15;  // leaves room for the other entries
 const NEAR_M = 6;
 const BATTERY_LOW = 0.25;
 
@@ -67,6 +69,13 @@ export class RobotPage {
     this.known = {};
     this.sensors = new SensorPanel(desk);
     this.poll = new Poll(PERIOD_MS, (isCurrent) => this.read(isCurrent));
+    /** @type {import('../standstills.js').Standstill[]} */
+    this.stops = [];
+    this.stopsPoll = new Poll(PERIOD_MS, async (isCurrent) => {
+      const stops = desk.present.byName.has(this.name) && await readStops(
+        desk.link, { robot: this.name, order: 'newest', limit: String(STOPS_MAX) });
+      if (stops && isCurrent()) this.stops = stops;
+    });
   }
 
   /** @param {string} name '' for none */
@@ -74,7 +83,9 @@ export class RobotPage {
     this.name = name;
     this.known = {};
     this.element.hidden = !name;
+    this.stops = [];
     this.poll.restart();
+    this.stopsPoll.restart();
   }
 
   /** @param {() => boolean} isCurrent */
@@ -103,6 +114,7 @@ export class RobotPage {
       return;
     }
     this.poll.update();
+    this.stopsPoll.update();
     refill(this.element, [
       back,
       el('div', { className: 'page-head' }, el('h2', {}, name, ' ', statePill(stateOf(desk, robot, false))),
@@ -185,11 +197,14 @@ export class RobotPage {
         el('small', {}, [record.who, record.reason].filter(Boolean).join(': '))] })),
       ...(ended ?? []).map((order) => ({ time: order.ended_at ?? '', content: [
         `${stateLabel(this.desk, order)}: ${taskOf(order)}`, el('small', {}, orderLink(order.order_id))] })),
+      ...this.stops.map((stop) => ({ time: new Date(1000 * stop.time_s).toISOString(), content: [
+        causeOf(stop), el('small', {}, whereStopped(this.desk, stop))] })),
     ].filter(({ time }) => time).sort((a, b) => Date.parse(b.time) - Date.parse(a.time)).slice(0, HISTORY_MAX);
     return el('section', { className: 'sheet history' }, el('h3', {}, 'History'),
       items.length ? el('ol', {}, ...items.map(({ time, content }) => el(
         'li', {}, el('time', { dateTime: time }, dateTime(time)), el('span', {}, ...content))))
         : el('p', { className: 'faint' }, records ? 'Nothing has happened yet.' : 'Not known yet.'),
-      el('p', {}, el('a', { href: `#/audit/${this.name}` }, `Audit trail of ${this.name}`)));
+      el('p', {}, el('a', { href: `#/audit/${this.name}` }, `Audit trail of ${this.name}`), ' · ',
+        el('a', { href: `#/stops/${this.name}` }, 'Stops and lost time')));
   }
 }

@@ -80,16 +80,17 @@ def add_map_routes(app: Api, names: Names, film: FrameProducer, heat: Heatmap, p
     async def get_moment(time: Annotated[float, Query(
             ge=0.0, description='fleet time [s]', examples=[1777900811.0])]) -> ToldMoment:
         """
-        Get robot positions at any time covered by the event log, one day by default.
+        Get the robots at any time covered by the stop record, 35 days by default.
 
-        The log records commands and replies, not trajectories: each robot is shown at the position
-        of its last reply, and `goal` is its commanded destination. For the last few minutes,
-        /frames has more detail.
+        Only stopped robots have a position. In `facts`, `recorded.state` is `stopped`, `driving`
+        or `unknown`; `recorded.stop`, or else `previous` and `next`, are as in /standstills. While
+        the event log covers the time, `goal` is the commanded destination and `last_node` the one
+        reached before. For the last few minutes, /frames has all positions.
         """
         then = await recall(port, names.site, time)
-        if not then.entry:
-            raise Problem('not-found', 'the event log does not cover that time; its oldest entry '
-                          f'is from {moment(then.time_s) or "an unknown time"}')
+        if not then.frame:
+            raise Problem('not-found', 'the stop record and the event log do not cover that time; '
+                          f'they begin at {moment(then.time_s) or "an unknown time"}')
         return ToldMoment(index=then.entry, time=moment(then.time_s), frame=then.frame)
 
     @app.serve('GET /heat', 'viewer', 'sights')

@@ -298,10 +298,10 @@ class ToldHeat(BaseModel):
 
 
 class ToldMoment(BaseModel):
-    """The fleet at a past time, according to the event log."""
+    """The fleet at a past time, according to the stop record and the event log."""
 
-    index: int = Field(description='newest log entry before it')
-    time: Optional[str] = Field(description='when that entry was proposed')
+    index: int = Field(description='newest log entry before it; 0: it is no longer kept')
+    time: Optional[str] = Field(description='when that entry was proposed, else the time asked')
     frame: Dict[str, Any] = Field(description='a full frame, as in /frames')
 
 

@@ -14,9 +14,10 @@ from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire
+from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire, standstill_wire
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.standstills.records import StandstillQuery
 
 
 class Query(NamedTuple):
@@ -93,6 +94,8 @@ QUERIES: Mapping[type, Query] = {
         lambda wire, response: read_report(response)),
     AuditQuery: Query(topics.GET_AUDIT, lambda wire, asked: audit_wire.write_query(asked),
                       lambda wire, page: audit_wire.read_page(page)),
+    StandstillQuery: Query(topics.GET_STANDSTILLS, standstill_wire.write_query,
+                           standstill_wire.read_page),
     OrderSearch: Query(
         topics.FIND_ORDERS, Wire.write_order_search,
         lambda wire, page: OrdersPage(wire.read_told(page.orders, page.facts), page.next,

@@ -21,6 +21,9 @@ class CoordinatorParams:
         86_400.0, 'retention time of the event log; counts only time with a leader [s]', 60.0, 1e8)
     chronicle_mib: int = param(
         4096, 'maximum size of the event log (docs/concepts/consensus.md) [MiB]', 16, 1 << 30)
+    stop_record_days: int = param(35, 'retention time of the stop record [days]', 1, 3660)
+    stop_record_mib: int = param(
+        4096, 'maximum size of the stop record (docs/how_to/incidents.md) [MiB]', 16, 1 << 30)
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

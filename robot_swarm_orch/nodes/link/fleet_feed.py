@@ -23,9 +23,11 @@ from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.model_wire import read_model_word
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
+from robot_swarm_orch.nodes.messages.standstill_wire import read_receipt, write_receipt
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
+from robot_swarm_orch.standstills.records import Receipt
 from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.types import Lease
 from robot_swarm_orch.util.bounded_dict import BoundedDict
@@ -52,6 +54,7 @@ class FleetFeed:
             verifying.inbox(node, topic) for topic in (
                 topics.LEASE, topics.CALL_FOR_BIDS, topics.FLEET_STATUS, topics.SITE,
                 topics.FLOOR_NEWS))
+        self._receipts_in = verifying.inbox(node, topics.STANDSTILL_RECEIPTS)
         # Only news are verified: a robot repeats its very bytes when it changes relays.
         self._models_in = plain.inbox(node, topics.MODELS)
         self._verify_rollout = verifying.guard and verifying.guard.verifier(topics.MODELS, {})
@@ -85,6 +88,7 @@ class FleetFeed:
         self._forward_stops(sessions, streaming, now_s)
         self._forward_states(streaming)
         self._forward_call(streaming)
+        self._forward_receipts(streaming)
         self._forward_obstacles(streaming, now_s)
         for data in self._models_in.all_raw():
             self._wire.hear(self._forward_rollout, data, sessions)
@@ -145,6 +149,15 @@ class FleetFeed:
             if session.robot in call.robots:
                 own = self._wire.write_call(replace(call, robots=(session.robot,)))
                 send_to((session,), channels.CALL_FOR_BIDS, Message(serialize_message(own)))
+
+    def _forward_receipts(self, streaming: Sequence[Session]) -> None:
+        wire = self._wire
+        receipts = wire.hear_all(lambda msg: read_receipt(wire, msg), self._receipts_in.all())
+        stored = dict(pair for receipt in receipts for pair in receipt.batches)
+        for session in streaming if stored else ():
+            if session.robot in stored:
+                own = write_receipt(wire, Receipt(((session.robot, stored[session.robot]),)))
+                send_to((session,), channels.STANDSTILL_RECEIPT, Message(serialize_message(own)))
 
     def _forward_obstacles(self, streaming: Sequence[Session], now_s: float) -> None:
         wire, board = self._wire, self._obstacles

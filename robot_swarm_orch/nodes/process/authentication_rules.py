@@ -52,6 +52,7 @@ def _ends_no_later_stop(data: bytes) -> bool:
 _SPEAKERS = {topic.key: speaker for speaker, of in (
     (_who_votes, (topics.RAFT, topics.PRESENCE)), (_who_asks, (topics.LOOK_REQUEST,)),
     (_who_reports, (topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.SENSOR_VIEW)),
+    (_who_reports, (topics.STANDSTILLS,)),
 ) for topic in of}
 _STOPS = (topics.EMERGENCY_STOP.key, topics.ROBOT_STOP.key)
 

@@ -54,6 +54,7 @@ class FleetRobot:
         self.keeping: Optional[Keeping] = None  # given by the host
         self.wiring: Any = None  # its ConnectionChecks, given by the host
         self.inputs: Any = None  # Inputs: what the agent was told last
+        self.published_safety: Optional[Safety] = None
         # Reason -> how often the limiter stopped the robot for it. What people are alarmed by is
         # told from 0, since a counter that begins with 1 has not grown.
         self.stops = {Reason.LEASE.name: 0, Reason.EMERGENCY.name: 0}
@@ -102,6 +103,10 @@ class FleetRobot:
     def laser_fault(self) -> Optional[LaserState]:
         """Return why the agent gets no scans, if the base knows."""
         return LaserState.REJECTED if Reason.STALE_SCAN in self._faults else None
+
+    def base_cause(self) -> Optional[Tuple[str, Optional[str]]]:
+        """Return the cause and detail of a stop that the agent knows nothing of."""
+        return ('unresponsive', self.halted) if self.halted else None
 
     def _move(self, motion: Motion) -> None:
         """Tell the base what the agent wants, unless a driver has."""
@@ -247,6 +252,7 @@ class FleetRobot:
         elif safety.reason in self._faults:
             safety = replace(safety, detail=self._faults[safety.reason])
         self._safety_out.send(write_safety(safety, self.robot, self._header))
+        self.published_safety = safety
         reason = safety.reason if safety.stopped else Reason.NONE
         if self.stopped is None and reason != Reason.NONE:
             return

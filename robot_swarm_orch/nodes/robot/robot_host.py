@@ -24,10 +24,12 @@ from robot_swarm_orch.nodes.robot.body_host import BodyHost, Robot
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
 from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer
+from robot_swarm_orch.nodes.robot.standstill_sender import SEND_PERIOD_S, StandstillSender
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.look_ahead import Table
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S, ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.telemetry.event_log import ERROR
 from robot_swarm_orch.util.metrics import Histogram
@@ -88,6 +90,11 @@ class RobotHost(BodyHost[Robot]):
         super().build()
         self.open_timer(sensor_views.PERIOD_S,
                         SensorViewServer(self, self._io, self._hosted).answer)
+        self._standstills = StandstillSender(
+            self, self._io, self._hosted,
+            run_folder(self._data_dir, self.run) if self._data_dir else None)
+        self.resources.callback(self._standstills.close)
+        self.open_timer(SEND_PERIOD_S, self._standstills.send)
 
     def _check_size(self) -> None:
         """Raise ConfigError for robots that are too large for their streets."""
@@ -171,6 +178,7 @@ class RobotHost(BodyHost[Robot]):
                 if agent.floor is not None:
                     places += agent.floor.must_hear(agent.track)
             self._fleet.zones.move(places, now_s)
+        self._standstills.observe(due)
 
     def _halted(self, robot: FleetRobot, error: Exception) -> None:
         """Tell of a robot whose tick has raised."""

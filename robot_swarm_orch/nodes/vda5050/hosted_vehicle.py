@@ -20,7 +20,7 @@ from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.types import Grant, LoadRequest, Odometry
 from robot_swarm_orch.util.metrics import Metrics
-from robot_swarm_orch.vda5050.conditions import by_key
+from robot_swarm_orch.vda5050.conditions import by_key, stop_cause
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.pause import Pause
 from robot_swarm_orch.vda5050.pause_file import PauseFile
@@ -120,6 +120,10 @@ class HostedVehicle(FleetRobot):
     def laser_fault(self) -> LaserState:
         """Return that the protocol carries no scans."""
         return LaserState.VDA5050
+
+    def base_cause(self) -> Optional[Tuple[str, Optional[str]]]:
+        """Return what stops the vehicle by its own account."""
+        return super().base_cause() or stop_cause(self.vehicle.conditions())
 
     def _tell(self, outputs: Outputs) -> None:
         """Publish what the agent decided, and whether the vehicle takes orders."""
