@@ -77,6 +77,7 @@ class Machine:
             self._inside(['bash', '-ec', script], user), env={**_BARE, 'HOME': '/dev/shm'},
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
             timeout=240.0, check=False)
+        print(f'{self.logs.name}$ {script}\n{done.stdout}', flush=True)  # shown if a test fails
         assert status in (None, done.returncode), f'{script}: {done.stdout}'
         return done.stdout
 
@@ -218,7 +219,7 @@ class InstalledSite(ExitStack):
     def enrol(self, robot):
         """Enroll a robot where it has started."""
         self.until(lambda: ': done' in self.machines['c1'].run(
-            f'swarm enrol {robot} {PARKED[robot][0]} --timeout 60', None), f'{robot} is enrolled')
+            f'swarm enrol {robot} {PARKED[robot][0]} --timeout 15', None), f'{robot} is enrolled')
 
     def http(self, method, path, **options):
         """Send a request to the gateway from another host, trusting only the fleet's CA."""

@@ -71,7 +71,7 @@ def test_a_new_installation_takes_an_order_and_then_another_robot(tmp_path, chro
         site.enrol('r003')
         server = site.machines['c3']
         assert 'done by r003' in server.run('swarm order shelf_1 --robot r003 --timeout 60')
-        assert '3 of 3 up, 3 encrypted' in server.run('swarm doctor --timeout 30', None)
+        site.until(lambda: '3 of 3 up, 3 encrypted' in server.run('swarm doctor', None), 'links')
         assert 'r003' in server.run('swarm replay')
         for machine in site.machines.values():
-            assert set(machine.stop().values()) == {0}
+            assert set(machine.stop(*machine.enabled()).values()) == {0}
