@@ -2,7 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every view gives the cause and the place of ten stops, a week later and after restarts."""
 
-from contextlib import closing
+from contextlib import closing, redirect_stderr, redirect_stdout
+from functools import cache
+from io import StringIO
 import json
 from math import dist
 import re
@@ -31,13 +33,12 @@ def get(tmp_path_factory):
         yield lambda path: rig.call('GET', path, 'viewer')
 
 
-@pytest.fixture
-def swarm(capsys):
-    def run(words, status=0):
-        assert main([*words.split(), '--data', str(week_old_record().data)]) == status
-        printed = capsys.readouterr()
-        return printed.out + printed.err
-    return run
+@cache
+def swarm(words, status=0):
+    with redirect_stdout(StringIO()) as printed, redirect_stderr(printed):
+        code = main([*words.split(), '--data', str(week_old_record().data)])
+    assert code == status, printed.getvalue()
+    return printed.getvalue()
 
 
 def check(stops, truth):
@@ -53,13 +54,13 @@ def check_text(text, truth, cause=None):
         rf' at \((\S+), (\S+)\) near \w+: {label}', text)) < 0.5
 
 
-def test_the_command_line_gives_cause_and_place(swarm, truth):
+def test_the_command_line_gives_cause_and_place(truth):
     for words in (f'why {ROBOT} --at {truth.time_s}', f'why {ORDER} --at {truth.time_s}',
                   f'log --robot {ROBOT}', f'replay --time {truth.time_s}',
                   f'replay --order {ORDER}'):
         check_text(swarm(words), truth)
     check([json.loads(line)['event']
-           for line in swarm(f'log --order {ORDER} --json').splitlines()], truth)
+           for line in swarm(f'log --order {ORDER} --json --stops').splitlines()], truth)
     place = json.loads(swarm(f'lost-time --since {EPOCH_S} --until {EPOCH_S + 999} --cause '
                              f'{truth.cause} --json'))['places'][0]
     assert dist((place['x_m'], place['y_m']), truth[2:]) < 0.5
@@ -81,7 +82,7 @@ def test_the_log_of_the_robot_names_the_stop_as_far_as_the_robot_can_know(truth)
                          if event == 'robot_stop_ended'), truth, own)
 
 
-def test_replay_invents_neither_driving_nor_a_place(get, swarm):
+def test_replay_invents_neither_driving_nor_a_place(get):
     between_s, off_s = week_old_record().truths['obstacle'].time_s - 4.0, EPOCH_S + WEEK_S / 2
     for time_s, state in ((between_s, 'driving'), (off_s, 'unknown')):
         frame = get(f'/moment?time={time_s}').json()['frame']
@@ -90,7 +91,7 @@ def test_replay_invents_neither_driving_nor_a_place(get, swarm):
     assert 'waiting for a door (gate_3)' in swarm(f'why {ROBOT} --at {between_s}')
 
 
-def test_bad_questions_are_rejected_with_advice(get, swarm):
+def test_bad_questions_are_rejected_with_advice(get):
     assert 'r001' in swarm(f'why r01 --at {EPOCH_S}', 2)
     assert '--at' in swarm('why r001', 2)
     assert '--since' in swarm('lost-time --since 1h --until 2h', 2)

@@ -6,6 +6,7 @@ The command line of `swarm log` and `swarm replay`: what happened, and the fleet
 With --data they read a coordinator's data_dir, running or not, and need no ROS.
 """
 
+from argparse import BooleanOptionalAction
 from dataclasses import asdict
 import json
 from math import inf
@@ -44,7 +45,8 @@ def add_log(verbs) -> None:
     add('--robot', default='', metavar='ID', help='only events of this robot')
     add('--since', default='', metavar='TIME', help='start time: 90s, 10m, 2h or 1d ago, 13:00, '
         f'2026-05-04T13:00, or all (default: {_RECENT}; all with --order or --robot)')
-    add('--no-stops', action='store_true', help='leave out the stops of robots')
+    add('--stops', action=BooleanOptionalAction, help='include the stops of robots, which have no '
+        'log index (default: unless --json)')
     add('--follow', action='store_true', help='keep printing new events')
     add('--json', action='store_true', help='print one JSON object per line')
     export = command.add_subparsers(metavar='SUBCOMMAND').add_parser(
@@ -157,7 +159,8 @@ def _show(log, options) -> int:
     """Print the lines that the options ask for; with --follow until it is interrupted."""
     since_ms = _since_ms(log, options)
     after = log.index_at(since_ms) if since_ms else 0
-    stops = StopLines(None if options.no_stops else log.ask_stops, since_ms, options.robot or None,
+    wants_stops = not options.json if options.stops is None else options.stops
+    stops = StopLines(log.ask_stops if wants_stops else None, since_ms, options.robot or None,
                       options.order or None)
     if (options.order or options.robot) and stops.pending is None and not any(
             line.order_id or line.robot for line in log.page(0, options.order, options.robot)[0]):
