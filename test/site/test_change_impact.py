@@ -46,6 +46,16 @@ def test_a_robot_in_a_pocket_is_affected_only_by_what_concerns_it(keys, why):
     assert change_impact.ChangeImpact(changed(**keys)).why_affected('r1', [P]) == why
 
 
+@pytest.mark.parametrize('keys, is_affected', [
+    (spur('c', 4, 3), True), ({'passing': False}, True), (spur('d', 18, 3), False)])
+def test_a_robot_that_may_stand_beside_its_lane_is_affected_by_changes_there(keys, is_affected):
+    wide = {'nodes': NODES, 'edges': EDGES, 'passing': {'free_m': 3}}
+    now = first_drawing(load_site(wide))
+    changes = changes_between(now, next_drawing(now, packed(json.dumps({**wide, **keys}))))
+    why = change_impact.ChangeImpact(changes).why_affected('r1', [A])
+    assert 'room for passing' in why if is_affected else why is None
+
+
 def least_gaps_m():
     """Yield how close random new lanes come to an unaffected robot that has just released a."""
     rng = Random(1)

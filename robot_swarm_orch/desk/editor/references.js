@@ -91,6 +91,13 @@ function updateEscape(drawing, names) {
   }
 }
 
+/** @param {Drawing} drawing @param {Names} names of areas */
+function updatePassing(drawing, names) {
+  if (!listOf(drawing.mapping('passing').not_in).some((area) => names.has(area))) return;
+  drawing.rewrite('passing', (key, value) => [
+    [key, key === 'not_in' ? listOf(value).map((area) => names.get(area) ?? area).filter(Boolean) : value]]);
+}
+
 /** Follow a change of name that the drawing already has. @param {Drawing} drawing
  * @param {'nodes' | 'places' | 'areas'} part @param {string} old @param {string} name */
 export function renameReferences(drawing, part, old, name) {
@@ -98,6 +105,7 @@ export function renameReferences(drawing, part, old, name) {
   if (part === 'places') updatePlaces(drawing, new Map([[old, name]]));
   if (part === 'areas') {
     drawing.rewrite('devices', (key, device) => [[key, device?.area === old ? { ...device, area: name } : device]]);
+    updatePassing(drawing, new Map([[old, name]]));
   }
   updateEscape(drawing, new Map([[old, name]]));
 }
@@ -109,6 +117,7 @@ export function dropDeletedReferences(drawing) {
   ).map(({ key }) => [key, '']));
   const places = deleted('places');
   if (places.size) updatePlaces(drawing, places);
+  updatePassing(drawing, deleted('areas'));
   updateEscape(drawing, deleted('nodes', 'places', 'areas'));
 }
 

@@ -27,13 +27,14 @@ from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.types import Nodes, Odometry, Peer, Pose
 
-LOOK_PERIOD_S = 0.25
+LOOK_PERIOD_S, _RESTING_LOOK_S = 0.25, 1.0
 _STANDING_S = 0.8         # an obstacle is passed once it has not moved for this long
 _STANDING_ON_PATH_S = 0.5
 _REPLAN_S, _RETRY_S = 1.0, 2.0  # while nodes are awaited, and after no path was found
 _TOUCH_M = 0.07           # the limiter stops for what is this near to the body's side
 _NEARER_M = 0.08          # than planned, an obstacle makes a new path necessary
-_PROGRESS_M = 0.2
+_STILL_RADPS, _TURNS_S = 0.05, 20.0
+_PROGRESS_M, _ARRIVED_M = 0.2, 0.05
 
 
 class Scene(NamedTuple):
@@ -93,6 +94,8 @@ class Maneuver:
 
     def begin(self, lane: WideLane, nodes: Nodes, plan: Optional[Plan] = None) -> None:
         """Drive beside some lanes from now on, with nodes that the robot holds."""
+        if self.lane is None:
+            self.be_patient()
         self.lane, self.plan, self.requested, self._stop_index = lane, plan, None, None
         self.keep(nodes)
 
@@ -120,7 +123,7 @@ class Maneuver:
         """Return the speed limit on the lane, at some distance from the requested path."""
         if self._has_given_up and not start_mps:
             return inf
-        return sqrt(start_mps ** 2 + brake_mps2 * max(0.0, to_start_m))
+        return sqrt(start_mps ** 2 + brake_mps2 * to_start_m * (to_start_m > _ARRIVED_M))
 
     def path_mps(self, pose: Pose, brake_mps2: float) -> float:
         """Return the speed at which the robot stops well before what is on its path."""
@@ -142,6 +145,8 @@ class Maneuver:
         if self.surroundings.standing_s(scene.now_s, points) < _STANDING_S:
             self.requested, self._has_given_up = None, False
             self.be_patient()
+            if not len(points) and scene.body.motion.speed_mps < STILL_MPS:
+                self.look_s = scene.now_s + _RESTING_LOOK_S
             return
         self._has_given_up |= self._is_stuck(scene)
         if not self._may_plan(scene):
@@ -222,4 +227,6 @@ class Maneuver:
         here = point_of(scene.body.pose)
         if abs(here - self._progress[0]) > _PROGRESS_M:
             self._progress = here, scene.now_s
-        return scene.now_s - self._progress[1] >= scene.config.replan_after_s
+        motion = scene.body.motion  # turning on the spot takes time too
+        is_busy = motion.speed_mps >= STILL_MPS or abs(motion.yaw_rate_radps) >= _STILL_RADPS
+        return scene.now_s - self._progress[1] >= scene.config.replan_after_s + _TURNS_S * is_busy

@@ -30,6 +30,7 @@ _SLOW_MPS = 0.4
 """A faster robot cannot come to rest just beyond the point where it releases a node [m/s]."""
 
 
+
 class ReservedNodes:
     """Keeps one robot's book in step with where it is and where it goes."""
 

@@ -6,7 +6,9 @@ from math import cos, inf
 from typing import FrozenSet, Iterator, Optional
 
 import numpy as np
+from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.domain.robot_states import Passing
 from robot_swarm_orch.edge.passing.maneuver import LOOK_PERIOD_S, Scene
 from robot_swarm_orch.edge.passing.path_following import point_of, STRAY_M
 from robot_swarm_orch.edge.passing.planning import Plan
@@ -14,12 +16,15 @@ from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.obstacle_reports import SOMETHING
 from robot_swarm_orch.site.passing import allows_passing
 from robot_swarm_orch.types import Nodes, Odometry, Reason
 
 _ROUTE_M = 20.0        # of the route count, after the lanes that the robot is committed to
+_PEERS_M = 16.0
 _START_M = 0.25        # a pass starts this near to its path
 _START_MPS = 0.15      # and no more than this above its speed
+_DELAY_S = 5.0         # about what a pass costs
 _ALIGNED_RAD = 0.08
 _YAW_ERROR_SHARE = 0.5
 
@@ -53,7 +58,7 @@ def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) 
         maneuver.withdraw()
         maneuver.be_patient()
         return
-    peers = agent.peers.near(pose.x_m, pose.y_m, 16.0, inputs.now_s, agent.robot)
+    peers = agent.peers.near(pose.x_m, pose.y_m, _PEERS_M, inputs.now_s, agent.robot)
     maneuver.surroundings.update(inputs.now_s, estimate, inputs.scan, inputs.sight, peers,
                                  keeps_hidden=maneuver.lane is not None)
     footprint = agent.site.polygon_of(agent.robot)
@@ -65,6 +70,24 @@ def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) 
         maneuver.look_along_lane(scene)
     else:
         maneuver.look_along_path(scene, maneuver.lane)
+        if maneuver.phase == Passing.DRIVING and not maneuver.is_obstructed and (
+                estimate.motion.speed_mps >= STILL_MPS):
+            _report_passable(agent, scene, maneuver.lane)
+
+
+def _report_passable(agent: AgentState, scene: Scene, lane: WideLane) -> None:
+    """Tell the fleet that the obstacle only costs some time, also where it has stopped robots."""
+    points = agent.passing.surroundings.points
+    stations_m, off_m = lane.locate(points)
+    if not len(points) or off_m.min() > lane.room_m:
+        return
+    nearest = off_m.argmin()
+    known = {(edge.a, edge.b): report.what for edge in lane.edges
+             if (report := agent.notes.board.report_on(scene.now_s, (edge.a, edge.b)))}
+    edge, point = lane.edges[lane.index_at(stations_m[nearest])], complex(points[nearest])
+    for way, what in (known or {(edge.a, edge.b): SOMETHING}).items():
+        agent.notes.report(scene.now_s, way, what, passing_s=_DELAY_S,
+                           position=(point.real, point.imag))
 
 
 def _may_look(agent: AgentState) -> bool:
