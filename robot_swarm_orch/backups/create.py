@@ -45,7 +45,7 @@ def select(folders: Folders, destination: Path, with_secrets: bool) -> Selection
     chosen = Selection(elsewhere=list(folders.elsewhere))
     for name, path in folders.files(destination):
         # Root must not follow a link that the service could have made.
-        if path.is_symlink() and not (name.startswith(f'{CONFIG}/') and path.is_file()):
+        if path.is_dir() or path.is_symlink() and not name.startswith(f'{CONFIG}/'):
             chosen.elsewhere.append(path)
         elif path.is_file():
             is_secret = folders.is_secret(name, path)

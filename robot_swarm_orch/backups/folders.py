@@ -19,7 +19,8 @@ from robot_swarm_orch.util.installation import Installation
 PARTS = COORDINATOR, GATEWAY, DATA, CONFIG = 'coordinator', 'gateway', 'data', 'config'
 """The top folders of an archive."""
 
-_TRANSIENT = ('*.new', '*.tmp', '*.sqlite3-*', '*.broken*', 'before-restore-*', '.swarm-*')
+_TRANSIENT = ('*.new', '*.tmp', '*.sqlite3-*', '*.broken*', 'before-restore-*', '.swarm-*',
+              'lost+found')
 _LEFT_OUT = {
     COORDINATOR: ('lock', 'before-repair-*', *LOG_FILES),  # `copy_log` takes the log
     # A restored session could be one that has been ended since.
@@ -80,8 +81,11 @@ class Folders:
 
     def is_secret(self, name: str, path: Path) -> bool:
         """Return whether a file is a key, or configuration that other users may not read."""
-        return (path.suffix == '.key' or path in self.secrets
-                or name.startswith(f'{CONFIG}/') and is_private(path))
+        if path.suffix == '.key' or path in self.secrets:
+            return True
+        return name.startswith(f'{CONFIG}/') and (
+            any(map(is_private, (path, *path.parents[:name.count('/') - 1])))
+            or b'PRIVATE KEY-----' in path.read_bytes())
 
     def give_to_service(self, path: Path) -> None:
         """Let what root has made belong to the owner of the data, where the file system allows."""
@@ -92,11 +96,11 @@ class Folders:
 
 
 def _walk(folder: Path, others: Sequence[Path], left_out: Sequence[str] = ()) -> Iterator[Path]:
-    """Yield the files and links below a folder; `left_out` applies to its top level."""
+    """Yield files, links and unreadable folders; `left_out` applies to the top level."""
     for path in sorted(folder.iterdir()):
         if path in others or any(fnmatch(path.name, one) for one in (*_TRANSIENT, *left_out)):
             continue
-        if path.is_dir() and not path.is_symlink():
+        if path.is_dir() and not path.is_symlink() and os.access(path, os.R_OK | os.X_OK):
             yield from _walk(path, others)
         else:
             yield path

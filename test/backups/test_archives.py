@@ -23,7 +23,8 @@ KEPT = (f'{GATEWAY}/users.json', f'{GATEWAY}/alerts.json', f'{GATEWAY}/audit_not
         f'{GATEWAY}/editor/maps/hall.pgm', 'var/lib/fleet/webhooks/wms.json',
         'var/lib/fleet/coordinator_c1/stops.journal', 'etc/fleet/site/site.yaml',
         'etc/fleet/keys/roster')
-SECRETS = ('etc/fleet/keys/c1.key', 'etc/fleet/broker_password', f'{GATEWAY}/tokens.json')
+SECRETS = ('etc/fleet/keys/c1.key', 'etc/fleet/broker_password', f'{GATEWAY}/tokens.json',
+           'etc/fleet/private/token', 'etc/fleet/PRIVATE KEY-----')  # a file contains its name
 NEVER = (f'{GATEWAY}/sessions/1.json', 'var/lib/fleet/robots/r0.journal')
 
 
@@ -86,6 +87,7 @@ def servers(tmp_path, logs, capsys):
     for name in (*KEPT, *SECRETS, *NEVER):
         made[0].write(name, name)
     (made[0].root / SECRETS[1]).chmod(0o600)
+    (made[0].root / SECRETS[3]).parent.chmod(0o700)
     made[0].write('etc/fleet/gateway.yaml', f'keys_file: /{SECRETS[2]}\n')
     return made
 

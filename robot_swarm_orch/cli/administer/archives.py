@@ -142,8 +142,8 @@ def _write(options: Namespace, folders: Folders, destination: Path, server: str)
     if chosen.secrets:
         print(f'Left out without --with-secrets: {_listed(chosen.secrets)}')
     if chosen.elsewhere:
-        _warn(f'not in the archive: {_listed(chosen.elsewhere)}. Move the files below '
-              f'{folders.config or folders.data}, or copy them yourself')
+        _warn(f'not in the archive: {_listed(chosen.elsewhere)}. Put readable copies below '
+              f'{folders.config or folders.data}, or back them up yourself')
     old = expired(archive.path.name, os.listdir(destination), options.keep, options.keep_days)
     for name in old:
         (destination / name).unlink(missing_ok=True)

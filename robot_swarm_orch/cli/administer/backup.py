@@ -71,7 +71,7 @@ def read_copy(source: Path) -> Tuple[str, StoredLog]:
     with tempfile.TemporaryDirectory(prefix='swarm-restore-') as folder:
         copy = Path(folder) / 'copy'
         shutil.copytree(source, copy, ignore=shutil.ignore_patterns(
-            *(f'{name}*' for name in DATABASES), 'before-repair-*'))
+            *(f'{name}*' for name in DATABASES), 'before-repair-*', 'before-restore-*'))
         store = FileStore(copy)
         try:
             return store.identity, StoredLog(*store.load())
