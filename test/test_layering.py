@@ -67,9 +67,9 @@ ALLOWED = {
                    'insight', 'link', 'maps', 'nodes', 'perception', 'raft', 'routing', 'security',
                    'sheets', 'sim', 'sizing', 'telemetry'},
     'cli': {'backups', 'benchmarks', 'bringup', 'capacity', 'client', 'commissioning',
-            'coordinator',
-            'evaluation', 'gateway', 'insight', 'maps', 'nodes', 'perception', 'plugins', 'raft',
-            'provisioning', 'security', 'sheets', 'sim', 'sizing', 'telemetry', 'vda5050'},
+            'coordinator', 'evaluation', 'gateway', 'insight', 'maps', 'nodes', 'perception',
+            'plugins', 'provisioning', 'raft', 'security', 'sheets', 'sim', 'sizing', 'telemetry',
+            'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {

@@ -67,6 +67,7 @@ BEFORE_REMOVAL = """\
 set -e
 if [ "$1" = remove ] && [ -z "$DPKG_ROOT" ] && [ -d /run/systemd/system ]; then
   systemctl disable --now swarm-robot swarm-coordinator swarm-relay swarm-gateway swarm-discovery
+  systemctl disable --now swarm-backup.timer
 fi
 find "$DPKG_ROOT/{prefix}" -name __pycache__ -prune -exec rm -r {{}} +
 """

@@ -44,7 +44,8 @@ def test_it_brings_user_units_and_settings(installed):
     assert 'fleet:x:' in (root / 'etc/passwd').read_text()
     assert {path.name for path in (root / 'usr/lib/systemd/system').iterdir()} == {
         'swarm-robot.service', 'swarm-coordinator.service', 'swarm-discovery.service',
-        'swarm-gateway.service', 'swarm-action.service', 'swarm-relay.service'}
+        'swarm-gateway.service', 'swarm-action.service', 'swarm-relay.service',
+        'swarm-backup.service', 'swarm-backup.timer'}
     assert 'unres_qlen_bytes' in (root / 'usr/lib/sysctl.d/60-fleet.conf').read_text()
     assert {path.name for path in (root / 'etc/fleet').iterdir()} == {
         'fleet.env', 'robot.yaml', 'coordinator.yaml', 'gateway.yaml'}
