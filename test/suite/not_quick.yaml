@@ -16,8 +16,8 @@ need large tools, such as a browser, Gazebo or Kubernetes:
 
 are longer simulations and searches, or start more fleets over DDS:
   backups: [archives, lost_servers]
-  benchmarks: [bench_avoidance, bench_contacts, bench_lidars, bench_overload, bench_site,
-    bench_throughput, bench_traffic]
+  benchmarks: [bench_avoidance, bench_contacts, bench_day, bench_lidars, bench_overload,
+    bench_site, bench_throughput, bench_traffic]
   commissioning: [recorded_robots]
   coordinator: [charger_swaps, containment, disk_outage, floor_choices, look_ahead, nearer_robots,
     order_laws, stranded_logs, unusual_orders]

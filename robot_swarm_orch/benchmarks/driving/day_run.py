@@ -152,6 +152,7 @@ def measure(run: DayRun) -> Document:
         'late_reopenings': late_lanes, 'needless_calls': checkers.calls.needless,
         'pending_calls': list(checkers.calls.open), 'cpu_s': round(process_time() - started_s, 1),
         'nearest_obstacle_m': round(checkers.obstacles.nearest_m, 3),
+        'obstructed_s': round(checkers.reopening.obstructed_s),
         'lost_messages': fleet.network.lost,
         'late_ticks': sum(robot.delays.counts.total() for robot in fleet.robots.values()
                           if robot.delays),

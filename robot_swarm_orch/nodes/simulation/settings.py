@@ -52,8 +52,8 @@ class SimParams:
         0.0, 200.0)
     obstacles: tuple = param(
         (), 'simulated obstacles, each `x y radius [kind [from [until]]] [walks x y trigger stay] '
-        '[hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person, forklift; it walks to x y '
-        'when a robot is within `trigger` of there, and back after `stay`')
+        '[hidden_from_lidar]` [m; s]; kinds: pallet, forks, box, person, forklift; it walks to '
+        'x y when a robot is within `trigger` of there, and back after `stay`')
     doors: bool = param(
         True, 'simulate the doors of the site file; false: other nodes publish their state')
     cmd_vel_stamped: bool = param(

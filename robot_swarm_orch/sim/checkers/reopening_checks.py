@@ -55,6 +55,7 @@ class ReopeningChecker(Checker):
         self._standing: Dict[Obstacle, _Spot] = {}
         self._freed: List[_Spot] = []
         self._ended_s: List[float] = []
+        self.obstructed_s = 0.0  # how long obstacles have stood in lanes, added up
         site = world.site
         self._arcs_s = {(a, b): lane_s(site, a, b, world.config.speed_mps)
                         for a in site.points for b in site.successors[a]}
@@ -72,6 +73,8 @@ class ReopeningChecker(Checker):
         """Look at the world, about twice a second; handling: robots that pick or drop."""
         world, dt, self._time_s = self._world, time_s - self._time_s, time_s
         self._follow_obstacles(time_s)
+        self.obstructed_s += dt * sum(bool(spot.lanes) and spot.since_s < time_s
+                                      for spot in self._standing.values())
         if not self._freed:
             return
         centers, drives = world.x + 1j * world.y, np.abs(world.v) > MOVING

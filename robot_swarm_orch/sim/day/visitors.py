@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 
 _MARGIN_M = 0.25   # that visitors keep from a robot's stopping distance
 _PATIENCE_S = 2.0  # for a robot in the way, before a visitor turns back
+_ENTRY_S = 5.0     # for a free path, before a visitor takes only the end of it
 _RETRY_S = 1.0
 
 
@@ -85,7 +86,11 @@ class Visitor:
 
     def _enter(self, now_s: float, zones: RobotZones) -> None:
         path = self.visit.arrival
-        if any(zones.touched_by(point, self.visit.radius_m).any() for point in path):
+        taken = [index for index, point in enumerate(path)
+                 if zones.touched_by(point, self.visit.radius_m).any()]
+        if taken:  # a robot that rests on the path must not keep the visitor away for good
+            path = path[taken[-1] + 1:] if now_s > self.visit.due_s + _ENTRY_S else ()
+        if not path:
             self.until_s = now_s + _RETRY_S
         else:
             self.phase, self._behind, self._ahead = Phase.ARRIVING, [path[0]], list(path[1:])

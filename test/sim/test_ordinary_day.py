@@ -1,0 +1,141 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""People, forklifts and boxes in the simulator, and the setting that turns them on."""
+
+from collections import Counter
+from random import Random
+
+import numpy as np
+import pytest
+from robot_swarm_orch.benchmarks.driving.day_run import hall_site
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.nodes.simulation.settings import SimParams
+from robot_swarm_orch.sim.day.floor_plan import FloorPlan
+from robot_swarm_orch.sim.day.visitors import Phase, RobotZones, Visitor
+from robot_swarm_orch.sim.day.visits import draw_round, Visit
+from robot_swarm_orch.sim.hardware import scanner
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.sites.generator import generate
+from robot_swarm_orch.sim.sites.ordinary_day import with_ordinary_day
+from robot_swarm_orch.sim.verification.trial import Run, Trial
+from robot_swarm_orch.sim.world import World, WorldOptions
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.sizing.fleet import SizedFleet
+from robot_swarm_orch.sizing.settings import SizingSettings
+from robot_swarm_orch.sizing.study import make_study
+
+LINE = {'name': 'line', 'nodes': {f'n{x}': [x, 0] for x in range(0, 21, 4)},
+        'edges': [[f'n{x}', f'n{x + 4}'] for x in range(0, 20, 4)],
+        'places': {'home': ['parking', 'n0'], 'far': ['station', 'n20']}}
+SITE = load_site(LINE)
+ERRAND = {'site': LINE, 'robots': 1, 'orders': [{'kind': 'go', 'drop': 'far'}]}
+
+
+def an_hour(plan):
+    rng = Random(1)
+    return [visit for from_s in range(0, 3600, 240)
+            for visit in draw_round(plan, rng, from_s, 240.0, 0.75)]
+
+
+def busy_world(seed, **options):
+    return World(SITE, [('r1', SITE.node_named('n8'))], RobotConfig(), seed,
+                 WorldOptions(ordinary_day=20.0, step_s=0.2, **options))
+
+
+def history(world, seconds=40):
+    return [world.step(0.2) or world.obstacles for _ in range(5 * seconds)]
+
+
+def test_an_hour_has_sixty_stops_in_lanes_besides_boxes_and_passers_by():
+    visits = an_hour(FloorPlan(SITE, ()))
+    assert Counter((one.kind, bool(one.stay_s)) for one in visits if one.kind != 'box') == {
+        ('person', True): 45, ('forklift', True): 15, ('person', False): 45,
+        ('forklift', False): 15}
+    edges_m = [abs(one.arrival[0].imag) - one.radius_m for one in visits if one.kind == 'box']
+    assert min(edges_m) < 0.0 and 0.5 < max(edges_m) < 0.75
+    assert {one.arrival[0].imag for one in visits if one.kind == 'person'} == {-3.0, 0.0, 3.0}
+
+
+def test_nobody_walks_through_a_rack_or_a_wall():
+    occupied = np.zeros((60, 300), dtype=bool)
+    occupied[45] = True  # a thin wall from y = -1.6 to -1.5
+    plan = FloorPlan(load_site({**LINE, 'racks': [[-5, 1.2, 25, 1.4]]}),
+                     [Floor(~occupied, 0.1, (-5.0, -3.0, 0.0), occupied=occupied)])
+    sides_m = [point.imag + side * one.radius_m for one in an_hour(plan)
+               for point in one.arrival + one.departure for side in (-1, 1)]
+    assert -1.5 < min(sides_m) < -1.2 and 1.0 < max(sides_m) < 1.2
+
+
+def test_a_seed_gives_the_same_day_again_also_after_a_reset():
+    world = busy_world(1)
+    first = history(world)
+    world.reset()
+    assert first == history(world) != history(busy_world(2))
+
+
+def test_nobody_walks_into_a_robot_that_stands_in_the_lane():
+    gaps_m = [np.hypot(one.x_m - 8.0, one.y_m) - one.radius_m - 0.75
+              for things in history(busy_world(1), 120) for one in things]
+    assert 0.2 < min(gaps_m) < 0.6
+
+
+def test_the_floor_is_cleared_when_the_day_ends():
+    seen = history(busy_world(1, day_ends_s=20.0))
+    assert seen[95] and not any(seen[105:])
+
+
+@pytest.mark.parametrize('stop_m, phase', [(0.0, Phase.STAYING), (2.0, Phase.EXPECTED)])
+def test_a_person_does_not_step_into_a_stopping_distance(stop_m, phase):
+    person = Visitor(1, Visit(0.0, 'person', 0.3, 1.2, 60.0, (6 + 3j, 6 + 0j), (6 + 0j,)))
+    plan = FloorPlan(SITE, ())
+    for step in range(100):
+        if 0.1 * step >= person.until_s:
+            person.step(0.1 * step, 0.1, RobotZones(
+                np.array([4 + 0j]), np.array([stop_m * (step > 0)]), np.array([0.75])), plan)
+    assert person.phase is phase
+
+
+def test_lidars_see_circles_and_polygons_alike_with_and_without_numba(monkeypatch):
+    rng, lidar = np.random.default_rng(1), scanner.Scanner([], 0.5, 72, 8.0)
+    scene = (*rng.uniform(-6.0, 6.0, (3, 6)), None, rng.uniform(0.2, (9.0, 9.0, 0.6), (5, 3)),
+             [(), ((0.6, 0.4), (-0.6, 0.4), (-0.6, -0.4), (0.9, -0.4))] * 3)
+    ranges = lidar.ranges(*scene)
+    monkeypatch.setattr(scanner, 'IS_COMPILED', not scanner.IS_COMPILED)
+    assert np.isfinite(ranges).any() and np.array_equal(ranges, lidar.ranges(*scene))
+
+
+def test_one_setting_turns_the_day_and_the_lidars_on():
+    study = make_study({**LINE, 'places': {**LINE['places'], 'rack': ['storage', 'n8']}},
+                       SizingSettings(rate=10.0, ordinary_day=1.0))
+    for options in (load_scenario({**ERRAND, 'ordinary_day': True}).script.options,
+                    SizedFleet(study, 2).options,
+                    Run(Trial(1, 2, ordinary_day=1.0)).cluster.options):
+        assert options.scans and options.world.ordinary_day == 1.0
+    assert SimParams(ordinary_day=2.0).world_options().ordinary_day == 2.0
+
+
+@pytest.mark.parametrize('seed, asked, has_day', [
+    (5, None, True), (4, None, False), (4, 1.0, True), (5, 0.0, False)])
+def test_every_fifth_generated_site_has_a_day_and_room_to_pass(seed, asked, has_day):
+    scenario = load_scenario(with_ordinary_day(generate(seed), asked).scenario)
+    assert bool(scenario.script.options.world.ordinary_day) == has_day
+    assert bool(scenario.site.free_m) == has_day
+
+
+@pytest.mark.parametrize('keys, message', [
+    ({'ordinary_day': 'busy'}, 'ordinary_day'), ({'ordinary_day': 21}, 'ordinary_day'),
+    ({'ordinary_day': True, 'lidar': False}, 'needs lidars'),
+    ({'robots': {'r1': {'vda5050': True, 'path_follower': True}}}, 'remove `path_follower`')])
+def test_a_wrong_setting_is_rejected(keys, message):
+    with pytest.raises(ConfigError, match=message):
+        load_scenario({**ERRAND, **keys})
+
+
+def test_a_path_follower_delivers_a_load_round_corners():
+    result = run_scenario(load_scenario({
+        'site': hall_site('loop'), 'robots': {'r1': {'at': 'parking_0_2', 'path_follower': True}},
+        'orders': [{'kind': 'move', 'pick': 'station_0_1', 'drop': 'station_0_3'}],
+        'duration_s': 90}))
+    assert result.passed, result.summary()
