@@ -182,3 +182,9 @@ def test_late_ticks_and_lost_messages_keep_the_robot_inside_a_narrow_reservation
     delays = trip.fleet.robots['r1'].delays = RandomDelays(Random(seed), 0.01)
     trip.finish()
     assert delays.counts.total() > 5
+
+
+def test_pass_that_starts_at_a_release_point_keeps_the_node_behind():
+    trip = Trip([(12.76, 0, 0.3)])
+    assert trip.advance(20, lambda: trip.agent.where.is_passing)
+    assert 9.4 < trip.at.real < 9.7 and trip.world.site.node_named('n8') in trip.agent.book.held

@@ -75,7 +75,7 @@ class LaneMode(RoutedMode):
         """Locate the robot on its track, which it may leave here to pass an obstacle."""
         super().localize(agent, track, odometry, estimate)
         if agent.passing.requested is not None and agent.where.track is track:
-            start_if_granted(agent, track, estimate)
+            start_if_granted(agent, track, odometry, estimate)
 
     def request(self, agent: AgentState, tick: Tick) -> Optional[PassingRequest]:
         """Look for an obstacle ahead, and return what the robot needs to pass it."""

@@ -27,7 +27,7 @@ class PassingMode(LaneMode):
                  estimate: Odometry) -> None:
         """Check that the body is inside its nodes, and end the pass when it is on its lane."""
         maneuver, where = agent.passing, agent.where
-        start_if_granted(agent, track, estimate)
+        start_if_granted(agent, track, odometry, estimate)
         lane = _lane(agent)
         where.is_inside = is_inside(agent, lane, usable_nodes(agent), odometry)
         here = np.array([point_of(odometry.pose)])

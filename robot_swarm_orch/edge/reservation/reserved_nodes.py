@@ -19,16 +19,15 @@ from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.track.track_geometry import Base, Track, until_return
 from robot_swarm_orch.types import Nodes, Odometry
 
+_SLOW_MPS = 0.4
+"""A faster robot cannot come to rest just beyond the point where it releases a node [m/s]."""
+
 
 class PassingRequest(NamedTuple):
     """All nodes that a robot needs to pass an obstacle, and that part of its route."""
 
     nodes: Nodes
     route: Nodes
-
-_SLOW_MPS = 0.4
-"""A faster robot cannot come to rest just beyond the point where it releases a node [m/s]."""
-
 
 
 class ReservedNodes:

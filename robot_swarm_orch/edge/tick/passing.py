@@ -142,15 +142,18 @@ def approach_mps(agent: AgentState, estimate: Odometry) -> float:
         passing_mps(agent, plan.lane) if is_ready else 0.0, agent.config.brake_mps2)
 
 
-def start_if_granted(agent: AgentState, track: Track, estimate: Odometry) -> None:
+def start_if_granted(agent: AgentState, track: Track, odometry: Odometry,
+                     estimate: Odometry) -> None:
     """Follow the requested plan once the robot holds its nodes and has reached its path."""
     plan, held = agent.passing.requested, usable_nodes(agent)
     if (plan is not None and held.issuperset(plan.nodes) and _lanes_before(track, plan) == 0
             and not agent.steering.is_back
             and np.abs(plan.path - point_of(estimate.pose)).min() <= _START_M
             and estimate.motion.speed_mps <= passing_mps(agent, plan.lane) + _START_MPS
-            and is_inside(agent, plan.lane, held, estimate)):
-        agent.passing.begin(plan.lane, plan.nodes, plan)
+            and all(is_inside(agent, plan.lane, held, one) for one in (odometry, estimate))):
+        # The robot is not quite on the path, so it may need more nodes than that.
+        here = np.array([point_of(odometry.pose), point_of(estimate.pose)])
+        agent.passing.begin(plan.lane, (*plan.nodes, *plan.lane.locks(here, held)), plan)
         agent.where.leave_lane(track.nodes, len(plan.lane.edges))
 
 
