@@ -8,7 +8,7 @@ nodes is worked out once, and then only how far the robot still is from the end 
 """
 
 from math import hypot
-from typing import Tuple
+from typing import Set, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.units import Units
@@ -38,6 +38,11 @@ class NextUnits:
         """Return whether a pose is on a node."""
         return self.off_m(pose, node) < AT_NODE_M
 
+    def allotted(self, wish: ReservationRequest) -> Set[int]:
+        """Return the nodes that a robot owns, and the promised exit of its lift."""
+        owned: Set[int] = self._keeper.owned[wish.number]
+        return owned.union(wish.lift_exit) if wish.lift_exit else owned
+
     def look(self, wish: ReservationRequest, aim: int) -> Nodes:
         """
         Work out what a robot needs next; return the nodes that it gives back.
@@ -52,7 +57,8 @@ class NextUnits:
             return ()
         wish.told, wish.aim = None, aim
         freed = tuple(owned.difference(report.held, wanted, wish.beside))
-        if self._find(wish) and not freed and not wish.awaits and owned.isdisjoint(wanted):
+        if (self._find(wish) and not (freed or wish.awaits or wish.lift_exit)
+                and owned.isdisjoint(wanted)):
             wish.told = told
         return freed
 
@@ -67,7 +73,7 @@ class NextUnits:
 
         Return whether that follows from its nodes alone, wherever on them it is.
         """
-        report, owned = wish.report, self._keeper.owned[wish.number]
+        report, owned = wish.report, self.allotted(wish)
         wanted = report.wanted
         wish.count, wish.ahead_m, wish.next_unit, wish.awaits = 0, 0.0, (), ()
         if not report.held:

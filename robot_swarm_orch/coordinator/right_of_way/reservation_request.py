@@ -53,7 +53,7 @@ class ReservationRequest:
     __slots__ = ('number', 'report', 'heard_s', 'priority', 'front', 'since_s', 'count', 'end',
                  'ahead_m', 'unit', 'next_unit', 'obstacle', 'moved_s', 'goal', 'goal_s', 'aim',
                  'told', 'awaits', 'active_s', 'is_at_work', 'is_immobile', 'cut_off', '_yaw_rad',
-                 'worked_s', 'beside', 'wanted_beside')
+                 'worked_s', 'lift_exit', 'beside', 'wanted_beside')
 
     def __init__(self, number: int):
         """Know nothing yet but whose it is."""
@@ -70,6 +70,7 @@ class ReservationRequest:
         self.told: Optional[Tuple[Nodes, Nodes, int, int, int]] = None
         self.obstacle: Optional[Obstacle] = None
         self.next_unit: Nodes = ()
+        self.lift_exit: Nodes = ()  # promised, and part of its base (`lift_exits.py`)
         self.beside: Nodes = ()
         self.wanted_beside: Nodes = ()
         self.awaits: Tuple[Tuple[int, int], ...] = ()

@@ -198,7 +198,7 @@ class RobotErrands:
         slowness = pace / self._moves.robot.speed_mps
         return {node: max(now_s, arrives_s - (node not in site.guards) * slowness * max(
             0.0, hypot(self._xy[node][0] - x_m, self._xy[node][1] - y_m) - site.clearance_m))
-            for node in self._situation.keeper.owned[robot] if node != end}
+            for node in self._situation.allotted(robot) if node != end}
 
     def _weight(self, now_s: float, request: ReservationRequest, has_order: bool,
                 idle: float) -> float:

@@ -139,7 +139,7 @@ class Scheduling:
 
     def _follow(self, now_s: float, robot: int) -> bool:
         """Extend a robot's base by what it was granted; return whether it has left its route."""
-        owned, request = self._situation.keeper.owned[robot], self._requests[robot]
+        owned, request = self._situation.allotted(robot), self._requests[robot]
         base, rests_at = self._bases.get(robot), self._situation.rests_at(robot)
         while base is not None and (move := next(self._run(robot), None)) and move.locks <= owned:
             base.extend(self._schedule.pop(robot).move)
@@ -193,7 +193,7 @@ class Scheduling:
         if base.is_detained(self._now_s, request):
             return
         passed = {*base.behind, base.node}
-        owned = self._situation.keeper.owned[robot]
+        owned = self._situation.allotted(robot)
         locked: Counter[int] = Counter()
         for move, _ in self._schedule.steps.get(robot, ())[:ROUTE_MOVES]:
             if not passed.isdisjoint(move.path[1:]) or any(
@@ -237,7 +237,7 @@ class Scheduling:
         for resource, _ in move.holds:
             if (other := self._schedule.queue(resource)[0]) != robot:
                 return Obstacle(move.path[1], 'turn', other)
-        wanted = set(nodes).difference(self._situation.keeper.owned[robot])
+        wanted = set(nodes).difference(self._situation.allotted(robot))
         return None if nodes and wanted <= move.locks else Obstacle(first, 'turn')
 
     def routes(self) -> Dict[int, Nodes]:

@@ -48,10 +48,14 @@ class Situation:
             *(zone.doors for zone in graph.site.free_zones))
         self._urgent_below = 0.5 * (config.battery_reserve + config.charge_below)
 
+    def allotted(self, robot: int) -> Set[int]:
+        """Return the nodes of a robot's base, with those that it is yet to be granted."""
+        return self._units.allotted(self._requests[robot])
+
     def rests_at(self, robot: int) -> Optional[int]:
         """Return the node on which a robot stands, if it has reserved no way on."""
         request, guards = self._requests[robot], self._graph.site.guards
-        report, owned = request.report, self.keeper.owned[robot]
+        report, owned = request.report, self.allotted(robot)
         if request.moved_s >= request.heard_s or not owned.isdisjoint(report.wanted):
             return None
         node = next((node for node in report.held if self._units.is_at(report.pose, node)), None)
@@ -151,7 +155,8 @@ class Situation:
         positions = self._positions(now_s, first, busy)
         if first not in positions:
             return None
-        closed = self.closed_nodes().union(reserved)
+        closed = self.closed_nodes().union(
+            reserved, *(one.lift_exit for one in self._requests.values()))
         taken: Dict[int, int] = Counter()
         for robot in set(keeper.owner.values()).difference(positions):
             closed.update(keeper.owned[robot])

@@ -34,7 +34,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 9.  *Back.* Who stands before something that bars its way is given the node behind it, and so is
     who has to leave a one-way street against its direction, one node after the other.
 10. *Doors.* A doorway is given only while its door says that it is open, and with what lies behind
-    it (`devices.py`).
+    it (`devices.py`). The exit of a lift is promised until it opens there (`lift_exits.py`).
 11. *Pushing.* Robots that wait for each other all the same, or for one who has nothing to do, are
     told to make way (`making_way.py`); newcomers are not (`pauses.py`). The nodes of a plan are
     given in its order, and to nobody else.
@@ -63,6 +63,7 @@ from robot_swarm_orch.coordinator.right_of_way.congestion import Congestion
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.grant_rule import GrantRule
 from robot_swarm_orch.coordinator.right_of_way.grant_timing import GrantTiming, lookahead_for
+from robot_swarm_orch.coordinator.right_of_way.lift_exits import LiftExits
 from robot_swarm_orch.coordinator.right_of_way.making_way import ADVICE, MakingWay
 from robot_swarm_orch.coordinator.right_of_way.manual_mode import ManualMode
 from robot_swarm_orch.coordinator.right_of_way.next_holders import NextHolders
@@ -141,6 +142,7 @@ class Traffic:
             self.obstructions, self.scheduling)
         self.heirs = NextHolders(site, keeper, self._wishes, self._claims, self._survey)
         self.ways = PlannedRoutes(site, robot, self._units, self._survey, self._wishes)
+        self._exits = LiftExits(site, keeper, self._units, self._wishes, self._by_hand)
         self.queues = Queues(self._wishes, self.waits)
         self.loads = Congestion(self._units, self.ways.edges)
         self._since_s = None
@@ -183,6 +185,7 @@ class Traffic:
             self._since_s = now_s if self._since_s is None else self._since_s
             self.waits.is_new = now_s - self._since_s < _HEARING_S
         self._forget()
+        self._exits.update(now_s)
         self.obstructions.update(now_s)
         run = self._containment.run
         run(ADVICE, self._drop_plans, self._resolution.advance, now_s)
@@ -213,6 +216,7 @@ class Traffic:
             promised = {node: number for node, number in promised.items()
                         if not self._resolution.reserves(node)}
         promised.update((node, number) for node, (number, _) in self.keeper.heirs.items())
+        promised.update(self._exits.promised)
         self._claims.begin(promised)
         self.heirs.begin()
         self._areas.count(promised)
@@ -263,29 +267,40 @@ class Traffic:
 
     def _needs_more(self, wish):
         """Return whether a robot wants more, or wants what it owns: then its grant was lost."""
-        return self._timing.is_short(wish) or bool(wish.wanted_beside) or (
+        return self._timing.is_short(wish) or bool(wish.wanted_beside or wish.lift_exit) or (
             wish.told is None and not self.keeper.owned[wish.number].isdisjoint(
                 wish.report.wanted))
 
     def _grant_for(self, wish):
         """Return the prefix of the wanted nodes to give now; None if there is nothing to say."""
         wanted, before = wish.report.wanted, wish.count
-        while self._timing.is_short(wish):
+        held_back = self._held_back(wish)
+        while not held_back and self._timing.is_short(wish):
             wish.obstacle = self._hindrances.why_not(wish)
             if wish.obstacle is None:
                 if self.heirs.awaited(wish):
                     break
                 self._give(wish.number, wish.next_unit)
                 self._survey.go_on(wish)
+                held_back = self._held_back(wish)
             elif (wish.obstacle.kind not in ('held', 'promised') or self.scheduling.is_in_force
                   or wish.obstacle.node in self.obstructions.nodes or not self._follow(wish)):
                 break
             if self.scheduling.is_in_force:
                 break  # it goes on to the next move when this grant is committed
         wish.obstacle = self.heirs.awaited(wish) or wish.obstacle
-        if wish.count > before or not self.keeper.owned[wish.number].isdisjoint(wanted):
+        if held_back:
+            wish.lift_exit, wish.told = held_back, None
+            return wanted[:wish.count - len(held_back)] or None
+        if wish.count > before or not self._survey.allotted(wish).isdisjoint(wanted):
             return wanted[:wish.count]
         return None
+
+    def _held_back(self, wish):
+        """Return the exit of a lift that is not granted yet; a deadlock plan needs whole moves."""
+        if not self._site.rides or wish.awaits or self._resolution.involves(wish.number):
+            return ()
+        return self._exits.behind_closed_door(wish, self._hindrances.open_doors)
 
     def is_paused(self, number):
         """Return whether a robot is paused, or is in an area that is."""
