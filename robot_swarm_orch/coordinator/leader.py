@@ -54,9 +54,11 @@ from robot_swarm_orch.coordinator.state.order_forms import order_placed
 from robot_swarm_orch.coordinator.tally import Tally
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.site.node_names import lane_name
 from robot_swarm_orch.types import (
     ButtonPress, content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind,
     OrderState)
+from robot_swarm_orch.util.wording import first_few
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
 _ZONES_PERIOD_S, _ZONES_AGAIN_S = 0.2, 2.0
@@ -111,7 +113,7 @@ class Leader:
         self.batteries = BatteryMonitor(state, parts.site, parts.robot, now_s)
         self._begin_dispatch()
         self.panels = FirePanels(state, self.node_id, term, now_s)
-        self._clearing = ObstacleClearing(parts.floor, self.term)
+        self._clearing = ObstacleClearing(parts.floor, term)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
@@ -483,13 +485,20 @@ class Leader:
             self.outbox.statuses.append(self._status_of(order))
         if effects.ways:
             self._view_s = now_s
-        for nodes, lanes in effects.unblocked:
-            self._clearing.clear(now_s, nodes, lanes)
         if effects.alarm:
             self._traffic_s = now_s
+        self._clear_obstacles(now_s, effects)
         self.requests.applied(effects)
         if state.index % DIGEST_EVERY == 0:
             self._digest_due = state.index
+
+    def _clear_obstacles(self, now_s, effects):
+        """Clear the obstacle reports on what was just unblocked, and say so in the answer."""
+        for position, event in self.requests.just_applied():
+            if isinstance(event, events.WayUnblocked) and (
+                    lanes := self._clearing.clear(now_s, event.nodes, event.edges)):
+                names = first_few([lane_name(self._site, *lane) for lane in lanes], 4)
+                effects.notes.setdefault(position, f'unblocked; obstacle report cleared: {names}')
 
     # What goes out
 

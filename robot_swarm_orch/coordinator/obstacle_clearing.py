@@ -22,15 +22,17 @@ class ObstacleClearing:
         self._board, self._term, self._count = board, term, 0
         self._sources: List[Tuple[float, OwnObstacles]] = []
 
-    def clear(self, now_s: float, nodes: Collection[int], lanes: Collection[Way]) -> None:
-        """Clear the reports on some lanes, and on all lanes at some nodes."""
+    def clear(self, now_s: float, nodes: Collection[int], lanes: Collection[Way]) -> List[Way]:
+        """Clear the reports on some lanes, and on all lanes at some nodes; return those lanes."""
         named = set(map(undirected, lanes))
-        for lane in self._board.reports(now_s):
-            if lane in named or any(node in nodes for node in lane):
-                self._count += 1
-                source = OwnObstacles(f'operator_{self._term}_{self._count}', self._board, False)
-                source.clear(now_s, lane)
-                self._sources.append((now_s + LASTS_S, source))
+        cleared = [lane for lane in self._board.reports(now_s)
+                   if lane in named or any(node in nodes for node in lane)]
+        for lane in cleared:
+            self._count += 1
+            source = OwnObstacles(f'operator_{self._term}_{self._count}', self._board, asks=False)
+            source.clear(now_s, lane)
+            self._sources.append((now_s + LASTS_S, source))
+        return cleared
 
     def due(self, now_s: float) -> Tuple[FloorNews, ...]:
         """Return the messages to publish now."""

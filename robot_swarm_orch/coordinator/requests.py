@@ -279,6 +279,10 @@ class Requests:
         if asked:
             self._open[index] = asked
 
+    def just_applied(self) -> List[Tuple[int, object]]:
+        """Return the position and event of each request in the entry that was just applied."""
+        return [one[:2] for one in self._open.get(self._state.index, ())]
+
     def applied(self, effects: Effects) -> None:
         """Answer the requests that the entry just applied has decided."""
         refused = effects.refused

@@ -101,3 +101,23 @@ def test_what_was_seen_where_the_robots_own_site_has_no_node_changes_no_way():
     rig.run(1.0)
     rig.send(CommandKind.GO, 3)
     assert rig.run(60.0, lambda: any(ack.outcome == Outcome.DONE for ack in rig.acks)) < inf
+
+
+def test_a_report_costs_more_while_it_is_confirmed_and_less_while_nobody_looks():
+    board, site, delays_s = ObstacleBoard(), line_site(4), []
+    for second in range(0, 31, 5):  # as an earlier release reports: without a duration
+        board.hear(second, FloorNews('r1', second, (Sighting(2, 'something', 0.0, 1),)))
+        delays_s.append(board.delays(second, site)[2, 1])
+    assert delays_s == sorted(delays_s) and delays_s[0] < 15.0 < 60.0 < delays_s[-1]
+    assert board.closed(30.0, site) == {(1, 2), (2, 1)} and not board.closed(40.0, site)
+    assert board.delays(120.0, site)[1, 2] < delays_s[-1]
+
+
+def test_a_source_may_state_when_an_obstacle_ends_or_that_it_can_be_passed():
+    source, board = OwnObstacles('tracker', ObstacleBoard()), ObstacleBoard()
+    source.report(0.0, (0, 1), 'forklift', remaining_s=40.0)
+    source.report(0.0, (2, 3), 'carton', passing_s=4.0, since_s=-600.0)
+    board.hear(100.0, source.due(0.0, 1))
+    assert board.closed(100.0, line_site(4)) == {(0, 1), (1, 0)}
+    assert [one.delay_s(110.0) for one in board.reports(110.0).values()] == [30.0, 4.0]
+    assert list(board.reports(141.0)) == [(2, 3)]

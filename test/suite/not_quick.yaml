@@ -38,7 +38,7 @@ are longer simulations and searches, or start more fleets over DDS:
   package: [cpp_consumer]
   passing: [passing_fleet]
   right_of_way: [authority_invariant, authority_mutants, authority_of_heirs*, blocked_ways, jams,
-    obstructions, pauses, progress_guarantee, site_change_model, ways_by_load]
+    obstacle_beliefs, obstructions, pauses, progress_guarantee, site_change_model, ways_by_load]
   security: [signed_fleet]
   standstills: [stop_delivery, stop_views, stops_over_dds]
   sheets: [import_over_dds]

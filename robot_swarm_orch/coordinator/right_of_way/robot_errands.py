@@ -102,7 +102,11 @@ class RobotErrands:
             node for node, robot in situation.keeper.owner.items() if robot not in bases)
         shut, people = frozenset(situation.keeper.shut_edges), situation.people(now_s)
         board, site = situation.obstacles, situation.site
-        delays = frozenset(board.delays(now_s, site).items())
+        # A robot that waits at an obstacle is late by that wait, so others must not pay it again.
+        waiting = {node for robot in bases if situation.obstacle_wait_s(robot) is not None
+                   for node in self._requests[robot].report.held}
+        delays = frozenset((lane, delay_s) for lane, delay_s in board.delays(now_s, site).items()
+                           if waiting.isdisjoint(lane))
         lasting, reported = board.closed(now_s, site), board.barred(now_s, site)
         errands = {}
         for robot, base in bases.items():

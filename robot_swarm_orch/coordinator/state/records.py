@@ -290,7 +290,7 @@ class Effects:
     fitted), returned, in_doubt, ended, amended, late. ways: whether what people have blocked or
     paused may have changed. changes: what became of orders, event by event. freed:
     newcomers (pauses.py) that were resumed. moves: where loads are since then, one after another.
-    alarm: whether an alarm was raised or ended. unblocked: (nodes, lanes) of each such command.
+    alarm: whether an alarm was raised or ended.
     """
 
     granted: Tuple[int, ...] = ()
@@ -306,5 +306,3 @@ class Effects:
     freed: List[str] = field(default_factory=list)
     moves: List[LoadPlace] = field(default_factory=list)
     alarm: bool = False
-    unblocked: List[Tuple[Tuple[int, ...], Tuple[Tuple[int, int], ...]]] = field(
-        default_factory=list)

@@ -142,7 +142,6 @@ def block(state: Fleet, event: events.WayBlocked, effects: Effects) -> str:
 def unblock(state: Fleet, event: events.WayUnblocked, effects: Effects) -> str:
     """Apply a WayUnblocked."""
     effects.ways = True
-    effects.unblocked.append((event.nodes, event.edges))
     state.alarms.blocked = state.alarms.blocked.difference(event.edges)
     return state.keeper.reopen(
         event.nodes, [lane for lane in event.edges if lane not in state.alarms.lanes])
