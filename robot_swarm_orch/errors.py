@@ -12,13 +12,14 @@ SwarmError
     InvariantError      the program itself is wrong; the process must stop
     NotLeader           ask the coordinator named in `leader_id`
     StorageError        the disk refused, or holds something unusable
+        RecordingError  a flight recording cannot be made or read
 
 Each message says what is wrong, where, and what to do.
 """
 
 __all__ = [
-    'ConfigError', 'GivesWay', 'InvariantError', 'NotLeader', 'OtherSite', 'SiteError',
-    'StorageError', 'SwarmError', 'WireError']
+    'ConfigError', 'GivesWay', 'InvariantError', 'NotLeader', 'OtherSite', 'RecordingError',
+    'SiteError', 'StorageError', 'SwarmError', 'WireError']
 
 
 class SwarmError(Exception):
@@ -71,3 +72,7 @@ class NotLeader(SwarmError):
 
 class StorageError(SwarmError):
     """The disk refused, or holds something that cannot be used; the message says what to do."""
+
+
+class RecordingError(StorageError):
+    """A flight recording cannot be made or read."""

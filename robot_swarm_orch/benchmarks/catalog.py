@@ -486,6 +486,13 @@ class StartOptions:
     against: Sequence[str] = _against('starts')
 
 
+@benchmark('recorder', 'services.flight_recorder')
+class RecorderOptions:
+    """CPU time of a robot's flight recorder, compared with that of its agent's tick."""
+
+    duration_s: Seconds = option('--duration', 300.0, 'virtual time, in seconds')
+
+
 @benchmark('demo-cpu', 'services.demo_cpu')
 class DemoCpuOptions:
     """CPU time per simulated second of `swarm demo`."""

@@ -89,6 +89,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
                   'rank the causes and places of stops by lost time'),
     'replay': ('monitor.log.add_replay',
                'replay past fleet state: robots, orders and node reservations'),
+    'incident': ('monitor.incident.add_incident',
+                 "export an incident, or replay a robot's recording of a stop"),
     'map': ('sites.maps.add_map', 'inspect, validate, import, draw and edit site roadmaps'),
     'site': ('sites.site.add_site', 'show or change the site of a running fleet'),
     'init': ('administer.init.add_init',

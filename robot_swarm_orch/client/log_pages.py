@@ -1,13 +1,15 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Extracts order state changes and gaps from a page of the event log."""
+"""Finds times in the event log, and order state changes and gaps in a page of it."""
 
 import json
-from typing import Dict, List, Tuple
+from typing import Awaitable, Callable, Dict, List, Tuple
 
-from robot_swarm_orch.client.port import LogPage
+from robot_swarm_orch.client.port import GetLog, LogPage
 from robot_swarm_orch.domain.orders import OrderEvent, OrderState
 from robot_swarm_orch.util.documents import Document
+
+_STAMPED = 8  # of so many lines at least one says when it was
 
 
 def changes_in(page: LogPage) -> List[Tuple[str, OrderEvent]]:
@@ -42,3 +44,20 @@ def content_of(text: str) -> Document:
     """Return the JSON object of a line of the log; empty if it has none."""
     content = json.loads(text) if text else {}
     return content if isinstance(content, dict) else {}
+
+
+async def index_at(ask: Callable[[GetLog], Awaitable[LogPage]], time_ms: int) -> int:
+    """Return an index before which nothing was proposed after a ROS time [ms]."""
+    async def is_before(after: int) -> bool:
+        page = await ask(GetLog(after, _STAMPED))
+        stamps = [line.time_s for line in page.lines if line.time_s]
+        return bool(stamps) and 1000.0 * stamps[0] < time_ms
+    low, step = 0, 1
+    while await is_before(low + step):
+        low += step
+        step *= 2
+    high = low + step  # nothing behind it was proposed before the time
+    while high - low > 1:
+        middle = (low + high) // 2
+        low, high = (middle, high) if await is_before(middle) else (low, middle)
+    return low

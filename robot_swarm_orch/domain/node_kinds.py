@@ -50,6 +50,7 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
     'edge': NodeKind(
         'robot.yaml', 'edge node, on a robot or hosting simulated robots',
         (('nodes.robot.settings:EdgeParams', ''), ('link.settings:LinkParams', ''),
+         ('recorder.settings:RecorderParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
          ('perception.onboard.options:EffortOptions', ''), ('config:RobotConfig', ''),
          ('edge.free_zones.neighbours:AvoidanceConfig', 'avoidance.')), 5, LEAN),

@@ -37,6 +37,7 @@ from robot_swarm_orch.gateway.routes import (
 from robot_swarm_orch.gateway.routes.admin import add_admin_routes, VersionSource
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
+from robot_swarm_orch.gateway.routes.incident_export import add_incident_export
 from robot_swarm_orch.gateway.routes.links import add_link_routes, LinkSource, no_links
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
 from robot_swarm_orch.gateway.routes.recovery import add_recovery_routes
@@ -49,6 +50,7 @@ from robot_swarm_orch.gateway.served_site import ServedSite
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
+from robot_swarm_orch.incidents.export import Sources
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.site.versions import SiteWord
@@ -70,7 +72,8 @@ class Gateway:
                  count: Callable[[str], None] = lambda name: None,
                  site_word: Callable[[], Optional[SiteWord]] = lambda: None,
                  sensors: SensorSources = SensorSources(), links: LinkSource = no_links,
-                 site_file: Optional[str] = None, versions: VersionSource = dict, **clocks):
+                 site_file: Optional[str] = None, versions: VersionSource = dict,
+                 incidents: Sources = Sources(), **clocks):
         """
         Build it. Raises ConfigError.
 
@@ -79,6 +82,7 @@ class Gateway:
         """
         self._site_word, self._sensors, self._links = site_word, sensors, links
         self._versions = versions
+        self._incidents = incidents
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
         self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
         config = replace(config, audience=config.audience or site.name,
@@ -133,6 +137,7 @@ class Gateway:
         sights.add_sight_routes(app, self.gate, names)
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         add_link_routes(app, self.gate.port, self._links)
+        add_incident_export(app, self.gate.port, names, self._incidents, self._site_word)
         audit.add_audit_routes(app, self.gate, names)
         standstills.add_standstill_routes(app, self.gate.port)
         reports.add_report_routes(app, self.gate, config.shifts)

@@ -64,11 +64,12 @@ PEER_NEWS = Channel(15, 'floor_news', 255, is_reliable=True, is_urgent=False, is
 ROLLOUT = Channel(16, 'models', 32, is_reliable=True, is_urgent=False, is_verified=True)
 SITE = Channel(17, 'site', 1, is_reliable=True, is_urgent=False, is_verified=True)
 STANDSTILL_RECEIPT = Channel(20, 'standstill_receipts', 1, is_urgent=False, is_verified=True)
+FILE_REQUEST = Channel(30, 'incident_file_request', 4, 2)
 
 DOWNLINK: Sequence[Channel] = (
     FLEET_STOP, FLEET_STOP_HISTORY, ROBOT_STOP, ROBOT_STOP_HISTORY, COORDINATOR_STOPS, PEER_STOPS,
     LEASE, AUTHORITY, COMMAND, PEER_STATE, LOOK_ANSWER, CALL_FOR_BIDS, VIEW_REQUEST, STATUS,
-    PEER_NEWS, ROLLOUT, SITE, STANDSTILL_RECEIPT, STOPS_IN_FORCE)
+    PEER_NEWS, ROLLOUT, SITE, STANDSTILL_RECEIPT, FILE_REQUEST, STOPS_IN_FORCE)
 LIVE_STOPS = FLEET_STOP, ROBOT_STOP
 
 STOPS = Channel(1, 'robot_stops', 4, 2)
@@ -85,6 +86,7 @@ UPLINK: Mapping[str, Channel] = {channel.topic: channel for channel in (
     Channel(9, 'models', 1, is_reliable=True, is_urgent=False, is_history=True),
     Channel(10, 'sensor_view', 1, is_urgent=False),
     Channel(20, 'standstills', 1, is_urgent=False),
+    Channel(30, 'incident_file_chunk', 4, is_reliable=True, is_urgent=False),
     Channel(11, 'diagnostics', 1, is_reliable=True, is_urgent=False))}
 
 

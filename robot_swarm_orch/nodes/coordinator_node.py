@@ -52,6 +52,7 @@ from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.nodes.messages.operation_wire import read_alarm
 from robot_swarm_orch.nodes.messages.packed.raft_bytes import Envelopes
 from robot_swarm_orch.nodes.params import check_ids, declare
+from robot_swarm_orch.nodes.process import incident_files
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
 from robot_swarm_orch.nodes.process.pulse import Pulse
@@ -153,6 +154,9 @@ class CoordinatorNode(Host):
         self._stops = StopKeeper(self._node, self.endpoints, self.wire, config.node_id, folder,
                                  lambda: self._replica.state.keeper.enrolled_names())
         self.resources.callback(self._stops.close)
+        self.open_timer(incident_files.PERIOD_S, incident_files.IncidentFileServer(
+            self, self._node, (config.node_id,),
+            lambda *_: incident_files.process_file(self)).step)
         self.clock.poll()  # building took time
         self._leads, self._led_s = False, self.clock.now_s()
         self._presence = Presence(self.site_id, config.cluster_id, config.node_id,

@@ -8,6 +8,7 @@ With `robots` it hosts those, each with its topics in a namespace of its own. Ei
 one lifecycle node, one timer and one table of neighbours a process.
 """
 
+from pathlib import Path
 import random
 import time
 from typing import Tuple
@@ -28,6 +29,8 @@ from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX, RELAY_WAKEUPS_MAX
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
+from robot_swarm_orch.recorder.channels import COMPRESSED_IMAGE, IMAGE
+from robot_swarm_orch.recorder.settings import RecorderParams
 
 
 class EdgeNode(RosBases, LinkedHost):
@@ -43,6 +46,7 @@ class EdgeNode(RosBases, LinkedHost):
         self._options = declare(self, EdgeParams)
         self._eye = declare(self, DetectorOptions)
         self._effort = declare(self, EffortOptions)
+        self._recording = declare(self, RecorderParams)
         self._data_dir = self._options.data_dir
         namespace = self.get_namespace().strip('/')
         check(bool(self._options.robots) or is_robot_id(namespace),
@@ -83,6 +87,9 @@ class EdgeNode(RosBases, LinkedHost):
         self._flush_link()
         self._stop_wakeups = 0
         self._arm_triggers()
+        # Everything is sent, and the next tick is furthest away.
+        self._recorders.after_tick(self.clock.now_s())
+        self._files.step()
 
     def _may_wake(self) -> Tuple[bool, bool]:
         """Return whether a direct stop, and a relayed one, is received before the next tick."""
@@ -131,7 +138,19 @@ class EdgeNode(RosBases, LinkedHost):
         agent = self._agent(robot, self._drivers[robot])
         hosted = self._body(agent, node, self._fleet, self._ears.stops_in)
         hosted.decision_cpu = self._cpu_histogram('decision_cpu_s')
+        if not self._options.robots or robot in self._recording.recorder_robots:
+            self._record(hosted)
         return hosted
+
+    def _record(self, hosted: HostedRobot) -> None:
+        """Give a robot its flight recorder, if there is a place for the files."""
+        if not (self._data_dir and self._recording.recorder_mib):
+            return
+        writer = self._recorders.add(hosted, self._last_journal, Path(self._data_dir),
+                                     self._recording.recorder_mib << 20)
+        if self._recording.recorder_images and hosted.camera is not None:
+            channel = COMPRESSED_IMAGE if self._effort.camera_compressed else IMAGE
+            hosted.camera.on_image = lambda time_s, data: writer.add_image((channel, time_s, data))
 
 
 main = entry_point(EdgeNode, takes_arguments=True)

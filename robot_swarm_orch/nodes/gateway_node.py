@@ -19,12 +19,15 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
+from robot_swarm_orch.incidents.export import Sources
 from robot_swarm_orch.maps.floor_plans import BuildingPlans, read_floor_plans
 from robot_swarm_orch.nodes.client.diagnostics_feed import VersionFeed
+from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.client.link_feed import LinkFeed
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
 from robot_swarm_orch.nodes.params import declare
+from robot_swarm_orch.nodes.process.incident_files import process_file
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import entry_point
@@ -75,6 +78,7 @@ class GatewayNode(Host):
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         versions = self._versions = VersionFeed(node, self.endpoints, self.site_id)
+        self._files = IncidentFiles(node, self.endpoints, self.wire)
         site_file = self.shared.site_file
         maps = MapStore(str(Path(self._config.data_dir, 'editor', 'maps')), site_file or None)
         sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
@@ -87,6 +91,7 @@ class GatewayNode(Host):
                                     site_word=lambda: watch.word, sensors=sensors,
                                     links=lambda: links.look(time.monotonic()),
                                     versions=lambda: versions.look(time.monotonic()),
+                                    incidents=Sources(self._files, lambda: process_file(self)),
                                     site_file=site_file or None)
             return self._gateway
         self._server = WebServer(make, self._config)
@@ -127,7 +132,10 @@ class GatewayNode(Host):
             self._sensor_views.turn(time.monotonic())
         self._links.turn(time.monotonic())
         self._versions.turn(time.monotonic())
-        if self._radio.is_idle:
+        self._files.turn()
+        if self._files.is_busy:
+            self.pulse.period_s = REPORTS_PERIOD_S
+        elif self._radio.is_idle:
             self.pulse.period_s = IDLE_PERIOD_S
 
     def _restart_server(self) -> None:

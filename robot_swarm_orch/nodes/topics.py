@@ -200,6 +200,14 @@ STANDSTILL_RECEIPTS = _fleet(
 STANDSTILL_SYNC = _fleet(
     'standstill_sync', 'StandstillSync', 'coordinator -> coordinators', _best_effort(16),
     'Copies the stop record between coordinators. Repeated until the others have it.')
+INCIDENT_FILE_REQUEST = _fleet(
+    'incident_file_request', 'IncidentFileRequest', 'clients -> robots, coordinators',
+    _best_effort(16), 'Requests for recordings, parameters and logs, only during the export of an '
+    'incident. Best effort, because they repeat. A relay passes each to its robot alone.')
+INCIDENT_FILE_CHUNK = _fleet(
+    'incident_file_chunk', 'IncidentFileChunk', 'robots, coordinators -> clients',
+    _best_effort(16), 'Up to 8 KiB of such a file for each request. Best effort, so that no '
+    'sender waits; a lost chunk is requested again.')
 CALL_FOR_BIDS = _fleet(
     'call_for_bids', 'CallForBids', 'leader -> robots', _best_effort(2),
     'Calls for bids, sent only while orders wait. Best effort, because calls repeat and the '

@@ -47,6 +47,8 @@ TOPIC_RULES: Mapping[str, Rule] = MappingProxyType({
     'look_answer': Rule(Proof.TAGS, _DEVICES, _ROBOTS),
     'sensor_view_request': Rule(Proof.TAGS, _CLIENTS, _ROBOTS),
     'sensor_view': Rule(Proof.SIGNED, _ROBOTS, _CLIENTS),  # fixed in size
+    'incident_file_request': Rule(Proof.SIGNED, _OPERATORS, _ROBOTS | _COORDINATORS),
+    'incident_file_chunk': Rule(Proof.SIGNED, _ROBOTS | _COORDINATORS, _OPERATORS),
     'device_request': Rule(Proof.TAGS, _COORDINATORS, _DEVICES),
     'device_state': Rule(Proof.TAGS, _DEVICES, _COORDINATORS),
     'order': Rule(Proof.TAGS, _CLIENTS, _COORDINATORS),

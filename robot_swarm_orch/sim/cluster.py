@@ -27,7 +27,7 @@ from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, Robot
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.coordinator.outputs import NOTHING
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.edge.agent import Inputs, Outputs, phases_of, RobotAgent
+from robot_swarm_orch.edge.agent import Inputs, Outputs, RobotAgent
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.peers import PeerTable
@@ -679,7 +679,7 @@ class Cluster:
         yield None
         started = perf_counter()
         try:
-            for outputs in phases_of(robot.agent, inputs):
+            for outputs in robot.phases(inputs):
                 spent_s += perf_counter() - started
                 yield None
                 started = perf_counter()

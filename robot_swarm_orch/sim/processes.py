@@ -8,13 +8,15 @@ here: disk, journal, the words that wait for a frozen process, the clock of its 
 """
 
 from math import copysign, inf
-from typing import Iterator, Optional
+from typing import Iterable, Iterator, List, Optional
 
+from robot_swarm_orch.edge.agent import phases_of
 from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.raft import FileStore, MemoryStore
+from robot_swarm_orch.recorder.flight_recorder import FlightRecorder, Recording
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
 from robot_swarm_orch.sim.range_input import SimulatedRangeInput
@@ -186,6 +188,21 @@ class SimRobot:
         self._steady_with = None     # its load reading, if its last tick was steady
         self._skips_left = 0
         self.has_told = False        # whether the base was told anything in the last tick
+        self.recorder: Optional[FlightRecorder] = None
+        self.recordings: List[Recording] = []
+
+    def record(self) -> FlightRecorder:
+        """Give its current program a flight recorder, which fills `recordings`."""
+        self.recorder = FlightRecorder(self.agent, self.journal)
+        return self.recorder
+
+    def phases(self, inputs: Inputs) -> Iterable[Optional[Outputs]]:
+        """Return the parts of the next tick of its agent."""
+        if self.recorder is None:
+            return phases_of(self.agent, inputs)
+        if recording := self.recorder.between_ticks(inputs.now_s):
+            self.recordings.append(recording)
+        return self.recorder.phases(inputs)
 
     def arrive(self, kind: str, item) -> None:
         """Keep a word until the next tick; of those that tell all of something the newest one."""
@@ -268,7 +285,7 @@ class OverheardDriver:
     def __init__(self, robot: SimRobot):
         """Listen in on the driver of a robot's agent."""
         self._robot = robot
-        self._inner = robot.agent.driver
+        self._inner = self.__wrapped__ = robot.agent.driver
         self.keeps_orientation = getattr(self._inner, 'keeps_orientation', False)
         robot.agent.driver = self
 

@@ -268,6 +268,8 @@ class Site:
     # Free width to the left and right of a lane's center line, where the site states it [m].
     free_m: Mapping[Tuple[int, int], Tuple[float, float]] = field(default_factory=dict, repr=False)
     folder: Optional[Path] = field(default=None, repr=False)  # of its file, if it came from one
+    # Of a version that followed another: the arguments of `versions.site_of` that made it.
+    merged_from: Optional[tuple] = field(default=None, repr=False)
     passing: PassingRules = field(default=PassingRules(), repr=False)
 
     @property

@@ -134,7 +134,8 @@ def site_of(now: Drawing, before: Optional[Drawing] = None, ways: Ways = Ways.NE
     new = _numbered(now)
     if before is None:
         return new.plain
-    return _Merged(new, _numbered(before), now).site(ways)
+    return replace(_Merged(new, _numbered(before), now).site(ways),
+                   merged_from=(now, before, ways))
 
 
 def forget_drawings() -> None:

@@ -30,8 +30,12 @@ _SECRETS = tuple((re.compile(pattern, re.IGNORECASE | re.DOTALL), shown) for pat
     (r'-----BEGIN [^-]*PRIVATE KEY-----.*?(-----END [^-]*-----|\Z)', _HIDDEN),
     (r'\b(whsec_|eyJ)[\w+/=.-]+', _HIDDEN),
     (r'\b(bearer|basic)\s+[\w+/=.-]+', rf'\1 {_HIDDEN}'),
-    (r'(\w+://)[^/\s@]+@', rf'\1{_HIDDEN}@'),
-    (r'([\'"]?[\w-]*(?:password|passwd|secret|token|api_?key|private_?key)[\'"]?\s*[:=]\s*)'
+    (r'\bscrypt\$[\w$]+', _HIDDEN),
+    (r'([\'"](?:d|k|p|q|dp|dq|qi)[\'"]\s*:\s*[\'"])[\w-]{20,}', rf'\1{_HIDDEN}'),  # JSON Web Keys
+    # 32 bytes in Base64: fleet keys and session cookies
+    (r'[a-z\d+/]{43}=|(?<![\w-])(?-i:(?=[\w-]*[a-z][A-Z]))[\w-]{43}(?![\w-])', _HIDDEN),
+    (r'\b(\w+://)[^/\s@]+@', rf'\1{_HIDDEN}@'),
+    (r'((?:password|passwd|secret|token|api_?key|private_?key)[\'"]?\s*[:=]\s*)'
      r'("[^"]*"|\'[^\']*\'|[^\s,;)}\]]+)', rf'\1{_HIDDEN}')))
 
 
@@ -58,28 +62,35 @@ def report_of(left: Left, time_s: float, error: Optional[BaseException] = None) 
     else:
         what = ''.join(traceback.format_exception_only(type(error), error)).strip()
         trace = ''.join(traceback.format_exception(type(error), error, error.__traceback__))
-    lines = [*_tail(str(left.who.get('ros_log', ''))), *left.lines][-LINES_MAX:]
+    lines = [*tail_of(str(left.who.get('ros_log', '')))[-LINES_MAX // 2:],
+             *left.lines][-LINES_MAX:]
     stamp = datetime.fromtimestamp(time_s, timezone.utc).isoformat(timespec='milliseconds')
     told = {'time': stamp.replace('+00:00', 'Z'), **left.who, 'what': what, 'trace': trace,
             'state': left.state, 'log': lines}
     told.pop('ros_log', None)
-    return _clean(told)
+    return scrubbed(told)
 
 
-def _clean(value: Json) -> Json:
+def site_without_secrets(text: str) -> str:
+    """Return a site file without secrets in its comments; none of its keys takes one."""
+    return re.sub('#.*', lambda comment: without_secrets(comment[0]), text)
+
+
+def scrubbed(value: Json) -> Json:
+    """Return a copy whose strings are `without_secrets`."""
     if isinstance(value, str):
         return without_secrets(value)
     if isinstance(value, dict):
-        return {name: _clean(item) for name, item in value.items()}
-    return [_clean(item) for item in value] if isinstance(value, list) else value
+        return {name: scrubbed(item) for name, item in value.items()}
+    return [scrubbed(item) for item in value] if isinstance(value, list) else value
 
 
-def _tail(path: str) -> List[str]:
+def tail_of(path: str) -> List[str]:
     """Return the last lines of ROS's log file of the process."""
     try:
         with open(path, 'rb') as file:
             file.seek(max(0, os.path.getsize(path) - _TAIL_BYTES))
-            return file.read().decode(errors='replace').splitlines()[-LINES_MAX // 2:]
+            return file.read().decode(errors='replace').splitlines()
     except OSError:
         return []
 
@@ -116,6 +127,11 @@ def found_in(folder: Path) -> List[Crash]:
              if left.faults]
     return [Crash(str(path), *(str(report.get(name, '')) for name in ('node', 'time', 'what')))
             for path, report in told]
+
+
+def latest(folder: Path, count: int = 2) -> List[Document]:
+    """Return the newest reports in a folder."""
+    return [_read(path) for path in sorted(folder.glob('*.json'))[-count:]]
 
 
 def _read(path: Path) -> Document:

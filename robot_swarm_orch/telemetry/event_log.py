@@ -10,6 +10,7 @@ can write; what is left out is counted, and said in a line.
 Text is for people who watch a terminal: it has warnings and errors only. JSON has every event.
 """
 
+from collections import deque
 from datetime import datetime, timezone
 import json
 import queue
@@ -26,6 +27,7 @@ LINES_PER_S = 500
 _GATHER_S = 0.1
 _CLOSE_WAIT_S = 2.0
 _WAITING_MAX = 10_000
+_RECENT_MAX = 200
 
 
 class EventLog:
@@ -36,6 +38,7 @@ class EventLog:
         """Write to a text stream, stderr unless another is given; no thread runs before a line."""
         self.dropped = 0
         self.keep = lambda line: None  # is given each line too, by the thread that writes
+        self.recent = deque(maxlen=_RECENT_MAX)  # the last lines, for the export of an incident
         self._node = node
         self.set_format(log_format)
         self._stream = stream
@@ -97,6 +100,7 @@ class EventLog:
     def _put(self, lines):
         """Write lines in one go; a stream that is gone ends no process."""
         stream = self._stream or sys.stderr
+        self.recent.extend(lines)
         for line in lines:
             self.keep(line)
         try:

@@ -25,6 +25,7 @@ from robot_swarm_orch.config import RobotConfig  # noqa: E402
 from robot_swarm_orch.msg import EmergencyStop  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import ModelWord, write_model_word  # noqa: E402
+from robot_swarm_orch.nodes.process.incident_files import IncidentFileServer  # noqa: E402
 from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E402
 from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer  # noqa: E402
 from robot_swarm_orch.nodes.robot.standstill_sender import StandstillSender  # noqa: E402
@@ -214,6 +215,17 @@ def unpaired_receipt(rig, key):
     assert 'StandstillReceipt' in rig.wire.refused
 
 
+def wrong_file_requests(rig, key):
+    """Ask for files of another robot, of another site, and by a name that is too long."""
+    server = IncidentFileServer(SimpleNamespace(endpoints=rig.boxes, wire=rig.wire), None,
+                                [rig.hosted.robot], lambda *_: b'file')
+    right = {'site_id': rig.wire.site_id, 'source_id': rig.hosted.robot, 'name': 'process.json'}
+    rig.box(key).queue += [topics.INCIDENT_FILE_REQUEST.message(**{**right, **bad}) for bad in (
+        {'source_id': 'other'}, {'site_id': 'south'}, {'name': 'x' * 9999})]
+    server.step()
+    assert not server._uploads._uploads
+
+
 SCANS = [beams(nan), changed(ranges=[]), changed(angle_increment=0.5), changed(angle_max=1.0),
          changed(header__frame_id='scaner'), changed(header__stamp=later), frozen(),
          beams(nan, True), beams(0.05), beams(-inf), beams(0.0, True)]
@@ -235,6 +247,7 @@ CASES = {
     'models': (NOBODY, [Act(unsigned_plan)], {}),
     'look_answer': (NOBODY, [answered(robot_id='r2'), answered(seq=7), answered(model='m' * 999)],
                     {'config': CAMERA}),
+    'incident_file_request': (NOBODY, [Act(wrong_file_requests)], {}),
     'sensor_view_request': (NOBODY, [Act(flood_of_requests)], {}),
     'standstill_receipts': (NOBODY, [Act(unpaired_receipt)], {}),
     'call_for_bids': (silent, [FOREIGN], {}),

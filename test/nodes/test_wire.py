@@ -214,6 +214,7 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
                                   'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
     known.add('ActiveStop')  # part of StopState
     known |= {'SensorView', 'SensorViewRequest'}  # see test_sensor_view.py
+    known |= {'IncidentFileChunk', 'IncidentFileRequest'}  # see test_incident_over_dds.py
     known.add('Incident')  # see test_recovery_over_dds.py
     known.add('AuditRecord')  # see test_report_desk.py
     # See test_frames.py and test_simulation_wire.py.

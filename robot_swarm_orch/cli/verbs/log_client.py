@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The event log of a running fleet, read page by page from whoever leads."""
 
+from robot_swarm_orch.client.log_pages import index_at
 from robot_swarm_orch.client.port import GetLog
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
-
-_STAMPED = 8  # of so many lines at least one says when it was
 
 
 class FleetLog:
@@ -32,21 +31,4 @@ class FleetLog:
 
     def index_at(self, time_ms: int) -> int:
         """Return an index before which nothing was proposed after a ROS time [ms]."""
-        low, step = 0, 1
-        while self._is_before(low + step, time_ms):
-            low += step
-            step *= 2
-        high = low + step  # nothing behind it was proposed before the time
-        while high - low > 1:
-            middle = (low + high) // 2
-            if self._is_before(middle, time_ms):
-                low = middle
-            else:
-                high = middle
-        return low
-
-    def _is_before(self, after, time_ms):
-        """Return whether the first line behind an index is older than a ROS time [ms]."""
-        lines, _ = self.page(after, limit=_STAMPED)
-        stamps = [line.time_s for line in lines if line.time_s]
-        return bool(stamps) and 1000.0 * stamps[0] < time_ms
+        return self._client.call(index_at(self._client.port.ask, time_ms))

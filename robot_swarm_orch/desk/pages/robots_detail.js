@@ -7,6 +7,7 @@ import { ENDED } from '../orders.js';
 import { Poll } from '../poll.js';
 import { SensorPanel, sensorSlot } from '../sensors/panel.js';
 import { causeOf, readStops, whereStopped } from '../standstills.js';
+import { incidentButtons } from './incident_export.js';
 import { orderLink, stateLabel, taskOf } from './order_labels.js';
 import { isOutOfService, returnToService, takeOutOfService } from './out_of_service.js';
 import { dateTime } from './records.js';
@@ -133,6 +134,7 @@ export class RobotPage {
     const isManual = facts.mode === 'manual';
     return [
       button('Show on map', () => desk.chooseByName(name)),
+      ...incidentButtons(desk, name),
       command(isPaused ? 'Resume' : 'Pause', () => acts.act(
         `${name} is ${isPaused ? 'resumed' : 'paused'}`, `/robots/${name}/${isPaused ? 'resume' : 'pause'}`)),
       command('Charge', () => acts.charge(name)),

@@ -35,28 +35,28 @@ class DriverLimits:
     def __init__(self, driver: MotionDriver, config: RobotConfig):
         """Know nothing yet of where the robot is."""
         self.uses_cmd_vel: bool = getattr(driver, 'uses_cmd_vel', True)
-        self._driver, self._config = driver, config
+        self.driver, self._config = driver, config
         self._body = Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0, inf)
 
     @property
     def committed(self) -> Nodes:
         """Return the way that the robot drives whatever it is told from now on."""
-        return getattr(self._driver, 'committed', ())
+        return getattr(self.driver, 'committed', ())
 
     def preview(self, route: Nodes) -> None:
         """Show the planned route, reserved or not, to a driver that has a method `preview`."""
-        preview = getattr(self._driver, 'preview', None)
+        preview = getattr(self.driver, 'preview', None)
         if preview is not None:
             preview(route)
 
     def can_ride(self, site: Site) -> bool:
         """Return whether a driver that does not use cmd_vel says that it can use the lifts."""
-        can_ride = getattr(self._driver, 'can_ride', None)
+        can_ride = getattr(self.driver, 'can_ride', None)
         return can_ride is not None and bool(can_ride(site))
 
     def see_open(self, nodes: FrozenSet[int]) -> None:
         """Show the reserved nodes that are open to a driver that has a method `see_open`."""
-        see_open = getattr(self._driver, 'see_open', None)
+        see_open = getattr(self.driver, 'see_open', None)
         if see_open is not None:
             see_open(nodes)
 
@@ -78,7 +78,7 @@ class DriverLimits:
                 limit_mps = min(limit_mps, _OFF_CENTER_MPS)
         if not safety.stopped and self._turns(body, base):
             limit_mps = max(limit_mps, TURNING_MPS)
-        wanted = self._driver.drive(self._body, _NO_WAY if base is None else base, limit_mps)
+        wanted = self.driver.drive(self._body, _NO_WAY if base is None else base, limit_mps)
         if not limit_mps > 0.0:  # no rule has checked a turn here
             return STANDSTILL
         if wanted.speed_mps < 0.0:  # backwards there is no base
@@ -89,7 +89,7 @@ class DriverLimits:
 
     def stand(self) -> None:
         """Tell the driver to stop and stand, wherever the robot is."""
-        self._driver.drive(self._body, _NO_WAY, 0.0)
+        self.driver.drive(self._body, _NO_WAY, 0.0)
 
     def _is_off_center(self, base: Base) -> bool:
         pose = self._body.pose

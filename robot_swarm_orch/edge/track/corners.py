@@ -149,7 +149,7 @@ class Corners:
 
     def __init__(self, roadmap: Roadmap, config: RobotConfig):
         """Start with none."""
-        self._roadmap, self._config = roadmap, config
+        self.roadmap, self.config = roadmap, config
         self._known: Dict[Tuple[int, int, int], Optional[Corner]] = {}
 
     def at(self, a: int, b: int, c: int) -> Optional[Corner]:
@@ -158,12 +158,16 @@ class Corners:
             self._known[a, b, c] = self._lay(a, b, c)
         return self._known[a, b, c]
 
+    def known(self, nodes: tuple) -> Optional[Corner]:
+        """Return the curve over some nodes, if it has been asked for."""
+        return self._known.get(nodes)
+
     def _lay(self, a: int, b: int, c: int) -> Optional[Corner]:
-        site = self._roadmap.site
+        site = self.roadmap.site
         if not (site.guards.keys().isdisjoint((a, b, c)) and site.is_street(a, b)
                 and site.is_street(b, c)):
             return None
-        before, after = self._roadmap.edge(a, b), self._roadmap.edge(b, c)
+        before, after = self.roadmap.edge(a, b), self.roadmap.edge(b, c)
         turn = abs(wrap_rad(after.yaw_rad - before.yaw_rad))
         if not GENTLE_RAD < turn <= 0.5 * pi + RIGHT_RAD:
             return None
@@ -172,11 +176,11 @@ class Corners:
         if turn < 0.5 * pi - RIGHT_RAD:
             street_m = min(before.length_m, after.length_m)
             tangent_m = min(_STREET_SHARE * street_m, longest_tangent_m(
-                round(turn, 2), round(room_m, 3), self._config.position_error_m))
+                round(turn, 2), round(room_m, 3), self.config.position_error_m))
             if tangent_m < 0.01:
                 return None
         corner = Corner(before, after, room_m, floor(100.0 * tangent_m + 1e-6) / 100.0,
-                        self._config)
+                        self.config)
         return corner if min(corner.speeds_mps) > 0.0 else None
 
 

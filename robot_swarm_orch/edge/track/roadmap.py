@@ -96,6 +96,10 @@ class Roadmap:
             found = self._edges[a, b] = Edge(self.site, a, b)
         return found
 
+    def known(self, nodes: tuple) -> Optional[Edge]:
+        """Return the edge between two nodes, if it has been asked for."""
+        return self._edges.get(nodes)
+
     def fork_sharpness(self, edge: Edge) -> float:
         """Return the cotangent of the least angle to another lane at its start; 0 if not acute."""
         if edge not in self._sharpness:

@@ -13,8 +13,10 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.fleet_feed import FleetFeed
 from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets
 from robot_swarm_orch.nodes.link.robot_proxy import PASSED_ON, RobotProxy, URGENT
+from robot_swarm_orch.nodes.link.stop_feed import send_to
 from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.packed.cdr import HEADER_AT
+from robot_swarm_orch.nodes.process.authentication_rules import file_source_in
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.stops.relay import StopState
 
@@ -42,6 +44,7 @@ class RelayCore:
         self._outlets = {channel: wired.plain.outlet(wired.node, topics.BY_KEY[channel.topic])
                          for channel in channels.UPLINK.values()
                          if channel is not channels.STATE and not channel.is_history}
+        self._file_requests = wired.plain.inbox(wired.node, topics.INCIDENT_FILE_REQUEST)
         self._proxies: Dict[str, RobotProxy] = {}
         self._asked_s: Dict[str, float] = {}  # robots that wait for a result of inference
         self._steps = 0
@@ -97,6 +100,10 @@ class RelayCore:
             proxies[robot].receive_states(states, now_s)
         for session in streaming:
             proxies[session.robot].forward(PASSED_ON if self.has_offloads else URGENT)
+        for data, sent_ns in self._file_requests.all_stamped():
+            source = file_source_in(data)
+            send_to([one for one in streaming if one.robot == source], channels.FILE_REQUEST,
+                    Message(data, sent_ns))
         self._steps += 1
         for proxy in list(proxies.values())[self._steps % _STANDBY_STEPS::_STANDBY_STEPS]:
             proxy.update_stops(self._feed.stops.in_force)

@@ -36,6 +36,7 @@ def _sender(at: int, before: int) -> Callable[[bytes], str]:
 
 
 _who_reports = _sender(FRAME_AT, 2)  # header, site_id, robot_id
+file_source_in = _sender(FRAME_AT, 2)  # header, site_id, source_id
 _who_asks = _sender(FRAME_AT, 1)  # header, robot_id
 _who_votes = _sender(HEADER_AT, 2)  # the sender of a RaftMessage
 
@@ -53,6 +54,7 @@ _SPEAKERS = {topic.key: speaker for speaker, of in (
     (_who_votes, (topics.RAFT, topics.PRESENCE)), (_who_asks, (topics.LOOK_REQUEST,)),
     (_who_reports, (topics.ROBOT_REPORT, topics.COMMAND_ACK, topics.BID, topics.SENSOR_VIEW)),
     (_who_reports, (topics.STANDSTILLS,)),
+    (file_source_in, (topics.INCIDENT_FILE_CHUNK,)),
 ) for topic in of}
 _STOPS = (topics.EMERGENCY_STOP.key, topics.ROBOT_STOP.key)
 

@@ -47,7 +47,7 @@ class CrashReports:
         try:
             self._folder.mkdir(parents=True, exist_ok=True)
             crashes.gather(self._folder)
-            who = {'node': node, 'build': release(), 'pid': os.getpid(), 'ros_log': _ros_log()}
+            who = {'node': node, 'build': release(), 'pid': os.getpid(), 'ros_log': ros_log()}
             try:
                 self._box = BlackBox(self._folder / f'{node}{SUFFIX}', who)
             except BlockingIOError:  # gateways that share a data_dir have the same name
@@ -66,6 +66,10 @@ class CrashReports:
         """Create the black box if that failed before and another attempt is due."""
         if time.monotonic() >= self._retry_s:
             self._open()
+
+    def latest(self) -> list:
+        """Return the newest reports in the folder; this reads files."""
+        return [] if self._folder is None else crashes.latest(self._folder)
 
     def tell(self, state: Mapping[str, object]) -> None:
         """Keep how the process does."""
@@ -111,7 +115,7 @@ def _folder_of(host: Any) -> Optional[Path]:
     return Path(data) / crashes.FOLDER if data else None
 
 
-def _ros_log() -> str:
+def ros_log() -> str:
     """Return the file into which ROS logs for this process; '' if there is none."""
     with suppress(OSError, RuntimeError):
         logs = Path(get_logging_directory()).glob(f'*_{os.getpid()}_*.log')

@@ -61,6 +61,9 @@ class FleetRobot:
         self.wait, self._waited = NodeWait(), metrics.histogram('authority_wait_s')
         self._trail = RobotTrail(host.event_log, agent.robot)
         self.agent, self._node, self._wire, self._fleet = agent, node, wire, fleet
+        # Runs one tick of the agent; a flight recorder puts itself here.
+        self.agent_phases: Callable[[Inputs], Iterable[Optional[Outputs]]] = (
+            lambda inputs: phases_of(self.agent, inputs))
         self._times = host.times
         self._stamp_ns = 0  # the ROS time that the current tick decides for
         self._decision = metrics.histogram('decision_s')
@@ -182,7 +185,7 @@ class FleetRobot:
             view=shared.view, call=shared.call, active=shared.active,
             is_hushed=program.is_hushed(now_s), **senses)
         yield None
-        yield from phases_of(self.agent, self.inputs)
+        yield from self.agent_phases(self.inputs)
 
     def _read_grant(self, data: bytes) -> Grant:
         """Return the movement authority in a serialized message."""

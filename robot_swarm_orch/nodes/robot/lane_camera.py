@@ -127,6 +127,7 @@ class LaneCamera:
         if effort.camera_offload:
             from robot_swarm_orch.nodes.robot.offload import Offload
             self._offload = Offload(robot, config, eye, effort.camera_offload_rules, node, host)
+        self.on_image = lambda control_s, data: None  # gets each serialized image
         self.sight: Optional[Sight] = None
         self._came_s = -inf  # when the newest image was there, whatever it showed
         self._stale_s = config.camera_stale_s
@@ -188,6 +189,7 @@ class LaneCamera:
             self._in_silence(control_s)
             return
         self._came_s = control_s
+        self.on_image(control_s, data)
         began = perf_counter()
         frame = self._wire.hear(self._read, data)
         if frame is None:

@@ -19,10 +19,12 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.process import incident_files
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.robot.body_host import BodyHost, Robot
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot, tick_together
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions, Shared
+from robot_swarm_orch.nodes.robot.flight_recorders import FlightRecorders
 from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer
 from robot_swarm_orch.nodes.robot.standstill_sender import SEND_PERIOD_S, StandstillSender
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
@@ -48,7 +50,7 @@ class TimedPlanner:
     def __init__(self, planner: Planner, histogram: Histogram, cpu: Optional[Histogram] = None):
         """Wrap a planner; `cpu` gets the CPU time of each decision, too."""
         self._cpu = cpu
-        self._planner = planner
+        self._planner = self.__wrapped__ = planner
         self._histogram = histogram
 
     def for_robot(self, robot: str) -> 'TimedPlanner':
@@ -86,8 +88,12 @@ class RobotHost(BodyHost[Robot]):
     _avoidance = AvoidanceConfig()
 
     def build(self) -> None:
-        """Make the robots, and offer their sensor views."""
+        """Make the robots, and offer their sensor views and incident files."""
+        self._recorders = FlightRecorders(self)
         super().build()
+        self._files = incident_files.IncidentFileServer(self, self._io, self._robots,
+                                                        self._recorders.read)
+        self.open_timer(incident_files.PERIOD_S, self._files.step)
         self.open_timer(sensor_views.PERIOD_S,
                         SensorViewServer(self, self._io, self._hosted).answer)
         self._standstills = StandstillSender(
@@ -195,7 +201,7 @@ class RobotHost(BodyHost[Robot]):
 
     def troubles(self) -> list:
         """Return what the robots find wrong, and that two groups lead here."""
-        return super().troubles() + [
+        return super().troubles() + self._recorders.troubles() + [
             (2, 'two coordinator clusters have a leader on this site, so no robot moves: '
              'docs/how_to/operate.md, "Split brain"')
         ] * self._ears.leaders.are_two(self.clock.now_s())
