@@ -40,6 +40,8 @@
     seed: -1  # random seed of the election timeouts; -1: seeded by the system; -1 to 4611686018427387904
     chronicle_age_s: 86400.0  # retention time of the event log; counts only time with a leader [s]; 60.0 to 100000000.0
     chronicle_mib: 4096  # maximum size of the event log (docs/concepts/consensus.md) [MiB]; 16 to 1073741824
+    stop_record_days: 35  # retention time of the stop record [days]; 1 to 3660
+    stop_record_mib: 4096  # maximum size of the stop record (docs/how_to/incidents.md) [MiB]; 16 to 1073741824
     # Consensus, leases, task allocation, charging and order retention.
     node_id: 'c1'  # id of this coordinator; must be in `voters` unless `join` is set
     voters: ['c1', 'c2', 'c3']  # ids of the coordinators that bootstrap the Raft cluster; later membership comes from the log

@@ -80,6 +80,10 @@
     battery_full: 1.0  # percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3; 1.0 to 1000.0
     # How a robot reaches the fleet.
     relays: []  # the relays through which a robot on Wi-Fi reaches the fleet, each as HOST or HOST:PORT; empty: use DDS directly (docs/how_to/network.md)
+    # The flight recorder, which needs data_dir.
+    recorder_mib: 500  # disk space for each robot's recordings of unusual stops, in data_dir; 0: no flight recorder [MiB]; 0 to 1000000
+    recorder_images: false  # add one camera image a second to recordings; images may show people
+    recorder_robots: []  # which of the simulated `robots` have a flight recorder; a real robot always has one
     # Camera mounting and detector models; at its default, a setting is left to the model.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane

@@ -93,6 +93,18 @@ topics:
     type: visualization_msgs/msg/MarkerArray
     publishers:
       /viz: reliable, volatile
+  /fleet/ring/incident_file_chunk:
+    type: robot_swarm_orch/msg/IncidentFileChunk
+    publishers:
+      /coordinator_c1: best effort, volatile
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
+  /fleet/ring/incident_file_request:
+    type: robot_swarm_orch/msg/IncidentFileRequest
+    subscriptions:
+      /coordinator_c1: best effort, volatile
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
   /fleet/ring/lease:
     type: robot_swarm_orch/msg/FleetLease
     publishers:
@@ -200,6 +212,26 @@ topics:
       /r101/edge: reliable, transient local
       /sim: reliable, transient local
       /viz: reliable, transient local
+  /fleet/ring/standstill_receipts:
+    type: robot_swarm_orch/msg/StandstillReceipt
+    publishers:
+      /coordinator_c1: best effort, volatile
+    subscriptions:
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
+  /fleet/ring/standstill_sync:
+    type: robot_swarm_orch/msg/StandstillSync
+    publishers:
+      /coordinator_c1: best effort, volatile
+    subscriptions:
+      /coordinator_c1: best effort, volatile
+  /fleet/ring/standstills:
+    type: robot_swarm_orch/msg/StandstillBatch
+    publishers:
+      /edge: best effort, volatile
+      /r101/edge: best effort, volatile
+    subscriptions:
+      /coordinator_c1: best effort, volatile
   /fleet/ring/status:
     type: robot_swarm_orch/msg/FleetStatus
     publishers:
@@ -365,6 +397,7 @@ services:
   /fleet/ring/get_log: robot_swarm_orch/srv/GetLog
   /fleet/ring/get_order: robot_swarm_orch/srv/GetOrder
   /fleet/ring/get_report: robot_swarm_orch/srv/GetReport
+  /fleet/ring/get_standstills: robot_swarm_orch/srv/GetStandstills
   /fleet/ring/list_orders: robot_swarm_orch/srv/ListOrders
   /fleet/ring/operate: robot_swarm_orch/srv/Operate
   /fleet/ring/plan_recovery: robot_swarm_orch/srv/PlanRecovery
@@ -433,6 +466,7 @@ parameters:
     metrics_port: integer, default 0, 0 to 65535, read-only
     nice: integer, default 0, 0 to 19, read-only
     node_id: string, (given by the test), read-only
+    obstacle_alert_s: double, default 240.0, 10.0 to 86400.0, read-only
     order_memory_s: double, default 2419200.0, 1.0 to 100000000.0, read-only
     orders_remembered: integer, default 1000000, 100 to 10000000, read-only
     overruns_error: double, default 0.2, 0.0 to 1.0, read-only
@@ -496,6 +530,20 @@ parameters:
     qos_overrides./fleet/ring/floor_news.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/floor_news.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/lease.publisher.depth: integer, default 8, read-only
     qos_overrides./fleet/ring/lease.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/lease.publisher.history: string, default 'keep_last', read-only
@@ -547,6 +595,29 @@ parameters:
     qos_overrides./fleet/ring/site.publisher.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/standstill_receipts.publisher.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/standstill_receipts.publisher.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.publisher.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.publisher.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/standstill_sync.publisher.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/standstill_sync.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/standstill_sync.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/standstill_sync.publisher.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/standstill_sync.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/standstill_sync.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/standstill_sync.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/standstill_sync.subscription.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/standstills.subscription.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/standstills.subscription.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/standstills.subscription.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/standstills.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/status.publisher.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/status.publisher.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/status.publisher.history: string, default 'keep_last', read-only
@@ -610,6 +681,8 @@ parameters:
     snapshot_entries: integer, default 20000, 10 to 10000000, read-only
     start_patience_s: double, default 1.0, 0.0 to 60.0, read-only
     status_period_s: double, default 1.0, 0.05 to 60.0, read-only
+    stop_record_days: integer, default 35, 1 to 3660, read-only
+    stop_record_mib: integer, default 4096, 16 to 1073741824, read-only
     sync_error_s: double, default 0.15, 0.0 to 60.0, read-only
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
     tick_s: double, default 0.01, 0.001 to 0.1, read-only
@@ -782,6 +855,20 @@ parameters:
     qos_overrides./fleet/ring/floor_news.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/floor_news.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/lease.subscription.depth: integer, default 8, read-only
     qos_overrides./fleet/ring/lease.subscription.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/lease.subscription.history: string, default 'keep_last', read-only
@@ -825,6 +912,17 @@ parameters:
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.subscription.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/standstills.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/standstills.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/standstills.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/standstills.publisher.reliability: string, default 'best_effort', read-only
     qos_overrides./fleet/ring/status.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/status.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/status.subscription.history: string, default 'keep_last', read-only
@@ -878,6 +976,9 @@ parameters:
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
     range_sensors: string_array, default [''], read-only
+    recorder_images: bool, default False, read-only
+    recorder_mib: integer, default 500, 0 to 1000000, read-only
+    recorder_robots: string_array, default [''], read-only
     relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
@@ -1064,6 +1165,20 @@ parameters:
     qos_overrides./fleet/ring/floor_news.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/floor_news.subscription.reliability: string, default 'best_effort',
       read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_chunk.publisher.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/incident_file_request.subscription.reliability: string, default 'best_effort',
+      read-only
     qos_overrides./fleet/ring/lease.subscription.depth: integer, default 8, read-only
     qos_overrides./fleet/ring/lease.subscription.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/lease.subscription.history: string, default 'keep_last', read-only
@@ -1107,6 +1222,17 @@ parameters:
     qos_overrides./fleet/ring/site.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/site.subscription.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/site.subscription.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.depth: integer, default 16, read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/standstill_receipts.subscription.reliability: string, default 'best_effort',
+      read-only
+    qos_overrides./fleet/ring/standstills.publisher.depth: integer, default 256, read-only
+    qos_overrides./fleet/ring/standstills.publisher.durability: string, default 'volatile', read-only
+    qos_overrides./fleet/ring/standstills.publisher.history: string, default 'keep_last', read-only
+    qos_overrides./fleet/ring/standstills.publisher.reliability: string, default 'best_effort', read-only
     qos_overrides./fleet/ring/status.subscription.depth: integer, default 1, read-only
     qos_overrides./fleet/ring/status.subscription.durability: string, default 'transient_local', read-only
     qos_overrides./fleet/ring/status.subscription.history: string, default 'keep_last', read-only
@@ -1164,6 +1290,9 @@ parameters:
     qos_overrides.scan.subscription.history: string, default 'keep_last', read-only
     qos_overrides.scan.subscription.reliability: string, default 'best_effort', read-only
     range_sensors: string_array, default [''], read-only
+    recorder_images: bool, default False, read-only
+    recorder_mib: integer, default 500, 0 to 1000000, read-only
+    recorder_robots: string_array, default [''], read-only
     relays: string_array, default [''], read-only
     replan_after_s: double, default 6.0, 0.5 to 600.0, read-only
     report_period_s: double, default 0.2, 0.02 to 2.0, read-only
@@ -1247,6 +1376,7 @@ parameters:
     obstacles: string_array, default [''], read-only
     odom_frame: string, default 'odom', read-only
     odometry_stale_s: double, default 0.35, 0.02 to 5.0, read-only
+    ordinary_day: double, default 0.0, 0.0 to 20.0, read-only
     overruns_error: double, default 0.2, 0.0 to 1.0, read-only
     overruns_warn: double, default 0.01, 0.0 to 1.0, read-only
     payload_max_kg: double, default 0.0, 0.0 to 100000.0, read-only
@@ -1597,6 +1727,8 @@ types:
   - string[] alarm_sources
   - bool no_escape_routes
   - uint32[] obstructed
+  - uint32[] vehicle_lanes
+  - uint8[] vehicle_delays
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id
@@ -1630,6 +1762,23 @@ types:
   - string[] robot_labels
   - string[] load_answers
   - string[] load_labels
+  robot_swarm_orch/msg/IncidentFileChunk:
+  - std_msgs/Header header
+  - string site_id
+  - string source_id
+  - uint64 transfer_id
+  - uint32 offset
+  - uint32 size
+  - uint32 checksum
+  - uint8[] data
+  - string error
+  robot_swarm_orch/msg/IncidentFileRequest:
+  - std_msgs/Header header
+  - string site_id
+  - string source_id
+  - uint64 transfer_id
+  - string name
+  - uint32 offset
   robot_swarm_orch/msg/LoadCommand:
   - std_msgs/Header header
   - string robot_id
@@ -1772,6 +1921,16 @@ types:
   - uint8[] signature
   - uint64 NO_GROUP=1
   - uint64 group_id
+  robot_swarm_orch/msg/ReportedObstacle:
+  - int32 start
+  - uint32 node
+  - string what
+  - string robot_id
+  - float32 age
+  - float32 duration
+  - float64 x
+  - float64 y
+  - bool passable
   robot_swarm_orch/msg/RobotReport:
   - std_msgs/Header header
   - string site_id
@@ -1804,6 +1963,13 @@ types:
   - bool follows
   - uint32[] heir_of
   - uint32[] followed
+  - uint8 PASSING_NONE=0
+  - uint8 PASSING_REQUESTED=1
+  - uint8 PASSING_DRIVING=2
+  - uint8 PASSING_RETURNING=3
+  - uint8 passing
+  - uint32 passing_ahead
+  - uint32[] passing_nodes
   robot_swarm_orch/msg/RobotState:
   - std_msgs/Header header
   - string site_id
@@ -1919,6 +2085,54 @@ types:
   - float64 real_time_factor
   - bool paused
   - uint64 request_id
+  robot_swarm_orch/msg/Standstill:
+  - string robot_id
+  - uint64 stop_id
+  - int64 begin_ms
+  - uint64 duration_ms
+  - bool ended
+  - string cause
+  - string detail
+  - float64 x
+  - float64 y
+  - float32 yaw
+  - float32 position_error
+  - string place
+  - string order_id
+  - bool carrying
+  - bool lost_time
+  - uint64 driven_ms
+  - string fleet_cause
+  - string fleet_detail
+  - uint64 explained_ms
+  robot_swarm_orch/msg/StandstillBatch:
+  - std_msgs/Header header
+  - string site_id
+  - string robot_id
+  - uint64 batch_id
+  - int64 sent_ms
+  - Standstill[] stops
+  robot_swarm_orch/msg/StandstillReceipt:
+  - string site_id
+  - string[] robot_ids
+  - uint64[] batch_ids
+  robot_swarm_orch/msg/StandstillSync:
+  - string site_id
+  - string sender
+  - uint64 store_id
+  - uint64 newest
+  - uint64[] known_stores
+  - uint64[] known_changes
+  - uint64 after
+  - uint64 upto
+  - Standstill[] stops
+  robot_swarm_orch/msg/StandstillTotal:
+  - string cause
+  - string place
+  - float64 x
+  - float64 y
+  - uint64 stops
+  - uint64 lost_ms
   robot_swarm_orch/msg/StopState:
   - std_msgs/Header header
   - string site_id
@@ -2029,6 +2243,19 @@ types:
   - uint16 legs
   - string key_id
   - uint8[] signature
+  robot_swarm_orch/msg/TrackedVehicle:
+  - string vehicle_id
+  - float64 x
+  - float64 y
+  - float32 yaw
+  - float32 speed
+  - float32 radius
+  - string level
+  - float32 age
+  robot_swarm_orch/msg/TrackedVehicles:
+  - std_msgs/Header header
+  - string site_id
+  - TrackedVehicle[] vehicles
   robot_swarm_orch/msg/Vow:
   - uint32 node
   - uint64 entry
@@ -2097,6 +2324,10 @@ types:
   - LogLine[] lines
   - uint64 next
   - uint64 oldest
+  robot_swarm_orch/srv/GetObstacles:
+  - '---'
+  - ReportedObstacle[] reports
+  - TrackedVehicle[] vehicles
   robot_swarm_orch/srv/GetOrder:
   - string order_id
   - '---'
@@ -2115,6 +2346,27 @@ types:
   - int64[] sums
   - int64 oldest
   - int64 newest
+  robot_swarm_orch/srv/GetStandstills:
+  - uint8 VIEW_LIST=0
+  - uint8 VIEW_LATEST=1
+  - uint8 VIEW_MOMENT=2
+  - uint8 VIEW_TOTALS=3
+  - uint8 view
+  - int64 since_ms
+  - int64 until_ms
+  - string robot_id
+  - string order_id
+  - string[] causes
+  - bool lost_only
+  - uint16 limit
+  - string cursor
+  - '---'
+  - string reason
+  - Standstill[] stops
+  - StandstillTotal[] totals
+  - string next
+  - int64 oldest_ms
+  - bool catching_up
   robot_swarm_orch/srv/ListOrders:
   - uint8[] states
   - string robot_id
@@ -2158,6 +2410,7 @@ types:
   - uint8 END_AREA_ALARM=30
   - uint8 PAUSE_SCHEDULE=31
   - uint8 RESUME_SCHEDULE=32
+  - uint8 RETIRE=34
   - uint8 verb
   - string robot_id
   - uint32 node
