@@ -72,7 +72,8 @@ function robotCard(desk, robot, why) {
       ...recorded ? recordedRows(recorded) : [],
       ['Order', linkTo(desk, incident ? incident.order_id : told.order_id, 'order')],
       ['Destination', told.goal === null || !told.is_heard ? null : floor.describe(told.goal)],
-      ['Load', told.carrying === null ? 'unknown' : reported(robot, incident && !told.is_heard ? incident.load_id ?? 'none'
+      ['Load', told.carrying === null ? 'unknown' : reported(robot, incident && !told.is_heard
+        ? incident.load_id ?? 'none'
         : told.carrying ? orders.find((order) => order.load_id)?.load_id ?? 'on board' : 'none')],
       ['Battery', told.battery === null ? 'unknown' : reported(robot, `${Math.round(100 * told.battery)} %`)],
       ['Speed', !past.isTold && (told.is_heard ? `${Math.abs(robot.speed).toFixed(1)} m/s` : 'unknown')],

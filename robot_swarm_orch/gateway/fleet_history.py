@@ -164,6 +164,7 @@ def frame_of(known: Dict[str, Document], site: Site, time_s: float,
                 limited_by=cause_named(stop.best_cause).limited_by, carrying=stop.carrying,
                 emergency_stop=stop.cause == 'emergency_stop', is_heard=stop.cause != 'offline')
             if stop.position_error_m is not None:
+                facts[index]['held'] = [site.node_near(stop.x_m or 0.0, stop.y_m or 0.0)]
                 places += [index, *(round(100.0 * (value or 0.0))
                                     for value in (stop.x_m, stop.y_m, stop.yaw_rad)), 0]
     return {'number': 0, 'time': round(time_s, 2), 'is_full': True, 'names': names,

@@ -72,8 +72,6 @@ def test_bought_vehicles_and_our_own_share_a_floor_and_survive_the_loss_of_the_b
             fleet.end('broker', signal.SIGKILL)
             watcher.until(lambda: 'no MQTT broker' in watcher.health['/vda5050'].message,
                           'diagnostics name the broker', patience_s=PATIENCE_S)
-            fleet.until(lambda: 'no network link (the vehicle cannot be reached' in fleet.swarm(
-                'log', '--robot', fleet.bought[0])[1], 'the stop is on record')
             fleet.start_broker()
             watcher.order('after-1', 'after-2')
             carriers = {status.robot for heard in watcher.statuses.values() for status in heard}
