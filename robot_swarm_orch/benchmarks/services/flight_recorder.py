@@ -3,10 +3,12 @@
 """
 The cost of the flight recorder.
 
-Two identical simulations take turns, so that both meet the same load. One robot has a recorder in
-one of them. All times are CPU times of the control thread.
+Two processes simulate the same robot at the same time, one of them with a recorder. In a single
+process they would disturb each other's inline caches. Times are CPU times of the control thread,
+from the moment at which the recorder's memory is full.
 """
 
+from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -17,7 +19,8 @@ from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.benchmarks.catalog import RecorderOptions
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.errors import RecordingError
-from robot_swarm_orch.recorder.flight_recorder import AFTER_S, CHECKPOINT_PERIOD_S, FlightRecorder
+from robot_swarm_orch.recorder.flight_recorder import (
+    BEFORE_S, CHECKPOINT_PERIOD_S, FlightRecorder)
 from robot_swarm_orch.recorder.store import RecordingStore
 from robot_swarm_orch.recorder.writer import RecordingWriter
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
@@ -25,7 +28,8 @@ from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
 
-_ROBOTS, _ROBOT = 2, 'r001'
+_ROBOT = 'r001'
+_WARM_UP_S = BEFORE_S + CHECKPOINT_PERIOD_S
 
 
 def _timed(function: Callable[..., Any], times_s: List[float]) -> Callable[..., Any]:
@@ -38,7 +42,7 @@ def _timed(function: Callable[..., Any], times_s: List[float]) -> Callable[..., 
 
 
 class _Twin:
-    """A busy fleet, with the times of one robot: its ticks, and its work between them."""
+    """A busy robot, with the times of its ticks and of its work between them."""
 
     def __init__(self, scenario: Document, store: RecordingStore, is_recorded: bool):
         self.run = Run(load_scenario(scenario))
@@ -61,17 +65,17 @@ class _Twin:
 
 def _scenario(duration_s: float) -> Document:
     site = load_site(default_site_file())
-    return {'site': default_site_file(), 'robots': _ROBOTS, 'lidars': ['lds01'], 'step_s': 0.05,
+    return {'site': default_site_file(), 'robots': 1, 'lidars': ['lds01'], 'step_s': 0.05,
             'duration_s': duration_s, 'orders': [
                 {'kind': 'go', 'drop': site.storage[37 * number % len(site.storage)],
-                 'at_s': 5.0 * number} for number in range(int(duration_s / 5.0))]}
+                 'at_s': 10.0 * number} for number in range(int(duration_s / 10.0))]}
 
 
 def _write_one(twin: _Twin) -> Document:
     writer, slices_s = twin.writer, list[float]()
     writer.recorder.mark('benchmark', twin.inputs)
     while writer.recorder.is_pending or writer.is_busy:
-        _timed(writer.after_tick, slices_s)(twin.inputs.now_s + AFTER_S)
+        _timed(writer.after_tick, slices_s)(twin.inputs.now_s + BEFORE_S)
         sleep(0.005)
     if writer.trouble:
         raise RecordingError(writer.trouble)
@@ -79,24 +83,30 @@ def _write_one(twin: _Twin) -> Document:
             'file_mib': writer.store.recordings()[-1].size / 2**20}
 
 
+def _measure(duration_s: float, is_recorded: bool) -> Document:
+    with TemporaryDirectory() as folder:
+        store = RecordingStore(Path(folder), _ROBOT, 1 << 30)
+        twin = _Twin(_scenario(_WARM_UP_S + duration_s), store, is_recorded)
+        for until_s in (_WARM_UP_S, _WARM_UP_S + duration_s):
+            twin.ticks_s.clear()
+            twin.between_s.clear()
+            while twin.run.fleet.now_s < until_s:
+                twin.run.director.act()
+                twin.run.fleet.step()
+        return {'ticks_s': twin.ticks_s, 'between_s': twin.between_s,
+                'stops': len(store.recordings()), **(_write_one(twin) if is_recorded else {})}
+
+
 def build_report(options: RecorderOptions) -> Document:
     """Return the times of a tick, the recorder's share, and the cost of one recording."""
     duration_s = max(options.duration_s, CHECKPOINT_PERIOD_S)
-    with TemporaryDirectory() as folder:
-        store, scenario = RecordingStore(Path(folder), _ROBOT, 1 << 30), _scenario(duration_s)
-        twins = plain, recorded = [_Twin(scenario, store, is_on) for is_on in (False, True)]
-        while plain.run.fleet.now_s < duration_s:
-            for twin in twins:
-                twin.run.director.act()
-                twin.run.fleet.step()
-            if plain.run.fleet.steps % 70 == 0:
-                twins.reverse()  # the second one finds the caches warm
-        writing = _write_one(recorded)
-    count, total_s = len(plain.ticks_s), sum(plain.ticks_s)
-    return {'ticks': count, 'tick_s': total_s / count, 'tick_max_s': max(plain.ticks_s),
-            'recorded_tick_max_s': max(recorded.ticks_s),
-            'in_tick_percent': 100.0 * (sum(recorded.ticks_s) / total_s - 1.0),
-            'between_percent': 100.0 * (sum(recorded.between_s) - sum(plain.between_s)) / total_s,
-            'checkpoint_s': median(
-                sorted(recorded.between_s)[-int(duration_s / CHECKPOINT_PERIOD_S):]),
-            'between_max_s': max(recorded.between_s), **writing}
+    with ProcessPoolExecutor(2) as pool:
+        plain, recorded = pool.map(_measure, (duration_s, duration_s), (False, True))
+    ticks_s, between_s = recorded.pop('ticks_s'), sorted(recorded.pop('between_s'))
+    total_s = sum(plain['ticks_s'])
+    return {'ticks': len(ticks_s), 'tick_s': total_s / len(ticks_s),
+            'tick_max_s': max(plain['ticks_s']), 'recorded_tick_max_s': max(ticks_s),
+            'in_tick_percent': 100.0 * (sum(ticks_s) / total_s - 1.0),
+            'between_percent': 100.0 * (sum(between_s) - sum(plain['between_s'])) / total_s,
+            'checkpoint_s': median(between_s[-int(duration_s / CHECKPOINT_PERIOD_S):]),
+            'between_max_s': between_s[-1], **recorded}
