@@ -82,6 +82,8 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'doctor': ('monitor.insight.add_insight',
                'diagnose problems with this machine, ROS domain and fleet'),
     'top': ('monitor.insight.add_insight', 'show a live table of the fleet, problems first'),
+    'obstacles': ('monitor.obstacles.add_obstacles',
+                  'list obstacle reports and tracked vehicles, with their ages'),
     'log': ('monitor.log.add_log', 'show the event log of orders, robots and operator commands'),
     'report': ('monitor.report.add_report',
                'report orders, waiting times, lateness and robot utilization'),

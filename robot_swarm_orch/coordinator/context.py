@@ -16,6 +16,7 @@ from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.routing.reachability import Reachability
 from robot_swarm_orch.routing.schedule.timed_moves import suits, TimedMoves
+from robot_swarm_orch.routing.vehicle_tracks import VehicleTracks
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import Drawing, site_of, Ways
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
@@ -30,7 +31,7 @@ class Context:
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
                  '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins',
-                 'timed_moves', 'containment')
+                 'timed_moves', 'containment', 'vehicles')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -57,6 +58,7 @@ class Context:
         self.workshop = workshop or BackgroundJobs()
         self.show_life = show_life  # sends heartbeats during long work; it may end the lead
         self.floor = ObstacleBoard()  # what robots have seen lie in the way
+        self.vehicles = VehicleTracks()
 
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
         planner = planner or Planner(site, self.robot)

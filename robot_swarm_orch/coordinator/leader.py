@@ -543,8 +543,13 @@ class Leader:
             self._tell_zones(now_s)
         if now_s >= self._view_s:
             self._view_s = _next_due(self._view_s, self._config.status_period_s, now_s)
-            outbox.view = self._containment.call('the fleet status', None, lambda: replace(
-                self.view(), street_loads=self.traffic.loads.word(now_s)))
+            outbox.view = self._containment.call('the fleet status', None, self._full_view, now_s)
+
+    def _full_view(self, now_s):
+        """Renew the delays by tracked vehicles; return the status with all that routes need."""
+        delays = self._parts.floor.vehicle_delays = self._parts.vehicles.delays(now_s, self._site)
+        return replace(self.view(), street_loads=self.traffic.loads.word(now_s),
+                       vehicle_lanes=tuple(delays), vehicle_delays=bytes(delays.values()))
 
     def _status_of(self, order, now=False):
         """Return an order's status, with the explanation of dispatch unless that fails."""

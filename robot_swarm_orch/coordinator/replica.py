@@ -27,6 +27,7 @@ from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.containment import Kernel, WorkingOn
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.leader import Leader
+from robot_swarm_orch.coordinator.obstacle_list import list_obstacles
 from robot_swarm_orch.coordinator.outputs import (  # noqa: F401 - released as names of this module
     gathered, NOTHING, Outputs, STATUSES_AT_ONCE)
 from robot_swarm_orch.coordinator.overview import alarm_in_words, status_of, why_few_refuges
@@ -613,6 +614,14 @@ class Replica:
             return self._leader and self._leader.requests.plan(self._awake_s, asked)[0]
         except Exception as error:
             return RecoveryPlan(problem=self.containment.contain('a query', error).rejection)
+
+    def track_vehicles(self, now_s, positions):
+        """Take in positions of manual vehicles; return why one is rejected, or None."""
+        return self._parts.vehicles.receive(now_s, positions, self.site)
+
+    def obstacles(self):
+        """Return the answer to a `domain.obstacle_list.GetObstacles`."""
+        return list_obstacles(self._awake_s, self._parts)
 
     def doors(self):
         """Return ({device: what it says}, troubles with devices), as far as this one leads."""

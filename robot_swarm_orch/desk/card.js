@@ -30,6 +30,8 @@ export function cardOf(desk) {
   if (choice?.group) return groupCard(desk, choice.group, page);
   if (choice?.load) return loadCard(desk, choice.load, page);
   if (choice?.place) return placeCard(desk, choice.place);
+  if (choice?.obstacle) return desk.obstacles.reportCard(choice.obstacle);
+  if (choice?.vehicle) return desk.obstacles.vehicleCard(choice.vehicle);
   if (choice?.area) return areaCard(desk, choice.area);
   return choice?.missing ? missingCard(desk, choice.missing, choice.similar ?? []) : [];
 }

@@ -17,6 +17,7 @@ import { labelAt } from './label_layout.js';
 import { showLegend } from './legend.js';
 import { Refused } from './link.js';
 import { LISTS } from './lists.js';
+import { Obstacles } from './obstacles.js';
 import { Orders } from './orders.js';
 import { Painter } from './painter.js';
 import { paletteOf } from './palette.js';
@@ -39,7 +40,8 @@ import { Wifi } from './wifi.js';
  * @typedef {import('./floor.js').Floor} Floor
  * @typedef {import('./link.js').Link} Link
  * @typedef {{robot?: string, order?: string, group?: string, place?: string, area?: string, load?: string,
- *   missing?: string, similar?: string[]}} Choice  an area '*' is the fleet; `missing` was searched for in vain
+ *   obstacle?: string, vehicle?: string, missing?: string, similar?: string[]}} Choice
+ *   an area '*' is the fleet; `missing` was searched for in vain
  * @typedef {{leader: string, term: number, coordinators: string[], robots: Record<string, string>,
  *   paused: string[], drained: string[], blocked_nodes: string[], blocked_streets: [string, string][],
  *   orders_waiting: number, orders_open: number, orders_done: number, queue_bound: number,
@@ -81,6 +83,7 @@ export class Desk {
     this.closures = new Closures(this);
     this.stock = new Stock(link);
     this.wifi = new Wifi(this);
+    this.obstacles = new Obstacles(this);
     this.search = new Search(this);
     this.tab = 'now';
     this.textAt = 0;
@@ -211,6 +214,11 @@ export class Desk {
     if (this.pointer.click(x, y, reach)) return;
     if (this.side) {
       this.side.pickAt(x, y, reach);
+      return;
+    }
+    const obstacle = !this.painter.robotAt(this.fleet, x, y) && this.obstacles.choiceAt(x, y, 0.8 * reach);
+    if (obstacle) {
+      this.choose(obstacle);
       return;
     }
     const place = labelAt(this.painter.ground.names, ...this.camera.toScreen(x, y));
@@ -363,7 +371,7 @@ export class Desk {
     return {
       chosen: marked < 0 && chosen && !this.incidents.isAway(chosen.name) ? chosen : null,
       place: marked < 0 && place ? floor.find(place) : marked,
-      way: this.wayOf(chosen), chain: this.chain(),
+      way: this.wayOf(chosen), chain: this.chain(), obstacles: this.obstacles.shown,
       overlay: { key: `${closures.changes} ${past.isPast || stock.changes} ${wifi.changes}`, blocks: closures.blocks,
         paused: closures.paused, occupied: past.isPast ? null : stock.occupied, gaps: wifi.gaps },
       draft: this.pointer.draft ?? [], heat: this.heat, now: performance.now() / 1000,
@@ -439,12 +447,13 @@ export class Desk {
     this.closures.update();
     this.stock.follow();
     this.wifi.poll.update();
+    this.obstacles.poll.update();
     const { choice, shownView: view } = this;
     const robot = choice?.robot ? this.fleet.byName.get(choice.robot) : null;
     const key = JSON.stringify([choice, this.why, this.past.isPast, this.tab, this.fleet.changes, this.orders.changes,
       robot && [Math.round(robot.nowX), Math.round(robot.nowY), Math.round(2 * robot.speed)], view?.drained,
       view?.orders_waiting, view?.alarm, view?.emergency_stop, this.closures.changes, this.stock.changes,
-      this.alerts.changes, this.incidents.changes, Math.round(now / (robot ? 2 : 10))]);
+      this.alerts.changes, this.incidents.changes, this.obstacles.changes, Math.round(now / (robot ? 2 : 10))]);
     if (key === this.shown || document.querySelector('#card button:active, #list button:active')) return;
     this.shown = key;
     const card = byId('card', HTMLElement);

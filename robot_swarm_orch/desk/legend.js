@@ -14,7 +14,8 @@ const ENTRIES = [
   WORKING, ['Loaded', 'loaded', 'driving'], ...OTHERS, ['Needs attention', 'ring', 'severe'],
   ['Reserved route', 'route', 'driving'], ['Station', 'place', 'station'], ['Charger', 'place', 'charger'],
   ['Parking', 'place', 'parking'], ['Occupied', 'place', 'load'], ['Empty', 'slot', 'storage'],
-  ['Closed or blocked', 'band', 'blocked'], ['Paused', 'band', 'warning'],
+  ['Closed or blocked', 'band', 'blocked'], ['Paused', 'band', 'warning'], ['Obstacle', 'triangle', 'warning'],
+  ['Tracked vehicle', 'area', 'manual'],
 ];
 const BUILDING = [['Wall', 'route', 'wall'], ['Keep-out', 'area', 'keepOut'], ['Speed limit', 'area', 'slow']];
 

@@ -4,6 +4,7 @@
 import { confirmButton } from './card.js';
 import { reported } from './card_parts.js';
 import { button, el, lasting } from './dom.js';
+import { titleOf } from './obstacles.js';
 import { KINDS, lateness, stateLabel } from './pages/order_labels.js';
 import { severityOf, stateOf } from './pages/robot_state.js';
 import { PLACE_KINDS } from './place_cards.js';
@@ -112,6 +113,14 @@ function ofClosures(desk) {
     })];
 }
 
+/** Obstacle reports on lanes, the oldest first. @param {Desk} desk @returns {Row[]} */
+function ofObstacles({ obstacles }) {
+  return obstacles.shown.reports.filter(({ nodes }) => nodes.length > 1)
+    .sort((one, two) => two.duration_s - one.duration_s).map((one) => row(
+      titleOf(one), () => obstacles.show(one), 0, `At ${obstacles.locationOf(one)} for ${lasting(one.duration_s)}`,
+      el('small', {}, `Last seen ${lasting(one.age_s)} ago by ${one.robot}`), obstacles.clearButton(one)));
+}
+
 /** What is wrong now, the most urgent first. @param {Desk} desk */
 function problems(desk) {
   return [...ofIncidents(desk), ...ofFleet(desk), ...ofRobots(desk), ...ofOrders(desk)].sort(
@@ -126,7 +135,7 @@ export function attentionCount(desk) {
 /** @type {Record<string, (desk: Desk) => (Node | false)[]>} */
 export const LISTS = {
   now(desk) {
-    return table(['Item', 'Problem'], [...problems(desk), ...ofClosures(desk)],
+    return table(['Item', 'Problem'], [...problems(desk), ...ofClosures(desk), ...ofObstacles(desk)],
       (one) => one, 'Items that need attention',
       desk.past.isPast ? 'No robot fault is recorded for this time.' : 'Nothing needs attention.');
   },

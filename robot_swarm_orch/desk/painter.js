@@ -5,6 +5,7 @@ import { symbolScale } from './ground.js';
 import { Holds } from './holds.js';
 import { labelAt } from './label_layout.js';
 import { MapView } from './map_view.js';
+import { drawObstacles } from './obstacle_marks.js';
 import { drawOverlay } from './overlay.js';
 import { colorOf, severityOf } from './pages/robot_state.js';
 import { HUES, paint } from './palette.js';
@@ -20,6 +21,7 @@ import { Stamps } from './stamps.js';
  * @typedef {import('./fleet.js').Robot} Robot
  * @typedef {{chosen: Robot | null, place: number, way: number[], chain: [number, number][][],
  *   overlay?: import('./overlay.js').Overlay, draft: number[], now: number,
+ *   obstacles?: import('./obstacles.js').Found,
  *   heat: Float32Array | null}} Scene  what is to be seen besides robots and floor
  */
 
@@ -55,13 +57,13 @@ export class Painter extends MapView {
       if (scene.overlay) drawOverlay(this.ground, scene.overlay, this.ratio);
     }
     const seen = this.seen(fleet);
-    const { chosen, place, way, chain, draft, heat } = scene;
+    const { chosen, place, way, chain, draft, heat, obstacles } = scene;
     const frame = `${fleet.time} ${fleet.frame} ${chosen?.name}`;
     if (isOutdated || frame !== this.frameOf) {
       this.frameOf = frame;
       this.takeStates(seen, chosen, isOutdated);
     }
-    const hasChanged = this.hasChanged([this.changes, seen.length, place, way, chain, draft, !heat]);
+    const hasChanged = this.hasChanged([this.changes, seen.length, place, way, chain, draft, !heat, obstacles]);
     if (!hasChanged && !heat && scene.now < this.labels.dueAt && !this.haveMoved(seen)) return;
     this.poses = seen.map(({ nowX, nowY, nowYaw }) => [nowX, nowY, nowYaw]);
     this.copy(this.ground.canvas);
@@ -71,6 +73,7 @@ export class Painter extends MapView {
     if (scene.way.length > 1) this.drawWay(scene);
     this.drawChain(scene.chain);
     this.drawBodies(seen, scene);
+    if (obstacles) drawObstacles(this, obstacles);
     this.drawNames(seen, scene);
   }
 

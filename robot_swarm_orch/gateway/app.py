@@ -39,6 +39,7 @@ from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.gateway.routes.incident_export import add_incident_export
 from robot_swarm_orch.gateway.routes.links import add_link_routes, LinkSource, no_links
+from robot_swarm_orch.gateway.routes.obstacles import add_obstacle_routes, PositionSink
 from robot_swarm_orch.gateway.routes.openapi import add_pages, describe, docs_page
 from robot_swarm_orch.gateway.routes.recovery import add_recovery_routes
 from robot_swarm_orch.gateway.routes.sensor_views import add_sensor_routes, SensorSources
@@ -73,16 +74,18 @@ class Gateway:
                  site_word: Callable[[], Optional[SiteWord]] = lambda: None,
                  sensors: SensorSources = SensorSources(), links: LinkSource = no_links,
                  site_file: Optional[str] = None, versions: VersionSource = dict,
-                 incidents: Sources = Sources(), **clocks):
+                 incidents: Sources = Sources(),
+                 positions: PositionSink = lambda positions: None, **clocks):
         """
         Build it. Raises ConfigError.
 
         site_word: returns the leader's newest word on the fleet's site. clocks: `clock` and
         `wall_clock` for the Gate. site_file: the maps that it names may be shown.
+        positions: takes those of tracked vehicles.
         """
         self._site_word, self._sensors, self._links = site_word, sensors, links
-        self._versions = versions
         self._incidents = incidents
+        self._versions, self._positions = versions, positions
         # The node always names a data_dir. A gateway embedded without one stores nothing for long.
         self._scratch = None if config.data_dir else TemporaryDirectory(prefix='swarm-gateway-')
         config = replace(config, audience=config.audience or site.name,
@@ -138,6 +141,7 @@ class Gateway:
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         add_link_routes(app, self.gate.port, self._links)
         add_incident_export(app, self.gate.port, names, self._incidents, self._site_word)
+        add_obstacle_routes(app, self.gate.port, names, config.answer_s, self._positions)
         audit.add_audit_routes(app, self.gate, names)
         standstills.add_standstill_routes(app, self.gate.port)
         reports.add_report_routes(app, self.gate, config.shifts)

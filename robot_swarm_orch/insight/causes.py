@@ -32,10 +32,10 @@ SILENT_S = 1.5
 # With less charge than this a robot that nobody charges is as good as empty, 0 to 1.
 EMPTY = 0.1
 
-# With these reasons the agent knows of nothing that would stop a VDA 5050 vehicle for long.
-_WOULD_WORK = (Reason.NONE, Reason.AUTHORITY, Reason.PAYLOAD, Reason.PEER)
+# With these reasons a VDA 5050 vehicle knows better than its agent what stops it.
+_WOULD_WORK = (Reason.NONE, Reason.AUTHORITY, Reason.PAYLOAD, Reason.PEER, Reason.SCAN)
 # What the limiter of a robot may report while it waits for a person, who may stand next to it.
-_AT_REST = (*_WOULD_WORK, Reason.SCAN, Reason.DETECTION)
+_AT_REST = (*_WOULD_WORK, Reason.DETECTION)
 _RULES = {**OWN_RULES, Reason.AUTHORITY: authority}
 _PASSING = {Passing.REQUESTED: Why.WAITING_TO_PASS, Passing.DRIVING: Why.PASSING,
             Passing.RETURNING: Why.PASS_ABANDONED}

@@ -39,6 +39,7 @@ from robot_swarm_orch.nodes.coordinator.front_desk import FrontDesk
 from robot_swarm_orch.nodes.coordinator.internal_errors import InternalErrors
 from robot_swarm_orch.nodes.coordinator.load_service import LoadService
 from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
+from robot_swarm_orch.nodes.coordinator.obstacle_service import ObstacleService
 from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService
@@ -190,6 +191,7 @@ class CoordinatorNode(Host):
         self._call_out = endpoints.outlet(node, topics.CALL_FOR_BIDS)
         self._asking_out = endpoints.outlet(node, topics.DEVICE_REQUEST)
         self._floor = ObstacleCache(node, endpoints, self.wire, self._replica.floor)
+        self._obstacles = ObstacleService(node, endpoints, self.wire, self._replica)
         self._alarms_in = endpoints.inbox(node, topics.ALARM)
         orders_in = endpoints.inbox(node, topics.ORDER)
         self._order_line = Line(node, topics.ORDER.name(site=self.site_id), orders_in,
@@ -327,6 +329,7 @@ class CoordinatorNode(Host):
         for msg in self._alarms_in.all():
             replica.hear_alarm(read_alarm(msg))
         self._floor.hear(now_s, replica.leads)
+        self._obstacles.serve(now_s)
         if not self._is_elected:
             # A follower counts one heartbeat of time in one go, and it has listened for two.
             replica.tick(self.pulse.due_s - self._config.heartbeat_s)

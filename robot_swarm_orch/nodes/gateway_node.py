@@ -24,6 +24,7 @@ from robot_swarm_orch.maps.floor_plans import BuildingPlans, read_floor_plans
 from robot_swarm_orch.nodes.client.diagnostics_feed import VersionFeed
 from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.client.link_feed import LinkFeed
+from robot_swarm_orch.nodes.client.position_forwarder import PositionForwarder
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
 from robot_swarm_orch.nodes.params import declare
@@ -79,6 +80,7 @@ class GatewayNode(Host):
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         versions = self._versions = VersionFeed(node, self.endpoints, self.site_id)
         self._files = IncidentFiles(node, self.endpoints, self.wire)
+        tracked = self._tracked = PositionForwarder(node, self.endpoints, self.wire)
         site_file = self.shared.site_file
         maps = MapStore(str(Path(self._config.data_dir, 'editor', 'maps')), site_file or None)
         sensors = SensorSources(lambda robot: feed.look(robot, time.monotonic()), self._plans,
@@ -92,6 +94,7 @@ class GatewayNode(Host):
                                     links=lambda: links.look(time.monotonic()),
                                     versions=lambda: versions.look(time.monotonic()),
                                     incidents=Sources(self._files, lambda: process_file(self)),
+                                    positions=lambda new: tracked.add(new, time.monotonic()),
                                     site_file=site_file or None)
             return self._gateway
         self._server = WebServer(make, self._config)
@@ -130,6 +133,7 @@ class GatewayNode(Host):
         self._radio.turn_on_demand(self.clock.timeout_s())
         if self.active:
             self._sensor_views.turn(time.monotonic())
+            self._tracked.publish(time.monotonic())
         self._links.turn(time.monotonic())
         self._versions.turn(time.monotonic())
         self._files.turn()

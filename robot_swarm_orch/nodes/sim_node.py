@@ -18,8 +18,10 @@ import time
 from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.tracked_vehicles import TrackedVehicles
 from robot_swarm_orch.maps.building import has_other_building, OTHER_BUILDING
 from robot_swarm_orch.nodes import topics
+from robot_swarm_orch.nodes.messages.obstacle_list_wire import write_positions
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pacing import Pace
@@ -33,6 +35,7 @@ from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.nodes.simulation.simulated_robot import SENSOR_PERIOD_S, SimulatedRobot
 from robot_swarm_orch.nodes.simulation.time_source import TimeSource
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
+from robot_swarm_orch.sim.day.forklift_tracker import ForkliftTracker
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.lidars import parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
@@ -89,6 +92,9 @@ class SimNode(Host):
             options.world_options(), parse_obstacles(options.obstacles))
         self._asked_in = self.endpoints.inbox(self, topics.DEVICE_REQUEST)
         self._doors_out = self.endpoints.outlet(self, topics.DEVICE_STATE)
+        self._tracker = ForkliftTracker()
+        self._tracked_out = (self.endpoints.outlet(self, topics.TRACKED_VEHICLES)
+                             if options.track_forklifts else None)
         self._clock_out = (self.endpoints.outlet(self, topics.CLOCK)
                            if options.publish_clock or self.shared.simulation_time else None)
         self._robots = [SimulatedRobot(index, robot, self.open_node('_base', f'/{robot}'),
@@ -214,6 +220,9 @@ class SimNode(Host):
         self._truth.step(now_s)
         stamp_ns = self._tell_time(now_s)
         self._move_doors(passed_s)
+        if self._tracked_out is not None and (
+                positions := self._tracker.positions(self._world.time_s, self._world.obstacles)):
+            self._tracked_out.send(write_positions(self.wire, TrackedVehicles(positions)))
         return stamp_ns
 
     def _move_doors(self, passed_s: float) -> None:

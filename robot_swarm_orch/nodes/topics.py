@@ -169,6 +169,10 @@ FLOOR_NEWS = _fleet(
     'floor_news', 'FloorNews', 'robots -> robots', _best_effort(256),
     'Obstacles and people that robots detect. New reports are repeated, so loss is harmless; the '
     "depth holds the whole fleet's replies to a joining robot.")
+TRACKED_VEHICLES = _fleet(
+    'tracked_vehicles', 'TrackedVehicles', 'client -> coordinators', _best_effort(128),
+    'Positions of manually driven vehicles, which routes avoid. Best effort, because the next '
+    'position replaces a lost one; the depth holds one message from each vehicle.')
 MODELS = _fleet(
     'models', 'std_msgs/msg/String', 'robots -> robots', _latched(1),
     "Camera model rollout and each robot's status in it, as JSON. Latched for late joiners. "
@@ -290,6 +294,9 @@ GET_GROUP = _service(
 PLAN_RECOVERY = _service(
     'plan_recovery', 'PlanRecovery', 'client -> leader',
     'Service: the robots that need recovery, and the preview of one. Only the leader replies.')
+GET_OBSTACLES = _service(
+    'get_obstacles', 'GetObstacles', 'client -> leader',
+    'Service: obstacle reports and tracked vehicles, with their ages. Only the leader replies.')
 GET_LOG = _service(
     'get_log', 'GetLog', 'client -> leader',
     'Service: one page of the event log. Only the leader replies.')

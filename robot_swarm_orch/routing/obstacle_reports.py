@@ -11,6 +11,7 @@ observations of one lane, the latest applies. Reports are advice and change no r
 from math import inf, log
 from typing import Dict, FrozenSet, List, Mapping, NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.routing.lane_delays import directed, longest
 from robot_swarm_orch.routing.obstacle_duration import expected_remaining_s
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FloorNews, Sighting
@@ -115,6 +116,7 @@ class ObstacleBoard:
 
     def __init__(self) -> None:
         """Start without reports."""
+        self.vehicle_delays: Mapping[Way, float] = {}  # by tracked vehicles; set by the leader
         self._sources: Dict[str, Tuple[int, List[LaneReport]]] = {}
         self._blocked: Dict[Way, Tuple[str, float, str]] = {}
         self._reports: Dict[Way, LaneReport] = {}
@@ -173,8 +175,10 @@ class ObstacleBoard:
 
     def delays(self, now_s: float, site: Site) -> Dict[Way, float]:
         """Return what routes pay for each directed lane with an obstacle [s]."""
-        return {lane: _DELAY_STEP ** round(log(max(1.0, one.delay_s(self._merged_s)), _DELAY_STEP))
-                for one in self.reports(now_s).values() for lane in one.lanes(site)}
+        return longest({
+            lane: _DELAY_STEP ** round(log(max(1.0, one.delay_s(self._merged_s)), _DELAY_STEP))
+            for one in self.reports(now_s).values() for lane in one.lanes(site)
+        }, directed(self.vehicle_delays, site))
 
     def barred(self, now_s: float, site: Site) -> FrozenSet[Way]:
         """Return the directed lanes with an obstacle that cannot be passed, of any age."""

@@ -41,6 +41,7 @@ TOPIC_RULES: Mapping[str, Rule] = MappingProxyType({
     'standstill_sync': Rule(Proof.TAGS, _COORDINATORS, _COORDINATORS),
     'robot_state': Rule(Proof.COMMON, _ROBOTS, _ROBOTS | _RELAYS),
     'floor_news': Rule(Proof.COMMON, _ROBOTS | _COORDINATORS, _ROBOTS | _COORDINATORS),
+    'tracked_vehicles': Rule(Proof.TAGS, _DEVICES | _CLIENTS, _COORDINATORS),
     'models': Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS | _RELAYS,
                    kept=True),
     'look_request': Rule(Proof.TAGS, _ROBOTS, _DEVICES),

@@ -39,6 +39,7 @@ from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.client import Client
+from robot_swarm_orch.sim.day.forklift_tracker import ForkliftTracker
 from robot_swarm_orch.sim.day.oracle import Oracle
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
@@ -131,6 +132,7 @@ class Cluster:
         day = self.world.day
         self._oracle = Oracle(self.world, day) if day and options.has_oracle else None
         late_s = 2.0 * (options.network.delay_s_min + 3.0 * options.network.delay_s_mean)
+        self._tracker = ForkliftTracker()
         self.doors = Doors(site, max(seen_m(config, late_s) for config in configs))
         self.authentication = (Authentication(self.world.robots, options.coordinator.voters)
                                if options.signed else None)
@@ -370,6 +372,9 @@ class Cluster:
         world.step(step_s)
         for state in doors.step(self.now_s, step_s, world.bodies.x, world.bodies.y):
             self._send(self.hosts, 'doors', ('hear_device', state))
+        if self.options.world.track_forklifts and (
+                positions := self._tracker.positions(self.now_s, world.obstacles)):
+            self._send(self.hosts, 'doors', ('track_vehicles', positions))  # signed as a device
         world.ride(doors.rides)
         world.show_doors(doors)
         if self._oracle is not None:

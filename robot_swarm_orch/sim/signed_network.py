@@ -27,7 +27,7 @@ _TOPICS = {
     'call': 'call_for_bids', 'view': 'status', 'site': 'site', 'hear_report': 'robot_report',
     'hear_bid': 'bid', 'hear_ack': 'command_ack', 'news': 'floor_news', 'peer': 'robot_state',
     'words': 'robot_state', None: 'device_request', 'hear_device': 'device_state',
-    'submit': 'order'}
+    'submit': 'order', 'track_vehicles': 'tracked_vehicles'}
 _STOP_TOPICS = {'operator': 'emergency_stop', 'robot': 'robot_stops', 'coordinator': 'fleet_stops'}
 LATE = ('.replayed', '.before', '.old')  # the reasons to reject an authentic message
 _FAULT_RATIO = 0.01  # of messages that also arrive corrupted, and later once more

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta, timezone
 from functools import lru_cache
 from math import pi, sqrt
-from typing import Any, Dict, Iterable, Optional, Sequence, Tuple
+from typing import Any, Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.confirmations import TRIGGER
@@ -22,14 +22,14 @@ from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.hardware.obstacles import seen_from
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle, seen_from
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.vehicle_docking import VehicleDocking
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry
+from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose
 from robot_swarm_orch.vda5050.device_ids import master_id
-from robot_swarm_orch.vda5050.dialects import Address, VERSIONS
+from robot_swarm_orch.vda5050.dialects import Address, Dialect, VERSIONS
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
@@ -110,16 +110,28 @@ class ThirdParty:
         return replace(body, pose=self.maps.by_id[robot.map_id].transform.to_vehicle(
             replace(body.pose, x_m=believed.real, y_m=believed.imag)))
 
+    def show_obstacles(self, world: World) -> None:
+        """Give the vehicle what its scanner sees, to plan within a corridor."""
+        to_vehicle = self.maps.by_id[self.robot.map_id].transform.to_vehicle
+        poses = [(to_vehicle(Pose(thing.x_m, thing.y_m, 0.0)), reach_m)
+                 for thing, reach_m in self._scanned(world)]
+        self.robot.swerve.obstacles = [(pose.x_m, pose.y_m, reach_m) for pose, reach_m in poses]
+
+    def _scanned(self, world: World) -> List[Tuple[Obstacle, float]]:
+        """Return the visible obstacles, each with the distance between centers to keep [m]."""
+        gap_m = world.radii_m[self.index] + self.robot.config.scan_margin_m
+        return [(thing, gap_m + thing.radius_m) for thing in world.obstacles
+                if thing.is_there(world.time_s)
+                and not (thing.is_low or thing.is_hidden_from_lidar)]
+
     def protect(self, world: World, motion: Motion) -> Motion:
         """Return a motion that is slow enough to stop before what its safety scanner sees."""
         config, pose = self.robot.config, world.odometry(self.index).pose
         leading = replace(pose, yaw_rad=pose.yaw_rad + pi * (motion.speed_mps < 0.0))
         most_mps = config.speed_mps
-        for thing in world.obstacles:
+        for thing, reach_m in self._scanned(world):
             ahead_m, left_m = seen_from(leading, thing)
-            reach_m = world.radii_m[self.index] + thing.radius_m + config.scan_margin_m
-            if ahead_m > 0.0 and abs(left_m) < reach_m and thing.is_there(world.time_s) and not (
-                    thing.is_low or thing.is_hidden_from_lidar):
+            if ahead_m > 0.0 and abs(left_m) < reach_m:
                 most_mps = min(most_mps, stoppable_speed_mps(
                     ahead_m - sqrt(reach_m ** 2 - left_m ** 2), config.react_s, config.brake_mps2))
         self.robot.field_violation = bool(motion.speed_mps) and most_mps < STILL_MPS
@@ -181,9 +193,10 @@ class MixedCluster(Cluster):
 
     def __init__(self, site: Site, robots: int, seed: int, *args: Any, bought: Sequence[str] = (),
                  options_of: Optional[VehicleOptions] = None,
-                 broker: NetworkOptions = NetworkOptions(), **more: Any):
+                 broker: NetworkOptions = NetworkOptions(), with_corridors: Sequence[str] = (),
+                 **more: Any):
         """Set everything up; bought: the VDA 5050 vehicles, by default with a map per level."""
-        self._names = frozenset(bought)
+        self._names, self._with_corridors = frozenset(bought), frozenset(with_corridors)
         self._options_of = options_of or VehicleOptions(maps=maps_of([site]))
         self._limited_planner = lru_cache(None)(Planner)
         self.bought: Dict[str, ThirdParty] = {}
@@ -215,11 +228,14 @@ class MixedCluster(Cluster):
 
     def _deliver_new(self, name: str, index: int, config: RobotConfig) -> ThirdParty:
         """Put a vehicle into the hall; all versions of the standard come to it."""
-        address = Address('uagv', VERSIONS[index % len(VERSIONS)], 'KIT', name)
+        swerves = name in self._with_corridors
+        versions = [one for one in VERSIONS if not swerves or Dialect(one)['corridor']]
+        address = Address('uagv', versions[index % len(versions)], 'KIT', name)
         orders: Dict[str, str] = {}
         device = VehicleDocking(self.world, index, Forks(self.world, index, orders))
         maps = VehicleMaps(self.site, self._options_of, config.position_error_m)
         vehicle = VirtualVehicle(address, config, next(iter(maps.by_id)), device)
+        vehicle.swerves = swerves
         vehicle.fit(self.site, name)
         return ThirdParty(index, address, vehicle, maps, orders)
 
@@ -269,8 +285,10 @@ class MixedCluster(Cluster):
         if is_by_hand and not robot.is_idle:
             robot.cancel({})  # as the standard has it when a person takes over
         robot.mode = 'MANUAL' if is_by_hand else 'AUTOMATIC'
+        if robot.swerves and self.options.scans:
+            here.show_obstacles(self.world)
         motion = robot.drive(here.localize(self.world), now_s)
-        if self.options.scans and self.world.obstacles:
+        if self.options.scans and (self.world.obstacles or robot.field_violation):
             motion = here.protect(self.world, motion)
         self.world.command(here.index, self.joysticks[name] if is_by_hand else motion)
         for letter in robot.tell(now_s, utc):

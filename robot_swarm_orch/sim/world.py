@@ -101,6 +101,7 @@ class WorldOptions:
     ordinary_day: float = ordinary_day_param()
     day_ends_s: float = param(
         0.0, 'when the ordinary day ends and the floor is cleared; 0: never [s]', 0.0, 1e9)
+    track_forklifts: bool = param(False, 'send the positions of manual forklifts to the fleet')
 
     def __post_init__(self):
         """Check ranges and names."""

@@ -206,6 +206,11 @@ class ActiveOrder:
         return [stop] if stop.sequence > self.last_sequence else []
 
     @property
+    def current(self) -> Optional[Tuple[Leg, Waypoint]]:
+        """Return the released leg that the robot is on, and its end."""
+        return self._legs[0] if self._legs else None
+
+    @property
     def is_backwards(self) -> bool:
         """Return whether the robot is to reverse now."""
         return bool(self._legs) and self._legs[0][1].is_backwards and not self.is_busy

@@ -25,6 +25,7 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'maximum_speed': ('maxSpeed', 'maxSpeed', 'maximumSpeed'),
     'maximum_rate': ('maxRotationSpeed', 'maxRotationSpeed', 'maximumRotationSpeed'),
     'rotation_allowed': ('rotationAllowed', 'rotationAllowed', ''),
+    'corridor': ('', 'corridor', 'corridor'),
     # instant actions; the schema of 2.0 asks for a name that its text does not know
     'action_name': ('actionName', '', ''),
     # Makers who follow the drafts of 2.0 have another name for the list.

@@ -55,6 +55,11 @@ class Factsheet:
         """Return the names of all actions as a robot's tools, which orders ask for."""
         return tuple(sorted(self.actions or ()))[:TOOLS_MAX]
 
+    @cached_property
+    def lists_corridors(self) -> bool:
+        """Return whether the optional parameters name the corridor of edges, or a part of it."""
+        return any(name.startswith('order.edges.corridor') for name in self.parameters or ())
+
     def takes_instantly(self, kind: str) -> bool:
         """Return whether an optional action may be sent as an instant action."""
         return self.instant_actions is None or kind in self.instant_actions

@@ -4,7 +4,7 @@
 
 from datetime import datetime, timezone
 import json
-from math import atan2, isfinite, remainder, tau
+from math import atan2, floor, isfinite, remainder, tau
 from typing import Dict, Iterable, Sequence, Tuple
 
 from robot_swarm_orch.devices.mqtt import MqttMessage
@@ -37,8 +37,9 @@ class Names:
         """Return the id of a node of an order; a temporary one has an id that no other has."""
         if stop.at is None:
             return self.node(stop.node)
-        return str(self.site.node_count + stop.node) if self.are_numbers else (
-            f'{self.node(stop.node)}.start')
+        block, suffix = (1, 'start') if stop.corridor_m is None else (2, 'rejoin')
+        return str(block * self.site.node_count + stop.node) if self.are_numbers else (
+            f'{self.node(stop.node)}.{suffix}')
 
     def street(self, a: int, b: int) -> str:
         """Return what the street from a to b is called."""
@@ -117,7 +118,10 @@ class MessageWriter:
                           'sequenceId': sequence, 'released': True, 'actions': []}
         if words['start_node']:
             told[words['start_node']] = self._names.stop(before)
-            told[words['end_node']] = self._names.node(stop.node)
+            told[words['end_node']] = self._names.stop(stop)
+        if stop.corridor_m is not None:  # the default reference point is the kinematic center
+            left_m, right_m = (floor(1000.0 * width_m) / 1000.0 for width_m in stop.corridor_m)
+            told[words['corridor']] = {'leftWidth': left_m, 'rightWidth': right_m}
         if stop.orientation_rad is not None:
             kind, told['orientation'] = self._orientation(before, stop, stop.orientation_rad)
             # Lock sets assume that a vehicle turns at nodes only.

@@ -60,6 +60,9 @@ class VehicleOptions:
     safety_fields: tuple = param(
         (), "names of the factsheet's envelopes that are safety fields and not the body, with * "
         'as a wildcard; empty: those whose name or description says so')
+    obstacle_errors: tuple = param(
+        (), 'errorType values with which the vehicle reports a blocked path, in addition to '
+        'fieldViolation and NODE_UNREACHABLE')
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""

@@ -74,6 +74,7 @@ class Waypoint:
     rate_radps: float = inf
     is_backwards: bool = False
     tolerance_rad: float = 0.0
+    corridor_m: Optional[Tuple[float, float]] = None  # left and right of the edge
 
     def admits(self, yaw_rad: float) -> bool:
         """Return whether the robot may have this heading at the node."""
@@ -91,13 +92,13 @@ class Order:
 
 
 def order_of(told: Mapping[str, Json], address: Address, map_id: str,
-             known: FrozenSet[str], reverses: bool = False) -> Order:
+             known: FrozenSet[str], reverses: bool = False, swerves: bool = False) -> Order:
     """Return the order in a message; OrderRefused. known: types of actions that can be done."""
     try:
         nodes, edges = objects(told, 'nodes'), objects(told, 'edges')
         if not nodes or len(edges) != len(nodes) - 1:
             raise WireError(f'{len(nodes)} nodes do not match {len(edges)} edges')
-        stops = tuple(_stop(node, edge, address, map_id, known, reverses)
+        stops = tuple(_stop(node, edge, address, map_id, known, reverses, swerves)
                       for node, edge in zip(nodes, ({}, *edges)))
         _check_row(stops)
         return Order(member(told, 'orderId', str), member(told, 'orderUpdateId', int), stops)
@@ -121,7 +122,7 @@ def _check_row(stops: Tuple[Waypoint, ...]) -> None:
 
 
 def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, map_id: str,
-          known: FrozenSet[str], reverses: bool) -> Waypoint:
+          known: FrozenSet[str], reverses: bool, swerves: bool) -> Waypoint:
     """Return one node, with the edge that leads there; {} for the first one."""
     words, name = address.dialect, member(node, 'nodeId', str)
     where = member(node, 'nodePosition', dict, None)
@@ -137,7 +138,7 @@ def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, 
     more: dict = {}
     if edge:
         for field in _CANT:
-            if edge.get(field):
+            if edge.get(field) and not (swerves and field == 'corridor'):
                 raise OrderRefused('UNSUPPORTED_PARAMETER', f'{field}: this robot drives straight '
                                    'from node to node')
         if objects(edge, 'actions', ()):
@@ -153,6 +154,9 @@ def _stop(node: Mapping[str, Json], edge: Mapping[str, Json], address: Address, 
                 'edge_sequence': member(edge, 'sequenceId', int),
                 'speed_mps': number(edge, words['maximum_speed'], inf),
                 'rate_radps': number(edge, words['maximum_rate'], inf)}
+        if edge.get('corridor'):
+            corridor = member(edge, 'corridor', dict)
+            more['corridor_m'] = number(corridor, 'leftWidth'), number(corridor, 'rightWidth')
         if min(more['speed_mps'], more['rate_radps']) < 0.0:
             raise WireError(f'the edge that leads to {name} has a negative speed limit')
         if member(edge, 'released', bool) != member(node, 'released', bool):

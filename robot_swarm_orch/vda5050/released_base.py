@@ -57,6 +57,7 @@ class Stop:
     at: (x, y) of a temporary first node, for a vehicle that has stopped between two nodes.
     yaw_rad, tolerance_rad: the body yaw at the node, in the site's frame. orientation_rad: body
     yaw minus direction of travel on the lane that leads there. None: not sent.
+    corridor_m: how far the control point may leave that lane, to the left and to the right.
     """
 
     node: int
@@ -67,6 +68,7 @@ class Stop:
     yaw_rad: Optional[float] = None
     tolerance_rad: Optional[float] = None
     orientation_rad: Optional[float] = None
+    corridor_m: Optional[Tuple[float, float]] = None
 
 
 class Released:

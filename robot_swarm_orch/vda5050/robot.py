@@ -46,6 +46,7 @@ class VdaRobot:
 
     also_instant: FrozenSet[str] = frozenset()  # load actions that may be instant actions too
     reverses = False  # it drives edges whose orientation is pi
+    swerves = False   # it drives around obstacles within corridors
     size_m: Tuple[float, ...] = ()  # length and width in the factsheet; (): from the radius
 
     def __init__(self, address: Address, config: RobotConfig, map_id: str, device: PayloadDriver,
@@ -107,7 +108,8 @@ class VdaRobot:
         if self.mode not in CONTROLLED:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', f'its mode is {self.mode}')
         order = order_of(told, self.address, self.map_id,
-                         frozenset((*self.load_actions, *self.config.tools)), self.reverses)
+                         frozenset((*self.load_actions, *self.config.tools)), self.reverses,
+                         self.swerves)
         if self.body is None:
             raise OrderRefused('START_NODE_OUT_OF_RANGE', 'the robot is not localized')
         before = self.errand.order_id

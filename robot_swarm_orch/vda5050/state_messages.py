@@ -74,6 +74,8 @@ def factsheet(robot: Any) -> Document:
     if robot.reverses:
         supported += ('edges.orientation', 'edges.orientationType',
                       f'edges.{words["rotation_allowed"] or "reachOrientationBeforeEntering"}')
+    if robot.swerves:
+        supported += ('edges.corridor',)
     optional = [{'parameter': 'order.nodes.nodePosition', 'support': 'REQUIRED'},
                 *({'parameter': f'order.{name}', 'support': 'SUPPORTED'} for name in supported)]
     return {

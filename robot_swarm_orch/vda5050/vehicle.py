@@ -30,6 +30,7 @@ from typing import Any, Callable, FrozenSet, Iterator, List, Optional, Tuple
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.agent import RobotAgent
+from robot_swarm_orch.edge.control.self_guided import VehicleStatus
 from robot_swarm_orch.edge.docking.sequence import ACTION_PREFIXES
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
@@ -42,6 +43,7 @@ from robot_swarm_orch.vda5050.conditions import (
     blockers_of, Condition, envelope_advice, warnings_of)
 from robot_swarm_orch.vda5050.dialects import Address
 from robot_swarm_orch.vda5050.envelopes import Outline
+from robot_swarm_orch.vda5050.guidance import Guidance
 from robot_swarm_orch.vda5050.instant_actions import ANEW_S, InstantActions
 from robot_swarm_orch.vda5050.load_actions import LoadActions
 from robot_swarm_orch.vda5050.message_writer import MessageWriter, MqttMessage, Names
@@ -101,6 +103,8 @@ class Vehicle:
         self.ears = StateTracker(address, options, maps.by_id)
         self.topics: Tuple[str, ...] = tuple(self.ears.topics)
         self.released = Released()
+        self.guidance = Guidance(self.ears, self.released, address.dialect, options)
+        self.recall, self.set_corridor = self.guidance.recall, self.guidance.set_corridor
         self.handling = LoadActions(options)
         self.pause = Pause()
         self._charging = AutoCharging()
@@ -114,7 +118,6 @@ class Vehicle:
         self._scribe = MessageWriter(address, self._names, maps, options)
         self._last_id = 0
         self._is_met = False     # it was heard without an order of somebody else
-        self._is_astray = False  # it is off the way that it was given
         self._halts = False      # it is to stand, wherever it is
         self._sets_out = False   # the agent would let it begin an order
         self._slow_lane = ''     # the next lane, if its speed limit cannot be sent
@@ -148,7 +151,7 @@ class Vehicle:
 
     def hear(self, topic: str, payload: bytes, now_s: float) -> None:
         """Take in a message; one that can't count is counted and named, and changes nothing."""
-        state = self.ears.hear(topic, payload, now_s)
+        before, state = self.ears.state, self.ears.hear(topic, payload, now_s)
         if state is None:
             return
         released = self.released
@@ -161,7 +164,8 @@ class Vehicle:
             self.handling.refuse(released.refusal)  # only now is it certain not to run
         self._give_up_what_is_lost(state, now_s)
         self._is_met = self._is_met or not self._has_strange_order
-        self._is_astray = self._is_astray and not released.is_over
+        if before is not None and before.field_violation and not state.field_violation:
+            self._refusals, self._again_s = 0, -inf  # some reject orders until the field is free
         if released.refusal and not was_refused:
             self._refusals += 1
             self._again_s = now_s + min(_PAUSE_MAX_S, 2.0 ** min(self._refusals, 10))
@@ -280,7 +284,12 @@ class Vehicle:
     @property
     def committed(self) -> Nodes:
         """Return the way that it may drive whatever it is told from now on, from where it is."""
-        return self.released.way
+        return () if self.guidance.has_corridor_order else self.released.way
+
+    @property
+    def vehicle_status(self) -> VehicleStatus:
+        """Return whether it has an order, and whether an obstacle stops it."""
+        return self.guidance.status
 
     def preview(self, route: Nodes) -> None:
         """Take in the planned route, of which the part behind the base is the horizon."""
@@ -302,6 +311,10 @@ class Vehicle:
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """Let the vehicle go on along the base, or stop it; return how fast it is."""
+        guidance = self.guidance
+        guidance.update((base.ahead.a, base.ahead.b) if base.ahead else None)
+        if guidance.corridor is not None or guidance.has_corridor_order:
+            return self._drive_corridor(body, speed_limit_mps > 0.0)
         goes, known = speed_limit_mps > 0.0, self._known(base)
         left = len(self.released.way) - 1 if known is None else known
         # Where the base was cut back, as before a door that shut, it does not stop by itself.
@@ -311,9 +324,10 @@ class Vehicle:
                                self.ears.state if self._may_charge(base.node) else None)
         if base.node >= 0:
             self._node = base.node
-        self._is_astray = self._is_astray or goes and known is None
+        if goes and known is None:  # it is off the way that it was given
+            guidance.recall()
         self._sets_out, self._slow_lane = False, ''
-        if (goes and base.edges and known is not None and not self._is_astray
+        if (goes and base.edges and known is not None and not guidance.is_recalled
                 and not any(self._obstacles())):
             self._release(body, base, known)
         elif goes and not base.edges and len(self._route) == 1:
@@ -321,6 +335,15 @@ class Vehicle:
         if known is not None:
             self._revise_horizon(known)
         return self.ears.motion
+
+    def _drive_corridor(self, body: Odometry, goes: bool) -> Motion:
+        """Send the corridor as an order of its own, once the vehicle has no other."""
+        released, ears = self.released, self.ears
+        self._halts = self._has_strange_order or not goes and not released.is_over
+        if (goes and released.is_over and self._takes_new_order and not any(self._obstacles())
+                and ears.now_s - released.sent_s >= ears.sheet.order_interval_s):
+            released.begin(self._new_id(), self.guidance.corridor_order(self._node, body.pose))
+        return ears.motion
 
     def _turn(self, body: Odometry) -> None:
         """Let a vehicle that is on its goal take the heading there, by an edge of no length."""
@@ -372,7 +395,8 @@ class Vehicle:
     def _revise_horizon(self, known: int) -> None:
         """Replace a horizon that the route no longer follows; without a route, end the order."""
         released, ears = self.released, self.ears
-        if not (released.horizon and released.may_grow) or self._must_stop or self._is_astray:
+        if (not (released.horizon and released.may_grow) or self._must_stop
+                or self.guidance.is_recalled):
             return
         sent = tuple(stop.node for stop in released.horizon)
         if (sent != self._planned(released.stops[-1].node, known)[:len(sent)]
@@ -615,7 +639,7 @@ class Vehicle:
         """Return whether what the vehicle has to do is to end."""
         released = self.released
         return (self._has_strange_order or bool(released.refusal)
-                or self._is_astray and released.is_shown
+                or self.guidance.is_recalled and released.is_shown
                 or self.handling.is_cancelled and not self.handling.is_charging)
 
     def _must_ask(self, now_s: float) -> bool:

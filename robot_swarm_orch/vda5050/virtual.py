@@ -32,6 +32,7 @@ from robot_swarm_orch.vda5050.released_base import Action
 from robot_swarm_orch.vda5050.robot import VdaRobot
 from robot_swarm_orch.vda5050.state import ENDED
 from robot_swarm_orch.vda5050.virtual_body import VirtualForks
+from robot_swarm_orch.vda5050.virtual_swerve import Swerve
 
 
 @dataclass
@@ -78,6 +79,7 @@ class VirtualVehicle(VdaRobot):
                          visualization_s)
         self.load_actions = {options.action(action): action for action in ACTIONS}
         self.faults = faults or Faults()
+        self.swerve = Swerve()  # used if `swerves` is set
         self._reckoner = Reckoner(config)
         self._follower = Follower(config, self._reckoner)
         self._unsaid: List[Tuple[float, Waypoint]] = []  # passed, not told yet
@@ -178,6 +180,8 @@ class VirtualVehicle(VdaRobot):
         state = self._reckoner.at(body, now_s)
         base = self.errand.base(body, self.paused or self._is_disabled
                                 or self._is_backwards != self.errand.is_backwards)
+        if self.swerves and base.edges:
+            base = self.swerve.base(self.errand, body) or base
         motion = self._follower.drive(state, base, base.speed_mps(
             state.pose.x_m, state.pose.y_m, self.config.brake_mps2))
         self._reckoner.sent(now_s, motion)

@@ -212,6 +212,8 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
     known = written | set(own) | {'RaftMessage', 'Detection', 'Detections', 'TaskLeg',
                                   'OrderBatch', 'OrderTerms', 'OrderWork', 'OrderFacts',
                                   'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
+    # See test_tracked_vehicles_wire.py.
+    known |= {'TrackedVehicle', 'TrackedVehicles', 'ReportedObstacle'}
     known.add('ActiveStop')  # part of StopState
     known |= {'SensorView', 'SensorViewRequest'}  # see test_sensor_view.py
     known |= {'IncidentFileChunk', 'IncidentFileRequest'}  # see test_incident_over_dds.py

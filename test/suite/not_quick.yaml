@@ -52,7 +52,7 @@ are longer simulations and searches, or start more fleets over DDS:
   suite: [suite_rules]
   telemetry: [crashes_over_dds, telemetry_over_dds]
   tutorials: [tutorials]
-  vda5050: [vehicle_quirks]
+  vda5050: [obstacles_and_corridors, vehicle_quirks]
 
 check the style, types and advice in the source:
   .: [advice, style, types]

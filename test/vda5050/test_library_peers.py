@@ -201,6 +201,15 @@ def rejection(rig):
     rig.finish()
 
 
+def obstacle_in_its_base(rig):
+    rig.join()
+    rig.command('obstacle', 0.7)
+    rig.send(CommandKind.GO, 2)
+    rig.wait(lambda: (0, 1) in rig.agent.way.obstacles.edges)
+    assert rig.reported.field_violation and not rig.reported.paused
+    rig.wait(lambda: rig.x_m < 0.1)
+
+
 def disabled(rig, name, on, off, text):
     rig.join()
     rig.command(name, on)
@@ -300,7 +309,7 @@ def drive_our_robot(port, folder):
 
 SCENARIOS = (emergency_stop_and_release, master_restart_during_an_emergency_stop,
              reboot_in_mid_order, reboot_between_nodes, reboot_during_a_pick, full_charge,
-             rejection, fatal_error, own_emergency_stop)
+             rejection, obstacle_in_its_base, fatal_error, own_emergency_stop)
 
 
 def play(scenario, script):

@@ -11,10 +11,11 @@ tick, to stand too.
 
 from dataclasses import replace
 from math import inf
-from typing import FrozenSet, Optional
+from typing import cast, FrozenSet, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import wrap_rad
+from robot_swarm_orch.edge.control.self_guided import SelfGuided
 from robot_swarm_orch.edge.plugins import MotionDriver, TURNING_MPS
 from robot_swarm_orch.edge.safety import clamp, limit_yaw
 from robot_swarm_orch.edge.track.nearest_node import STRAY_MPS
@@ -35,6 +36,7 @@ class DriverLimits:
     def __init__(self, driver: MotionDriver, config: RobotConfig):
         """Know nothing yet of where the robot is."""
         self.uses_cmd_vel: bool = getattr(driver, 'uses_cmd_vel', True)
+        self.is_self_guided = hasattr(driver, 'vehicle_status')
         self.driver, self._config = driver, config
         self._body = Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0, inf)
 
@@ -59,6 +61,11 @@ class DriverLimits:
         see_open = getattr(self.driver, 'see_open', None)
         if see_open is not None:
             see_open(nodes)
+
+    @property
+    def vehicle(self) -> SelfGuided:
+        """Return the driver, if it `is_self_guided`."""
+        return cast(SelfGuided, self.driver)
 
     def wish(self, body: Optional[Odometry], base: Optional[Base]) -> Motion:
         """Return the fastest that a driver could want now, for the limiter to judge."""

@@ -4,6 +4,7 @@
 
 from typing import Callable, NamedTuple, Tuple
 
+from robot_swarm_orch.edge.modes.corridor import CorridorMode
 from robot_swarm_orch.edge.modes.docking import DockingMode
 from robot_swarm_orch.edge.modes.free_zone import FreeZoneMode
 from robot_swarm_orch.edge.modes.lane import LaneMode
@@ -11,6 +12,7 @@ from robot_swarm_orch.edge.modes.mode import DrivingMode
 from robot_swarm_orch.edge.modes.passing import PassingMode
 from robot_swarm_orch.edge.modes.passive import PassiveMode
 from robot_swarm_orch.edge.modes.plugin import PluginMode
+from robot_swarm_orch.edge.modes.vehicle import VehicleMode
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.types import Mode
 
@@ -27,9 +29,12 @@ TRANSITIONS: Tuple[Transition, ...] = (
     Transition('manual', lambda agent, tick: agent.book.mode == Mode.MANUAL),
     Transition('unlocalized', lambda agent, tick: (
         agent.book.mode != Mode.AUTOMATIC or agent.where.track is None or tick.estimate is None)),
+    Transition('corridor', lambda agent, tick: agent.corridor.is_active),
     Transition('passing', lambda agent, tick: agent.where.is_passing),
     Transition('docking', lambda agent, tick: agent.docks.is_engaged),
     Transition('free_zone', lambda agent, tick: agent.where.zone() is not None),
+    Transition('vehicle', lambda agent, tick: (
+        agent.guide is not None and agent.guide.is_self_guided)),
     Transition('plugin', lambda agent, tick: agent.guide is not None),
 )
 
@@ -43,7 +48,7 @@ class DrivingModes:
         self._modes = {
             'manual': passive, 'unlocalized': passive, 'free_zone': FreeZoneMode(), 'lane': lane,
             'docking': DockingMode(plugin if has_plugin else lane), 'plugin': plugin,
-            'passing': PassingMode()}
+            'passing': PassingMode(), 'vehicle': VehicleMode(), 'corridor': CorridorMode()}
         self.name = 'unlocalized'
         self.active: DrivingMode = passive
 

@@ -16,6 +16,7 @@ from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.obstacle_reports import Way
 from robot_swarm_orch.routing.planning import Planner, turn_cost_s
+from robot_swarm_orch.routing.vehicle_tracks import STOPPED_DELAY_S
 from robot_swarm_orch.types import Odometry
 
 BLOCKED_COST_S = 86_400.0
@@ -37,13 +38,23 @@ class Detours(NamedTuple):
 
     def lane_costs(self, node: int, yaw_rad: float) -> Dict[Way, float]:
         """Return the extra cost of lanes for a route from a node [s]; inf closes a lane."""
+        closed = self._avoided(node, yaw_rad)
+        parked = {lane for lane, delay_s in self.obstacles.vehicle_delays.items()
+                  if delay_s >= STOPPED_DELAY_S and lane in self.obstacles.delays}
+        if parked and self._time_s(node, yaw_rad, parked.union(closed)) < self._time_s(
+                node, yaw_rad, closed):
+            closed = parked.union(closed)
+        return self._costs(closed)
+
+    def _avoided(self, node: int, yaw_rad: float) -> Collection[Way]:
+        """Return the lanes with reported obstacles that a route from a node must not take."""
         obstructed = self.obstacles.edges
         if not obstructed:
-            return self._costs(())
+            return ()
         detour_s = self._time_s(node, yaw_rad, obstructed)
         if detour_s == inf:
-            return self._costs(self.obstacles.closed)
-        return self._costs(obstructed if detour_s < self._time_s(node, yaw_rad) else ())
+            return self.obstacles.closed
+        return obstructed if detour_s < self._time_s(node, yaw_rad) else ()
 
     def turning_back_pays(self, body: Odometry, track: Track, must_watch: bool) -> bool:
         """Return whether a robot that is stopped between two nodes should leave the lane."""
@@ -56,7 +67,8 @@ class Detours(NamedTuple):
                      + self._time_s(end, edge.yaw_rad))
         free_s, other_s = (self._time_s(start, edge.yaw_rad + pi, without)
                            for without in (self.obstacles.edges, self.obstacles.closed | {lane}))
-        if driven_m / speed_mps + min(free_s, other_s) < waiting_s:
+        if driven_m / speed_mps + min(free_s, other_s) < (
+                BLOCKED_COST_S if lane in self.forbidden else waiting_s):
             return True
         return lane in self.obstacles.closed and free_s == inf and (
             not must_watch or self.way_out(track.roadmap, start) >= 0)

@@ -17,6 +17,7 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.lane_survey import LaneSurvey, survey_range_m
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.routing.lane_delays import directed, longest
 from robot_swarm_orch.routing.obstacle_reports import (
     LaneReport, LASTS_S, OBJECT, OwnObstacles, PERSON, SOMETHING, undirected, Way)
 from robot_swarm_orch.site import Site
@@ -56,6 +57,7 @@ class Obstacles:
     edges: lanes with an obstacle that cannot be passed. lasting: those where it is expected to
     stay. closed: those where it is also still seen. delays: what each lane costs [s]. people: what
     entering each node costs [s]. behind: the nodes that the robot needs in order to turn back.
+    is_bound: a vehicle may still drive its order, so it keeps `behind` but cannot turn back yet.
     """
 
     def __init__(self, robot: str, config: RobotConfig, peers: PeerTable, notes: OwnObstacles):
@@ -65,6 +67,8 @@ class Obstacles:
         self.delays: Mapping[Way, float] = {}
         self.people: Mapping[int, float] = {}
         self.behind: Tuple[int, ...] = ()
+        self.is_bound, self.may_turn_back = False, True
+        self.vehicle_delays: Mapping[Way, float] = {}
         self._robot, self._config, self._peers, self._notes = robot, config, peers, notes
         self._reports: Mapping[Way, LaneReport] = {}
         self._site: Optional[Site] = None
@@ -138,7 +142,13 @@ class Obstacles:
         self._reports, self._site = reports, site
         self.edges, self.closed = board.barred(now_s, site), board.closed(now_s, site)
         self.lasting = frozenset(one for one in self.edges if reports[undirected(one)].is_lasting)
-        self.delays, self.people = board.delays(now_s, site), board.people(now_s, site)
+        self.delays = longest(board.delays(now_s, site), directed(self.vehicle_delays, site))
+        self.people = board.people(now_s, site)
+
+    def expect_vehicles(self, delays: Mapping[Way, float]) -> None:
+        """Take in what lanes cost because of tracked vehicles [s]."""
+        if delays != self.vehicle_delays:
+            self.vehicle_delays, self._site = delays, None
 
     def see_clear(self, now_s: float, way: Way) -> None:
         """Report that a lane is free, if an obstacle was reported on it."""
@@ -223,7 +233,11 @@ class Obstacles:
         pays(must_watch): the argument is whether it could not watch the obstacle from that node.
         """
         stop = self._stop
-        if stop is None or committed != 1 or stop.lane not in self.edges:
+        if stop is None or stop.lane not in self.edges or not self.may_turn_back:
+            return False
+        if committed != 1 and not self.is_bound:
+            if stop.turns_back:  # it is on a node, where a new route decides
+                stop.turns_back, self._decision_due_s = False, now_s + self._config.replan_after_s
             return False
         back, waited_s = (stop.lane[1], stop.lane[0]), now_s - stop.since_s
         if not track.roadmap.site.driving_of(self._robot).speed_mps(*back):
@@ -236,7 +250,7 @@ class Obstacles:
             return False
         edge = track.roadmap.edge(*back)
         self.behind = tuple(node for node in edge.touched(
-            edge.along_m(body.pose.x_m, body.pose.y_m)) if node not in held)
+            edge.along_m(body.pose.x_m, body.pose.y_m)) if self.is_bound or node not in held)
         if not self.behind:
             track.nodes = self._backs_along = back
             self._node = back[0]

@@ -75,6 +75,13 @@ class WayFinder:
         self._told_edges = view.blocked_edges
         self._note_edges()
 
+    def set_bound(self, is_bound: bool) -> None:
+        """Note whether a vehicle has an order; plan anew when one ends before an obstacle."""
+        obstacles = self.obstacles
+        if obstacles.is_bound and not is_bound and obstacles.stopped_on is not None:
+            self._is_outdated, self.no_way = True, False
+        obstacles.is_bound = is_bound
+
     def be_patient(self) -> None:
         """Begin anew to count how long the robot waits: its queue moves."""
         self._waiting_since_s = None
@@ -102,7 +109,7 @@ class WayFinder:
         if not self._obstructed.isdisjoint(held):
             self._obstructed = self._obstructed.difference(held)  # it is not in its own way
         self.obstacles.look_out(now_s, body, track, safety)
-        if self._is_closing and self._is_blocked(track.nodes[committed:]):
+        if self._is_closing and self.is_blocked(track.nodes[committed:]):
             self.advice.forget()  # or it would keep the closed nodes that it can still give back
         self._is_closing = False
         is_advised = self.advice.lead(now_s, track, committed, standing_at, held)
@@ -148,7 +155,7 @@ class WayFinder:
                        else track.nodes[:committed + 1])
         self._waiting_since_s, self._look_again_s = None, now_s + _NO_WAY_RETRY_S
 
-    def _is_blocked(self, ahead):
+    def is_blocked(self, ahead):
         """Return whether a route enters a node or a lane that is closed."""
         return not (self._blocked.isdisjoint(ahead[1:])
                     and self._blocked_edges.isdisjoint(zip(ahead, ahead[1:])))

@@ -8,6 +8,7 @@ from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.edge.reservation.authority import Heard
 from robot_swarm_orch.edge.routes.advice import ADVICE_S
+from robot_swarm_orch.edge.routes.vehicle_delays import vehicle_delays
 from robot_swarm_orch.edge.tick.passing import interrupted_pass, resume
 from robot_swarm_orch.edge.tick.state import AgentState
 from robot_swarm_orch.errors import InvariantError
@@ -51,6 +52,9 @@ def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
     floor = agent.where.floor
     if inputs.view is not None and agent.book.knows(inputs.view.site_hash):
         agent.way.hear(inputs.view, inputs.now_s)
+        if inputs.odometry is not None:
+            agent.way.obstacles.expect_vehicles(vehicle_delays(
+                inputs.view, agent.where.roadmap, inputs.odometry.pose, agent.config.speed_mps))
         if floor is not None:
             floor.company.hear_view(inputs.view, inputs.now_s)
     if floor is not None and floor.has_lapsed(

@@ -91,8 +91,8 @@ def _next_report(agent: AgentState, inputs: Inputs, estimate: Odometry) -> Repor
         nan if load is None else load.load_mass_kg, inputs.battery, estimate.pose_error_m,
         agent.config.footprint_radius_m, agent.safety.reason, bool(agent.latch.by),
         error_codes(agent, load is not None), book.follows, tuple(sorted(book.heir_of)),
-        tuple(book.vows.followed), agent.passing.phase, agent.reserved.passing_ahead,
-        agent.reserved.passing_nodes)
+        tuple(book.vows.followed), agent.passing.phase or agent.corridor.phase,
+        agent.reserved.passing_ahead, agent.reserved.passing_nodes)
 
 
 def _bid(agent: AgentState, tick: Tick, call: CallForBids) -> Optional[Bid]:

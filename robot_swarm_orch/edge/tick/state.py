@@ -16,6 +16,7 @@ from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
 from robot_swarm_orch.edge.journal import Journal
+from robot_swarm_orch.edge.passing.corridor import CorridorPass
 from robot_swarm_orch.edge.passing.maneuver import Maneuver
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.people_slowdown import PeopleSlowdown
@@ -96,7 +97,7 @@ class AgentState:
         self.notes = OwnObstacles(robot, board)
         self.people = PeopleSlowdown(self.notes)
         self.way = WayFinder(robot, config, planner, peers, rng, self.notes)
-        self.passing = Maneuver()
+        self.passing, self.corridor = Maneuver(), CorridorPass()
 
         self._set_up_driving(driver)
         self.docks = Docks(robot, journal, self.runner, self.where)

@@ -9,6 +9,7 @@ from robot_swarm_orch.client.port import (
     OrdersPage)
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
@@ -16,6 +17,7 @@ from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire, standstill_wire
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
+from robot_swarm_orch.nodes.messages.obstacle_list_wire import read_list
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.standstills.records import StandstillQuery
 
@@ -100,6 +102,8 @@ QUERIES: Mapping[type, Query] = {
         topics.FIND_ORDERS, Wire.write_order_search,
         lambda wire, page: OrdersPage(wire.read_told(page.orders, page.facts), page.next,
                                       page.live)),
+    GetObstacles: Query(topics.GET_OBSTACLES,
+                        lambda wire, asked: topics.GET_OBSTACLES.message.Request(), read_list),
     LoadSearch: Query(topics.FIND_LOADS, Wire.write_load_search, _read_loads),
     PlanRecovery: Query(topics.PLAN_RECOVERY, recovery_wire.write_question,
                         recovery_wire.read_plan),

@@ -70,6 +70,7 @@ class SimParams:
         (), 'faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, '
         'frozen, unplugged')
     ordinary_day: float = ordinary_day_param()
+    track_forklifts: bool = param(False, 'send the positions of manual forklifts to the fleet')
 
     def __post_init__(self) -> None:
         """Check ranges, obstacles, lidars and the world's options."""

@@ -58,6 +58,7 @@ class ScenarioFleet(MixedCluster):
         super().__init__(scenario.site, len(robots), seed, scenario.script.options,
                          judges=checkers, placement=[(one.name, one.node) for one in robots],
                          bought=[one.name for one in robots if one.is_vda5050],
+                         with_corridors=[one.name for one in robots if one.takes_corridors],
                          options_of=VehicleOptions(maps=self.script.vehicle_maps))
         self.world.battery[:] = [one.battery for one in robots]
         self.world.obstacles = self.script.people

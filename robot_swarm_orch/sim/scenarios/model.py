@@ -43,6 +43,7 @@ class RobotSetup:
     is_vda5050: bool
     lidars: Tuple[LidarSetup, ...] = ()  # in the place of the ideal lidar
     is_path_follower: bool = False
+    takes_corridors: bool = False
 
 
 @dataclass(frozen=True)

@@ -34,9 +34,9 @@ _FLEET_KEYS = parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
 # The simulated world and the checkers have one value of these for all robots.
 _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
            'command_ttl_max_s')
-_ROBOT_KEYS = ['at', 'battery', 'vda5050', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
+_ROBOT_KEYS = ['at', 'battery', 'vda5050', 'corridors', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
-               'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s')
+               'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s', 'track_forklifts')
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
 
 
@@ -159,6 +159,8 @@ def _robot(name: str, section: Section, node: int, site: Site,
     is_vda5050 = section.flag('vda5050')
     if is_vda5050 and section.flag('path_follower'):
         raise section.error('a VDA 5050 vehicle has its own controller: remove `path_follower`')
+    if section.flag('corridors') and not is_vda5050:
+        raise section.error('`corridors` is for VDA 5050 vehicles: add `vda5050: true`')
     if is_vda5050 and config.camera:
         if 'camera' in section:
             raise section.error('VDA 5050 carries no camera images: remove `camera`')
@@ -168,7 +170,8 @@ def _robot(name: str, section: Section, node: int, site: Site,
         if is_vda5050:
             config_of(config, VehicleOptions())
     return RobotSetup(name, node, section.number('battery', _BATTERY, 0.0, 1.0), config,
-                      is_vda5050, is_path_follower=section.flag('path_follower'))
+                      is_vda5050, is_path_follower=section.flag('path_follower'),
+                      takes_corridors=section.flag('corridors'))
 
 
 def check_vehicles(top: Section, robots: Iterable[RobotSetup], sites: Sequence[Site]) -> None:

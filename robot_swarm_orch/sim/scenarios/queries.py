@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.state.order_dependencies import how_many
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import in_words, LoadSearch
+from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import Order, OrderKind, OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.insight.orders import explain_order
@@ -119,6 +120,7 @@ QUERIES: Dict[str, Query] = {
     'audit': Query(AuditQuery(0, (_FOR_EVER, 0, 0)),
                    lambda sources, asked: sources.log.reports().audit(asked.bounded())),
     'recovery': Query(PlanRecovery(), lambda sources, asked: sources.leader.plan_recovery(asked)),
+    'obstacles': Query(GetObstacles(), lambda sources, asked: sources.leader.obstacles()),
     'why': Query(Why(), _why),
     'diagnostics': Query(Diagnostics(), _diagnostics),
 }

@@ -51,6 +51,21 @@ const commands = {
       update(at, ...rest);
     };
   },
+  // From x on, the safety field is violated for as long as the vehicle tries to drive east.
+  obstacle(serial, x) {
+    const controller = vehicles.get(serial);
+    const adapter = controller._agvAdapter;
+    const advance = adapter._advanceTraverse.bind(adapter);
+    adapter._advanceTraverse = (interval) => {
+      const { agvPosition, safetyState } = controller.currentState;
+      const fieldViolation = agvPosition.x >= x && adapter._traverseContext?.endNode.nodePosition.x > agvPosition.x;
+      if (fieldViolation !== safetyState.fieldViolation) {
+        if (fieldViolation) adapter.stopDriving(true);
+        commands.safety(serial, { fieldViolation });
+      }
+      if (!fieldViolation) advance(interval);
+    };
+  },
   safety: (serial, status) => vehicles.get(serial).updateSafetyStatus(
     { eStop: 'NONE', fieldViolation: false, ...status }),
   fatal: (serial, mode) => vehicles.get(serial).updateErrors(FATAL, mode, true),
