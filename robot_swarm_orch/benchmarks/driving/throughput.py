@@ -137,9 +137,10 @@ def _run_all(subjects: Sequence[_Subject], options: ThroughputOptions) -> Dict[_
         root = checkout_root(options.against)
         check(not options.ordinary_day or (root / 'robot_swarm_orch/sim/day').is_dir(),
               f'{options.against} cannot simulate an ordinary day: remove --against')
+    day = [options.ordinary_day] if options.ordinary_day else []
     jobs: Dict[_Run, tuple] = {_Run(one.name, robots, checkout, seed): (
         one.drawing, list(one.groups(robots, seed).values()), seed, options.settle_s,
-        options.duration_s, options.ordinary_day)
+        options.duration_s, *day)
         for one in subjects for robots in one.sizes for seed in options.seeds
         for checkout in dict.fromkeys((options.against, ''))}
     if options.ordinary_day:

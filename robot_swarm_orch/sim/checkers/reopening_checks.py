@@ -37,6 +37,7 @@ class _Spot:
     lanes: FrozenSet[Lane]
     since_s: float
     waited_s: float = 0.0
+    traffic_s: float = 0.0  # of that, while a dependent robot moved or waited for another robot
     drive_left_s: Optional[float] = None  # None while no work depends on it
 
 
@@ -69,8 +70,9 @@ class ReopeningChecker(Checker):
         return self._ended_s + [spot.waited_s for spot in self._freed
                                 if spot.drive_left_s is not None]
 
-    def feed(self, time_s: float, errands: Errands, handling: Collection[int] = ()) -> None:
-        """Look at the world, about twice a second; handling: robots that pick or drop."""
+    def feed(self, time_s: float, errands: Errands, handling: Collection[int] = (),
+             queuing: Collection[int] = ()) -> None:
+        """Look at the world, given the robots that handle a load or wait for a node."""
         world, dt, self._time_s = self._world, time_s - self._time_s, time_s
         self._follow_obstacles(time_s)
         self.obstructed_s += dt * sum(bool(spot.lanes) and spot.since_s < time_s
@@ -84,7 +86,7 @@ class ReopeningChecker(Checker):
                 self._end(spot)
                 self._freed.remove(spot)
             elif closed.isdisjoint(spot.lanes):
-                self._wait(spot, dt, self._dependents(spot, closed, errands), handling)
+                self._wait(spot, dt, self._dependents(spot, closed, errands), handling, queuing)
 
     def _follow_obstacles(self, time_s: float) -> None:
         before, self._standing = self._standing, {}
@@ -99,26 +101,27 @@ class ReopeningChecker(Checker):
     def _end(self, spot: _Spot) -> None:
         if spot.drive_left_s is not None:
             self._ended_s.append(spot.waited_s)
-        spot.waited_s, spot.drive_left_s = 0.0, None
+        spot.waited_s, spot.traffic_s, spot.drive_left_s = 0.0, 0.0, None
 
     def _wait(self, spot: _Spot, dt: float, drives_s: Dict[int, float],
-              handling: Collection[int]) -> None:
+              handling: Collection[int], queuing: Collection[int]) -> None:
         world = self._world
+        works = any(robot in handling or max(abs(world.v[robot]), abs(world.w[robot])) > MOVING
+                    for robot in drives_s)
         if not drives_s:
             self._end(spot)
         elif spot.drive_left_s is None:
             spot.drive_left_s = min(drives_s.values())
-        elif spot.drive_left_s > 0.0 and any(
-                robot in handling or max(abs(world.v[robot]), abs(world.w[robot])) > MOVING
-                for robot in drives_s):
+        elif spot.drive_left_s > 0.0 and works:
             spot.drive_left_s -= dt
         else:
             spot.waited_s += dt
+            spot.traffic_s += dt * (works or any(robot in queuing for robot in drives_s))
         if spot.waited_s > REOPENING_MAX_S:
             self.report(self._time_s, f'the lane at ({spot.at.real:.1f}, {spot.at.imag:.1f}) is '
                         f'free, but {world.robots[min(drives_s, key=drives_s.__getitem__)]} has '
-                        f'not used it after {REOPENING_MAX_S:g} s and the drive there',
-                        once=(spot.at, spot.since_s))
+                        f'not used it after {REOPENING_MAX_S:g} s and the drive there '
+                        f'({spot.traffic_s:.0f} s of it in traffic)', once=(spot.at, spot.since_s))
 
     def _dependents(self, spot: _Spot, closed: FrozenSet[Lane],
                     errands: Errands) -> Dict[int, float]:

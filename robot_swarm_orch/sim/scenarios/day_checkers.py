@@ -31,9 +31,12 @@ class DayCheckers(ScenarioCheckers):
         fleet = self.cluster
         if fleet.steps % _FEED_STEPS == 0 and (leader := fleet.leader()) is not None:
             self.calls.feed(fleet.now_s, fleet.replicas[leader].stalls())
-            self.reopening.feed(fleet.now_s, self._errands(), [
-                robot.index for robot in fleet.robots.values()
-                if robot.report is not None and robot.report.safety == Reason.PAYLOAD])
+            self.reopening.feed(fleet.now_s, self._errands(), self._limited_by(Reason.PAYLOAD),
+                                self._limited_by(Reason.AUTHORITY))
+
+    def _limited_by(self, reason: Reason) -> List[int]:
+        return [robot.index for robot in self.cluster.robots.values()
+                if robot.report is not None and robot.report.safety == reason]
 
     def _errands(self) -> Dict[int, List[Sequence[int]]]:
         """Return where each robot's order leads next; a robot without one could take any."""
