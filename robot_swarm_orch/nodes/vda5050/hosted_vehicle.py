@@ -18,7 +18,7 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
-from robot_swarm_orch.types import Grant, LoadRequest, Odometry
+from robot_swarm_orch.types import Grant, LoadRequest, Odometry, Reason
 from robot_swarm_orch.util.metrics import Metrics
 from robot_swarm_orch.vda5050.conditions import by_key, stop_cause
 from robot_swarm_orch.vda5050.message_writer import MqttMessage
@@ -123,6 +123,8 @@ class HostedVehicle(FleetRobot):
 
     def base_cause(self) -> Optional[Tuple[str, Optional[str]]]:
         """Return what stops the vehicle by its own account."""
+        if self.vehicle.broker_trouble and self.agent.safety.reason == Reason.STALE_ODOM:
+            return 'no_link', self.vehicle.broker_trouble  # long before it counts as offline
         return super().base_cause() or stop_cause(self.vehicle.conditions())
 
     def _tell(self, outputs: Outputs) -> None:
