@@ -44,7 +44,7 @@ def test_an_administrator_replaces_a_robot_and_adds_a_user_who_lacks_this_page(p
                                       {'node': '/r001/edge', 'version': None}]}))
     page.goto(f'{served.url}#/admin')
     sign_in(page, 'ann')
-    expect(page.get_by_label('Last backup')).to_contain_text('hall.zip (3.0 MiB)Checked')
+    expect(page.get_by_label('Last backup')).to_contain_text('hall.zip (3.00 MiB)Checked')
     expect(page.get_by_label('Versions')).to_contain_text('Before 0.3.0r001/edgeDiffers')
 
     served.do(lambda: cluster.kill_robot('r002'))

@@ -117,7 +117,8 @@ def _backup(options: Namespace) -> int:
           '--keep must be at least 1, and --keep-days at least 0')
     folders, settings, default = _server(options)
     destination = options.to or default
-    check(destination is not None, '--data-dir needs --to, the folder for the archives')
+    if destination is None:
+        raise ConfigError('--data-dir needs --to, the folder for the archives')
     check(any(one and os.path.isdir(one) for one in (folders.coordinator, folders.gateway)),
           f'{folders.data} has no data of a coordinator or gateway that you may read: check the '
           'folder, or run this with sudo')
@@ -176,7 +177,7 @@ def _check(archive: Archive) -> int:
 def _describe(archive: Archive) -> None:
     origin, log = archive.origin, archive.log
     when = time.strftime('%Y-%m-%d %H:%M:%S UTC', time.gmtime(origin.time_s))
-    print(f'{archive.path}: {archive.path.stat().st_size / 2 ** 20:.1f} MiB, checked')
+    print(f'{archive.path}: {archive.path.stat().st_size / 2 ** 20:.2f} MiB, checked')
     print(f'Site {origin.site}, server {origin.server}, release {origin.release}, {when}'
           + (f', log up to entry {log.index}' if log else ''))
     print('Files: ' + ', '.join(f'{part} {len(archive.part(part))}'
@@ -230,8 +231,8 @@ def _restore(options: Namespace) -> int:
 def _report(outcome: Outcome, folders: Folders, label: str) -> None:
     for folder, archive in outcome.sources.items():
         print(f'restored {folder} from {archive.path.name}')
-    for folder in (folders.gateway, folders.config):
-        if folder and folder not in outcome.sources:
+    for folder in filter(None, (folders.gateway, folders.config)):
+        if folder not in outcome.sources:
             _warn(f"{folder} is not restored: none of the archives has this server's files for it")
     if outcome.previous:
         print(f'the replaced files are in {_listed(outcome.previous)}')

@@ -58,7 +58,7 @@ const BACKUP = {
   path: '/admin/backup',
   draw: ({ time_s: time, archive, size_bytes: size, failure, is_overdue: isOverdue }) => [
     failure && item('Latest attempt', sentence(failure), pill('Failed', 'bad')),
-    archive ? item(clockTime(1000 * time), `${archive} (${(size / 2 ** 20).toFixed(1)} MiB)`,
+    archive ? item(clockTime(1000 * time), `${archive} (${(size / 2 ** 20).toFixed(2)} MiB)`,
       isOverdue ? pill('Overdue', 'warn') : pill('Checked', 'good'))
       : item('No backup of this server yet', '', pill('Missing', 'warn')),
     isOverdue ? hint('On the server, run ', el('code', {}, 'sudo swarm backup'), ' and check that ',
