@@ -56,7 +56,7 @@ class Archive:
         with ZipFile(buffer, 'w') as archive:
             for path, content in (('manifest.json', manifest), *sorted(self.files.items())):
                 # Robots have hidden the secrets in their recordings.
-                data = content if path.endswith('.mcap') else ''.join(_text(path, content))
+                data = content if isinstance(content, bytes) else ''.join(_text(path, content))
                 archive.writestr(ZipInfo(path, now), data, ZIP_DEFLATED, 1)
         return buffer.getvalue()
 

@@ -53,7 +53,7 @@ def method_of(owner: Any, name: str) -> Any:
     """Return an allowed bound method; raises RecordingError."""
     if type(owner) in (dict, frozenset) and name == '__contains__':
         return owner.__contains__
-    kind, function = name_of(type(owner)), getattr(type(owner), name, None)
+    kind, function = name_of(owner.__class__), getattr(type(owner), name, None)
     if (name.startswith('__') or not isinstance(function, FunctionType)
             or not function.__module__.startswith(PACKAGE)):
         raise _rejected(f'{kind}.{name}')
@@ -71,7 +71,7 @@ def _find(name: str, modules: tuple) -> Any:
         found = vars(import_module(module)).get(inner) if _is_in(name, modules) else None
     except ImportError:
         found = None
-    if getattr(found, '__module__', None) != module or found.__qualname__ != inner:
+    if [getattr(found, key, None) for key in ('__module__', '__qualname__')] != [module, inner]:
         raise _rejected(name)
     return found
 

@@ -66,7 +66,7 @@ def _part_rows(site: Site) -> Dict[int, Row]:
     return {id(part): ['part', site, name] for name, part in parts_of(site).items()}
 
 
-def attributes_of(value: object) -> Dict[str, Any]:
+def attributes_of(value: Any) -> Dict[str, Any]:
     """Return the attributes of an object, whether they are in slots or not."""
     found = getattr(value, '__dict__', {})
     slots = _slots(value.__class__)
@@ -114,7 +114,7 @@ class _Capture:
         return reference
 
     def instance(self, value: Any) -> Row:
-        name, found = name_of(type(value)), attributes_of(value)
+        name, found = name_of(value.__class__), attributes_of(value)
         if Tap in map(type, found.values()):
             found = {key: one for key, one in found.items() if type(one) is not Tap}
         try:

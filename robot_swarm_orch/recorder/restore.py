@@ -27,8 +27,9 @@ def restore(table: Table, robot: str, outside: Mapping[str, object] = {},
 
     outside: stand-ins for the objects that were only named. adjust: may replace each instance.
     """
-    builders = {**_BUILDERS, 'outside': outside.__getitem__,
-                'planner': lambda site, config: planner_of(site, config).for_robot(robot)}
+    builders: Dict[str, Callable[..., Any]] = {
+        **_BUILDERS, 'outside': outside.__getitem__,
+        'planner': lambda site, config: planner_of(site, config).for_robot(robot)}
     try:
         return _Restore(table, builders, adjust).value([0])
     except (ArithmeticError, AttributeError, LookupError, RecursionError, TypeError,

@@ -18,7 +18,6 @@ def test_the_button_exports_robot_coordinator_and_gateway(new_fleet, page, tmp_p
     fleet = stopped_fleet(new_fleet, tmp_path)
     page.goto(f'{fleet.url}/desk/#/robots/r001')
     page.get_by_role('button', name='Export incident …').click()
-    page.screenshot(path='/tmp/wt/data/recorder_button.png')
     with page.expect_download(timeout=120_000) as download:
         page.get_by_role('button', name='Export', exact=True).click()
     files = files_in(download.value.path().read_bytes())
