@@ -63,6 +63,7 @@
     lidars: []  # lidars of every robot with real drivers' quirks, each `PROFILE [POSITION]`; edge nodes then need range_sensors; empty: one ideal lidar
     lidar_faults: []  # faults of lidars, each `ROBOT POSITION FAULT FROM UNTIL` [s]; faults: covered, frozen, unplugged
     ordinary_day: 0.0  # simulate people, manual forklifts and boxes: how many people and forklifts stop in a lane per minute; 0: an empty floor [1/min]; 0.0 to 20.0
+    track_forklifts: false  # send the positions of manual forklifts to the fleet
     # Robot dimensions, limits and behavior; every robot must guarantee `brake_mps2`.
     speed_mps: 1.5  # maximum (cruising) speed of the robot [m/s]; 0.05 to 5.0
     acceleration_mps2: 1.0  # maximum linear acceleration [m/s^2]; 0.05 to 10.0

@@ -243,6 +243,10 @@ topics:
     type: robot_swarm_orch/msg/TaskStatus
     publishers:
       /coordinator_c1: reliable, volatile
+  /fleet/ring/tracked_vehicles:
+    type: robot_swarm_orch/msg/TrackedVehicles
+    subscriptions:
+      /coordinator_c1: best effort, volatile
   /fleet/ring/zone/z0/robot_state:
     type: robot_swarm_orch/msg/RobotState
     publishers:
@@ -395,6 +399,7 @@ services:
   /fleet/ring/get_audit: robot_swarm_orch/srv/GetAudit
   /fleet/ring/get_group: robot_swarm_orch/srv/GetGroup
   /fleet/ring/get_log: robot_swarm_orch/srv/GetLog
+  /fleet/ring/get_obstacles: robot_swarm_orch/srv/GetObstacles
   /fleet/ring/get_order: robot_swarm_orch/srv/GetOrder
   /fleet/ring/get_report: robot_swarm_orch/srv/GetReport
   /fleet/ring/get_standstills: robot_swarm_orch/srv/GetStandstills
@@ -626,6 +631,13 @@ parameters:
     qos_overrides./fleet/ring/task_status.publisher.durability: string, default 'volatile', read-only
     qos_overrides./fleet/ring/task_status.publisher.history: string, default 'keep_last', read-only
     qos_overrides./fleet/ring/task_status.publisher.reliability: string, default 'reliable', read-only
+    qos_overrides./fleet/ring/tracked_vehicles.subscription.depth: integer, default 128, read-only
+    qos_overrides./fleet/ring/tracked_vehicles.subscription.durability: string, default 'volatile',
+      read-only
+    qos_overrides./fleet/ring/tracked_vehicles.subscription.history: string, default 'keep_last',
+      read-only
+    qos_overrides./fleet/ring/tracked_vehicles.subscription.reliability: string, default 'best_effort',
+      read-only
     queue_bound: integer, default 20000, 1 to 10000000, read-only
     resend_first_s: double, default 0.3, 0.02 to 60.0, read-only
     resend_max_s: double, default 3.0, 0.1 to 600.0, read-only
@@ -1475,6 +1487,7 @@ parameters:
     sync_warn_s: double, default 0.05, 0.0 to 60.0, read-only
     tick_s: double, default 0.1, 0.005 to 0.5, read-only
     tools: string_array, default [''], read-only
+    track_forklifts: bool, default False, read-only
     truth_path: string, (given by the test), read-only
     watchdog_s: double, default 0.25, 0.05 to 2.0, read-only
     wheel_odometry: bool, default False, read-only
