@@ -27,7 +27,7 @@ class Surroundings:
     def __init__(self) -> None:
         """Know of nothing."""
         self.points = self._fresh = self._watched = NO_POINTS
-        self._seen_s = np.zeros(0)
+        self._seen_s: np.ndarray = np.zeros(0)
         self._origin, self._step_rad = 0j, 0.0  # of the last scan
         self._watched_s = self._confirmed_s = -inf
 

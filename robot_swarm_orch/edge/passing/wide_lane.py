@@ -16,7 +16,7 @@ It also holds enough nodes to keep every other robot away:
 A polygon counts as its full circle, so it may have any yaw. Points are x + iy in the map frame.
 """
 
-from itertools import pairwise
+from itertools import compress, pairwise
 from math import ceil, inf, pi
 from typing import AbstractSet, Container, Iterator, List, NamedTuple, Optional, Tuple
 
@@ -139,7 +139,7 @@ class WideLane:
             if not is_near.any():
                 return tuple(held)
             held.append(min((np.abs(points - one.end).min(), one.node)
-                            for one, near in zip(traffic, is_near) if near)[1])
+                            for one in compress(traffic, np.asarray(is_near)))[1])
 
     def reservable(self) -> AbstractSet[int]:
         """Return all nodes that the robot could need here and may request."""
