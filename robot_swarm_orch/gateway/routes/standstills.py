@@ -18,7 +18,8 @@ from robot_swarm_orch.standstills.records import (
     END_OF_TIME_MS, PAGE_MAX, StandstillPage, StandstillQuery, to_ms, View)
 from robot_swarm_orch.util.documents import Document
 
-Causes = Annotated[List[Literal[tuple(CAUSES)]], Query(  # type: ignore[valid-type]
+_NAMES = tuple(CAUSES)
+Causes = Annotated[List[Literal[_NAMES]], Query(  # type: ignore[valid-type]
     max_length=len(CAUSES), description='default: all')]
 Limit = Annotated[int, Query(ge=1, le=PAGE_MAX)]
 _CURSOR = r'^[0-9]{1,15}\.[0-9]{1,19}\.[A-Za-z0-9_]{1,64}$'
