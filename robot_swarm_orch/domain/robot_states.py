@@ -98,7 +98,7 @@ STATES = (
           marker='EMERGENCY STOP'),
     State({'mode': Mode.MANUAL}, 'Manual mode', 'held', 'warn', color='manual', legend='Manual'),
     State({'incident': 'removed'}, 'Waiting to be brought back', 'attention', 'bad', severity=2),
-    State({'awaits_enrolment': True}, 'Waiting to be enrolled', 'attention', 'warn', severity=1),
+    State({'awaits_enrolment': True}, 'Waiting to be added', 'attention', 'warn', severity=1),
     State({'incident': 'misplaced'}, 'Not where expected', 'attention', 'bad', severity=2),
     State({'mode': Mode.LOST}, 'Position uncertain', 'attention', 'bad', color='severe',
           severity=2),

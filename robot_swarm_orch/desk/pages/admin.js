@@ -24,7 +24,7 @@ const hint = (...inside) => el('p', { className: 'faint' }, ...inside);
 
 /** @type {Section} */
 const WAITING = {
-  title: 'Robots waiting to be enrolled',
+  title: 'Robots waiting to be added',
   path: '/admin/waiting-robots',
   draw: ({ robots }, { acts, incidents }, reload) => (robots.length ? robots.map((/** @type {any} */ one) => item(
     one.robot, `Reports a position ${one.distance_m.toFixed(1)} m from ${one.nearest}`,
@@ -61,8 +61,8 @@ const BACKUP = {
     archive ? item(clockTime(1000 * time), `${archive} (${(size / 2 ** 20).toFixed(2)} MiB)`,
       isOverdue ? pill('Overdue', 'warn') : pill('Checked', 'good'))
       : item('No backup of this server yet', '', pill('Missing', 'warn')),
-    isOverdue ? hint('On the server, run ', el('code', {}, 'sudo swarm backup'), ' and check that ',
-      el('code', {}, 'swarm-backup.timer'), ' is enabled.') : hint('Keep a copy on another machine.')],
+    isOverdue ? hint('Check that ', el('code', {}, 'swarm-backup.timer'), ' is enabled on the server.')
+      : hint('Keep a copy on another machine.')],
 };
 
 /** @type {Section} */
