@@ -27,7 +27,7 @@ from robot_swarm_orch.types import Odometry, Reason, Safety, Scan
 _REPORT_AFTER_S = 1.5  # a shorter stop is for somebody who walks by
 _PERIOD_S = 0.5        # between surveys, and between decisions to turn back
 _CONFIRM_AFTER_S = 2.0  # a younger report needs no confirmation by a further robot
-_WATCH_S = 60.0        # a robot that has come back to an obstacle may stay in front of it this long
+_WATCH_S = 60.0        # a robot that has come back to an obstacle may stay before it this long
 _PEER_M = 0.6          # a robot this near to the front may be what the sensors see
 _MOVED_ON_M = 0.5      # a robot that has driven this far is no longer stopped
 _SAME_PLACE_M = 0.15

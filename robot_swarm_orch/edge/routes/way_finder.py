@@ -172,8 +172,9 @@ class WayFinder:
         """Let no better way lead through what has come into the way since the route was found."""
         if self._in_the_way() != self._planned_around:
             self._planned_around = self._in_the_way()
-            self._navigator.avoid(self._blocked_costs(goal),
-                                  self._detours(goal).lane_costs(node, yaw_rad))
+            if self._navigator.looks_ahead:
+                self._navigator.avoid(self._blocked_costs(goal),
+                                      self._detours(goal).lane_costs(node, yaw_rad))
 
     def _is_stuck(self, now_s, standing_at, safety):
         """Return, now and then, that the robot has long waited at one node, whatever its queue."""
