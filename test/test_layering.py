@@ -94,7 +94,7 @@ SIBLINGS = {
     'edge.passing': {'control', 'ranging', 'reservation', 'track'},
     'edge.ranging': {'monitors'},
     'edge.reservation': {'control', 'track'},
-    'edge.routes': {'track'},
+    'edge.routes': {'ranging', 'track'},
     'edge.tick': {'control', 'docking', 'free_zones', 'passing', 'reservation', 'routes', 'track'},
     'evaluation.trials': {'demo'},
     'gateway.alerts': {'middleware', 'schemas'},
