@@ -87,7 +87,7 @@ recorder:
   run: {a: swarm bench recorder --duration 90}
   shared: true
   text: |
-    For a simulated robot with a 360-beam lidar, the agent's tick takes {a.tick_s} of CPU time. The recorder
+    For a simulated robot that drives {a.driven_m:.0f} m with a lidar, the agent's tick takes {a.tick_s} of CPU time. The recorder
     adds {a.in_tick_percent:.1f} % within the tick, and {a.between_percent:.1f} % between ticks, where a checkpoint takes
     {a.checkpoint_s}. The longest tick took {a.recorded_tick_max_s}, and {a.tick_max_s} without the recorder. One recording
     has {a.file_mib:.1f} MiB and takes {a.encoding_s} to encode, in steps of up to {a.encoding_step_max_s}.

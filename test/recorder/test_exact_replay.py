@@ -37,8 +37,8 @@ DOCKS = {**LANE, 'places': {'park': ['parking', 'n2'], 'bin': ['storage', 'n0'],
 
 # Each has a scenario, and what must hold for an agent at one of its checkpoints.
 FEATURES = {
-    'obstacle': ({**BLOCKED_LANE, 'lidars': ['lds01']},
-                 lambda agent: agent.safety.reason == Reason.SCAN),
+    'blind lidar': ({**BLOCKED_LANE, 'duration_s': 4, 'lidars': ['lds01']},
+                    lambda agent: agent.safety.reason == Reason.SCAN),
     'polygons': ({**FORKLIFTS, 'events': [], 'lidar': True, 'orders': FORKLIFTS['orders'][1:2],
                   'robots': {'FL_3': {'at': 'P4'}}, 'duration_s': 26},
                  lambda agent: agent.steering.is_back),

@@ -65,7 +65,7 @@ class _Twin:
 
 def _scenario(duration_s: float) -> Document:
     site = load_site(default_site_file())
-    return {'site': default_site_file(), 'robots': 1, 'lidars': ['lds01'], 'step_s': 0.05,
+    return {'site': default_site_file(), 'robots': 1, 'lidar': True, 'step_s': 0.05,
             'duration_s': duration_s, 'orders': [
                 {'kind': 'go', 'drop': site.storage[37 * number % len(site.storage)],
                  'at_s': 10.0 * number} for number in range(int(duration_s / 10.0))]}
@@ -94,6 +94,7 @@ def _measure(duration_s: float, is_recorded: bool) -> Document:
                 twin.run.director.act()
                 twin.run.fleet.step()
         return {'ticks_s': twin.ticks_s, 'between_s': twin.between_s,
+                'driven_m': float(twin.run.fleet.world.truth.driven_m),
                 'stops': len(store.recordings()), **(_write_one(twin) if is_recorded else {})}
 
 
