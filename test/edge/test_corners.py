@@ -208,7 +208,7 @@ def test_who_finds_something_behind_a_corner_waits_at_its_node_until_that_is_gon
         rig.scan = Scan(ranges, -pi, 2.0 * pi / 360.0, 10.0, rig.base.now_s)
         rig.tick()
         return away
-    while rig.base.now_s < 25.0:
+    while rig.base.now_s < 31.0:  # without a detour it backs out only once the box has lasted
         gap = min(gap, tick() - CONFIG.footprint_radius_m)
     assert 0.05 < gap < 0.4 and hypot(rig.base.x - 6.0, rig.base.y) < 0.05
     assert (3, 4) in rig.agent.way.obstacles.edges and (2, 3) not in rig.agent.way.obstacles.edges
