@@ -98,7 +98,9 @@ function sheet({ title, path, draw }, desk) {
 export function mount(root, desk) {
   useStyle(new URL('admin.css', import.meta.url));
   const columns = COLUMNS.map((sections) => sections.map((section) => sheet(section, desk)));
-  root.append(el('div', { className: 'page-head' }, el('h2', {}, 'Administration')), el(
+  root.append(el('div', { className: 'page-head' }, el('h2', {}, 'Administration'),
+    el('a', { href: '#/audit' }, 'Who changed what')));
+  root.append(el(
     'div', { className: 'admin' }, ...columns.map((sheets) => el('div', {}, ...sheets.map((one) => one.element)))));
   const update = () => columns.flat().forEach(({ poll }) => poll.update());
   return { show: update, update, hide() {} };
