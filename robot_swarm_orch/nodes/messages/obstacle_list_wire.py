@@ -23,7 +23,7 @@ def _vehicles(far_m: float) -> Rule:
         x_m=between(-far_m, far_m), y_m=between(-far_m, far_m),
         yaw_rad=between(-YAW_MAX_RAD, YAW_MAX_RAD),
         speed_mps=between(-SPEED_MAX_MPS, SPEED_MAX_MPS),
-        radius_m=checked(lambda *field: within(*field, 0.0, RADIUS_MAX_M) or DEFAULT_RADIUS_M,
+        radius_m=checked(lambda *field: within(*field) or DEFAULT_RADIUS_M, 0.0, RADIUS_MAX_M,
                          write=float),
         level=checked(lambda *field: short_text(*field) or None, write=lambda level: level or '')),
         VEHICLES_MAX, 'vehicles')
