@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`swarm incident export` gets the recording of a real edge node through a relay."""
+"""An export gets the recording of a real edge node through a relay."""
 
 from io import BytesIO
 
@@ -24,3 +24,11 @@ def test_the_command_exports_a_recording_that_replays_exactly(new_fleet, tmp_pat
     recording = next(data for name, data in files.items() if name.endswith('.mcap'))
     assert {channel.topic for _, channel, _ in reader.make_reader(
         BytesIO(recording)).iter_messages()} == {'/decision', '/scan'}
+
+
+@pytest.mark.slow
+def test_a_gateway_exports_the_same_and_its_own_files(new_fleet, tmp_path):
+    fleet = stopped_fleet(new_fleet, tmp_path)
+    files = files_in(fleet.http.get('/admin/incident').content)
+    assert_complete(files, fleet)
+    assert b'keys_file' in files['gateway/parameters.json']
