@@ -146,6 +146,8 @@ class PolygonLimiter(Limiter):
         """Return the speed that stops the robot before any lane that its yaw does not fit."""
         if self._is_passing:
             return inf
+        if self._driving is None and cos(self._way(s) - body.pose.yaw_rad) < 0.0:
+            return 0.0  # it must turn round first, which a plugin's request does not show
         config, room_m = self.config, 0.0
         rests = self._rest_yaw_rad(yaw, body.motion.yaw_rate_radps, config.actuation_delay_s)
         for number, edge in enumerate(filter(None, s.base.edges if s.base else ())):

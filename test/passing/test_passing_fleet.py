@@ -188,3 +188,10 @@ def test_pass_that_starts_at_a_release_point_keeps_the_node_behind():
     trip = Trip([(12.76, 0, 0.3)])
     assert trip.advance(20, lambda: trip.agent.where.is_passing)
     assert 9.4 < trip.at.real < 9.7 and trip.world.site.node_named('n8') in trip.agent.book.held
+
+
+def test_polygon_with_a_plugin_turns_round_at_a_dead_end_and_passes_again():
+    trip = Trip(site=aisle(**POLYGON), own={'path_follower': True}, orders=[
+        {'kind': 'go', 'drop': 'E'}, {'kind': 'go', 'drop': 'W', 'at_s': 5}])
+    trip.finish()
+    assert trip.advance(30, lambda: trip.at.real < 6.0) and not trip.fleet.judges.violations()

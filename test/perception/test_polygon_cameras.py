@@ -54,7 +54,8 @@ def limited(sight, is_empty=True, is_back=False, x_m=5.0, wanted=Motion(3.0, 0.0
     s.active, s.inside, s.mode, s.lease_left_s = True, True, Mode.AUTOMATIC, 1.0
     s.body, s.odometry_age_s = Odometry(Pose(x_m, 0.0, 0.0), Motion(0.0, 0.0), 0.0), 0.0
     s.base, s.wanted, s.sight, s.must_reverse = track.base(held, x_m, 0.0), wanted, sight, is_back
-    limiter.locate(SimpleNamespace(track=track, roadmap=roadmap), held, s.body, pi * is_back,
+    where = SimpleNamespace(track=track, roadmap=roadmap, is_passing=False)
+    limiter.locate(where, held, s.body, pi * is_back,
                    is_empty)
     return limiter.limit(s), limiter.limit_turn(wanted)
 

@@ -109,7 +109,8 @@ def _limit(x_m, yaw_rad, nodes=(1, 2), wanted=Motion(1.0, 1.5), point=None, peer
     s.base, s.wanted, s.peers = track.base(held, x_m, y_m), wanted, peers
     if point is not None:
         s.scan = Scan(np.array([abs(point), inf]), phase(point), pi, 8.0, 0.0)
-    limiter.locate(SimpleNamespace(track=track, roadmap=roadmap), held, s.body, yaw_rad, False)
+    where = SimpleNamespace(track=track, roadmap=roadmap, is_passing=False)
+    limiter.locate(where, held, s.body, yaw_rad, False)
     return limiter.limit(s), limiter.limit_turn(wanted).yaw_rate_radps
 
 
