@@ -21,6 +21,7 @@ def stopped_fleet(new_fleet, folder):
         authority.issue(role, names)
     keys = str(authority.folder)
     wired, floor = (new_fleet(1, simulation_time=False, fleet_keys=keys, gateway=is_wired,
+                              gateway_parameters={'local_role': 'admin'},
                               coordinator_parameters=PATIENT) for is_wired in (True, False))
     wired.start('coordinator_c1', 'gateway')
     floor.start('sim')

@@ -39,7 +39,8 @@ from test_broken_eyes import model  # noqa: E402,F401
 from test_camera_inputs import SeeingDepth  # noqa: E402
 
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'safety.md'
-HEARERS = ('edge', 'robot', 'robots', 'robots of the zone', 'everybody', 'all')
+HEARERS = ('robots, coordinators',
+           'edge', 'robot', 'robots', 'robots of the zone', 'everybody', 'all')
 HEARD = [topic for topic in topics.TOPICS if topic.flow.split(' -> ')[1] in HEARERS]
 CAMERA = RobotConfig(camera=True, camera_required=True)
 
