@@ -217,6 +217,8 @@ def test_every_message_of_the_package_has_a_pair_of_functions():
     known.add('ActiveStop')  # part of StopState
     known |= {'SensorView', 'SensorViewRequest'}  # see test_sensor_view.py
     known |= {'IncidentFileChunk', 'IncidentFileRequest'}  # see test_incident_over_dds.py
+    # See test/standstills.
+    known |= {f'Standstill{part}' for part in ('', 'Batch', 'Receipt', 'Sync', 'Total')}
     known.add('Incident')  # see test_recovery_over_dds.py
     known.add('AuditRecord')  # see test_report_desk.py
     # See test_frames.py and test_simulation_wire.py.

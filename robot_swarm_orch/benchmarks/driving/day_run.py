@@ -106,7 +106,8 @@ def scenario_of(run: DayRun) -> Scenario:
 def _mixed_fleet(count: int, has_polygons: bool) -> Dict[str, Document]:
     kinds = (_MIX[index % len(_MIX)] for index in range(count))
     return {f'{kind if has_polygons else kind.replace("polygon", "round")}_{number}':
-            {'path_follower': 'plugin' in kind, 'vda5050': kind == 'vda5050'}
+            {'path_follower': 'plugin' in kind, 'vda5050': kind == 'vda5050',
+             'corridors': kind == 'vda5050' and number // len(_MIX) % 2 == 0}
             for number, kind in enumerate(kinds, 1)}
 
 

@@ -93,7 +93,7 @@ class ReopeningChecker(Checker):
         for thing in self._world.obstacles:
             if thing.is_there(time_s):
                 at, reach_m = complex(thing.x_m, thing.y_m), thing.radius_m + self._half_width_m
-                self._standing[thing] = before.pop(thing, None) or _Spot(
+                self._standing[thing] = before.pop(thing) if thing in before else _Spot(
                     at, reach_m + 0.1, frozenset(self._lanes.within(at, reach_m)), time_s)
         self._freed += [spot for spot in before.values()
                         if spot.lanes and time_s - spot.since_s >= _STANDS_S]
