@@ -19,6 +19,11 @@ put() {
   mv "/$1.new" "/$1"
 }
 
+has_gateway_packages() {
+  bash -c 'source "$0" && python3 -s -c "from robot_swarm_orch.gateway import packages
+raise SystemExit(not packages.are_installed())"' "$ROS_SETUP"
+}
+
 start=true force=false changed=
 for option; do
   case $option in
@@ -61,7 +66,11 @@ FILES
 
 users=var/lib/fleet/gateway/users.json
 install -d -o fleet -g fleet /var/lib/fleet
-if [ -f $users ] && [ ! -e /$users ]; then
+# Earlier releases kept the gateway's data here. It stays in use until the new folder exists.
+earlier=/var/lib/fleet/.ros/robot_swarm_orch/$SWARM_SITE/gateway
+if [ -f $users ] && [ -d "$earlier" ] && [ ! -d /var/lib/fleet/gateway ]; then
+  [ -e "$earlier/users.json" ] || install -m 600 -o fleet -g fleet $users "$earlier"
+elif [ -f $users ] && [ ! -e /$users ]; then
   install -d -m 700 -o fleet -g fleet /var/lib/fleet/gateway
   install -m 600 -o fleet -g fleet $users /$users
 fi
@@ -96,4 +105,8 @@ if [ -n "$old_units" ] && [ -n "$changed" ]; then
   echo "To apply that, on one machine at a time: sudo systemctl restart $UNITS"
 elif [ -z "$now" ]; then
   echo "Nothing was started. To start: sudo systemctl start $UNITS"
+fi
+if [ -f etc/fleet/gateway.yaml ] && ! has_gateway_packages; then
+  echo "install.sh: the web UI cannot start without its Python packages. Run the 'pip install' of" \
+    "docs/reference/installed_files.md, and then 'sudo systemctl restart swarm-gateway'" >&2
 fi

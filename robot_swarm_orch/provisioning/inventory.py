@@ -23,6 +23,7 @@ _NAME_MAX = 56  # leaves room for the prefix of a key's name
 _is_plain = re.compile(r'[^"$`\\\n]+').fullmatch  # means the same to systemd and to a shell
 _is_managed = re.compile(r'(FLEET|NODE|ROBOT|ROS_DOMAIN|DISCOVERY)_ID|MACHINE|UNITS|ROS_SETUP'
                          r'|SWARM_(SITE|KEYS)|RELAY_PORT|ROBOT_ARGS').fullmatch
+_is_not_text = re.compile(r'(?i)y|n|yes|no|on|off|true|false|inf|infinity|nan').fullmatch
 _is_host_name = re.compile(r'([a-z0-9][a-z0-9-]{0,62}\.)*[a-z][a-z0-9-]{0,62}').fullmatch
 
 
@@ -80,6 +81,8 @@ class Inventory:
             check(name not in _RESERVED, f'the name {name} is reserved: choose another')
             check(self.machines.count(name) == 1, f'{name} names a server and a robot: rename one')
         for name, host in self.servers.items():
+            check(not _is_not_text(name), f'--servers: ROS reads the name {name} as a boolean or '
+                  'a number: choose another')
             check(bool(ip_address_of(host) or _is_host_name(host)),
                   f'--servers: {host!r} of {name} is not an IPv4 address or a host name')
             check(list(self.servers.values()).count(host) == 1,

@@ -9,7 +9,7 @@ from typing import Dict, List, Mapping
 from robot_swarm_orch.about import share_dir
 from robot_swarm_orch.bringup.middleware import PROFILE_VARIABLES, RANGE, TRANSPORTS
 from robot_swarm_orch.domain.node_kinds import KINDS
-from robot_swarm_orch.provisioning.inventory import Inventory
+from robot_swarm_orch.provisioning.inventory import Inventory, ip_address_of
 from robot_swarm_orch.security.key_files import KEYS, SITE
 from robot_swarm_orch.security.roster import Roster
 from robot_swarm_orch.util.documents import Document
@@ -80,8 +80,9 @@ def _server_settings(inventory: Inventory, machine: str) -> Document:
         settings.update(ROS_SUPER_CLIENT='TRUE', ROS_DISCOVERY_SERVER=';'.join(
             f'{inventory.servers[name]}:{_DISCOVERY_PORT}' for name in servers))
     if machine in servers:
+        # Debian and Ubuntu resolve a machine's own name to a loopback address.
         settings.update(DISCOVERY_ID=servers.index(machine),
-                        DISCOVERY_ADDRESS=inventory.servers[machine])
+                        DISCOVERY_ADDRESS=ip_address_of(inventory.servers[machine]) or '0.0.0.0')
     return settings
 
 

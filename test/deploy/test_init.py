@@ -156,6 +156,8 @@ def test_the_maps_of_a_site_go_to_the_servers(tmp_path):
     ('--servers operator=10.0.0.9', {}, 'reserved'), ('--servers 10.0.0.256', {}, 'not an IPv4'),
     ('--servers c4=10.0.0.1', {}, 'two servers'), ('--gateways r001', {}, 'of the servers'),
     ('--remove r01', {}, 'r001'), ('--remap pose', {}, 'FROM:=TO'), ('--admin a/b', {}, 'name'),
+    ('--servers N=10.0.0.9', {}, 'a boolean'), ('--servers inf=10.0.0.9', {}, 'a number'),
+    ('--remove r001', {}, 'two runs'), ('--remove c2', {}, 'two runs'),
     ('--env NODE_ID=c9', {}, 'cannot set'), ('--env A=$B', {}, 'no quotes'),
     ('--setup setup.bash', {}, 'absolute'), ('--params p.yaml', {}, 'TARGET=YAML'),
     ('--out .', {}, 'not empty'), ('--params robots=p.yaml', {'sped_mps': 1.0}, 'speed_mps'),
@@ -248,3 +250,9 @@ def test_gateway_data_of_an_earlier_release_stays_in_use(tmp_path, monkeypatch):
         assert found.gateway_data == default_data_dir('plant', new) == folder
     parameter_file('etc/fleet/gateway.yaml', data_dir='/srv/own')
     assert found.gateway_data == tmp_path / 'srv/own'
+
+
+def test_a_discovery_server_does_not_look_up_its_own_name():
+    swarm('init site.yaml --servers one.example 10.0.0.2 --discovery servers')
+    assert [unit_files.variables(MACHINES / name / 'etc/fleet/fleet.env')['DISCOVERY_ADDRESS']
+            for name in ('c1', 'c2')] == ['0.0.0.0', '10.0.0.2']

@@ -7,6 +7,7 @@ import shutil
 import httpx
 from installed_site import InstalledSite, PASSWORD, ROOT
 import pytest
+import unit_files
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
@@ -49,6 +50,26 @@ def test_the_folder_of_another_machine_or_fleet_is_rejected(site):
     assert 'another installation' in robot.install(own, status=2)
     assert 'restart' in robot.install(own, '--force')
     assert 'other' in robot.run('cat /etc/fleet/fleet.env.old')
+
+
+def test_the_gateway_data_of_an_earlier_release_is_not_hidden_by_a_new_folder(site):
+    server, earlier = site.machines['c1'], '/var/lib/fleet/.ros/robot_swarm_orch/$SWARM_SITE'
+    server.run(f'. /etc/fleet/fleet.env; mkdir -p {earlier}; mv /var/lib/fleet/gateway {earlier}')
+    server.install(site.fleet / 'machines/c1', '--force')
+    server.run('test ! -e /var/lib/fleet/gateway')
+    server.run(f'. /etc/fleet/fleet.env; mv {earlier}/gateway /var/lib/fleet')
+
+
+def test_the_installer_says_which_packages_the_gateway_lacks(site, tmp_path):
+    server = site.machines['c1']
+    folder = shutil.copytree(site.fleet / 'machines/c1', tmp_path / 'c1')
+    (folder / 'sitecustomize.py').write_text('import sys; sys.modules["fastapi"] = None')
+    settings = folder / 'etc/fleet/fleet.env'
+    (folder / 'setup.bash').write_text(f'. {unit_files.variables(settings)["ROS_SETUP"]}\n'
+                                       'export PYTHONPATH=/run/copy:$PYTHONPATH\n')
+    settings.write_text(settings.read_text() + 'ROS_SETUP="/run/copy/setup.bash"\n')
+    lacking, complete = server.install(folder), server.install(site.fleet / 'machines/c1')
+    assert 'pip install' in lacking and 'cannot start' not in complete
 
 
 def test_the_gateway_unit_keeps_its_data_folder_with_the_packaged_parameter_file(site):

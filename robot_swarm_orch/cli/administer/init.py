@@ -93,9 +93,13 @@ def _updated(before: Optional[Inventory], options: Namespace) -> Inventory:
             name = name or next(f'c{n}' for n in count(len(servers) + 1) if f'c{n}' not in servers)
             servers[name] = host.lower()
     robots = dict.fromkeys([*inventory.robots, *options.robots])
+    hosts = [entry.lower() for entry in options.servers]
+    added = [*options.robots, *(entry.rpartition('=')[0] for entry in options.servers)]
     for name in options.remove:
         check(name in servers or name in robots, f'--remove: there is no machine {name!r}'
               + did_you_mean(name, [*servers, *robots]))
+        check(name not in added and servers.get(name) not in hosts, f'{name} is both added and '
+              'removed: to give it new keys, remove it and add it in two runs')
         servers.pop(name, None)
         robots.pop(name, None)
     inventory.robots = list(robots)
