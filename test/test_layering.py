@@ -50,7 +50,7 @@ ALLOWED = {
     'perception': {'routing'},
     'plugins': {'bringup'},
     'coordinator': {'plugins', 'raft', 'routing'},
-    'backups': {'bringup', 'coordinator', 'raft', 'security'},
+    'backups': {'bringup', 'coordinator', 'raft', 'security', 'telemetry'},
     'gateway': {'bringup', 'client', 'incidents', 'security', 'sheets'},
     'vda5050': {'devices', 'edge'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'link', 'maps', 'perception', 'plugins',

@@ -121,7 +121,7 @@ class Archive:
                 path = folder / name
                 path.parent.mkdir(parents=True, exist_ok=True)
                 with open(path, 'xb') as file:
-                    path.chmod(0o600 if member.is_private else 0o644)
+                    path.chmod(0o600 if member.is_private or member.is_secret else 0o644)
                     for data in self._slices(f'{part}/{name}'):
                         file.write(data)
                         file.flush()

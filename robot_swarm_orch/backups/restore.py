@@ -14,7 +14,7 @@ import os
 from pathlib import Path
 import shutil
 from tempfile import mkdtemp, TemporaryDirectory
-from typing import Dict, Iterable, List, Optional, Sequence
+from typing import Dict, Iterable, Iterator, List, Optional, Sequence
 
 from robot_swarm_orch.backups.archive import Archive
 from robot_swarm_orch.backups.folders import CONFIG, COORDINATOR, DATA, Folders, GATEWAY
@@ -23,13 +23,21 @@ from robot_swarm_orch.bringup import holds_log
 from robot_swarm_orch.config import check
 from robot_swarm_orch.coordinator.replication.restore import as_new_group, Restored
 from robot_swarm_orch.coordinator.replication.stored_log import StoredLog
+from robot_swarm_orch.coordinator.standstills.store import NAME as STOP_RECORD
+from robot_swarm_orch.coordinator.standstills.writer import StandstillWriter
 from robot_swarm_orch.errors import ConfigError, StorageError
 from robot_swarm_orch.raft import FileStore
 from robot_swarm_orch.raft.disk import OsDisk
+from robot_swarm_orch.telemetry import black_box, crashes
+from robot_swarm_orch.util.atomic_files import locked
+from robot_swarm_orch.util.installation import Installation, STATE_DIR
 
 _LOCK, _SCRATCH, _PREVIOUS = 'lock', '.swarm-restore-', 'before-restore-'
 _IDENTITY = ('fleet.env', 'keys', 'tls')
 """Installed configuration that is never replaced: addresses may differ, and keys be revoked."""
+CLUSTER_CONFIG = ('coordinator.yaml', 'site')
+"""Configuration that must match the Raft log."""
+_GATEWAY_CONFIG = 'gateway.yaml'
 
 
 @dataclass(frozen=True)
@@ -39,6 +47,7 @@ class Target:
 
     coordinators: those to write below `folders.data`. label: see `as_new_group`. cluster_id:
     None for that of the backup. replaces_log: whether an existing log may be set aside.
+    keeps: further installed configuration that is not replaced.
     """
 
     folders: Folders
@@ -47,6 +56,7 @@ class Target:
     label: str
     cluster_id: Optional[str] = None
     replaces_log: bool = False
+    keeps: Sequence[str] = ()
 
 
 @dataclass
@@ -85,6 +95,20 @@ def fleet_in(archive: Archive, label: str) -> Restored:
             return as_new_group(StoredLog(*store.load()), label)
 
 
+def gateway_folder(archive: Archive, folders: Folders) -> Optional[Path]:
+    """Return the data_dir of an installed gateway once it has the parameters in an archive."""
+    member = archive.part(CONFIG).get(_GATEWAY_CONFIG)
+    if member and not member.is_secret:
+        with TemporaryDirectory(prefix=_SCRATCH) as scratch:
+            archived = Installation(Path(scratch), {})
+            archive.extract(CONFIG, archived.config_dir, [_GATEWAY_CONFIG])
+            named = archived.parameter('gateway', 'data_dir')
+        # The unit can write nowhere else.
+        if named and (path := Path(os.path.normpath(named))).is_relative_to(STATE_DIR):
+            return folders.data / path.relative_to(STATE_DIR)
+    return folders.gateway
+
+
 def restore(archives: Sequence[Archive], target: Target) -> Outcome:
     """Restore a server. No file is replaced until all are extracted and checked."""
     folders = target.folders
@@ -92,16 +116,26 @@ def restore(archives: Sequence[Archive], target: Target) -> Outcome:
     gateway = own if own and own.part(GATEWAY) else newest(
         one for one in archives if one.part(GATEWAY))
     folders.data.mkdir(parents=True, exist_ok=True)
-    with ExitStack() as stack:
-        staging = _Staging(folders, stack)
+    with locked(folders.data), ExitStack() as stack:  # a backup must not see half of it
+        stack.callback(os.umask, os.umask(0o022))  # the service must enter root's folders
+        staging = _Staging(folders, stack, (*_IDENTITY, *target.keeps))
         if target.coordinators:
             _stage_coordinators(staging, furthest(archives), target)
+        if gateway and folders.gateway:
+            _check_gateway_stopped(folders.gateway)
         for archive, part, folder in ((gateway, GATEWAY, folders.gateway),
                                       (own, DATA, folders.data), (own, CONFIG, folders.config)):
             if archive and folder and archive.part(part):
                 staging.extract(archive, part, folder)
         staging.commit()
     return staging.outcome
+
+
+def _check_gateway_stopped(folder: Path) -> None:
+    """Raise ConfigError if a gateway holds its black box; it would overwrite restored files."""
+    boxes = (folder / crashes.FOLDER).glob(f'*{black_box.SUFFIX}')
+    check(all(map(black_box.left_behind, boxes)),
+          f'a gateway is using {folder}: run `systemctl stop swarm-gateway` first')
 
 
 def _stage_coordinators(staging: '_Staging', archive: Archive, target: Target) -> None:
@@ -124,6 +158,9 @@ def _stage_coordinators(staging: '_Staging', archive: Archive, target: Target) -
         with closing(FileStore(staged, f'{archive.origin.site}/{cluster_id}/{node}')) as store:
             store.save(fleet.hard_state, (), fleet.snapshot)
         (staged / _LOCK).unlink()
+        if member := archive.part(COORDINATOR).get(STOP_RECORD):
+            with StandstillWriter(staged / STOP_RECORD, node, archive.origin.time_s) as record:
+                record.mark_restored(member.sha256, voters)
 
 
 def _has_run(folder: Path, fleet: Restored) -> bool:
@@ -140,9 +177,9 @@ def _has_run(folder: Path, fleet: Restored) -> bool:
 class _Staging:
     """Extracts inside each target folder, which may be a mount point, and then renames."""
 
-    def __init__(self, folders: Folders, stack: ExitStack):
+    def __init__(self, folders: Folders, stack: ExitStack, keeps: Sequence[str]):
         self.outcome = Outcome()
-        self._folders, self._stack = folders, stack
+        self._folders, self._stack, self._keeps = folders, stack, keeps
         self._staged: Dict[Path, Path] = {}
 
     def _make(self, folder: Path) -> None:
@@ -164,6 +201,8 @@ class _Staging:
     def extract(self, archive: Archive, part: str, folder: Path) -> Path:
         """Prepare the new content of a folder, and return where it is."""
         self._make(folder)
+        for interrupted in folder.glob(f'{_SCRATCH}*'):
+            shutil.rmtree(interrupted, ignore_errors=True)
         size = sum(one.size for one in archive.part(part).values())
         check(size < shutil.disk_usage(folder).free,
               f'{folder} needs {size >> 20} MiB: free some space on its disk')
@@ -182,7 +221,7 @@ class _Staging:
                 for path in staged.rglob('*'):
                     self._folders.give_to_service(path)
                 # A snapshot without a segment cannot be started, so an interruption is noticed.
-                new = sorted(os.listdir(staged), key=lambda name: (
+                new = sorted(self._entries(folder, staged), key=lambda name: (
                     name.startswith('segment-'), not name.startswith('snapshot-')))
                 old = new if folder == self._folders.data else [
                     name for name in sorted(os.listdir(folder))
@@ -193,6 +232,14 @@ class _Staging:
                 _move(old, folder, self.outcome.previous[-1])
             _move(new, staged, folder)
 
+    def _entries(self, folder: Path, staged: Path) -> Iterator[str]:
+        """Yield what is replaced as a whole, which no folder above another restored one is."""
+        for name in os.listdir(staged):
+            if any(folder / name in other.parents for other in self._staged):
+                yield from (f'{name}/{one}' for one in self._entries(folder / name, staged / name))
+            else:
+                yield name
+
     def _configuration(self, folder: Path, staged: Path) -> List[str]:
         """Return the files to put in place, having let the service read the private ones."""
         names, group = [], self._folders.data.stat().st_gid
@@ -200,10 +247,10 @@ class _Staging:
             if (folder / name).is_file():
                 if filecmp.cmp(folder / name, staged / name, shallow=False):
                     continue
-                if member.is_secret or Path(name).parts[0] in _IDENTITY:
+                if member.is_secret or Path(name).parts[0] in self._keeps:
                     self.outcome.kept.append(folder / name)
                     continue
-            if member.is_private and group and os.geteuid() == 0:
+            if (member.is_private or member.is_secret) and group and os.geteuid() == 0:
                 os.chown(staged / name, 0, group)
                 (staged / name).chmod(0o640)
             names.append(name)

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """`swarm backup` and `swarm restore` on the files of installed servers."""
 
-from contextlib import closing
+from contextlib import closing, ExitStack
 import hashlib
 import json
 import os
@@ -15,7 +15,11 @@ import pytest
 from robot_swarm_orch.backups import create
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.coordinator.replication.stored_log import StoredLog
+from robot_swarm_orch.coordinator.standstills.store import NAME as STOP_RECORD
+from robot_swarm_orch.coordinator.standstills.writer import StandstillWriter
 from robot_swarm_orch.raft import FileStore, HardState
+from robot_swarm_orch.standstills.records import all_stops, Standstill, StandstillQuery
+from robot_swarm_orch.telemetry import black_box, crashes
 from robot_swarm_orch.util.backup_status import read_status
 
 GATEWAY = 'var/lib/fleet/gateway'
@@ -130,7 +134,7 @@ def test_secrets_are_included_on_request_and_never_replace_installed_keys(c1, sh
     assert files[SECRETS[0]] == files['etc/fleet/keys/roster'] == b'new: 1'
     assert b'keys_file' in files['etc/fleet/gateway.yaml'] and not files.keys() & NEVER
     assert next(c1.root.glob('etc/fleet/before-restore-*/gateway.yaml')).read_text() == 'new: 1'
-    assert (c1.root / SECRETS[1]).stat().st_mode & 0o777 == 0o600
+    assert {(c1.root / name).stat().st_mode & 0o777 for name in SECRETS[1:]} == {0o600}
 
 
 def test_all_servers_start_from_the_furthest_log_even_if_its_archive_is_older(servers, share):
@@ -250,3 +254,83 @@ def test_the_folder_of_a_launch_file_is_restored_for_all_its_coordinators(c1, sh
     c1.swarm('restore', share, '--data-dir', tmp_path / 'new', '--node', 'c1,c2,c3')
     assert len(list(tmp_path.glob('new/coordinator_c?/snapshot-*'))) == 3
     assert (tmp_path / 'new/gateway/users.json').read_text() == KEPT[0]
+
+
+def test_all_servers_get_the_stop_record_and_then_copy_only_new_stops(servers, c1, share):
+    def record(server, unix_s):
+        return StandstillWriter(server.data / STOP_RECORD, server.root.name, unix_s)
+    stops = [Standstill('r0', number, 9000 * number, 4000, True, 'obstacle', None, 1.5, 2.5)
+             for number in range(1, 10)]
+    with record(c1, 100.0) as running:
+        running.add(stops[:-1])
+        c1.swarm('backup', '--to', share)
+    for server in servers:
+        server.wipe()
+        server.swarm('restore', share)
+    with ExitStack() as stack:
+        records = [stack.enter_context(record(server, 200.0)) for server in servers]
+        records[1].add(stops[-1:])
+        for sender in records * 4:
+            sync = sender.sync(0.0)
+            assert set(sync.stops) <= {stops[-1]}
+            for receiver in records:
+                receiver.receive(0.0, sync)
+        for one in records:
+            assert list(all_stops(one.answer, StandstillQuery())) == stops
+            assert not one.is_catching_up()
+
+
+@pytest.fixture
+def running_gateway(c1):
+    """Return the black box that a gateway holds while it runs."""
+    folder = c1.root / GATEWAY / crashes.FOLDER
+    folder.mkdir()
+    with patch.object(black_box, 'faulthandler'), closing(black_box.BlackBox(
+            folder / f'gateway{black_box.SUFFIX}', {'node': 'gateway'})) as box:
+        yield box
+
+
+def test_the_files_of_a_running_gateway_are_not_replaced(c1, archive, running_gateway):
+    before = c1.files()
+    assert 'stop swarm-gateway' in c1.swarm('restore', archive, '--files-only', status=1)
+    assert c1.files() == before
+
+
+def test_what_a_killed_restore_has_extracted_is_deleted(c1, archive):
+    c1.write(f'{GATEWAY}/.swarm-restore-1/users.json', 'half')
+    c1.swarm('restore', archive, '--replace')
+    assert not list(c1.root.rglob('.swarm-restore-*'))
+
+
+@pytest.mark.parametrize('is_wiped', [True, False])
+def test_gateway_data_goes_where_the_restored_parameters_expect_it(c1, share, is_wiped):
+    files = {'etc/fleet/gateway.yaml': 'data_dir: /var/lib/fleet/web/data',
+             'var/lib/fleet/web/data/users.json': 'ann', 'var/lib/fleet/web/hooks/wms.json': '7'}
+    for name, text in files.items():
+        c1.write(name, text)
+    c1.swarm('backup', '--to', share)
+    if is_wiped:
+        c1.wipe()
+    c1.swarm('restore', share, '--replace')
+    assert {name: (c1.root / name).read_text() for name in files} == files
+
+
+def test_a_server_that_rejoins_its_cluster_keeps_the_current_voters_and_site(c1, share):
+    c1.write('etc/fleet/coordinator.yaml', 'voters: [c1]')
+    c1.swarm('backup', '--to', share)
+    c1.write('etc/fleet/fleet.env', 'NODE_ID=c1\nFLEET_ID=1\n')
+    current = {'etc/fleet/coordinator.yaml': 'join: true', 'etc/fleet/site/site.yaml': 'later'}
+    for name, text in current.items():
+        c1.write(name, text)
+    c1.swarm('restore', share, '--files-only')
+    assert {name: (c1.root / name).read_text() for name in current} == current
+
+
+def test_the_service_can_enter_folders_that_were_restored_with_a_strict_umask(c1, archive):
+    c1.wipe()
+    umask = os.umask(0o077)
+    try:
+        c1.swarm('restore', archive)
+    finally:
+        os.umask(umask)
+    assert (c1.root / 'etc/fleet/site').stat().st_mode & 0o777 == 0o755

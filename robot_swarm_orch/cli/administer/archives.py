@@ -15,7 +15,8 @@ from robot_swarm_orch.about import version
 from robot_swarm_orch.backups.archive import Archive, Origin, SUFFIX
 from robot_swarm_orch.backups.create import create, expired, select
 from robot_swarm_orch.backups.folders import Folders, GATEWAY, PARTS
-from robot_swarm_orch.backups.restore import fleet_in, newest, Outcome, restore, Target
+from robot_swarm_orch.backups.restore import (
+    CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target)
 from robot_swarm_orch.cli.administer.backup import follow_up
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
@@ -210,6 +211,8 @@ def _restore(options: Namespace) -> int:
     check(bool(settings or options.node), '--data-dir needs --node, such as --node c1')
     nodes = list(dict.fromkeys((options.node or _name(settings)).split(',')))
     has_log = not options.files_only and bool(options.node or folders.coordinator)
+    # The cluster has gone on since the backup, and `swarm init` has its current voters and site.
+    keeps = CLUSTER_CONFIG if options.files_only and 'FLEET_ID' in settings else ()
     try:
         archives = _read_archives(options.archives)
         sites = {one.origin.site for one in archives}
@@ -217,10 +220,12 @@ def _restore(options: Namespace) -> int:
         check(len(sites) == 1, f'the sites {" and ".join(sorted(sites))} cannot be mixed: name '
               "only archives of this server's site")
         own = newest(one for one in archives if one.origin.server in nodes)
+        if own and settings and folders.gateway:
+            folders = replace(folders, gateway=gateway_folder(own, folders))
         print('extracting and checking ...', file=sys.stderr)
         outcome = restore(archives, Target(
             folders, own.origin.server if own else nodes[0], nodes if has_log else (),
-            options.label, settings.get('CLUSTER_ID'), options.replace))
+            options.label, settings.get('CLUSTER_ID'), options.replace, keeps))
     except OSError as error:
         raise _explained(error) from error
     check(bool(outcome.sources), f'the archives have no files of {nodes[0]}: add one that has')

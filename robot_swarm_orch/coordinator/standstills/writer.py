@@ -44,8 +44,7 @@ class StandstillWriter(StandstillStore):
         """Open or create the file. The time keeps a restored file from reusing change numbers."""
         super().__init__(path, open_to_write(path, SCHEMA, LAYOUT))
         self._node_id, self._retention = node_id, retention
-        # Several coordinators may be restored from one file.
-        self._store_id = self._rows('SELECT * FROM identity')[0][0] ^ zlib.crc32(node_id.encode())
+        self._store_id = self._store_id_of(node_id)
         self._change = max(self._newest(), int(unix_s) * _CHANGES_PER_S)
         self._peers: Dict[str, Tuple[float, Sync]] = {}  # when each was last heard, and with what
 
@@ -129,6 +128,18 @@ class StandstillWriter(StandstillStore):
         return is_full
 
     # Copying
+
+    def _store_id_of(self, node_id: str) -> int:
+        # Several coordinators may be restored from one file.
+        return self._rows('SELECT * FROM identity')[0][0] ^ zlib.crc32(node_id.encode())
+
+    def mark_restored(self, sha256: str, coordinators: Iterable[str]) -> None:
+        """Note that coordinators restored from a file with this checksum have all its stops."""
+        with self._transaction():
+            self._db.execute('UPDATE identity SET number = ?', (int(sha256[:15], 16),))
+            self._db.executemany('INSERT OR REPLACE INTO copied VALUES (?, ?)', [
+                (self._store_id_of(name), self._newest()) for name in coordinators])
+        self._store_id = self._store_id_of(self._node_id)
 
     def _newest(self) -> int:
         return self._rows('SELECT max(change) FROM stop')[0][0] or 0
