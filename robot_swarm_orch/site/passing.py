@@ -56,6 +56,11 @@ def passing_width_m(site: Site, a: int, b: int) -> Tuple[float, float]:
 
 def passing_width_for_m(site: Site, robot: str, a: int, b: int) -> Tuple[float, float]:
     """Return the same for one robot, which cannot pass where its yaw is prescribed."""
+    return passing_width_m(site, a, b) if may_steer_on(site, robot, a, b) else NO_WIDTH
+
+
+def may_steer_on(site: Site, robot: str, a: int, b: int) -> bool:
+    """Return whether a lane may be part of a pass, which obeys neither doors nor yaw rules."""
     rules = site.driving_of(robot)
-    is_free = rules.may_turn(a) and rules.may_turn(b) and not rules.offset_rad(a, b)
-    return passing_width_m(site, a, b) if is_free else NO_WIDTH
+    return (site.is_street(a, b) and a not in site.guards and b not in site.guards
+            and rules.may_turn(a) and rules.may_turn(b) and not rules.offset_rad(a, b))

@@ -38,7 +38,7 @@ are longer simulations and searches, or start more fleets over DDS:
     offload_over_dds, operations_over_dds, report_glance, running, rviz_over_dds, shift_leader,
     passing_over_dds, simulation_time_over_dds, site_over_dds, unknown_robot]
   package: [cpp_consumer]
-  passing: [passing_fleet]
+  passing: [passing_fleet, passing_limits]
   right_of_way: [authority_invariant, authority_mutants, authority_of_heirs*, blocked_ways, jams,
     obstacle_beliefs, obstructions, pauses, progress_guarantee, site_change_model, ways_by_load]
   security: [signed_fleet]

@@ -9,7 +9,8 @@ Decides when one robot passes an obstacle, changes its path, or gives up.
    never depends on another robot to finish or to return.
 3. If something stands on the path, such as a part of the obstacle that was hidden, it plans again.
 4. After `replan_after_s` without the nodes or without progress, it gives up. It returns to its
-   lane, and stops at the obstacle as it does where passing is not possible.
+   lane, and stops at the obstacle as it does where passing is not possible. The pause before the
+   next attempt doubles each time, so that the fleet learns that the lane is closed.
 """
 
 from math import inf, sqrt
@@ -27,14 +28,36 @@ from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.types import Nodes, Odometry, Peer, Pose
 
-LOOK_PERIOD_S, _RESTING_LOOK_S = 0.25, 1.0
+LOOK_PERIOD_S = 0.25
+FREE_LOOK_S, RESTING_LOOK_S = 0.5, 1.0  # the same while nothing is in the way
+TOUCH_M = 0.07            # the limiter stops for what is this near to the body's side
 _STANDING_S = 0.8         # an obstacle is passed once it has not moved for this long
 _STANDING_ON_PATH_S = 0.5
 _REPLAN_S, _RETRY_S = 1.0, 2.0  # while nodes are awaited, and after no path was found
-_TOUCH_M = 0.07           # the limiter stops for what is this near to the body's side
+_RETRY_MAX_S = 8.0        # searches become rarer while the robot waits on its lane
 _NEARER_M = 0.08          # than planned, an obstacle makes a new path necessary
 _STILL_RADPS, _TURNS_S = 0.05, 20.0
 _PROGRESS_M, _ARRIVED_M = 0.2, 0.05
+_SAME_OBSTACLE_M, _PAUSE_MAX_S = 5.0, 300.0
+
+
+def look_distance_m(config: RobotConfig) -> float:
+    """Return how far ahead a robot must notice an obstacle to pass it without a stop."""
+    return ((RAMP_ROOMS + 1.0) * (config.footprint_radius_m + config.position_error_m)
+            + stop_distance_m(config.speed_mps, _STANDING_S + LOOK_PERIOD_S + FREE_LOOK_S,
+                              0.5 * config.brake_mps2))
+
+
+class _Failure(NamedTuple):
+    """Where and when a robot returned to its lane, and how long it does not try again there."""
+
+    point: complex
+    at_s: float
+    pause_s: float
+
+    def applies(self, point: complex, now_s: float) -> bool:
+        """Return whether a point is at the same obstacle, and the pause still lasts."""
+        return abs(point - self.point) < _SAME_OBSTACLE_M and now_s < self.at_s + self.pause_s
 
 
 class Scene(NamedTuple):
@@ -76,6 +99,12 @@ class Maneuver:
         self._stop_index: Optional[int] = None  # of the last free point of an obstructed path
         self._progress: Tuple[complex, float] = (complex(inf), 0.0)  # where it was, since when
         self._has_given_up = False
+        self._failure: Optional[_Failure] = None
+
+    @property
+    def is_idle(self) -> bool:
+        """Return whether the robot is on its lane, and knows of nothing in its way."""
+        return self.lane is None and self.requested is None and not self.surroundings.is_watching
 
     @property
     def phase(self) -> Passing:
@@ -104,9 +133,14 @@ class Maneuver:
         self._kept = tuple(dict.fromkeys((*self._kept, *nodes)))
 
     def end(self, pause_s: float = 0.0) -> None:
-        """Be on the lane again; after a pass that failed, plan no other for `pause_s`."""
+        """Be on the lane again; after a pass that failed, pause for at least `pause_s`."""
         self._has_given_up = self.phase == Passing.RETURNING
-        self._plan_s = self.look_s + pause_s if self._has_given_up else -inf
+        last, self._failure, self._plan_s = self._failure, None, -inf
+        if self._has_given_up and self.plan is not None:
+            point = complex(self.plan.path[-1])
+            if last is not None and last.applies(point, self.look_s - _PAUSE_MAX_S):
+                pause_s = max(pause_s, min(2.0 * last.pause_s, _PAUSE_MAX_S))
+            self._failure = _Failure(point, self.look_s, pause_s)
         self.lane = self.plan = self.requested = None
         self._kept = ()
 
@@ -145,17 +179,18 @@ class Maneuver:
         if self.surroundings.standing_s(scene.now_s, points) < _STANDING_S:
             self.requested, self._has_given_up = None, False
             self.be_patient()
-            if not len(points) and scene.body.motion.speed_mps < STILL_MPS:
-                self.look_s = scene.now_s + _RESTING_LOOK_S
             return
         self._has_given_up |= self._is_stuck(scene)
-        if not self._may_plan(scene):
+        if not self._may_plan(scene) or self._failure is not None and self._failure.applies(
+                route.point_at(blocked_m), scene.now_s):
             return
         braking_m = scene.body.motion.speed_mps ** 2 / config.brake_mps2
         ramp_m = RAMP_ROOMS * route.room_m + config.footprint_radius_m - scene.half_width_m
         start_m = max(here_m, blocked_m - ramp_m, min(here_m + braking_m, blocked_m - 0.5))
         self._request(scene, route.part(start_m, route.length_m), route.point_at(start_m),
                       blocked_m - route.stations_m[route.index_at(start_m)])
+        waited_s = scene.now_s - self._progress[1]
+        self._plan_s = max(self._plan_s, scene.now_s + min(0.5 * waited_s, _RETRY_MAX_S))
 
     def look_along_path(self, scene: Scene, lane: WideLane) -> None:
         """Plan again if the path is obstructed, and turn round if that does not help."""
@@ -200,10 +235,9 @@ class Maneuver:
     def _on_route(self, scene: Scene, here_m: float) -> Tuple[np.ndarray, float]:
         """Return the points of the next obstacle, and the station at which the body meets it."""
         route, config, points = scene.route, scene.config, self.surroundings.points
-        reach_m = scene.half_width_m + _TOUCH_M
+        reach_m = scene.half_width_m + TOUCH_M
         stations_m, off_m = route.locate(points)
-        far_m = here_m + (RAMP_ROOMS + 1.0) * route.room_m + stop_distance_m(
-            config.speed_mps, _STANDING_S + 2.0 * LOOK_PERIOD_S, 0.5 * config.brake_mps2)
+        far_m = here_m + look_distance_m(config)
         is_hit = (off_m < reach_m) & (stations_m > here_m) & (stations_m < far_m)
         meets_m = stations_m[is_hit] - np.sqrt(reach_m ** 2 - off_m[is_hit] ** 2)
         first_m = float(meets_m.min(initial=inf))
@@ -227,6 +261,7 @@ class Maneuver:
         here = point_of(scene.body.pose)
         if abs(here - self._progress[0]) > _PROGRESS_M:
             self._progress = here, scene.now_s
+            self._plan_s = min(self._plan_s, scene.now_s + _RETRY_S)
         motion = scene.body.motion  # turning on the spot takes time too
         is_busy = motion.speed_mps >= STILL_MPS or abs(motion.yaw_rate_radps) >= _STILL_RADPS
         return scene.now_s - self._progress[1] >= scene.config.replan_after_s + _TURNS_S * is_busy

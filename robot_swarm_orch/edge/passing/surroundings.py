@@ -3,8 +3,8 @@
 """The obstacles around a robot as points in the map frame, and whether they stand still."""
 
 from cmath import rect
-from math import inf
-from typing import Iterable, Optional
+from math import inf, pi
+from typing import Iterable, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.edge.passing.path_search import distances_m
@@ -19,6 +19,38 @@ _HIDDEN_S, _WATCH_S = 30.0, 1.0
 _SAME_PLACE_M = (0.15, 0.35)  # the spacing of the beams there, within these limits
 _SAME_SHARE = 0.7
 _PEER_MARGIN_M, _PEER_LAG_S = 0.2, 0.5  # how far a neighbor may be from its last state
+# A lidar sees only legs. So a person whom the camera detects counts as a circle of this size.
+_PERSON = 0.7 * np.exp(2j * pi * np.arange(32) / 32)
+
+
+def sensed_points(body: Odometry, scan: Scan, sight: Optional[Sight],
+                  range_m: float = _RANGE_M) -> np.ndarray:
+    """Return what the lidar shows within a range, and all that the camera has located."""
+    ranges_m, points = np.asarray(scan.ranges_m), NO_POINTS
+    beams = ((ranges_m > 0.0) & (ranges_m < range_m)).nonzero()[0]
+    if len(beams):
+        origin, turn = _frame_of(scan, body)
+        points = origin + turn * points_at(
+            ranges_m[beams], scan.angle_min_rad + scan.angle_step_rad * beams).astype(complex)
+    if sight is not None:
+        points = np.concatenate((points, [complex(*xy) for xy in sight.obstacles],
+                                 *(complex(*xy) + _PERSON for xy in sight.people)))
+    return points[np.isfinite(points)] if len(points) else NO_POINTS
+
+
+def without_peers(points: np.ndarray, peers: Iterable[Peer]) -> np.ndarray:
+    """Return the points that belong to no robot of the fleet."""
+    for peer in peers:
+        points = points[np.abs(points - complex(peer.pose.x_m, peer.pose.y_m)) > (
+            peer.footprint_radius_m + _PEER_MARGIN_M + _PEER_LAG_S * abs(peer.motion.speed_mps))]
+    return points
+
+
+def _frame_of(scan: Scan, body: Odometry) -> Tuple[complex, complex]:
+    """Return the robot's position and direction at the time of a scan."""
+    pose, age_s = body.pose, body.taken_s - scan.taken_s
+    turn = rect(1.0, pose.yaw_rad - body.motion.yaw_rate_radps * age_s)
+    return complex(pose.x_m, pose.y_m) - turn * body.motion.speed_mps * age_s, turn
 
 
 class Surroundings:
@@ -34,19 +66,8 @@ class Surroundings:
     def update(self, now_s: float, body: Odometry, scan: Scan, sight: Optional[Sight],
                peers: Iterable[Peer], keeps_hidden: bool) -> None:
         """Take in a scan; keeps_hidden: remember points for as long as they are out of view."""
-        pose, age_s = body.pose, body.taken_s - scan.taken_s
-        turn = rect(1.0, pose.yaw_rad - body.motion.yaw_rate_radps * age_s)
-        origin = complex(pose.x_m, pose.y_m) - turn * body.motion.speed_mps * age_s
-        ranges_m = np.asarray(scan.ranges_m)
-        beams = np.flatnonzero((ranges_m > 0.0) & (ranges_m < _RANGE_M))
-        fresh = origin + turn * points_at(
-            ranges_m[beams], scan.angle_min_rad + scan.angle_step_rad * beams).astype(complex)
-        if sight is not None and sight.obstacles:
-            fresh = np.concatenate((fresh, np.array(sight.obstacles) @ (1.0, 1j)))
-        for peer in peers:
-            fresh = fresh[np.abs(fresh - complex(peer.pose.x_m, peer.pose.y_m)) > (
-                peer.footprint_radius_m + _PEER_MARGIN_M
-                + _PEER_LAG_S * abs(peer.motion.speed_mps))]
+        origin, turn = _frame_of(scan, body)
+        fresh = without_peers(sensed_points(body, scan, sight), peers)
         is_kept = self._seen_s > now_s - _MEMORY_S
         if keeps_hidden:
             local = (self.points - origin) / turn
@@ -58,6 +79,11 @@ class Surroundings:
         if keeps_hidden:
             newest = np.unique((self.points / GRID_M).round(), return_index=True)[1]
             self.points, self._seen_s = self.points[newest], self._seen_s[newest]
+
+    @property
+    def is_watching(self) -> bool:
+        """Return whether something was in the way at the last look."""
+        return len(self._watched) > 0
 
     def standing_s(self, now_s: float, in_the_way: np.ndarray) -> float:
         """Watch the points that are in the way; return for how long they were seen in place."""

@@ -30,7 +30,7 @@ def update_operating_mode(agent: AgentState, inputs: Inputs, odometry: Odometry)
     if previous == Mode.LOST and agent.zone_roster():
         rejoin(agent)  # its neighbors in the free zone assume that it does not move
     elif mode == Mode.AUTOMATIC and where.track is not None:
-        if where.is_passing and previous == Mode.LOST:
+        if where.is_passing and previous == Mode.LOST and not where.was_brought:
             return
         beside = interrupted_pass(agent, book.held, odometry) if where.is_passing else None
         where.find_place(where.track, odometry, agent.runner.goal)

@@ -2,22 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """Connects the passing maneuver to a robot's agent: looking ahead, starting and resuming."""
 
-from math import cos, inf
+from itertools import pairwise
+from math import cos, inf, isfinite
 from typing import FrozenSet, Iterator, Optional
 
 import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.domain.robot_states import Passing
-from robot_swarm_orch.edge.passing.maneuver import LOOK_PERIOD_S, Scene
+from robot_swarm_orch.edge.passing.maneuver import (
+    FREE_LOOK_S, look_distance_m, LOOK_PERIOD_S, RESTING_LOOK_S, Scene, TOUCH_M)
 from robot_swarm_orch.edge.passing.path_following import point_of, STRAY_M
 from robot_swarm_orch.edge.passing.planning import Plan
+from robot_swarm_orch.edge.passing.surroundings import sensed_points, without_peers
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.obstacle_reports import SOMETHING
-from robot_swarm_orch.site.passing import allows_passing
+from robot_swarm_orch.site.passing import allows_passing, may_steer_on
 from robot_swarm_orch.types import Nodes, Odometry, Reason
 
 _ROUTE_M = 20.0        # of the route count, after the lanes that the robot is committed to
@@ -41,8 +44,9 @@ def usable_nodes(agent: AgentState) -> FrozenSet[int]:
 
 def passing_mps(agent: AgentState, lane: WideLane) -> float:
     """Return the highest speed beside some lanes."""
+    gear = agent.steering.gear
     return min(agent.site.passing.speed_mps, agent.body.limiter.config.speed_mps,
-               *(edge.speed_mps for edge in lane.edges))
+               inf if gear is None else gear.speed_mps, *(edge.speed_mps for edge in lane.edges))
 
 
 def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) -> None:
@@ -50,7 +54,11 @@ def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) 
     maneuver, inputs, pose = agent.passing, tick.inputs, estimate.pose
     if maneuver.requested is not None and _lanes_before(track, maneuver.requested) is None:
         maneuver.withdraw()
-    if inputs.now_s < maneuver.look_s:
+    if inputs.now_s < maneuver.look_s or not isfinite(pose.x_m + pose.y_m + pose.yaw_rad):
+        return
+    if maneuver.is_idle and not _sees_obstacle(agent, tick, track, estimate):
+        rests = estimate.motion.speed_mps < STILL_MPS and len(track.nodes) > 1
+        maneuver.look_s = inputs.now_s + (RESTING_LOOK_S if rests else FREE_LOOK_S)
         return
     maneuver.look_s = inputs.now_s + LOOK_PERIOD_S
     route = _route(agent, track) if _may_look(agent) else None
@@ -61,11 +69,9 @@ def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) 
     peers = agent.peers.near(pose.x_m, pose.y_m, _PEERS_M, inputs.now_s, agent.robot)
     maneuver.surroundings.update(inputs.now_s, estimate, inputs.scan, inputs.sight, peers,
                                  keeps_hidden=maneuver.lane is not None)
-    footprint = agent.site.polygon_of(agent.robot)
-    half_width_m = (agent.config.footprint_radius_m if footprint is None
-                    else max(abs(y) for _, y in footprint.polygon(not tick.is_empty)))
     scene = Scene(inputs.now_s, estimate, route, usable_nodes(agent),
-                  frozenset(agent.book.vows.bound), peers, half_width_m, agent.config)
+                  frozenset(agent.book.vows.bound), peers, _half_width_m(agent, tick),
+                  agent.config)
     if maneuver.lane is None:
         maneuver.look_along_lane(scene)
     else:
@@ -73,6 +79,36 @@ def look_ahead(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) 
         if maneuver.phase == Passing.DRIVING and not maneuver.is_obstructed and (
                 estimate.motion.speed_mps >= STILL_MPS):
             _report_passable(agent, scene, maneuver.lane)
+
+
+def _sees_obstacle(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) -> bool:
+    """Return whether anything but a robot is on the next lanes. Most looks end with this test."""
+    inputs, pose = tick.inputs, estimate.pose
+    if inputs.scan is None or len(track.nodes) < 2:
+        return False
+    far_m = look_distance_m(agent.config)
+    points = sensed_points(estimate, inputs.scan, inputs.sight, far_m)
+    if not len(points):
+        return False
+    lanes, left_m = [], far_m + track.offset_m(pose.x_m, pose.y_m)
+    for way in pairwise(track.nodes):
+        if left_m <= 0.0 or not agent.site.is_street(*way):
+            break
+        edge = track.roadmap.edge(*way)
+        lanes.append((complex(edge.x_m, edge.y_m), complex(edge.ux, -edge.uy), edge.length_m))
+        left_m -= edge.length_m
+    starts, turns, lengths_m = np.array(lanes, complex).reshape(-1, 3).T[..., None]
+    local = (points - starts) * turns
+    off_m = np.abs(local - np.minimum(np.maximum(local.real, 0.0), lengths_m.real))
+    points = points[(off_m < _half_width_m(agent, tick) + TOUCH_M).nonzero()[1]]
+    return bool(len(points) and len(without_peers(points, agent.peers.near(
+        pose.x_m, pose.y_m, _PEERS_M, inputs.now_s, agent.robot))))
+
+
+def _half_width_m(agent: AgentState, tick: Tick) -> float:
+    footprint = agent.site.polygon_of(agent.robot)
+    return (agent.config.footprint_radius_m if footprint is None
+            else max(abs(y) for _, y in footprint.polygon(not tick.is_empty)))
 
 
 def _report_passable(agent: AgentState, scene: Scene, lane: WideLane) -> None:
@@ -101,11 +137,11 @@ def _may_look(agent: AgentState) -> bool:
 
 
 def _route(agent: AgentState, track: Track) -> Optional[WideLane]:
-    """Return the next lanes, up to a door, a lift, a free zone or a reversal."""
+    """Return the next lanes, up to a door, a lift, a free zone, a yaw rule or a reversal."""
     site, nodes, length_m = agent.site, track.nodes[:1], 0.0
     for node in track.nodes[1:]:
-        if (length_m > _ROUTE_M or node in nodes or node in site.guards
-                or not site.is_street(nodes[-1], node)):
+        if (length_m > _ROUTE_M or node in nodes
+                or not may_steer_on(site, agent.robot, nodes[-1], node)):
             break
         if len(nodes) > max(1, agent.where.committed):
             length_m += site.edge_length_m(nodes[-1], node)
@@ -177,8 +213,11 @@ def interrupted_pass(agent: AgentState, held: Nodes, odometry: Odometry) -> Opti
     if not can_pass(agent) or _is_on_roadmap(agent, held, odometry):
         return None
     here = point_of(odometry.pose)
+    # A lane behind the robot counts only if its start is held: another robot could be on it.
     lanes = [lane for nodes in _short_routes(agent, held)
-             if (lane := _widened(agent, nodes)).reach_m
+             if all(may_steer_on(agent.site, agent.robot, *way) for way in pairwise(nodes))
+             and (lane := _widened(agent, nodes)).reach_m
+             and (nodes[0] in held or lane.station_of(here) <= lane.stations_m[1])
              and is_inside(agent, lane, frozenset(held), odometry)]
 
     def rank(lane: WideLane) -> tuple:
@@ -206,8 +245,7 @@ def _short_routes(agent: AgentState, held: Nodes) -> Iterator[Nodes]:
     for b in sorted(filter(site.is_point, held)):
         for a in agent.where.roadmap.into(b):
             yield a, b
-            yield from ((a, b, c) for c in site.successors[b]
-                        if c in held and c != a and site.is_street(b, c))
+            yield from ((a, b, c) for c in site.successors[b] if c in held and c != a)
 
 
 def resume(agent: AgentState, lane: Optional[WideLane]) -> None:
