@@ -52,7 +52,9 @@ function ofFleet(desk) {
       desk.tab = 'orders';
       desk.refresh();
     }, 2, `Queue full: ${waiting} waiting, new orders are rejected`)] : [],
-    ...active.filter(({ kind }) => kind === 'stall').map((alert) => row(
+    ...active.filter(({ kind, robot }) => kind === 'stall' && !robot).map(
+      (alert) => row('Obstacle', open, 1, `${alert.title}. ${alerts.action(alert)}`)),
+    ...active.filter(({ kind, robot }) => kind === 'stall' && robot).map((alert) => row(
       alert.robot ?? '', () => desk.chooseByName(alert.robot), 2,
       `Stuck because ${alert.operator_cause}. ${alerts.action(alert)}`))];
 }

@@ -52,6 +52,7 @@ class Diagnosis(ReasonTable):
     OBSTACLE = Code(WARNING, '{what} blocks the lane ' + _WHERE,
                     earlier=['{what} bars the way ' + _WHERE])
     STALL = Code(WARNING, 'no progress for {for_s:.0f} s: {robots} at {places}, because {why}')
+    LANE_OBSTRUCTED = Code(WARNING, 'lane {lane} has been obstructed for {for_s:.0f} s')
     CAMERA = Code(WARNING, '{robot:s}: its camera {trouble}')
     LATE_TICKS = Code(WARNING, '{percent:.1f} % of ticks were late')
     HIGH_CPU = Code(WARNING, 'CPU usage is {cores:.2f} of a core')

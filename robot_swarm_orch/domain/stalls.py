@@ -17,6 +17,8 @@ WAIT_KIND = 'stall'
 CAUSES = {code.name: code for code in StallCause.codes()}
 """The causes by name. The most specific come first."""
 
+OBSTRUCTED = StallCause.OBSTRUCTED.name
+
 
 @dataclass(frozen=True)
 class Stall:
@@ -25,6 +27,7 @@ class Stall:
 
     places: names of where they are. node: the first of these. for_s: the longest time without
     progress [s]. cause: a key of CAUSES. culprit: the robot, device or place that it is about.
+    Without robots, it is an obstacle that stays, and its place is the lane.
     """
 
     robots: Tuple[str, ...]
@@ -47,6 +50,8 @@ class Stall:
     @property
     def text(self) -> str:
         """Return how long, who, where and why."""
+        if not self.robots:
+            return Diagnosis.LANE_OBSTRUCTED(lane=self.culprit, for_s=self.for_s)
         return Diagnosis.STALL(for_s=self.for_s, robots=joined(self.robots),
                                places=joined(self.places), why=self.explanation)
 
@@ -57,7 +62,7 @@ class Stall:
 
     def as_wait(self) -> Tuple[str, int, str, str, float]:
         """Return a row of the waits. No robot has its name, so earlier releases ignore it."""
-        return (f'{WAIT_KIND} {self.robots[0]}', self.node, WAIT_KIND,
+        return (f'{WAIT_KIND} {(self.robots or self.places)[0]}', self.node, WAIT_KIND,
                 json.dumps(asdict(self), separators=(',', ':')), self.for_s)
 
 
@@ -70,4 +75,4 @@ def stall_from_json(text: str) -> Optional[Stall]:
                       str(row['culprit']))
     except (KeyError, OverflowError, TypeError, ValueError):
         return None
-    return stall if stall.robots and stall.places else None
+    return stall if stall.places and (stall.robots or stall.cause == OBSTRUCTED) else None

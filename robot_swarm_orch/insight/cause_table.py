@@ -244,6 +244,7 @@ class Why(ReasonTable):
     STALLED = Row(
         ERROR, 'is stalled{together} at {places}: no progress for {for_s:.0f} s, because {why}',
         'is stuck{together} at {places}: no progress for {for_s:.0f} s, because {why}')
+    LANE_OBSTRUCTED = Row(WARNING, 'has held up traffic for {for_s:.0f} s, because {why}')
     CHARGER_FAILED = Row(ERROR, '{why}, so robots avoid it', '',
                          'check its power and contacts; a robot tries it again later')
     TWO_FLEETS = Row(ERROR, 'is the site id of two fleets, which are both active here',

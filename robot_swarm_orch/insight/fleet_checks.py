@@ -283,7 +283,8 @@ def processes(facts: Facts) -> List[Finding]:
     for name, process in sorted(facts.picture.processes.items()):
         state, *words = map(Diagnosis.read, process.words)
         others = [word for word in words if word not in of_links
-                  and word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL, Diagnosis.CAMERA)]
+                  and word.code not in (Diagnosis.OBSTACLE, Diagnosis.STALL, Diagnosis.CAMERA,
+                                        Diagnosis.LANE_OBSTRUCTED)]
         if process.level > 0 and (others or not words):
             text, codes = '; '.join([state, *others]), {word.code for word in (state, *others)}
             remedy = next((_REMEDIES[code] for code in _REMEDIES if code in codes), 'see its log')

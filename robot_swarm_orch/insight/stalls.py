@@ -19,7 +19,10 @@ def stalls_in(waits: Mapping[str, Wait]) -> Tuple[Stall, ...]:
 
 
 def stall_cause(picture: Picture, stall: Stall, robot: str = '') -> Cause:
-    """Return a stall as a cause of one of its robots; by default of the first."""
+    """Return a stall as a cause of one of its robots, by default the first, or of its lane."""
+    if not stall.robots:
+        return Why.LANE_OBSTRUCTED.of(picture, stall.places[0], stall.node, for_s=stall.for_s,
+                                      advice=stall.explanation, why=stall.explanation)
     robot = robot or stall.robots[0]
     others = [other for other in stall.robots if other != robot]
     return Why.STALLED.of(

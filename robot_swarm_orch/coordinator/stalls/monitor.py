@@ -25,8 +25,9 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_of_service
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
 from robot_swarm_orch.coordinator.stalls.obstacles import ObstacleWaits
+from robot_swarm_orch.coordinator.stalls.obstructed_lanes import ObstructedLanes
 from robot_swarm_orch.coordinator.stalls.trips import Trip
-from robot_swarm_orch.domain.stalls import Stall
+from robot_swarm_orch.domain.stalls import OBSTRUCTED, Stall
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.types import Report
@@ -68,8 +69,9 @@ class StallMonitor:
                  obstacle_alert_s: float = CoordinatorConfig.obstacle_alert_s):
         """Watch a fleet on the site of a planner."""
         self._fleet, self._planner, self._site = fleet, planner, planner.site
-        self._obstacles = ObstacleWaits(fleet, planner.site, obstacles or ObstacleBoard(),
-                                        obstacle_alert_s)
+        board = obstacles or ObstacleBoard()
+        self._obstacles = ObstacleWaits(fleet, planner.site, board, obstacle_alert_s)
+        self._lanes = ObstructedLanes(planner.site, board, obstacle_alert_s)
         self._xy: List[List[float]] = planner.site.xy.tolist()
         self._trips: Dict[int, Trip] = {}
         self._stalled: Dict[int, _Stalled] = {}
@@ -87,7 +89,11 @@ class StallMonitor:
             self._sample(now_s, number)
         self._slice = (self._slice + 1) % _SLICES
         if not self._slice:
-            self.stalls = self._reports(now_s) if self._stalled or self.stalls else ()
+            of_robots = self._reports(now_s) if self._stalled or self.stalls else ()
+            named = {stall.culprit for stall in of_robots}
+            self._lanes.update(now_s, self._trips.values())
+            self.stalls = (*of_robots, *(stall for stall in self._lanes.stalls(now_s)
+                                         if stall.culprit not in named))
 
     def _sample(self, now_s: float, number: int) -> None:
         report, trip = self._fleet.reports.report_of(number), self._trips.get(number)
@@ -99,12 +105,14 @@ class StallMonitor:
             self._trips[number] = Trip(now_s, self._site, report, node, trip)
             self._stalled.pop(number, None)
         else:
-            clock_s = trip.clock_s
+            clock_s, cause = trip.clock_s, trip.cause
             trip.sample(now_s, self._site, report, node)
             if number in self._stalled:
                 self._check_recovery(number, trip)
             if self._is_suspect(now_s, trip):
                 self._examine(now_s, number, trip, clock_s)
+            elif number in self._stalled and cause and cause[0] == OBSTRUCTED:
+                trip.cause = cause  # it only backs out, or drives up to look again
 
     def _node_of(self, report: Report) -> int:
         """Return the reserved node that is nearest to a robot, -1 if it has none."""

@@ -7,6 +7,7 @@ from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.stalls.blockers import Fleet
 from robot_swarm_orch.coordinator.stalls.trips import Trip
+from robot_swarm_orch.domain.stalls import OBSTRUCTED
 from robot_swarm_orch.routing.obstacle_reports import (
     LaneReport, OBJECT, ObstacleBoard, SOMETHING, undirected)
 from robot_swarm_orch.site import Site
@@ -52,7 +53,7 @@ class ObstacleWaits:
             return None
         # A series of short obstacles must not hide a robot that never gets on.
         is_recent = report.seen_for_s < self._alert_s and waited_s < 2.0 * self._alert_s
-        return HeldUp(is_recent, ('obstructed', describe(self._site, report)))
+        return HeldUp(is_recent, (OBSTRUCTED, describe(self._site, report)))
 
     def _near(self, now_s: float, node: int, within_m: float) -> Optional[LaneReport]:
         xy = self._site.xy

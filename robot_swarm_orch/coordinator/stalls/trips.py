@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Where one robot has been on the way to its goal, recorded without any route search."""
 
+from itertools import pairwise
 from math import dist
 from typing import Dict, List, Optional, Set, Tuple
 
@@ -84,6 +85,10 @@ class Trip:
         self._steps.add(step)
         self.recent.add(node)
         self.visits.setdefault(node, self.clock_s)
+
+    def lanes_just_left(self) -> List[Tuple[int, int]]:
+        """Return the last lanes that it has driven to their end, if it is on new ground."""
+        return list(pairwise(list(self.visits)[-1 - min(self.fresh, 3):-1]))
 
     def _reach_m(self, site: Site) -> float:
         """Return how far the robot may drive until it is at another node, with a margin [m]."""

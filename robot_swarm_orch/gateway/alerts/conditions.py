@@ -19,6 +19,8 @@ KINDS = (STOP, ALARM, NO_QUORUM, ROBOT_OFFLINE, QUEUE_FULL, ROBOT_FAULT, STALL,
     'stop', 'alarm', 'no_quorum', 'robot_offline', 'queue_full', 'robot_fault', 'stall',
     'coordinator_offline', 'internal_error')
 
+STALL_TITLES = {'stalled': '{} is stuck', 'lane_obstructed': 'Lane {} is obstructed'}
+
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
 _DEAF_S = 5.0  # longer than the fleet status outlasts its leader
@@ -92,11 +94,11 @@ def of_report(report: Report, view: Optional[FleetView] = None) -> Optional[Cond
 def of_explanation(why: Document) -> Iterator[Condition]:
     """Yield the stalls, internal errors and offline coordinators in the fleet's explanation."""
     for cause in why['causes']:
-        if cause['kind'] == 'stalled':
-            found = cause['arguments']['why']
-            yield Condition(STALL, cause['who'], WARNING, f'{cause["who"]} is stuck',
+        if cause['kind'] in STALL_TITLES:
+            found, who = cause['arguments']['why'], cause['who']
+            yield Condition(STALL, who, WARNING, STALL_TITLES[cause['kind']].format(who),
                             cause['remedy'], CAUSES[found['code']](**found['arguments']),
-                            cause['who'], reason_code=found['code'])
+                            who if cause['kind'] == 'stalled' else '', reason_code=found['code'])
     for part, text in why.get('internal_errors', {}).items():
         yield Condition(INTERNAL_ERROR, part, WARNING, 'Software error in fleet control',
                         'Call IT to report it, with the crash report. An order that is set aside '

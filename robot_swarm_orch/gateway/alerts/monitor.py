@@ -159,7 +159,7 @@ class AlertMonitor:
             return
         try:
             why = await self._port.explain()
-            is_known = all(cause['kind'] == 'stalled' for cause in why['causes'])
+            is_known = all(cause['kind'] in found.STALL_TITLES for cause in why['causes'])
             self._explained = list(found.of_explanation(why)) if is_known else None
             for _ in range(_PAGES_MAX):
                 if self._read_index is None or not self._awaits_notes():

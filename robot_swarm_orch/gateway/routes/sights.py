@@ -58,7 +58,7 @@ def add_sight_routes(app: Api, gate: Gate, names: Names) -> None:
 
     @app.serve('GET /fleet/why', 'viewer', 'sights')
     async def explain_fleet() -> ToldWhy:
-        """List the places where robots make no progress, each as a cause of the kind `stalled`."""
+        """List robots without progress (`stalled`) and lasting obstacles (`lane_obstructed`)."""
         return ToldWhy(**await port.explain())
 
     @app.serve('GET /audit', 'viewer', 'sights')
