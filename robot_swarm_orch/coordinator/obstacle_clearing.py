@@ -5,7 +5,7 @@
 from typing import Collection, List, Tuple
 
 from robot_swarm_orch.routing.obstacle_reports import (
-    LASTS_S, ObstacleBoard, OwnObstacles, undirected, Way)
+    LASTS_S, ObstacleBoard, OPERATOR, OwnObstacles, undirected, Way)
 from robot_swarm_orch.types import FloorNews
 
 
@@ -29,7 +29,7 @@ class ObstacleClearing:
                    if lane in named or any(node in nodes for node in lane)]
         for lane in cleared:
             self._count += 1
-            source = OwnObstacles(f'operator_{self._term}_{self._count}', self._board, asks=False)
+            source = OwnObstacles(f'{OPERATOR}{self._term}_{self._count}', self._board, asks=False)
             source.clear(now_s, lane)
             self._sources.append((now_s + LASTS_S, source))
         return cleared

@@ -27,6 +27,9 @@ SOMETHING, OBJECT, PERSON = 'something', 'object', 'person'
 CLEAR = ''
 """The `what` of a free lane, as FloorSighting.msg defines it."""
 
+OPERATOR = 'operator_'
+"""The prefix of the sources that stand for an operator's `unblock`."""
+
 LASTS_S, PERSON_LASTS_S = 180.0, 10.0
 """An observation is forgotten after this long; that of a person near a node sooner [s]."""
 
@@ -167,6 +170,13 @@ class ObstacleBoard:
     def report_on(self, now_s: float, lane: Way) -> Optional[LaneReport]:
         """Return the report of an obstacle on a lane, seen from either end."""
         return self.reports(now_s).get(undirected(lane))
+
+    def is_cleared_by_operator(self, lane: Way) -> bool:
+        """Return whether the latest observation of a lane is an operator's."""
+        latest = max((one for _, reports in self._sources.values() for one in reports
+                      if (one.start, one.end) == lane),
+                     key=lambda one: one.last_seen_s, default=None)
+        return latest is not None and latest.source.startswith(OPERATOR)
 
     def blocked(self, now_s: float) -> Mapping[Way, Tuple[str, float, str]]:
         """Return (what, when last seen, source) by lane as reported, with people near nodes."""

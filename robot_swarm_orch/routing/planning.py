@@ -33,6 +33,7 @@ STRAIGHT_RAD = 0.087
 # What a planner keeps: as many tables as fit, but enough for one allocation.
 _TABLES_BYTES = 64 << 20
 _TABLES_MIN = 64
+_DELAYED_TABLES = 32  # delays on lanes change every few seconds, so their tables are soon useless
 # Goals whose costs from many starts are looked up in one go.
 _AT_ONCE = 16
 
@@ -266,7 +267,7 @@ class Planner:
         self.graph = ArcGraph(site, robot.speed_mps, lambda angles: turn_costs_s(angles, robot))
         self.look_ahead = LookAhead(self.graph, robot, site.clearance_m,
                                     float(turn_costs_s(np.array([0.5 * pi]), robot)[0]))
-        self._tables = OrderedDict()
+        self._tables, self._delayed_tables = OrderedDict(), OrderedDict()
         self._barred = None  # arcs that its robots may not drive; None: none
         self._others = {}    # nodes where some robots may not be -> the planner for these
         fitting = max(_TABLES_MIN, _TABLES_BYTES // self.graph.table_bytes)
@@ -285,7 +286,7 @@ class Planner:
         if (barred, rules) not in self._others:
             other = self._others[barred, rules] = copy(self)
             nodes = sorted(barred)
-            other._tables = OrderedDict()
+            other._tables, other._delayed_tables = OrderedDict(), OrderedDict()
             other._barred = np.isin(self.graph.start, nodes) | np.isin(self.graph.end, nodes)
             if rules is not None:
                 other._follow(rules)
@@ -297,7 +298,7 @@ class Planner:
         if not any(rules.restricts_motion for rules in every):
             return self
         other = copy(self)
-        other._tables, other._others = OrderedDict(), {}
+        other._tables, other._delayed_tables, other._others = OrderedDict(), OrderedDict(), {}
         other.graph = self.graph.slowest_of(
             [self._graph_for(rules) if rules.restricts_motion else self.graph for rules in every])
         return other
@@ -331,13 +332,16 @@ class Planner:
             return self._made(goal, penalties, blocked_edges, towards, loads)
         key = (goal, tuple(sorted(penalties.items())),
                tuple(sorted(route_search.lane_costs(blocked_edges).items())))
-        found = self._tables.get(key)
+        tables, keep = self._tables, self._keep
+        if any(cost_s < inf for _, cost_s in key[2]):
+            tables, keep = self._delayed_tables, min(keep, _DELAYED_TABLES)
+        found = tables.get(key)
         if found is not None:
-            self._tables.move_to_end(key)
+            tables.move_to_end(key)
             return found
-        made = self._tables[key] = self._made(goal, penalties, blocked_edges, towards)
-        if len(self._tables) > self._keep:
-            self._tables.popitem(last=False)
+        made = tables[key] = self._made(goal, penalties, blocked_edges, towards)
+        if len(tables) > keep:
+            tables.popitem(last=False)
         return made
 
     def _made(self, goal, penalties, blocked_edges, towards, loads=b''):
@@ -388,6 +392,7 @@ class Planner:
     def forget(self) -> None:
         """Forget all tables."""
         self._tables.clear()
+        self._delayed_tables.clear()
 
     def has_whole(self, goal: int) -> bool:
         """Return whether the table to a goal, without penalties, is there and all searched."""

@@ -6,10 +6,13 @@ from pathlib import Path
 
 from obstacle_rig import corridor, TRAFFIC, Trial
 import pytest
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
 from robot_swarm_orch.routing.obstacle_reports import OBJECT, SOMETHING
+from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import FloorNews, Sighting
 import yaml
 
@@ -128,3 +131,26 @@ def test_a_robot_turns_back_wherever_in_the_lane_it_has_stopped(stop_m):
 def test_the_only_lane_is_in_use_soon_after_it_has_become_free(layout, traffic, at, keys):
     trial = Trial(corridor(layout), traffic, at, free_s=50.0, **keys)
     assert trial.is_reused_in_time() and trial.until(220.0, trial.is_done)
+
+
+def test_a_lidar_may_still_clear_an_obstacle_that_an_operator_has_cleared_too_early():
+    trial = Trial(corridor(), 'alone', (4.9, 0.0), events=[{'at_s': 30, 'unblock': 'b1-b2'}])
+    assert trial.until(33.0, lambda: trial.fleet.now_s > 30.0 and not trial.reports('r0'))
+    assert trial.until(45.0, lambda: trial.reports('r0'))
+    assert trial.reports('r0')[0].what == SOMETHING
+
+
+@pytest.mark.parametrize('radius_m, is_confirmed', [(8.0, True), (4.0, False)])
+def test_what_may_be_an_unheard_robot_confirms_no_report(radius_m, is_confirmed):
+    trial = Trial(corridor(), 'alone', (4.9, 0.0), orders=[], robot={'peer_radius_m': radius_m})
+    announce(trial, SOMETHING, ('b1', 'b2'), (4.6, 0.0))
+    assert trial.until(6.0, lambda: trial.reports('r0')[0].source == 'r0') == is_confirmed
+
+
+def test_route_tables_for_changing_delays_do_not_displace_the_others():
+    planner = Planner(load_site(corridor()), RobotConfig(), keep=100)
+    plain, delayed = planner.table(8), planner.table(8, None, {(0, 1): 0.5})
+    assert planner.table(8, None, {(0, 1): 0.5}) is delayed
+    for delay_s in range(1, 101):
+        planner.table(8, None, {(0, 1): delay_s})
+    assert planner.table(8) is plain and planner.table(8, None, {(0, 1): 0.5}) is not delayed

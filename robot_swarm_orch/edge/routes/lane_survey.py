@@ -37,10 +37,10 @@ class LaneSurvey:
         pose, motion = body.pose, body.motion
         self._scan, self._radius_m, self._peers = scan, radius_m, peers
         self._heading = rect(1.0, pose.yaw_rad - motion.yaw_rate_radps * age_s)
-        self._origin = complex(pose.x_m, pose.y_m) - self._heading * motion.speed_mps * age_s
+        self.origin = complex(pose.x_m, pose.y_m) - self._heading * motion.speed_mps * age_s
         returns = np.concatenate([source.returns() for source in sources_of(scan)])
         self._returns = self._without_peers(
-            self._origin + self._heading * returns[np.abs(returns) < _RANGE_M].astype(complex))
+            self.origin + self._heading * returns[np.abs(returns) < _RANGE_M].astype(complex))
 
     def _without_peers(self, points: np.ndarray) -> np.ndarray:
         for peer in self._peers:
@@ -51,13 +51,13 @@ class LaneSurvey:
 
     def obstacle_in(self, start: complex, end: complex, half_width_m: float) -> Optional[complex]:
         """Return the nearest return that is certainly within a distance of a line, if any."""
-        away_m = np.abs(self._returns - self._origin)
+        away_m = np.abs(self._returns - self.origin)
         inside = distances_m(self._returns, start, end) < half_width_m - _HEADING_RAD * away_m
         return complex(self._returns[inside][away_m[inside].argmin()]) if inside.any() else None
 
     def is_spot_free(self, spot: complex) -> bool:
         """Return whether a point is in view, and has no return near it."""
-        near_m = max(_DETAIL_M, abs(self._scan.angle_step_rad * (spot - self._origin)))
+        near_m = max(_DETAIL_M, abs(self._scan.angle_step_rad * (spot - self.origin)))
         return (not (np.abs(self._returns - spot) < near_m).any()
                 and self._are_in_view(np.array([spot])))
 
@@ -67,7 +67,7 @@ class LaneSurvey:
         return self._are_in_view(self._without_peers(start + (end - start) * shares))
 
     def _are_in_view(self, points: np.ndarray) -> bool:
-        local = (points - self._origin) / self._heading
+        local = (points - self.origin) / self._heading
         away_m = np.abs(local)
         return bool((away_m <= survey_range_m(self._scan)).all()) and not len(
             unseen(self._scan, local[away_m > self._radius_m], has_shadows=True))

@@ -126,12 +126,13 @@ class Obstacles:
                 position=stop.position, since_s=stop.since_s)
 
     def _new_stop(self, now_s: float, lane: Way, at: complex) -> _Stop:
-        """Begin a stop. An obstacle that was cleared by mistake must not be cleared again."""
+        """Begin a stop. An obstacle that a lidar has overlooked must not be cleared again."""
         stop, last = _Stop(lane, at, now_s, now_s), self._last_stop
         if (last is not None and last.lane == lane and now_s - last.seen_s < LASTS_S
                 and abs(at - last.at) < _SAME_PLACE_M):
             stop.is_repeated = True
-            stop.is_hard_to_see = last.is_hard_to_see or lane not in self.delays
+            stop.is_hard_to_see = last.is_hard_to_see or not (
+                lane in self.delays or self._notes.board.is_cleared_by_operator(lane))
         return stop
 
     def _read_board(self, now_s: float, site: Site) -> None:
@@ -203,7 +204,8 @@ class Obstacles:
             if (survey.is_line_in_view(start, end) if report.position is None
                     else survey.is_spot_free(complex(*report.position))):
                 self.see_clear(now_s, lane)
-        elif now_s - report.last_seen_s >= _CONFIRM_AFTER_S and self._may_confirm(site, lane):
+        elif (now_s - report.last_seen_s >= _CONFIRM_AFTER_S and self._may_confirm(site, lane)
+              and abs(found - survey.origin) < self._config.peer_radius_m):  # or an unheard robot
             self._notes.report(now_s, lane, report.what, None, report.passing_s,
                                (found.real, found.imag))
 
