@@ -8,6 +8,7 @@ from typing import List, NamedTuple, Tuple
 from robot_swarm_orch.maps import vehicle_report
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.site.passing import passing_width_m
 from robot_swarm_orch.util.wording import counted
 
 
@@ -58,6 +59,18 @@ def _curves(site: Site) -> List[str]:
     laid = {name for curve in site.curves for name in curve.nodes[1:-1]}
     return [f'{len(site.curves)} curves with {len(laid)} generated nodes: robots deviate from '
             f'them by up to {worst.off_m:.2f} m ({worst.name})']
+
+
+def passing(site: Site) -> str:
+    """Return the line that says on how many lanes robots have room to leave the center line."""
+    if not site.passing.is_allowed:
+        return 'passing obstacles: off, because the site has `passing: false`'
+    if not site.free_m:
+        return 'passing obstacles: off, because no lane states its free width (free_m)'
+    lanes = _pairs(site)
+    wide = sum(max(passing_width_m(site, *lane)) > site.clearance_m / 2.0 for lane in lanes)
+    return (f'passing obstacles: {wide} of {counted(len(lanes), "lane")} with usable floor '
+            'beside the robot')
 
 
 def hints(site: Site, remedy: str = '') -> List[str]:

@@ -45,7 +45,10 @@ def line_of(told: Mapping[str, Json], start: Sequence[float],
     if keys == {'radius_m', 'turn'}:
         return np.vstack([start, _arc(told, start, end), end])
     if keys != {'via'}:
-        near = ''.join(did_you_mean(str(key), _KEYS) for key in told if key not in _KEYS)
+        if 'free_m' in keys:
+            raise SiteError('only a straight lane can state free_m, and with no other key')
+        near = ''.join(did_you_mean(str(key), (*_KEYS, 'free_m'))
+                       for key in told if key not in _KEYS)
         raise SiteError(f'its keys are: {", ".join(map(str, told)) or "nothing"}; it must be '
                         f'{_FORM}{near}')
     via = rows_of(told['via'] if isinstance(told['via'], (list, tuple)) else [], 2,

@@ -26,6 +26,9 @@ def with_passing(site: Site, given: Json) -> Site:
     check_keys('passing', given, ('free_m', 'speed_mps', 'not_in'))
     not_in = listed(given.get('not_in') or [])
     check_known(not_in, [area.name for area in site.areas], 'passing: not_in: there is no area')
+    if isinstance(given.get('free_m'), (list, tuple)):
+        raise SiteError('passing: free_m is one number for both sides. State left and right on '
+                        'a lane, as in [a, b, both, {free_m: [2.5, 0.9]}]')
     width_m = number_in('passing', given, 'free_m', 0.0, 0.0, 100.0, ' m')
     default = {lane: (width_m, width_m) for a in site.points for b in site.successors[a]
                if width_m and site.is_street(a, b) for lane in ((a, b), (b, a))}

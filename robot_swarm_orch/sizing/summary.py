@@ -69,7 +69,7 @@ def summary(study: Study, done: Sequence[Measurement]) -> Document:
         'wait_s': row['wait_s'] if found else None,
         'error': round(curve.nearest(fleet).error, 3),
         'verdict': _recommendation(study, row) if found else _refusal(study, curve, rows),
-        'notes': [*_notes(study, curve, fleet if found else 0, scarce), *_congestion(run),
+        'notes': [*_notes(study, curve, fleet if found else 0, scarce), *_congestion(study, run),
                   *(f'With {one.run.robots} robots the fleet came to a standstill.'
                     for one in done if one.is_stalled and one.run.kind != SCARCE),
                   *_interpolation(curve, rows), *study.demand.notes],
@@ -148,9 +148,13 @@ def _interpolation(curve: CapacityCurve, rows: Sequence[Document]) -> List[str]:
     return [f'Throughput was measured with {measured}, and is interpolated for the other sizes.']
 
 
-def _congestion(run: Measurement) -> List[str]:
+def _congestion(study: Study, run: Measurement) -> List[str]:
     if not run.bottleneck_node:
         return []
+    causes = ['each other'] * (run.run.robots > 1) + ['obstacles'] * bool(
+        study.settings.ordinary_day)
+    waits = ('wait' if run.run.robots > 1 else 'waits') + (
+        f' for {" or ".join(causes)}' if causes else '')
     return [('Bottleneck: ' if run.blocked_share >= _CONGESTED else 'Little congestion: ')
-            + f'{counted(run.run.robots, "busy robot")} wait for each other '
+            + f'{counted(run.run.robots, "busy robot")} {waits} '
             f'{100 * run.blocked_share:.0f} % of the time. Longest waits: {run.bottleneck}.']

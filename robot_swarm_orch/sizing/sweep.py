@@ -12,6 +12,7 @@ from robot_swarm_orch.sizing.search import next_runs
 from robot_swarm_orch.sizing.study import Study
 from robot_swarm_orch.sizing.summary import rows_of, summary
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.wording import counted
 
 _REPORT_S = 2.0
 # What each kind of run is called, and the part of the progress bar that it usually takes.
@@ -31,12 +32,13 @@ def sweep(study: Study, submit: Submit) -> Iterator[Document]:
     share = 0.0
     while runs := next_runs(study, done):
         title, low, high = _STAGES[runs[0].kind]
-        sizes = ', '.join(map(str, sorted(run.robots for run in runs)))
+        *smaller, largest = sorted(run.robots for run in runs)
+        sizes = ', '.join((*map(str, smaller), counted(largest, 'robot')))
         low = share = max(low, share)
         high = low + 0.6 * (max(high, low) - low)  # another round of this kind may follow
         pending = {submit(study, run) for run in runs}
         while pending:
-            yield {'stage': f'{title} with {sizes} robots', 'share': round(share, 3),
+            yield {'stage': f'{title} with {sizes}', 'share': round(share, 3),
                    'runs': len(done), 'target': study.demand.rate, 'rows': rows_of(done)}
             ended, pending = wait(pending, _REPORT_S, FIRST_COMPLETED)
             try:

@@ -34,6 +34,11 @@ def test_only_valid_and_fresh_positions_from_an_operator_are_forwarded(rig):
     assert rig.forwarded == [TrackedVehicle('forklift_1', 3.0, 4.5)]
 
 
+def test_a_field_outside_its_list_is_not_suggested_as_its_own_correction(rig):
+    detail = rig.call('POST', '/tracked-vehicles', 'operator', json=FORKLIFT).json()['detail']
+    assert "'vehicle' at this position" in detail and 'did you mean' not in detail
+
+
 def test_many_viewers_cost_the_leader_one_query(rig):
     asked = []
     rig.overhear(asked.append)

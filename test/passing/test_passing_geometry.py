@@ -11,6 +11,7 @@ from robot_swarm_orch.edge.passing.planning import PassPlanner
 from robot_swarm_orch.edge.passing.wide_lane import corridor_of, WideLane
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps import report
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.passing import NO_WIDTH, passing_width_m
 
@@ -88,7 +89,22 @@ def test_site_decides_the_width_for_passing(keys, width_m):
 
 @pytest.mark.parametrize('passing, message', [
     ('wide', 'passing: false'), ({'free': 2}, 'free_m'), ({'speed_mps': 0}, 'from 0.05 to 2'),
-    ({'not_in': 'dock'}, 'there is no area')])
+    ({'not_in': 'dock'}, 'there is no area'), ({'free_m': [2, 1]}, 'one number for both')])
 def test_wrong_passing_rules_are_rejected(passing, message):
     with pytest.raises(SiteError, match=message):
         load_site(aisle(passing=passing))
+
+
+@pytest.mark.parametrize('options, message', [
+    ({'free': [2, 2]}, "did you mean 'free_m'"),
+    ({'free_m': [2, 2], 'via': [[4, 1]]}, 'only a straight lane')])
+def test_wrong_width_of_a_lane_is_explained(options, message):
+    with pytest.raises(SiteError, match=message):
+        load_site({'nodes': {'a': [0, 0], 'b': [8, 0]}, 'edges': [['a', 'b', 'both', options]]})
+
+
+@pytest.mark.parametrize('keys, words', [
+    ({}, '5 of 9 lanes'), ({'free_m': (0.5, 0.5)}, '0 of 9 lanes'),
+    ({'passing': False}, 'passing: false'), ({'free_m': None, 'passing': True}, 'no lane states')])
+def test_map_check_says_where_robots_can_pass(keys, words):
+    assert words in report.passing(load_site(aisle(**keys)))

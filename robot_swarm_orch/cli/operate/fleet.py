@@ -56,7 +56,8 @@ def add_block(verbs) -> None:
         command = add_command(
             verbs, name, FleetVerb('way_verbs.block_ways'),
             more=' Robots replan around blocked nodes and lanes immediately; a robot already on a '
-            'lane drives to its end. Blocks survive restarts.')
+            'lane drives to its end. Blocks survive restarts.' if name == 'block'
+            else ' This also clears their obstacle reports, which `swarm obstacles` lists.')
         command.add_argument('ways', metavar='NODE|NODE-NODE', nargs='+',
                              help='a node (place name, node name or number), or a lane')
         command.add_argument('--one-way', action='store_true',

@@ -215,6 +215,7 @@ def _check(options) -> int:
         print(f'swarm: {error}', file=sys.stderr)
         return 1
     print('\n'.join((*report.facts(site), *capacity_lines(site), *traffic_lines(site, robots))))
+    print(report.passing(site))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
         print(f'hint: {text}')
     progress = report.progress(site, robots) if robots else None

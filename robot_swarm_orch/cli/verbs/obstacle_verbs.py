@@ -19,12 +19,13 @@ def list_obstacles(client: FleetClient, options: argparse.Namespace) -> int:
     active = SiteEar(client).hear(options.timeout)
     found = obstacles_as_json(client.ask(GetObstacles()), site_of(active.now, active.before))
     reports = [('-'.join(one['nodes']), printable(one['what']), f'{one["duration_s"]:.0f} s ago',
-                f'{one["age_s"]:.0f} s ago', one['robot']) for one in found['reports']]
+                f'{one["age_s"]:.0f} s ago', one['robot'], 'yes' if one['passable'] else 'no')
+               for one in found['reports']]
     vehicles = [(one['vehicle'], f'{one["x_m"]:.1f}, {one["y_m"]:.1f}',
                  f'{one["speed_mps"]:.1f} m/s', f'{one["age_s"]:.0f} s ago')
                 for one in found['vehicles']]
-    lines = (aligned([('where', 'what', 'first seen', 'last seen', 'by'), *reports]) if reports
-             else ['no obstacle reports'])
+    head = ('where', 'what', 'first seen', 'last seen', 'by', 'robots pass')
+    lines = aligned([head, *reports]) if reports else ['no obstacle reports']
     if vehicles:
         lines += ['', *aligned([('vehicle', 'position', 'speed', 'last seen'), *vehicles])]
     return show(options, found, lines)

@@ -261,7 +261,9 @@ def words_of(error: dict) -> str:
     """Return in words what is wrong at one place of a request, for an error of pydantic's."""
     if error['type'] == 'extra_forbidden':
         name = str(error['loc'][-1])[:80]
-        return f'unknown field {name!r}' + did_you_mean(name, _members(error['loc']))
+        known = _members(error['loc'])
+        return f'unknown field {name!r}' + (
+            ' at this position' if name in known else did_you_mean(name, known))
     pattern = error.get('ctx', {}).get('pattern', '')
     key = pattern.startswith(ORDER_ID[:-1])  # the header takes it in quotation marks, too
     return IN_WORDS[ORDER_ID] if key else IN_WORDS.get(

@@ -76,7 +76,10 @@ def node_named(section: Section, name: str, site: Site) -> int:
 
 
 def _options(top: Section, site: Site) -> ClusterOptions:
-    day = top.values.get('ordinary_day')
+    day = top.values.get('ordinary_day', False)
+    if not isinstance(day, (int, float)):
+        raise top.error(f'ordinary_day is {shown(day)}: it must be true, false or a number that '
+                        'multiplies the rates')
     per_minute = float(day) if isinstance(day, bool) else top.number('ordinary_day', 0.0)
     lidar = has_lidars(top) or bool(per_minute) and 'lidar' not in top
     default = RobotConfig(scan_required=lidar)
