@@ -30,7 +30,7 @@ are longer simulations and searches, or start more fleets over DDS:
   gateway: [acts_over_http, answers_over_http, at_once_over_http, audit_over_http,
     event_log_failures, gateway_over_dds, order_tools_over_http, refusals_over_http,
     stops_over_http, web_thread_over_dds]
-  insight: [door_causes, stalls]
+  insight: [door_causes, obstacle_stalls, stalls]
   link: [fuzzed_*, relays_in_scenarios, stops_over_relays]
   nodes: [bad_coordinators, bad_disks, bad_robot_input, camera_over_dds, cleanup,
     containment_over_dds, edge_beside_others, fleet_bytes, frames, inputs_that_fail,
