@@ -62,6 +62,7 @@ class FlightRecorder:
         self._ticks: List[Tick] = []
         self._settings = _settings_of(agent)
         self._stops: List[Stop] = []
+        self._is_halted = False
         self._checkpoint_s, self._due_s = -inf, inf
         self._taken_s: Dict[str, float] = {}  # when each cause was last handed over
 
@@ -86,11 +87,18 @@ class FlightRecorder:
         finally:
             self._ticks.append((inputs, taps.changes, taps.answers, outputs, agent.safety))
             taps.changes, taps.answers, taps.phase = [], [], 0
-            cause = HALTED if outputs is None else self._trigger.cause(
-                inputs.now_s, agent.safety, outputs)
-            if cause is not None:
+            if outputs is None:
+                self.halt()
+            elif cause := self._trigger.cause(inputs.now_s, agent.safety, outputs):
                 self.mark(cause, inputs)
         yield outputs
+
+    def halt(self) -> None:
+        """Note that no tick will follow, because the agent or its host has raised."""
+        last = self._ticks or next((one.ticks for one in self._segments[::-1] if one.ticks), [])
+        if last and not self._is_halted:
+            self.mark(HALTED, last[-1][0])
+        self._is_halted = True
 
     def mark(self, cause: str, inputs: Inputs) -> None:
         """Have the time around a tick recorded; stops that repeat quickly share a recording."""
@@ -100,17 +108,18 @@ class FlightRecorder:
 
     def between_ticks(self, now_s: float) -> Optional[Recording]:
         """Take a checkpoint or return a recording, if one is due; raises RecordingError."""
+        recording = None
         if now_s >= self._due_s:
             self._taken_s.update((stop.cause, now_s) for stop in self._stops)
-            return self.take()
-        if self._ticks and self._ticks[-1][3] is None:  # halted: no tick will collect these
+            recording = self.take()
+        elif self._is_halted:  # no tick will collect these
             self._taps.changes.clear()
         elif now_s >= self._checkpoint_s:
             self._begin_segment(now_s)
         segments = self._segments
-        if len(segments) > 1 and segments[1].start_s <= now_s - BEFORE_S and not self._stops:
+        while len(segments) > 1 and segments[1].start_s <= now_s - BEFORE_S and not self._stops:
             del segments[0]
-        return None
+        return recording
 
     def take(self) -> Optional[Recording]:
         """Return the recording of the stops so far without waiting; None if there are none."""

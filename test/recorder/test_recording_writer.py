@@ -101,6 +101,24 @@ def test_a_cause_that_repeats_shares_recordings_and_none_of_its_stops_is_lost(tm
     assert [len(one.stops) for one in recordings] == [AFTER_S + 1, BEFORE_S]
 
 
+def test_a_fault_that_flickers_for_minutes_keeps_a_bounded_past(tmp_path):
+    recorder = Robot(tmp_path).recorder
+    for now_s in range(2, 300):
+        recorder.mark('stale_scan', Inputs(now_s, now_s))
+        recorder.between_ticks(now_s)
+        assert now_s - recorder._segments[0].start_s < 3 * BEFORE_S
+
+
+def test_a_robot_that_its_host_halts_is_recorded_and_then_collects_nothing(tmp_path):
+    robot = Robot(tmp_path)
+    robot.writer.after_tick(20.0)  # a checkpoint that no tick follows
+    robot.recorder.halt()
+    for now_s in range(21, 30):
+        robot.agent.notes.answer(now_s, 0.0)
+        robot.writer.after_tick(now_s)
+    assert robot.written() == ['halted'] and not robot.recorder._taps.changes
+
+
 def test_state_that_cannot_be_captured_gives_a_warning_and_stops_no_robot(tmp_path):
     robot = Robot(tmp_path)
     robot.agent.way.lock = threading.Lock()

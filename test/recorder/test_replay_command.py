@@ -7,6 +7,8 @@ import inspect
 import json
 import pkgutil
 import re
+import subprocess
+import sys
 import zlib
 
 import pytest
@@ -123,3 +125,12 @@ def test_no_class_that_a_file_may_name_reaches_files_processes_or_the_interprete
                 r'(?m)^class (\w+)(.*\n(?: .*\n|\n)*)', inspect.getsource(module))
                 if reaches.search(body)}
     assert found == {'edge.journal:FileJournal'} <= set(allowed.DENIED)
+
+
+def test_the_command_gives_the_arrays_of_a_file_to_no_compiled_code(tmp_path, monkeypatch):
+    (tmp_path / 'stop.mcap').write_bytes(obstacle_file())
+    monkeypatch.delenv('NUMBA_DISABLE_JIT', raising=False)
+    script = ('import sys; from robot_swarm_orch.cli import main; '
+              'sys.exit(main(sys.argv[1:]) or "numba" in sys.modules)')
+    subprocess.run([sys.executable, '-c', script, 'incident', 'replay', tmp_path / 'stop.mcap'],
+                   check=True)

@@ -3,6 +3,7 @@
 """`swarm incident`: export what is known about a stop, and replay a robot's recording of it."""
 
 import argparse
+import os
 from pathlib import Path
 import re
 import sys
@@ -50,6 +51,7 @@ def add_incident(verbs: Subcommands) -> None:
 
 def replay(options: argparse.Namespace) -> int:
     """Replay a recording; return the exit status."""
+    _turn_numba_off()
     from robot_swarm_orch.recorder.analysis import analyze, as_json, as_text
     from robot_swarm_orch.recorder.picture import draw
     from robot_swarm_orch.recorder.recording_file import decode
@@ -73,6 +75,12 @@ def replay(options: argparse.Namespace) -> int:
         lines.append(f'Wrote {options.picture}.')
     show(options, facts, map(_printable, lines))
     return int(not facts['identical'])
+
+
+def _turn_numba_off() -> None:
+    """Compiled code checks no array bounds, and a recording chooses its arrays and indices."""
+    if 'robot_swarm_orch.util.compiled' not in sys.modules:  # which reads the variable once
+        os.environ['NUMBA_DISABLE_JIT'] = '1'
 
 
 def _printable(text: str) -> str:

@@ -39,6 +39,11 @@ class FlightRecorders:
         self._host.resources.callback(writer.close)
         return writer
 
+    def halt(self, robot: str) -> None:
+        """Note that a robot has halted."""
+        if robot in self._writers:
+            self._writers[robot].recorder.halt()
+
     def after_tick(self, now_s: float) -> None:
         """Take checkpoints and encode, for a short time."""
         for writer in self._writers.values():

@@ -189,6 +189,7 @@ class RobotHost(BodyHost[Robot]):
     def _halted(self, robot: FleetRobot, error: Exception) -> None:
         """Tell of a robot whose tick has raised."""
         self.event_log.event('robot_halted', ERROR, robot_id=robot.robot, reason=repr(error))
+        self._recorders.halt(robot.robot)
         if self.aftermath is not None:
             self.aftermath.faulted(error)
 
