@@ -3,6 +3,7 @@
 """Collects an incident from a running fleet. A part that fails is listed, and the rest goes on."""
 
 import asyncio
+from collections import Counter
 from dataclasses import asdict, replace
 import json
 import re
@@ -73,6 +74,7 @@ class Export:
         self._archive = Archive(scope)
         self._wanted: List[_Wanted] = []
         self._stopped_s: Dict[str, float] = {}  # when each robot's first stop in the span began
+        self._lost_ms = Counter[str]()  # by the robots' own accounts
         self._slots = asyncio.Semaphore(_AT_ONCE)
         self._until_s = 0.0
 
@@ -122,6 +124,8 @@ class Export:
             for stop in page.stops:
                 self._stopped_s[stop.robot] = min(1e-3 * stop.begin_ms,
                                                   self._stopped_s.get(stop.robot, since_s))
+                if stop.lost_time and stop.cause != 'offline':
+                    self._lost_ms[stop.robot] += stop.duration_ms
             if page.next is None:
                 return
             query = replace(query, cursor=page.next)
@@ -157,10 +161,15 @@ class Export:
         for folder, names in (('robots', robots), ('coordinators', coordinators)):
             if not names:
                 archive.missing[folder] = 'none was found'
+        # Silent robots, or very many, leave half of the time to the recordings.
+        until_s = self._until_s
+        self._until_s = (asyncio.get_running_loop().time() + until_s) / 2
         await asyncio.gather(
             *(self._part(f'coordinators/{name}', self._coordinator, processes, name)
               for name in coordinators if _IS_NAME(name)),
-            *(self._part(f'robots/{name}', self._robot, processes, name) for name in robots))
+            *(self._part(f'robots/{name}', self._robot, processes, name)
+              for name in sorted(robots, key=lambda name: -self._lost_ms[name])))
+        self._until_s = until_s
         downloads, size = [], 0
         for wanted in sorted(self._wanted):
             if size + wanted.size > RECORDINGS_BYTES_MAX:

@@ -18,5 +18,9 @@ def call_in_daemon(function: Callable[[], _Result]) -> 'Future[_Result]':
             future.set_result(function())
         except Exception as error:
             future.set_exception(error)
-    Thread(target=run, daemon=True).start()
+    future.set_running_or_notify_cancel()
+    try:
+        Thread(target=run, daemon=True).start()
+    except RuntimeError as error:  # the system allows no more threads
+        future.set_exception(error)
     return future

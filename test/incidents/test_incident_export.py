@@ -5,7 +5,8 @@
 import asyncio
 import json
 from random import Random
-from threading import Event
+from threading import Event, Thread
+from types import SimpleNamespace
 
 import gateway_rig
 from planted_secrets import files_in, leaks, planted
@@ -95,6 +96,23 @@ def test_an_export_ends_at_its_time_limit(rig):
     assert 'time limit' in ' '.join(missing.values()) and 'robots/r002' not in missing
 
 
+def test_silent_robots_leave_time_for_the_recordings_of_the_others(rig):
+    download = rig.processes.download
+    rig.processes.download = lambda source_id, name: (
+        asyncio.Future() if source_id == 'r002' else download(source_id, name))
+    files, missing = exported(rig, '?wait_s=6')
+    assert 'robots/r001/new.mcap' in files and 'time limit' in missing['robots/r002']
+
+
+def test_a_process_hides_secrets_before_its_log_goes_onto_the_network():
+    pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+    from robot_swarm_orch.nodes.process.incident_files import process_file
+    host = SimpleNamespace(get_parameters_by_prefix=lambda _: {}, aftermath=None,
+                           event_log=SimpleNamespace(recent=list(planted().values())))
+    file = process_file(host)
+    assert b'[hidden]' in file and not leaks({'raw': file}, planted())
+
+
 def test_no_secret_of_any_kind_is_exported(rig, tmp_path):
     texts, path = list(planted().values()), tmp_path / 'site.yaml'
     path.write_text(json.dumps(LANE) + ''.join(f'\n# {" ".join(one.split())}' for one in texts))
@@ -148,3 +166,11 @@ def test_many_requests_to_a_hanging_disk_block_nobody_and_start_few_threads():
     assert uploads.step([FileRequest('r001', at, 'file', 0) for at in range(99)], 0.0) is None
     assert len(uploads._uploads) == transfer.TRANSFERS_MAX
     is_over.set()
+
+
+def test_a_process_that_cannot_start_a_thread_fails_only_the_download(monkeypatch):
+    def fail(thread):
+        raise RuntimeError("can't start new thread")
+    with monkeypatch.context() as patch, pytest.raises(DownloadFailed, match='new thread'):
+        patch.setattr(Thread, 'start', fail)
+        download_from(Uploads(lambda *_: b'x'))

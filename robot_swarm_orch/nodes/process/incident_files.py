@@ -34,7 +34,8 @@ def process_file(host: Host, **more: object) -> bytes:
         'parameters': scrubbed({name: one.value
                                 for name, one in host.get_parameters_by_prefix('').items()
                                 if not name.startswith('qos_overrides.')}),
-        'log': '\n'.join(tail_of(ros_log())) + '\n' + ''.join(host.event_log.recent.copy()),
+        'log': ''.join(scrubbed(['\n'.join(tail_of(ros_log())) + '\n',
+                                 *host.event_log.recent.copy()])),
         'crashes': [] if host.aftermath is None else host.aftermath.latest(),
         **more}, default=list).encode()
 
