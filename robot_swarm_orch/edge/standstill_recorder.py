@@ -55,7 +55,8 @@ class StandstillRecorder:
         """
         self.outbox = Outbox(agent.robot, first_id)
         self.time_ms = 0  # the ROS time of the last tick
-        self._agent, self._last_id, self._base_cause, self._log = agent, first_id, base_cause, log
+        self._agent, self._base_cause, self._log = agent, base_cause, log
+        self._first_id = self._last_id = first_id
         self._open: List[_Open] = []  # the current stop, and one that may take over
         self._inputs: Optional[Inputs] = None
         self._published: Optional[Safety] = None
@@ -101,7 +102,7 @@ class StandstillRecorder:
         if abs(step_ms) > _JUMP_MS:
             self.time_ms += step_ms
             self._drives_since_ms += step_ms
-            self.outbox.shift(step_ms)
+            self.outbox.shift(step_ms, range(self._first_id, self._last_id + 1))
             for one in self._open:
                 one.stop = replace(one.stop, begin_ms=max(0, one.stop.begin_ms + step_ms))
         if passed_ms > _JUMP_MS and not self._open:

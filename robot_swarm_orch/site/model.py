@@ -498,9 +498,13 @@ class Site:
         """Return the names of the parking places."""
         return self.names_of(PlaceKind.PARKING)
 
+    @cached_property
+    def _points_xy(self) -> np.ndarray:
+        return self.xy[list(self.points)]
+
     def node_near(self, x_m: float, y_m: float) -> int:
         """Return the real node nearest to a point."""
-        gap = self.xy[list(self.points)] - (x_m, y_m)
+        gap = self._points_xy - (x_m, y_m)
         return self.points[int(np.argmin(np.einsum('ij,ij->i', gap, gap)))]
 
     def _zone_shape(self) -> Tuple[int, int]:

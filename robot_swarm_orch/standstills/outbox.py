@@ -5,7 +5,7 @@
 from dataclasses import replace
 from itertools import islice
 from math import inf
-from typing import Dict, Optional, Tuple
+from typing import Container, Dict, Optional, Tuple
 
 from robot_swarm_orch.standstills.records import Batch, Standstill
 
@@ -31,11 +31,11 @@ class Outbox:
         if len(self.stops) > KEPT_MAX:
             del self.stops[next(iter(self.stops))]
 
-    def shift(self, step_ms: int) -> None:
-        """Follow a step of the robot's clock."""
+    def shift(self, step_ms: int, stop_ids: Container[int]) -> None:
+        """Follow a step of the robot's clock with the stops that this clock has stamped."""
         self._sent = ()
-        self.stops = {key: replace(stop, begin_ms=max(0, stop.begin_ms + step_ms))
-                      for key, stop in self.stops.items()}
+        self.stops.update({key: replace(stop, begin_ms=max(0, stop.begin_ms + step_ms))
+                           for key, stop in self.stops.items() if key in stop_ids})
 
     def due(self, now_s: float, ros_ms: int) -> Optional[Batch]:
         """Return the batch to send now, if any; now_s: a steady clock."""

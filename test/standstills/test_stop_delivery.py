@@ -9,8 +9,9 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.config import CoordinatorConfig  # noqa: E402,I100
 from robot_swarm_orch.coordinator.standstills import writer  # noqa: E402
+from robot_swarm_orch.nodes.robot import standstill_sender  # noqa: E402
 from robot_swarm_orch.srv import GetStandstills  # noqa: E402
-from robot_swarm_orch.standstills.records import StandstillQuery  # noqa: E402
+from robot_swarm_orch.standstills.records import Standstill, StandstillQuery  # noqa: E402
 from robot_swarm_orch.standstills.wording import sentence  # noqa: E402
 from stop_causes import CAUSES, provoke, ROBOT  # noqa: E402
 from stop_record_rig import EPOCH_S, recorded_cluster  # noqa: E402
@@ -91,6 +92,29 @@ def test_followers_keep_the_record_under_a_leader_of_an_earlier_release(tmp_path
         provoke(cluster, 'no_scan')
         cluster.run(5.0)
         assert stops(cluster, 'no_scan')[0].ended
+
+
+def test_a_leader_with_a_full_disk_leaves_the_answers_to_the_others(tmp_path, monkeypatch):
+    with recorded_cluster(tmp_path) as cluster:
+        full = tmp_path / cluster.leader()
+        monkeypatch.setattr(writer, 'free_bytes', lambda path: 0 if path.parent == full else inf)
+        provoke(cluster, 'no_scan')
+        cluster.run(writer.PEER_SILENT_S)
+        pages = cluster.answers(GetStandstills.Request(causes=['no_scan']))
+        assert len(pages) == 2 and all(page.stops for page in pages)
+
+
+def test_a_long_backlog_that_nobody_confirms_is_rarely_rewritten(cluster, monkeypatch):
+    sender, written = cluster.senders[ROBOT][0], []
+    monkeypatch.setattr(standstill_sender, 'write_whole', lambda *file: written.append(file))
+    outbox = sender._recorders[ROBOT].outbox
+    for number in range(2100):
+        outbox.put(Standstill(ROBOT, number, 0, 1000, True, 'traffic'))
+        if number >= 2000:
+            cluster.now_s += 1.0
+            sender.send()
+            sender._disk.submit(int).result()
+    assert len(written) == 1
 
 
 def test_every_request_gets_an_answer(cluster):

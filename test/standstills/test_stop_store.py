@@ -4,9 +4,12 @@
 
 from collections import Counter
 from dataclasses import replace
+from math import inf
 from pathlib import Path
 from random import Random
 
+from robot_swarm_orch.cli.monitor.standstills import optional_record, robots_at, StopLines
+from robot_swarm_orch.coordinator.standstills.store import NAME
 from robot_swarm_orch.coordinator.standstills.writer import Retention, StandstillWriter
 from robot_swarm_orch.standstills.outbox import KEPT_MAX, Outbox
 from robot_swarm_orch.standstills.records import (
@@ -46,12 +49,44 @@ def test_lists_and_totals_of_any_range_equal_those_of_the_single_stops():
                       and robot in (None, stop.robot)]
             assert everything(one, limit=40, **query) == inside
             assert everything(one, limit=40, view=View.LATEST, **query) == inside[::-1]
+            assert everything(one, limit=40, causes=('traffic', 'obstacle') * 2, **query) == inside
             lost = Counter()
             for stop in inside:
                 for place in (None, stop.place) * stop.lost_time:
                     lost[stop.cause, place] += min(stop.end_ms, until) - max(stop.begin_ms, since)
             assert lost == {(total.cause, total.place): total.lost_ms for total in
                             one.answer(StandstillQuery(View.TOTALS, **query)).totals}
+
+
+def test_neither_a_rare_cause_nor_a_long_stop_makes_a_query_read_all_stops():
+    stops, steps = drawn(3000, DAY_MS, (4000,)), []
+    stops[0] = replace(stops[0], cause='no_scan', duration_ms=DAY_MS, lost_time=True)
+    late = {'since_ms': BEGIN_MS + DAY_MS - 60_000, 'until_ms': BEGIN_MS + DAY_MS}
+    with store() as one:
+        one.add(stops)
+        one._db.set_progress_handler(lambda: steps.append(1), 1)
+        for query in (StandstillQuery(View.LATEST, causes=('no_scan', 'door'), lost_only=True),
+                      StandstillQuery(causes=('no_scan', 'traffic'), limit=5),
+                      StandstillQuery(**late), StandstillQuery(View.TOTALS, **late)):
+            steps.clear()
+            page = one.answer(query)
+            assert 'no_scan' in {row.cause for row in page.stops + page.totals}
+            assert len(steps) < len(stops), query
+
+
+def test_the_log_shows_each_stop_once_without_remembering_them_all():
+    with store() as one:
+        one.add(replace(stop, lost_time=True) for stop in drawn(1000, DAY_MS, (4000, 400_000)))
+        lines = StopLines(one.answer, 0, None, None)
+        assert len(list(lines.until(inf))) == 1000 and len(lines._shown) < 20
+        lines.refresh()
+        assert lines.pending is None
+
+
+def test_a_replay_goes_on_without_a_damaged_stop_record(tmp_path, capsys):
+    (tmp_path / NAME).write_text('damaged' * 100)
+    assert robots_at(optional_record(tmp_path), 1.0) == []
+    assert 'left out' in capsys.readouterr().err
 
 
 def test_coordinators_converge_through_lost_messages_and_then_send_no_stops():
@@ -102,3 +137,11 @@ def test_a_receipt_confirms_only_what_was_sent_and_the_outbox_is_bounded():
     for stop in stops:
         outbox.put(stop)
     assert list(outbox.stops.values()) == stops[1:]
+
+
+def test_setting_the_clock_after_a_restart_does_not_move_the_stops_from_before_it():
+    outbox, (saved, own) = Outbox('r001', 7), drawn(2, DAY_MS)
+    outbox.put(saved)
+    outbox.put(own)
+    outbox.shift(DAY_MS, {own.stop_id})
+    assert outbox.due(0.0, 0).stops == (saved, replace(own, begin_ms=own.begin_ms + DAY_MS))

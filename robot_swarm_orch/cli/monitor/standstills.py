@@ -8,7 +8,7 @@ import json
 from pathlib import Path
 import sys
 import time
-from typing import Callable, Iterator, List, Optional, Set, Tuple
+from typing import Callable, Dict, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet, show
@@ -26,6 +26,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import aligned
 
 _FOLLOWED_MS = 120_000
+_LEFT_OUT = 'swarm: stops of robots are left out'
 
 
 def add_lost_time(verbs: Subcommands) -> None:
@@ -55,8 +56,17 @@ def file_record(folder: Path) -> Ask:
 
 
 def optional_record(folder: Path) -> Ask:
-    """Return the same; the data_dir of an earlier release has an empty record."""
-    return file_record(folder) if (folder / NAME).is_file() else lambda _: StandstillPage()
+    """Return the same, with empty answers if there is no record, or it cannot be read."""
+    def ask(query: StandstillQuery) -> StandstillPage:
+        nonlocal is_readable
+        try:
+            return file_record(folder)(query) if is_readable else StandstillPage()
+        except SwarmError as error:
+            is_readable = False
+            print(f'{_LEFT_OUT}: {error}', file=sys.stderr)
+            return StandstillPage()
+    is_readable = (folder / NAME).is_file()
+    return ask
 
 
 def _run(verb: Callable[[Ask, float, Namespace], int], options: Namespace) -> int:
@@ -145,7 +155,7 @@ class StopLines:
         self._ask = ask
         self._query = StandstillQuery(View.LIST, since_ms, END_OF_TIME_MS, robot, order_id,
                                       lost_only=True)
-        self._shown: Set[Tuple[str, int, bool]] = set()
+        self._shown: Dict[Tuple[str, int, bool], int] = {}  # with the end of each [ms]
         self._newest_ms = 0
         self.refresh()
 
@@ -156,16 +166,24 @@ class StopLines:
         self.pending = next(self._stops, None)
 
     def _read(self, query: StandstillQuery) -> Iterator[Standstill]:
-        before, self._shown = self._shown, set()
+        before, self._shown = self._shown, {}
         try:
-            for stop in all_stops(self._ask, query) if self._ask else ():
-                self._shown.add(key := (stop.robot, stop.stop_id, stop.ended))
+            for count, stop in enumerate(all_stops(self._ask, query) if self._ask else (), 1):
+                if count % PAGE_MAX == 0:
+                    self._forget_ended()
+                key = stop.robot, stop.stop_id, stop.ended
+                self._shown[key] = stop.end_ms
                 self._newest_ms = max(self._newest_ms, stop.begin_ms)
                 if key not in before:
                     yield stop
         except SwarmError as error:
             self._ask = None
-            print(f'swarm: stops of robots are left out: {error}', file=sys.stderr)
+            print(f'{_LEFT_OUT}: {error}', file=sys.stderr)
+
+    def _forget_ended(self) -> None:
+        """Forget the stops that no later `refresh` will read again."""
+        self._shown = {key: end_ms for key, end_ms in self._shown.items()
+                       if not key[2] or end_ms >= self._newest_ms - _FOLLOWED_MS}
 
     def until(self, time_s: float) -> Iterator[LogLine]:
         """Yield the lines of stops that began before a time. They have no log index."""

@@ -8,7 +8,8 @@ hour and by day, so that a report reads single stops only at its two ends. `copi
 which change the files of other coordinators have been copied.
 """
 
-from dataclasses import fields
+from dataclasses import fields, replace
+from itertools import product
 from pathlib import Path
 import re
 from typing import Any, Counter, Dict, Iterator, List, Optional, Sequence, Tuple
@@ -22,6 +23,7 @@ NAME = 'standstills.sqlite3'
 LAYOUT = 1
 SPANS_MS = DAY_MS, 3_600_000
 _LONG_MS = 120_000
+_CAUSE = 'ifnull(fleet_cause, cause)'
 SCHEMA = f"""
 CREATE TABLE stop (
     change INTEGER PRIMARY KEY, robot TEXT, stop_id INTEGER, begin_ms INTEGER, duration_ms INTEGER,
@@ -32,6 +34,7 @@ CREATE UNIQUE INDEX stop_id ON stop (robot, stop_id);
 CREATE INDEX stop_robot ON stop (robot, begin_ms);
 CREATE INDEX stop_time ON stop (begin_ms);
 CREATE INDEX stop_long ON stop (begin_ms) WHERE duration_ms > {_LONG_MS};
+CREATE INDEX stop_cause ON stop ({_CAUSE}, lost_time, begin_ms);
 CREATE INDEX stop_order ON stop (order_id) WHERE order_id IS NOT NULL;
 CREATE INDEX stop_offline ON stop (robot, begin_ms) WHERE cause = 'offline';
 CREATE TABLE total (
@@ -44,7 +47,7 @@ _FIELDS = fields(Standstill)
 _SCALED = [at for at, one in enumerate(_FIELDS) if one.type == Optional[float]]
 _FLAGS = [at for at, one in enumerate(_FIELDS) if one.type is bool]
 _CURSOR = re.compile(r'([0-9]{1,15})\.([0-9]{1,19})\.(.+)').fullmatch
-_CAUSE = 'ifnull(fleet_cause, cause)'
+_Selection = Tuple[str, List[object]]  # the SQL after `FROM stop`, and its values
 
 
 def hundredths(value: Optional[float]) -> Optional[int]:
@@ -114,8 +117,9 @@ class StandstillStore(Database):
 
     def _list(self, query: StandstillQuery, oldest_ms: int) -> StandstillPage:
         is_reversed = query.view == View.LATEST
-        first_ms, last_ms = self._first_begin(query.since_ms), query.until_ms - 1
-        clauses, values = _filters(query)
+        first_ms, last_ms = 0, query.until_ms - 1
+        beyond = 'true'
+        cursor: Tuple[object, ...] = ()
         if query.cursor:
             found = _CURSOR(query.cursor)
             if found is None or int(found[2]) >> 63:
@@ -123,25 +127,18 @@ class StandstillStore(Database):
             at_ms = int(found[1])
             first_ms, last_ms = ((first_ms, min(last_ms, at_ms)) if is_reversed
                                  else (max(first_ms, at_ms), last_ms))
-            clauses += f' AND (+begin_ms, stop_id, robot) {"<" if is_reversed else ">"} (?, ?, ?)'
-            values += [at_ms, int(found[2]), found[3]]
+            beyond = f'(+begin_ms, stop_id, robot) {"<" if is_reversed else ">"} (?, ?, ?)'
+            cursor = at_ms, int(found[2]), found[3]
         way = 'DESC' if is_reversed else 'ASC'
-        stops = self._stops(
-            f'{clauses} AND begin_ms BETWEEN ? AND ? AND begin_ms + duration_ms >= ? '
-            f'ORDER BY begin_ms {way}, stop_id {way}, robot {way} LIMIT ?',
-            *values, first_ms, last_ms, query.since_ms, query.limit + 1)
-        last = stops[-2] if len(stops) > query.limit else None
+        stops = [stop for clauses, values in _selections(query, first_ms, last_ms)
+                 for stop in self._stops(
+                     f'{clauses} AND {beyond} ORDER BY begin_ms {way}, stop_id {way}, robot {way} '
+                     'LIMIT ?', *values, *cursor, query.limit + 1)]
+        stops.sort(key=lambda stop: (stop.begin_ms, stop.stop_id, stop.robot), reverse=is_reversed)
+        last = stops[query.limit - 1] if len(stops) > query.limit else None
         return StandstillPage(
             tuple(stops[:query.limit]), oldest_ms=oldest_ms,
             next=f'{last.begin_ms}.{last.stop_id}.{last.robot}' if last else None)
-
-    def _first_begin(self, time_ms: int, condition: str = 'true') -> int:
-        """Return a time before which no stop began that lasted until `time_ms`."""
-        found = self._rows(
-            f'SELECT min(begin_ms) FROM stop INDEXED BY stop_long WHERE duration_ms > {_LONG_MS} '
-            f'AND {condition} AND begin_ms BETWEEN ? AND ? AND begin_ms + duration_ms >= ?',
-            time_ms - DURATION_MAX_MS, time_ms - _LONG_MS, time_ms)[0][0]
-        return time_ms - _LONG_MS if found is None else found
 
     def _totals(self, query: StandstillQuery) -> Tuple[Total, ...]:
         counts, lost = Counter[Tuple[str, Optional[str]]](), Counter[Tuple[str, Optional[str]]]()
@@ -168,13 +165,12 @@ class StandstillStore(Database):
         if since_ms >= until_ms:
             return []
         if not spans_ms:
-            clauses, values = _filters(query)
-            return self._rows(
+            selections = _selections(replace(query, since_ms=since_ms, lost_only=True), 0,
+                                     until_ms - 1)
+            return [row for clauses, values in selections for row in self._rows(
                 f'SELECT {_CAUSE}, place, x_cm, y_cm, sum(begin_ms >= ?), '
-                f'sum(min(begin_ms + duration_ms, ?) - max(begin_ms, ?)) FROM stop {clauses} AND '
-                'lost_time AND begin_ms BETWEEN ? AND ? AND begin_ms + duration_ms > ? '
-                'GROUP BY 1, 2', since_ms, until_ms, since_ms, *values,
-                self._first_begin(since_ms, 'lost_time'), until_ms - 1, since_ms)
+                f'sum(min(begin_ms + duration_ms, ?) - max(begin_ms, ?)) FROM stop {clauses} '
+                'GROUP BY 1, 2', since_ms, until_ms, since_ms, *values)]
         span_ms, *shorter = spans_ms
         first_ms, end_ms = since_ms + -since_ms % span_ms, until_ms - until_ms % span_ms
         if first_ms >= end_ms:
@@ -185,13 +181,30 @@ class StandstillStore(Database):
             span_ms, first_ms, end_ms), *self._sums(query, end_ms, until_ms, shorter)]
 
 
-def _filters(query: StandstillQuery) -> Tuple[str, List[object]]:
-    """Return the SQL after `FROM stop` that selects by everything but time, and its values."""
-    index = 'stop_order' if query.order_id else 'stop_robot' if query.robot else 'stop_time'
+def _selections(query: StandstillQuery, first_ms: int, last_ms: int) -> Iterator[_Selection]:
+    """Divide a query's stops that began in a range into parts that each have a narrow index."""
+    first_ms = max(first_ms, query.since_ms - DURATION_MAX_MS)
+    if query.order_id or query.robot:
+        index = 'stop_order' if query.order_id else 'stop_robot'
+        yield _selection(f'INDEXED BY {index} WHERE true', query, first_ms, last_ms)
+        return
+    recent_ms = max(first_ms, query.since_ms - _LONG_MS)
+    yield _selection(f'INDEXED BY stop_long WHERE duration_ms > {_LONG_MS}', query, first_ms,
+                     min(last_ms, recent_ms - 1))
+    if not query.causes:
+        yield _selection('INDEXED BY stop_time WHERE true', query, recent_ms, last_ms)
+    for cause, is_lost in product(dict.fromkeys(query.causes), range(query.lost_only, 2)):
+        yield _selection(f'WHERE lost_time = {is_lost}', replace(query, causes=(cause,)),
+                         recent_ms, last_ms)
+
+
+def _selection(start: str, query: StandstillQuery, first_ms: int, last_ms: int) -> _Selection:
     equal = {name: value for name, value in (
         ('robot', query.robot), ('order_id', query.order_id), ('lost_time', query.lost_only))
         if value}
-    conditions = ['true', *(f'{name} = ?' for name in equal)]
+    clauses = [start, 'begin_ms BETWEEN ? AND ?', 'begin_ms + duration_ms >= ?',
+               *(f'{name} = ?' for name in equal)]
     if query.causes:
-        conditions.append(f'{_CAUSE} IN ({", ".join("?" * len(query.causes))})')
-    return f'INDEXED BY {index} WHERE {" AND ".join(conditions)}', [*equal.values(), *query.causes]
+        clauses.append(f'{_CAUSE} IN ({", ".join("?" * len(query.causes))})')
+    return ' AND '.join(clauses), [first_ms, last_ms, query.since_ms, *equal.values(),
+                                   *query.causes]

@@ -11,6 +11,7 @@ from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
 from dataclasses import replace
+from math import inf
 from pathlib import Path
 import sqlite3
 import time
@@ -23,7 +24,8 @@ from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.standstills.explainer import (
     Explainer, Sample, sample_of, SAMPLE_PERIOD_S)
 from robot_swarm_orch.coordinator.standstills.store import NAME, StandstillStore
-from robot_swarm_orch.coordinator.standstills.writer import Retention, StandstillWriter
+from robot_swarm_orch.coordinator.standstills.writer import (
+    PEER_SILENT_S, Retention, StandstillWriter)
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages import standstill_wire
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
@@ -63,11 +65,13 @@ class StandstillService:
         self._reading = ThreadPoolExecutor(1, 'stop queries')
         self._written: Optional[Future[None]] = None
         self._read_s = self._sample_s = self._write_s = 0.0
+        self._sync_heard_s = -inf
         # Changed only by the writing thread.
         self._explainer = Explainer()
         self._store: Optional[StandstillWriter] = None
         self._sync_s = self._prune_s = self._full_until_s = 0.0
         self._is_catching_up = False
+        self._fails_since_s = inf
 
     def step(self, now_s: float, ros_ms: int) -> None:
         """Move messages; now_s: the fleet's steady clock."""
@@ -78,7 +82,9 @@ class StandstillService:
             return
         self._read_s = now_s + _READ_PERIOD_S
         self._batches.extend((data, ros_ms) for data in self._batches_in.all_raw())
-        self._syncs.extend(self._sync_in.all_raw())
+        if syncs := self._sync_in.all_raw():
+            self._syncs.extend(syncs)
+            self._sync_heard_s = self._clock()
         if now_s >= self._sample_s:
             self._sample_s = now_s + SAMPLE_PERIOD_S
             self._samples.append(sample_of(self._replica, ros_ms))
@@ -89,14 +95,19 @@ class StandstillService:
     def serve(self) -> None:
         """Take in queries, and send the answers that are ready; callers repeat dropped ones."""
         for ticket, request in self.calls.requests():
-            store = self._store
-            answers = self._replica.leads or (
-                store is not None and not store.hears(self._replica.raft.leader_id))
-            if answers and len(self._queries) < _QUERIES_MAX:
+            if self._answers() and len(self._queries) < _QUERIES_MAX:
                 self._queries.append((ticket, self._reading.submit(self._answer, request)))
         while self._queries and self._queries[0][1].done():
             ticket, answer = self._queries.popleft()
             self.calls.answer(ticket, answer.result())
+
+    def _answers(self) -> bool:
+        """Return whether to answer: the leader does, unless only others keep the record."""
+        if self._replica.leads:
+            return self._sync_heard_s < max(self._fails_since_s + PEER_SILENT_S,
+                                            self._clock() - PEER_SILENT_S)
+        store = self._store
+        return store is not None and not store.hears(self._replica.raft.leader_id)
 
     def wait(self) -> None:
         """Wait until both threads have done the work that they were given."""
@@ -129,11 +140,13 @@ class StandstillService:
                     self._full_until_s = now_s + _FULL_SHOWN_S
             self._store_batches(store)
             self._copy(store, now_s)
+            self._fails_since_s = inf
             self.trouble = None if now_s >= self._full_until_s else (
                 f'the stop record is full, and keeps fewer than {self._retention.days} days: '
                 'raise stop_record_mib')
         except Exception as error:  # consensus goes on without the record
             self.trouble = f'cannot write the stop record: {error}'
+            self._fails_since_s = min(self._fails_since_s, now_s)
             self._close_store()
             if isinstance(error, ChronicleRefused) and error.is_damaged:
                 with suppress(ChronicleRefused):

@@ -28,6 +28,7 @@ from robot_swarm_orch.util.atomic_files import write_whole
 
 SEND_PERIOD_S = 0.5
 _SAVE_PERIOD_S = 10.0
+_SAVED_PER_S = 10  # stops; a long backlog is rewritten less often, to spare the disk
 _FORMAT = 1
 
 
@@ -90,19 +91,22 @@ class StandstillSender:
         self._disk.shutdown()
 
     def _save(self, is_closing: bool) -> None:
+        count = 0
         for robot, recorder in self._recorders.items():
             outbox, saved = recorder.outbox, self._saved.get(robot, ())
             stops = tuple(outbox.stops.values()) if is_closing or outbox.repeats or saved else ()
             if stops != saved and self._folder is not None:
-                self._saved[robot], self._save_s = stops, self._clock() + _SAVE_PERIOD_S
+                self._saved[robot], count = stops, count + len(stops)
+                self._save_s = self._clock() + max(_SAVE_PERIOD_S, count / _SAVED_PER_S)
                 self._saving = self._disk.submit(
                     self._write, self._folder / f'{robot}.standstills', stops)
 
     def _write(self, path: Path, stops: Tuple[Standstill, ...]) -> None:
         try:
             if stops:
-                write_whole(path, json.dumps(
-                    {'format': _FORMAT, 'stops': [vars(stop) for stop in stops]}).encode())
+                # A single call for all would keep the interpreter lock from the control thread.
+                rows = ', '.join(json.dumps(vars(stop)) for stop in stops)
+                write_whole(path, f'{{"format": {_FORMAT}, "stops": [{rows}]}}'.encode())
             else:
                 path.unlink(missing_ok=True)
         except OSError as error:
