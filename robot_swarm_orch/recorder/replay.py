@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the ticks of a recording again, on an agent that is restored from its checkpoint."""
 
+import re
 from typing import Any, Callable, Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.edge.agent import RobotAgent
@@ -34,7 +35,12 @@ class Decision(NamedTuple):
 
     def equals(self, other: 'Decision') -> bool:
         """Return whether all outputs are the same to the last bit; NaN equals NaN."""
-        return self[:2] == other[:2] or repr(self[:2]) == repr(other[:2])
+        return self[:2] == other[:2] or _text(self) == _text(other)
+
+
+def _text(decision: Decision) -> str:
+    """Return a decision as text. Whether a number is a NumPy scalar can depend on Numba."""
+    return re.sub(r'np\.float64\(([^()]*)\)', r'\1', repr(decision[:2]))
 
 
 def recorded(tick: Tick) -> Decision:

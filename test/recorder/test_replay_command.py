@@ -11,6 +11,7 @@ import subprocess
 import sys
 import zlib
 
+import numpy as np
 import pytest
 from recorded_fleets import BLOCKED_LANE, obstacle_file, run_recorded
 import robot_swarm_orch
@@ -18,8 +19,9 @@ from robot_swarm_orch.cli import main
 from robot_swarm_orch.recorder import allowed, channels
 from robot_swarm_orch.recorder.mcap_format import attachments_in, McapBuilder
 from robot_swarm_orch.recorder.recording_file import decode, HEADER, TABLES
-from robot_swarm_orch.recorder.replay import recorded
+from robot_swarm_orch.recorder.replay import Decision, recorded
 from robot_swarm_orch.recorder.what_if import what_if
+from robot_swarm_orch.types import Motion
 
 
 @pytest.fixture
@@ -134,3 +136,9 @@ def test_the_command_gives_the_arrays_of_a_file_to_no_compiled_code(tmp_path, mo
               'sys.exit(main(sys.argv[1:]) or "numba" in sys.modules)')
     subprocess.run([sys.executable, '-c', script, 'incident', 'replay', tmp_path / 'stop.mcap'],
                    check=True)
+
+
+def test_decisions_are_compared_by_their_values_also_beside_a_nan():
+    plain, scalar, other = (Decision(Motion(speed, float('nan')), None)
+                            for speed in (0.1, np.float64(0.1), np.nextafter(0.1, 1.0)))
+    assert plain.equals(scalar) and not plain.equals(other)
