@@ -68,6 +68,15 @@ def test_pause_doubles_after_each_pass_that_fails_at_the_same_obstacle():
     assert pauses_s[0] >= 4.0 and pauses_s[1] >= 8.0
 
 
+def test_robot_gives_up_if_both_sides_turn_out_too_narrow():
+    trip = Trip(site=aisle(free_m=(2.0, 2.0))).into_the_pass()
+    assert trip.advance(45, lambda: trip.agent.passing.phase == Passing.NONE)
+    trip.advance(8)
+    reports = trip.agent.notes.board.reports(trip.fleet.now_s).values()
+    assert {report.passing_s for report in reports} == {None}
+    assert abs(trip.at.imag) < 0.1 and not trip.fleet.judges.violations()
+
+
 def test_scan_with_an_invalid_angle_stops_a_passing_robot():
     trip = Trip([(6, 0, 0.3)]).into_the_pass(0.3)
     change_inputs(trip, lambda inputs: {'scan': replace(inputs.scan, angle_min_rad=nan)})

@@ -98,6 +98,7 @@ class Maneuver:
         self._plan_s = -inf                    # when it may plan next
         self._stop_index: Optional[int] = None  # of the last free point of an obstructed path
         self._progress: Tuple[complex, float] = (complex(inf), 0.0)  # where it was, since when
+        self._furthest = -inf, 0.0             # the station that a pass has reached, and when
         self._has_given_up = False
         self._failure: Optional[_Failure] = None
 
@@ -152,6 +153,7 @@ class Maneuver:
     def be_patient(self) -> None:
         """Count the time without progress from the next look."""
         self._progress = complex(inf), 0.0
+        self._furthest = -inf, 0.0
 
     def approach_mps(self, to_start_m: float, start_mps: float, brake_mps2: float) -> float:
         """Return the speed limit on the lane, at some distance from the requested path."""
@@ -197,7 +199,7 @@ class Maneuver:
         here, plan = point_of(scene.body.pose), self.plan
         points = NO_POINTS if plan is None else self._on_path(scene, plan)
         stands = self.surroundings.standing_s(scene.now_s, points) >= _STANDING_ON_PATH_S
-        is_stuck = self._is_stuck(scene)
+        is_stuck = self._is_stuck(scene) or self._gets_no_further(scene, lane.station_of(here))
         if not (is_stuck or (stands or plan is None) and self._may_plan(scene)):
             return
         if is_stuck:
@@ -256,6 +258,12 @@ class Maneuver:
             return NO_POINTS
         return np.asarray(points[distances_m(points, rest[is_near])
                                  < scene.config.footprint_radius_m + GAP_MIN_M + _NEARER_M])
+
+    def _gets_no_further(self, scene: Scene, station_m: float) -> bool:
+        """Return whether the robot moves without getting past, such as from side to side."""
+        if station_m > self._furthest[0] + _PROGRESS_M or self.phase == Passing.RETURNING:
+            self._furthest = station_m, scene.now_s
+        return scene.now_s - self._furthest[1] >= scene.config.replan_after_s + _TURNS_S
 
     def _is_stuck(self, scene: Scene) -> bool:
         here = point_of(scene.body.pose)
