@@ -171,6 +171,8 @@ def written_out(drawing: Mapping) -> dict:
 
 def _build(drawing, site_id) -> Site:
     """Check a drawing and make the site."""
+    if 'image' in drawing and 'resolution' in drawing:
+        raise SiteError('this is an occupancy map: make a site from it with `swarm map edit`')
     unknown = [key for key in drawing if key not in _KEYS]
     if unknown:
         raise SiteError(f'unknown keys in the site: {some(unknown)}'

@@ -64,6 +64,17 @@ def keys_of(machine):
     return KeyFiles(str(MACHINES / machine / 'etc/fleet/keys'), 'plant', [machine])
 
 
+@pytest.mark.parametrize('words, status, advice', [
+    ('--servers 10.0.0.1 site.yaml', 2, 'before the options'),
+    ('site.yaml --servers 10.0.0.1,10.0.0.2', 2, 'not commas'),
+    ('map.yaml --servers 10.0.0.1', 2, 'swarm map edit'),
+    ('site.yaml --servers localhost', 0, 'cannot reach a server at localhost')])
+def test_a_typical_first_attempt_gets_advice(capsys, words, status, advice):
+    Path('map.yaml').write_text('image: map.pgm\nresolution: 0.05\n')
+    assert swarm(f'init {words}') == status
+    assert advice in ''.join(capsys.readouterr())
+
+
 def test_each_machine_gets_only_its_own_secrets():
     assert swarm(f'{FIRST} --gateways c1 c2') == 0
     keys = contents(pattern='*.key')

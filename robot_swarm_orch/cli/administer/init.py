@@ -66,6 +66,9 @@ def add_init(verbs: Subcommands) -> None:
 def _init(options: Namespace) -> int:
     from robot_swarm_orch.provisioning.fleet_folder import FleetFolder, Plan
     from robot_swarm_orch.site import load_site
+    for word in (*options.servers, *options.robots):
+        check(not word.endswith(('.yaml', '.yml')), f'put the site file {word} before the options')
+        check(',' not in word, f'{word!r}: separate machines with spaces, not commas')
     folder = FleetFolder(options.out)
     check(bool(options.site_file or folder.before), f'{folder.path} holds no fleet yet: run '
           '`swarm init SITE --servers HOST ... --robots ID ...`, or name its folder with --out')
@@ -174,5 +177,8 @@ def _report(folder: 'FleetFolder', plan: 'Plan', written: 'Written') -> Iterator
         yield ('The servers have changed: finish with `swarm coordinators add` or `remove`. These '
                f'folders start no new cluster; if the fleet never ran, delete {folder.path} and '
                'start again.')
+    for host in inventory.servers.values():
+        if host == 'localhost' or host.startswith('127.'):
+            yield f'Robots and browsers on other machines cannot reach a server at {host}.'
     if len(inventory.servers) < 3:
         yield 'With fewer than three servers, the fleet stops when one of them fails.'
