@@ -139,8 +139,9 @@ def link_table(rows: Sequence[LinkRow], show_all: bool = False) -> List[str]:
     if not rows:
         return []
     up, shown = [row for row in rows if row.is_up], rows if show_all else rows[:LINKS_SHOWN]
-    encrypted = sum(bool(row.is_encrypted) for row in up)
-    summary = f'Links: {len(up)} of {len(rows)} up, {encrypted} encrypted'
+    summary = f'Links: {len(up)} of {len(rows)} up'
+    if any(row.is_encrypted is not None for row in rows):  # only relays report it
+        summary += f', {sum(bool(row.is_encrypted) for row in up)} encrypted'
     if len(up) > 1:
         summary += (f'; median loss {_percent(median(row.loss for row in up))}, median round '
                     f'trip {_ms(median(row.round_trip_s for row in up))}')

@@ -141,6 +141,11 @@ def test_a_hundred_links_fit_a_screen_with_the_worst_first():
     assert json.loads(json.dumps(seen.links.to_plain()))['robots'][0]['loss_up'] == 0.2
 
 
+def test_a_link_that_no_relay_reports_is_not_counted_as_unencrypted():
+    assert link_table(Links({}, {'r1': own()}).rows())[1] == 'Links: 1 of 1 up'
+    assert link_table(Links({'a': {'r1': peer()}}, {}).rows())[1].endswith('up, 0 encrypted')
+
+
 def test_a_silent_relay_is_forgotten_and_a_silent_robot_keeps_its_gaps():
     book = LinkBook()
     book.receive('/relay', {'links': peers_to_json({'r1': peer()})}, 0.0)
