@@ -18,6 +18,7 @@ _PART = r'(\d+(?:[.,]\d+)?)\s*(s|m|h|d|w|secs?|seconds?|mins?|minutes?|hours?|da
 _DURATION = re.compile(rf'-?\s*(?:{_PART}\s*)+(?:ago)?', re.IGNORECASE).fullmatch
 _CLOCK = re.compile(r'(?:(today|yesterday)\s*)?(?:(\d{1,2}):(\d\d)(?::(\d\d))?)?',
                     re.IGNORECASE).fullmatch
+_MINUTE = re.compile(r'[^:]*:\d\d(?!:)').match
 _EPOCH_S = 1e9  # a bare number from there on is a time as logs print it
 
 
@@ -79,12 +80,14 @@ class TypedTime(float):
     """A time [s since the epoch] that can be read again by another clock, such as a fleet's."""
 
     at: Callable[[float], float]
+    names_minute: bool  # typed without seconds, as in 13:05
 
     @classmethod
     def read(cls, reader: Callable[[str, float], float], text: str) -> 'TypedTime':
         """Return what `text` means now on this machine; `at(now_s)` says it for another now."""
         made = cls(reader(text, time.time()))
         made.at = partial(reader, text)
+        made.names_minute = bool(_MINUTE(text))
         return made
 
 

@@ -112,7 +112,9 @@ def _comparison(analysis: Analysis, changed: Sequence[Decision]) -> Iterator[str
                 for one in (changed[at], analysis.replayed[at]))
     yield f'With {settings_of(analysis)}, in the same situations:'
     yield from _timeline(analysis.times_s, changed)
-    yield (f'{len(differences)} ticks differ, first at {analysis.times_s[at]:+.1f} s'
+    count = '1 tick differs,' if len(differences) == 1 else (
+        f'{len(differences)} ticks differ, first')
+    yield (f'{count} at {analysis.times_s[at]:+.1f} s'
            + ('.' if new == old else f': {new} instead of {old}.'))
 
 

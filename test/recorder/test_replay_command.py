@@ -76,10 +76,16 @@ def test_a_parameter_that_played_no_part_changes_nothing(replay):
 
 @pytest.mark.parametrize('setting, advice', [
     ('scan_margin=1', 'scan_margin_m'), ('speed_mps=fast', 'such as speed_mps=1.5'),
+    ('tea=1', 'parameters.md'), ('speed_mps:=fast', 'such as speed_mps=1.5'),
     ('speed_mps=99', 'speed_mps'), ('camera=true', 'Try it in a scenario')])
 def test_a_wrong_setting_is_explained(replay, setting, advice):
     code, output = replay(obstacle_file(), '--set', setting)
     assert code == 2 and advice in output
+
+
+def test_an_export_has_to_be_unpacked_first(capsys):
+    assert main(['incident', 'replay', 'incident.zip']) == 2
+    assert 'unzip it' in capsys.readouterr().err
 
 
 def test_a_replay_that_decides_otherwise_fails(replay):

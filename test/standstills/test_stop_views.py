@@ -3,6 +3,7 @@
 """Every view gives the cause and the place of ten stops, a week later and after restarts."""
 
 from contextlib import closing, redirect_stderr, redirect_stdout
+from datetime import datetime
 from functools import cache
 from io import StringIO
 import json
@@ -64,6 +65,12 @@ def test_the_command_line_gives_cause_and_place(truth):
     place = json.loads(swarm(f'lost-time --since {EPOCH_S} --until {EPOCH_S + 999} --cause '
                              f'{truth.cause} --json'))['places'][0]
     assert dist((place['x_m'], place['y_m']), truth[2:]) < 0.5
+
+
+def test_a_time_without_seconds_finds_each_stop_of_that_minute(truth):
+    typed = datetime.fromtimestamp(truth.time_s).astimezone().isoformat
+    check_text(swarm(f'why {ROBOT} --at {typed(timespec="minutes")}'), truth)
+    assert 'same minute' not in swarm(f'why {ROBOT} --at {typed(timespec="seconds")}')
 
 
 def test_the_gateway_gives_cause_and_place(get, truth):

@@ -56,6 +56,9 @@ def replay(options: argparse.Namespace) -> int:
     from robot_swarm_orch.recorder.picture import draw
     from robot_swarm_orch.recorder.recording_file import decode
     values = _values(options.set)
+    if options.file.suffix == '.zip':
+        raise ConfigError(f'{options.file} is an archive: unzip it, and name one of the '
+                          'recordings in it, robots/ROBOT/*.mcap')
     try:
         recording, other_software = decode(options.file.read_bytes())
         if other_software:
@@ -90,11 +93,11 @@ def _printable(text: str) -> str:
 def _values(settings: Iterable[str]) -> Dict[str, Any]:
     from robot_swarm_orch.recorder.what_if import PARAMETERS
     values = {}
-    for name, _, text in (setting.partition('=') for setting in settings):
+    for name, _, text in (setting.replace(':=', '=').partition('=') for setting in settings):
         if name not in PARAMETERS:
-            raise ConfigError(f'--set {name}: a replay can change the limits and behavior of the '
-                              'robot, but not its tick or how it reads its sensors'
-                              + did_you_mean(name, PARAMETERS))
+            raise ConfigError(f'--set: a replay has no parameter {name!r}' + (
+                did_you_mean(name, PARAMETERS) or ". It can change the robot's limits and "
+                'behavior (docs/reference/parameters.md), but not its tick or sensor filters'))
         kind: Any = type(PARAMETERS[name])
         try:
             values[name] = _BOOLEANS[text.lower()] if kind is bool else kind(text)

@@ -4,6 +4,7 @@
 
 from argparse import Namespace
 from dataclasses import replace
+from functools import partial
 import json
 from pathlib import Path
 import sys
@@ -12,7 +13,7 @@ from typing import Callable, Dict, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fleet, show
-from robot_swarm_orch.cli.times import a_moment, when
+from robot_swarm_orch.cli.times import a_moment, TypedTime, when
 from robot_swarm_orch.coordinator.standstills.store import NAME, StandstillStore
 from robot_swarm_orch.domain.orders import LogLine
 from robot_swarm_orch.errors import ConfigError, SwarmError
@@ -25,7 +26,7 @@ from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import aligned
 
-_FOLLOWED_MS = 120_000
+_MINUTE_MS, _FOLLOWED_MS = 60_000, 120_000
 _LEFT_OUT = 'swarm: stops of robots are left out'
 
 
@@ -122,10 +123,11 @@ def dated(stop: Document) -> str:
 
 def explain_past(options: Namespace) -> int:
     """Run `swarm why --at`; the exit status is 1 if the record does not know."""
-    return _run(_explain, options)
+    whole_minute = isinstance(options.at, TypedTime) and options.at.names_minute
+    return _run(partial(_explain, whole_minute=whole_minute), options)
 
 
-def _explain(ask: Ask, _: float, options: Namespace) -> int:
+def _explain(ask: Ask, _: float, options: Namespace, whole_minute: bool) -> int:
     robots, subject, at_ms = robots_at(ask, options.at), options.subject, to_ms(options.at)
     names = [one['robot'] for one in robots]
     if subject in names and not options.order:
@@ -142,8 +144,14 @@ def _explain(ask: Ask, _: float, options: Namespace) -> int:
         lines.append(dated(one['stop']) if one['stop'] else f'{_clock(at_ms)}  {one["text"]}')
         lines += [f'  {name} stop: {dated(one[name])}' for name in ('previous', 'next')
                   if one[name] and subject]
+        if subject and whole_minute:
+            query = StandstillQuery(View.LIST, at_ms, at_ms + _MINUTE_MS, one['robot'])
+            one['same_minute'] = list(map(wording.as_json, all_stops(ask, query)))
+            shown = {one[name]['time_s'] for name in ('stop', 'previous', 'next') if one[name]}
+            lines += [f'  in the same minute: {dated(stop)}' for stop in one['same_minute']
+                      if stop['time_s'] not in shown]
     show(options, {'time_s': at_ms / 1000, 'robots': robots}, lines or ['No stop is on record.'])
-    return int(all(one['state'] == 'unknown' for one in robots))
+    return int(all(one['state'] == 'unknown' and not one.get('same_minute') for one in robots))
 
 
 class StopLines:

@@ -17,6 +17,7 @@ from robot_swarm_orch.nodes.client.fleet_site import SiteEar
 from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.util.atomic_files import write_whole
+from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import first_few
 
 _TURN_S = 0.01
@@ -44,6 +45,11 @@ def export(client: FleetClient, options: argparse.Namespace) -> int:
     for why in dict.fromkeys(archive.missing.values()):
         parts = sorted(what for what, reason in archive.missing.items() if reason == why)
         print(f'Missing: {first_few(parts, 3)}: {why}')
+    enrolled = client.port.enrolled()
+    for robot in scope.robots:
+        if enrolled and robot not in enrolled:
+            print(f'swarm: no robot {robot!r} is enrolled' + did_you_mean(robot, enrolled),
+                  file=sys.stderr)
     return 0
 
 
