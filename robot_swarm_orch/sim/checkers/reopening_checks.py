@@ -19,7 +19,7 @@ from robot_swarm_orch.sim.day.floor_plan import Lane, Lanes
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.world import MOVING, World
 from scipy.sparse import csr_matrix
-from scipy.sparse.csgraph import dijkstra
+from scipy.sparse.csgraph import connected_components, dijkstra
 
 REOPENING_MAX_S = 15.0
 _STANDS_S = 2.0  # what stays for less is only walking by
@@ -63,6 +63,10 @@ class ReopeningChecker(Checker):
         self._graph = lru_cache(64)(self._graph_without)
         self._times_s = lru_cache(1024)(
             lambda closed, goal: dijkstra(self._graph(closed), indices=goal))
+        self._components = lru_cache(256)(
+            lambda closed: connected_components(self._graph(closed), connection='strong')[1])
+        self._lane_at = lru_cache(1024)(
+            lambda center: self._lanes.pairs[self._lanes.distances_m(center).argmin()])
 
     @property
     def delays_s(self) -> List[float]:
@@ -127,10 +131,15 @@ class ReopeningChecker(Checker):
                     errands: Errands) -> Dict[int, float]:
         """Return the robots whose work needs a spot, each with its time to get there."""
         found: Dict[int, float] = {}
+        component = self._components(closed | spot.lanes)
+        if all(component[a] == component[b] for a, b in spot.lanes):
+            return found
         for robot, trips in errands.items():
             start = self._node_of(robot, spot)
             for trip in trips:
                 legs = list(zip((start, *trip), trip))
+                if all(component[a] == component[b] for a, b in legs):
+                    continue
                 legs_s = [self._times_s(closed, b)[a] for a, b in legs]
                 cut = [self._times_s(closed | spot.lanes, b)[a] == inf for a, b in legs]
                 if any(cut) and inf not in legs_s:
@@ -144,7 +153,7 @@ class ReopeningChecker(Checker):
     def _node_of(self, robot: int, freed: _Spot) -> int:
         """Return the nearer end of a robot's lane, or the end on its side of an obstacle."""
         lanes, center = self._lanes, complex(self._world.x[robot], self._world.y[robot])
-        lane = lanes.pairs[lanes.distances_m(center).argmin()]
+        lane = self._lane_at(center)
         divide = next((spot.at for spot in (freed, *self._standing.values())
                        if lane in spot.lanes), 0.5 * sum(lanes.points[end] for end in lane))
         return lane[lanes.local(lane, center).real > lanes.local(lane, divide).real]
