@@ -26,7 +26,8 @@ _PAGE = 500
 _REACH_S = 35.0  # a recording extends about this far from the time in its name
 _IS_NAME = re.compile(r'\w[\w.-]{0,127}').fullmatch
 _TOO_MUCH = 'it exceeds the size limit of an export: choose a shorter span or fewer robots'
-_TOO_LATE = 'the time limit was reached: choose fewer robots, or `swarm incident export --wait`'
+_TOO_LATE = ('the time limit was reached: choose fewer robots, or allow more time, as in '
+             '`swarm incident export --wait 30m`')
 
 
 class Survey(NamedTuple):

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The stop record on the command line: `swarm lost-time`, `swarm why --at`, and log lines."""
+"""The stop record on the command line: `swarm lost-time`, `swarm why --at 2h`, and log lines."""
 
 from argparse import Namespace
 from dataclasses import replace
@@ -122,7 +122,7 @@ def dated(stop: Document) -> str:
 
 
 def explain_past(options: Namespace) -> int:
-    """Run `swarm why --at`; the exit status is 1 if the record does not know."""
+    """Run `swarm why --at 2h`; the exit status is 1 if the record does not know."""
     whole_minute = isinstance(options.at, TypedTime) and options.at.names_minute
     return _run(partial(_explain, whole_minute=whole_minute), options)
 
