@@ -14,7 +14,7 @@ from collections import Counter, deque, OrderedDict
 from enum import Enum
 from functools import lru_cache
 from random import Random
-from types import BuiltinMethodType, FunctionType, MemberDescriptorType, MethodType
+from types import BuiltinMethodType, FunctionType, MethodType
 from typing import Any, Callable, Dict, Iterable, List, Mapping, Tuple
 
 import numpy as np
@@ -23,6 +23,7 @@ from robot_swarm_orch.edge.track.corners import Corner, Corners
 from robot_swarm_orch.edge.track.roadmap import Edge, Roadmap
 from robot_swarm_orch.errors import RecordingError
 from robot_swarm_orch.recorder.allowed import method_of, name_of
+from robot_swarm_orch.recorder.attributes import attributes_of
 from robot_swarm_orch.recorder.taps import Tap
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
@@ -64,20 +65,6 @@ def parts_of(site: Site) -> Dict[str, object]:
 @lru_cache(maxsize=4)
 def _part_rows(site: Site) -> Dict[int, Row]:
     return {id(part): ['part', site, name] for name, part in parts_of(site).items()}
-
-
-def attributes_of(value: Any) -> Dict[str, Any]:
-    """Return the attributes of an object, whether they are in slots or not."""
-    found = getattr(value, '__dict__', {})
-    slots = _slots(value.__class__)
-    return found if not slots else {
-        **found, **{name: getattr(value, name) for name in slots if hasattr(value, name)}}
-
-
-@lru_cache(maxsize=None)
-def _slots(kind: Any) -> Tuple[str, ...]:
-    return tuple(name for base in kind.__mro__ for name, member in vars(base).items()
-                 if isinstance(member, MemberDescriptorType))
 
 
 class _Capture:

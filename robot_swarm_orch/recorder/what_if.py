@@ -19,7 +19,7 @@ from robot_swarm_orch.edge.journal import MemoryJournal
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.track.corners import Corners
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.recorder.capture import attributes_of
+from robot_swarm_orch.recorder.attributes import attributes_of
 from robot_swarm_orch.recorder.flight_recorder import Recording
 from robot_swarm_orch.recorder.replay import Decision, Player
 from robot_swarm_orch.recorder.restore import planner_of, restore
