@@ -40,6 +40,7 @@ def corridor(layout='single', detour_m=8):
 
 TRAFFIC = {'alone': [('PW0', 'E0')],
            'queue': [('PW0', 'E0'), ('PW1', 'E1'), ('W0', 'PE0')],
+           'oncoming': [('PW0', 'E0'), ('PE0', 'W0')],
            'both_sides': [('PW0', 'E0'), ('PW1', 'E1'), ('PE0', 'W0'), ('PE1', 'W1')]}
 
 

@@ -154,3 +154,18 @@ def test_route_tables_for_changing_delays_do_not_displace_the_others():
     for delay_s in range(1, 101):
         planner.table(8, None, {(0, 1): delay_s})
     assert planner.table(8) is plain and planner.table(8, None, {(0, 1): 0.5}) is not delayed
+
+
+def test_the_robot_that_has_watched_an_obstacle_drives_first():
+    trial = Trial(corridor(), 'oncoming', (12.0, 0.0), 40.0, 0.6, **UNSCHEDULED)
+    assert trial.until(48.0, lambda: trial.fleet.world.x[0] > 12.0)
+
+
+def test_a_robot_that_yields_after_an_obstacle_calls_nobody(monkeypatch):
+    trial = Trial(corridor(), 'oncoming', (12.0, 0.0), 40.0, 0.6, **UNSCHEDULED)
+    fleet = trial.fleet
+    trial.until(40.0)
+    with monkeypatch.context() as patch:  # the other robot learns first that the lane is free
+        patch.setattr(fleet.robots['r0'].agent.way.obstacles, '_read_board', lambda *_: None)
+        assert trial.until(55.0, lambda: fleet.world.x[0] < 4.0)
+    assert not trial.until(85.0, fleet.replicas[fleet.leader()].stalls)

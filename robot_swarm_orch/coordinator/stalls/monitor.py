@@ -39,6 +39,9 @@ FLOOR_S = 30.0
 QUIET_S = 15.0
 """A robot that advanced within this time works normally; it may turn or yield meanwhile [s]."""
 
+_SETTLE_S = 90.0
+"""After an obstacle, a robot may back out, yield and drive the same lanes again so long [s]."""
+
 _MOVING = 1.5
 _STEP_S, _SLICES = 0.1, 10
 _RATINGS_MAX = 4
@@ -113,6 +116,8 @@ class StallMonitor:
                 self._examine(now_s, number, trip, clock_s)
             elif number in self._stalled and cause and cause[0] == OBSTRUCTED:
                 trip.cause = cause  # it only backs out, or drives up to look again
+            elif trip.advanced_s < now_s and self._obstacles.is_near(now_s, node):
+                trip.disturbed_s = now_s
 
     def _node_of(self, report: Report) -> int:
         """Return the reserved node that is nearest to a robot, -1 if it has none."""
@@ -129,7 +134,7 @@ class StallMonitor:
         if wait.is_normal:
             trip.clock_s, trip.cause = clock_s, None
             if wait.cause is not None:  # after an obstacle, traffic needs time to sort itself out
-                trip.excused_until_s = now_s + FLOOR_S
+                trip.excused_until_s, trip.disturbed_s = now_s + FLOOR_S, now_s
             return
         is_moving = now_s - trip.moved_s < QUIET_S
         trip.cause = wait.cause or (trip.cause if is_moving else None)
@@ -138,7 +143,8 @@ class StallMonitor:
         if wait.cause is not None and now_s - trip.advanced_s >= FLOOR_S and (
                 trip.clock_s - trip.visits[trip.node] >= FLOOR_S):
             self._stalled[number] = _Stalled(trip.advanced_s, trip.clock_s)
-        elif trip.clock_s >= FLOOR_S and self._rate(number, trip):
+        elif (trip.clock_s >= FLOOR_S and (wait.cause or now_s - trip.disturbed_s >= _SETTLE_S)
+              and self._rate(number, trip)):
             lost_s = trip.clock_s - trip.best_s
             if lost_s >= max(FLOOR_S, trip.expected_s * (_MOVING if is_moving else 1.0)):
                 self._stalled[number] = _Stalled(now_s - lost_s, trip.clock_s)

@@ -55,6 +55,10 @@ class ObstacleWaits:
         is_recent = report.seen_for_s < self._alert_s and waited_s < 2.0 * self._alert_s
         return HeldUp(is_recent, (OBSTRUCTED, describe(self._site, report)))
 
+    def is_near(self, now_s: float, node: int) -> bool:
+        """Return whether an obstacle may disturb the traffic at a node."""
+        return self._near(now_s, node, _JAM_M) is not None
+
     def _near(self, now_s: float, node: int, within_m: float) -> Optional[LaneReport]:
         xy = self._site.xy
         found = [(min(dist(xy[node], xy[end]) for end in lane), lane)

@@ -3,7 +3,7 @@
 """Where one robot has been on the way to its goal, recorded without any route search."""
 
 from itertools import pairwise
-from math import dist
+from math import dist, inf
 from typing import Dict, List, Optional, Set, Tuple
 
 import numpy as np
@@ -36,7 +36,7 @@ class Trip:
     cause: (cause, culprit) of the latest such wait, if known.
     device_s: since when it has been waiting for a door or lift. stalled_at: where it was first
     reported, which stays the same while it shuttles; -1: it is in no report.
-    excused_until_s: it is not reported before then.
+    excused_until_s: it is not reported before then. disturbed_s: when an obstacle last mattered.
     """
 
     def __init__(self, now_s: float, site: Site, report: Report, node: int,
@@ -51,7 +51,7 @@ class Trip:
         self.recent = {node}
         self.cause: Optional[Tuple[str, str]] = None
         self.device_s: Optional[float] = None
-        self.expected_s = 0.0
+        self.expected_s, self.disturbed_s = 0.0, -inf
         self._steps: Set[Tuple[int, int]] = set()
         self._retraced = 0  # first-time steps in a row that led to visited nodes
         self._new_m = self._reach_m(site)  # how much farther it can drive on a new lane

@@ -126,7 +126,8 @@ class WayFinder:
             self._waiting_since_s = None
             self._navigator.rest()
             return
-        if self.no_way and now_s < self._look_again_s:
+        if (self.no_way and now_s < self._look_again_s
+                and self._in_the_way() == self._planned_around):
             return
         waited = self._has_waited(now_s, standing_at, safety)
         if not (waited or self._is_outdated) and self._leads_there(track.nodes[committed:], goal):
