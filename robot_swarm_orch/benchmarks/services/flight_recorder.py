@@ -9,6 +9,7 @@ from the moment at which the recorder's memory is full.
 """
 
 from concurrent.futures import ProcessPoolExecutor
+import gc
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -87,6 +88,8 @@ def _measure(duration_s: float, is_recorded: bool) -> Document:
     with TemporaryDirectory() as folder:
         store = RecordingStore(Path(folder), _ROBOT, 1 << 30)
         twin = _Twin(_scenario(_WARM_UP_S + duration_s), store, is_recorded)
+        gc.freeze()
+        gc.set_threshold(50_000, 50, 100)  # as in an edge node
         for until_s in (_WARM_UP_S, _WARM_UP_S + duration_s):
             twin.ticks_s.clear()
             twin.between_s.clear()
