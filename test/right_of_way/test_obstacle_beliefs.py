@@ -167,5 +167,6 @@ def test_a_robot_that_yields_after_an_obstacle_calls_nobody(monkeypatch):
     trial.until(40.0)
     with monkeypatch.context() as patch:  # the other robot learns first that the lane is free
         patch.setattr(fleet.robots['r0'].agent.way.obstacles, '_read_board', lambda *_: None)
-        assert trial.until(55.0, lambda: fleet.world.x[0] < 4.0)
+        trial.until(41.0)
+    assert trial.until(55.0, lambda: fleet.world.x[0] < 4.0)
     assert not trial.until(85.0, fleet.replicas[fleet.leader()].stalls)
