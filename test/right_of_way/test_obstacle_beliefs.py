@@ -8,6 +8,7 @@ from obstacle_rig import corridor, TRAFFIC, Trial
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
+from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.routing.obstacle_reports import OBJECT, SOMETHING
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.scenarios import load_scenario
@@ -164,9 +165,9 @@ def test_the_robot_that_has_watched_an_obstacle_drives_first():
 def test_a_robot_that_yields_after_an_obstacle_calls_nobody(monkeypatch):
     trial = Trial(corridor(), 'oncoming', (12.0, 0.0), 40.0, 0.6, **UNSCHEDULED)
     fleet = trial.fleet
+    in_the_way = WayFinder._in_the_way  # robots notice the free lane late, the distant one first
+    monkeypatch.setattr(WayFinder, '_in_the_way',
+                        lambda way: way._planned_around if way.no_way else in_the_way(way))
     trial.until(40.0)
-    with monkeypatch.context() as patch:  # the other robot learns first that the lane is free
-        patch.setattr(fleet.robots['r0'].agent.way.obstacles, '_read_board', lambda *_: None)
-        trial.until(41.0)
     assert trial.until(55.0, lambda: fleet.world.x[0] < 4.0)
     assert not trial.until(85.0, fleet.replicas[fleet.leader()].stalls)
