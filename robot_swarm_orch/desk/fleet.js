@@ -126,6 +126,7 @@ export class Fleet {
     this.robots.push(robot);
     this.byName.set(name, robot);
     this.changes += 1;
+    return robot;
   }
 
   /** Hide robots that are neither enrolled nor online, such as retired ones.

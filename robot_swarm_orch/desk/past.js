@@ -130,6 +130,7 @@ export class Past extends EventTarget {
     this.isTold = true;
     this.fleet = new Fleet();
     this.fleet.take(told.frame, 0);
+    for (const [name, facts] of Object.entries(told.frame.unplaced)) Object.assign(this.fleet.add(name).facts, facts);
     this.slider.value = this.slider.min;
     this.show();
     this.dispatchEvent(new Event('change'));

@@ -146,26 +146,32 @@ def _hear(told: Document, kind: str, event: Document) -> None:
 
 def frame_of(known: Dict[str, Document], site: Site, time_s: float,
              moments: Optional[Mapping[str, RobotMoment]] = None) -> Document:
-    """Return a full frame of what the event log and the stop record know of robots."""
+    """Return a full frame of the robots that have a position, with the others in `unplaced`."""
     moments, nothing = moments or {}, RobotMoment(to_ms(time_s))
-    names = sorted(name for name in {*known, *moments} if not known.get(name, {}).get('is_gone'))
-    places: List[int] = []
-    facts = {}
-    for index, name in enumerate(names):
-        logged, moment = known.get(name, {}), moments.get(name, nothing)
-        facts[index] = {
-            'mode': 'unknown', 'held': [], 'goal': logged.get('goal'),
-            'last_node': logged['node'] if site.is_point(logged.get('node', -1)) else None,
-            'order_id': logged.get('order_id'), 'carrying': logged.get('carrying'),
-            'is_heard': logged.get('is_heard', True), 'recorded': moment_as_json(name, moment)}
-        if (stop := moment.stop) is not None:
-            facts[index].update(
-                mode='manual' if stop.cause == 'manual' else 'automatic', order_id=stop.order_id,
-                limited_by=cause_named(stop.best_cause).limited_by, carrying=stop.carrying,
-                emergency_stop=stop.cause == 'emergency_stop', is_heard=stop.cause != 'offline')
-            if stop.position_error_m is not None:
-                facts[index]['held'] = [site.node_near(stop.x_m or 0.0, stop.y_m or 0.0)]
-                places += [index, *(round(100.0 * (value or 0.0))
-                                    for value in (stop.x_m, stop.y_m, stop.yaw_rad)), 0]
-    return {'number': 0, 'time': round(time_s, 2), 'is_full': True, 'names': names,
-            'places': places, 'facts': facts}
+    frame: Document = {'number': 0, 'time': round(time_s, 2), 'is_full': True, 'names': [],
+                       'places': [], 'facts': {}, 'unplaced': {}}
+    for name in sorted(one for one in {*known, *moments} if not known.get(one, {}).get('is_gone')):
+        moment, index = moments.get(name, nothing), len(frame['names'])
+        facts, stop = _facts(name, known.get(name, {}), moment, site), moment.stop
+        if stop is None or stop.position_error_m is None:
+            frame['unplaced'][name] = facts
+        else:
+            pose = [value or 0.0 for value in (stop.x_m, stop.y_m, stop.yaw_rad)]
+            frame['names'].append(name)
+            frame['places'] += [index, *(round(100.0 * value) for value in pose), 0]
+            frame['facts'][index] = {**facts, 'held': [site.node_near(pose[0], pose[1])]}
+    return frame
+
+
+def _facts(name: str, logged: Document, moment: RobotMoment, site: Site) -> Document:
+    facts = {
+        'mode': 'unknown', 'held': [], 'goal': logged.get('goal'),
+        'last_node': logged['node'] if site.is_point(logged.get('node', -1)) else None,
+        'order_id': logged.get('order_id'), 'carrying': logged.get('carrying'),
+        'is_heard': logged.get('is_heard', True), 'recorded': moment_as_json(name, moment)}
+    if (stop := moment.stop) is not None:
+        facts.update(
+            mode='manual' if stop.cause == 'manual' else 'automatic', order_id=stop.order_id,
+            limited_by=cause_named(stop.best_cause).limited_by, carrying=stop.carrying,
+            emergency_stop=stop.cause == 'emergency_stop', is_heard=stop.cause != 'offline')
+    return facts

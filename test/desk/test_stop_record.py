@@ -57,5 +57,6 @@ def test_every_page_gives_the_cause_and_the_place(page):
             assert dist(page.evaluate(f'[{robot}.x, {robot}.y]'), truth[2:]) < 0.5
         page.evaluate(f'desk.past.recall({EPOCH_S + WEEK_S / 2})')
         expect(card.locator('.pill')).to_have_text('Unknown')
+        expect(card).to_contain_text('Load unknown', use_inner_text=True)
         assert not page.evaluate(f'{robot}.isPlaced')
         assert [text for text in page.complaints if '404' not in text] == []  # of the old order

@@ -53,11 +53,12 @@ DAY = (events.Enrolled('r001', 3), sent(CommandKind.GO, SHELF), DONE,
 def seen(log, entry):
     """Return what is seen of the fleet just after an entry: (names, node, facts)."""
     frame = asyncio.run(recall(log, SITE, BEGAN_S + 10 * entry + 5.0)).frame
-    if not frame['names']:
+    assert not (frame['names'] or frame['facts'])
+    if not frame['unplaced']:
         return [], None, None
-    facts = frame['facts'][0]
+    facts = frame['unplaced']['r001']
     assert (frame['places'], facts['held'], facts['recorded']['state']) == ([], [], 'unknown')
-    return frame['names'], facts['last_node'], facts
+    return list(frame['unplaced']), facts['last_node'], facts
 
 
 @pytest.mark.parametrize('entry, node, goal, carrying', [

@@ -78,6 +78,7 @@ def test_the_gateway_gives_cause_and_place(get, truth):
     check(get(f'/standstills?order_id={ORDER}').json()['stops'], truth)
     frame = get(f'/moment?time={truth.time_s}').json()['frame']
     check([frame['facts']['0']['recorded']['stop']], truth)
+    assert frame['facts']['0']['carrying'] is False and len(frame['facts']['0']['held']) == 1
     assert dist([cm / 100 for cm in frame['places'][1:3]], truth[2:]) < 0.5
     place = get(f'/reports/lost-time?cause={truth.cause}').json()['places'][0]
     assert dist((place['x_m'], place['y_m']), truth[2:]) < 0.5
@@ -93,7 +94,7 @@ def test_replay_invents_neither_driving_nor_a_place(get):
     between_s, off_s = week_old_record().truths['obstacle'].time_s - 4.0, EPOCH_S + WEEK_S / 2
     for time_s, state in ((between_s, 'driving'), (off_s, 'unknown')):
         frame = get(f'/moment?time={time_s}').json()['frame']
-        assert (frame['places'], frame['facts']['0']['recorded']['state']) == ([], state)
+        assert (frame['places'], frame['unplaced'][ROBOT]['recorded']['state']) == ([], state)
     assert 'it is not known what r001' in swarm(f'why {ROBOT} --at {off_s}', 1)
     assert 'waiting for a door (gate_3)' in swarm(f'why {ROBOT} --at {between_s}')
 

@@ -82,10 +82,12 @@ def add_map_routes(app: Api, names: Names, film: FrameProducer, heat: Heatmap, p
         """
         Get the robots at any time covered by the stop record, 35 days by default.
 
-        Only stopped robots have a position. In `facts`, `recorded.state` is `stopped`, `driving`
-        or `unknown`; `recorded.stop`, or else `previous` and `next`, are as in /standstills. While
-        the event log covers the time, `goal` is the commanded destination and `last_node` the one
-        reached before. For the last few minutes, /frames has all positions.
+        The frame lists the robots that were stopped at a known position. Its `unplaced` has the
+        facts of the others by name; there, `carrying` is null if unknown. In all facts,
+        `recorded.state` is `stopped`, `driving` or `unknown`; `recorded.stop`, or else `previous`
+        and `next`, are as in /standstills. While the event log covers the time, `goal` is the
+        commanded destination and `last_node` the one reached before. For the last few minutes,
+        /frames has all positions.
         """
         then = await recall(port, names.site, time)
         if not then.frame:
