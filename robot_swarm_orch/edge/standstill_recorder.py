@@ -77,7 +77,10 @@ class StandstillRecorder:
                     one.seen, one.is_blind = seen, False
             self._stand(inputs, is_blind=False)
         elif self._open:
-            self._end(self._open[0], self.time_ms)
+            current = self._open[0]
+            if current.is_blind and self._has_braked(current.seen, seen):
+                current.seen, current.is_blind = seen, False
+            self._end(current, self.time_ms)
             self._open.clear()
 
     def flush(self) -> None:
@@ -90,6 +93,12 @@ class StandstillRecorder:
         if self._agent.safety.reason != Reason.NONE:
             return abs(motion.speed_mps) < (_CREEPS_MPS if self._open else STILL_MPS)
         return abs(motion.speed_mps) < STILL_MPS and abs(motion.yaw_rate_radps) < _STILL_RADPS
+
+    def _has_braked(self, before: Optional[Odometry], seen: Odometry) -> bool:
+        """Return whether odometry is back within braking distance; its speed may be outdated."""
+        if before is None or (reach_m := self._error_m(before, is_blind=True)) is None:
+            return False
+        return hypot(seen.pose.x_m - before.pose.x_m, seen.pose.y_m - before.pose.y_m) <= reach_m
 
     def _advance(self, inputs: Inputs) -> None:
         """Move on to the time of a tick; notice a clock that was set, and missing ticks."""

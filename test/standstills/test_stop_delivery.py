@@ -63,6 +63,19 @@ def test_the_place_of_a_robot_that_braked_blind_is_given_with_its_error(cluster)
     assert 'within' in sentence(stop)
 
 
+@pytest.mark.parametrize('driven_m', [0.0, 3.0])
+def test_a_pose_that_returns_with_a_speed_gives_the_place_unless_it_drove_on(cluster, driven_m):
+    CAUSES['no_odometry'](cluster, True)
+    cluster.run(4.0)
+    x_m = cluster.world.x[0]
+    cluster.world.x[0], cluster.world.v[0] = x_m + driven_m, 1.0
+    CAUSES['no_odometry'](cluster, False)
+    cluster.run(3.0)
+    stop, = stops(cluster, 'no_odometry')
+    assert stop.ended and ('within' in sentence(stop)) == bool(driven_m)
+    assert driven_m or abs(stop.x_m - x_m) < 0.2
+
+
 def test_setting_the_clock_of_a_robot_changes_neither_time_nor_duration(cluster):
     began_s, robot = cluster.now_s, cluster.robots[ROBOT]
     CAUSES['emergency_stop'](cluster, True)
@@ -102,6 +115,19 @@ def test_a_leader_with_a_full_disk_leaves_the_answers_to_the_others(tmp_path, mo
         cluster.run(writer.PEER_SILENT_S)
         pages = cluster.answers(GetStandstills.Request(causes=['no_scan']))
         assert len(pages) == 2 and all(page.stops for page in pages)
+
+
+def test_a_leader_that_is_still_copying_leaves_the_answers_to_the_others(tmp_path, monkeypatch):
+    monkeypatch.setattr(writer, 'SYNC_MAX', 5)
+    old = [Standstill('r9', at, 9000 * at, 1000, True, 'no_scan') for at in range(1, 101)]
+    with recorded_cluster(tmp_path) as cluster:
+        followers = set(cluster.hosts) - {cluster.leader()}
+        for service in map(cluster.services.get, followers):
+            service._writing.submit(service._store.add, old)
+            service._writing.submit(service._store.mark_restored, 'f' * 64, followers).result()
+        cluster.run(4.0)
+        pages = cluster.answers(GetStandstills.Request(robot_id='r9', limit=500))
+        assert [len(page.stops) for page in pages] == [100, 100]
 
 
 def test_a_long_backlog_that_nobody_confirms_is_rarely_rewritten(cluster, monkeypatch):

@@ -114,6 +114,15 @@ def test_stops_are_kept_for_35_days():
         assert not one.prune(BEGIN_MS + 40 * DAY_MS) and everything(one) == stops[5:]
 
 
+def test_a_clock_that_is_weeks_ahead_leaves_the_last_30_days_alone():
+    stops, wrong_ms = drawn(90, 30 * DAY_MS), BEGIN_MS + 100 * DAY_MS
+    stops.append(replace(stops[0], stop_id=1, begin_ms=wrong_ms))
+    with store() as one:
+        one.add(stops)
+        one.prune(wrong_ms + 5000)
+        assert everything(one) == stops
+
+
 def test_the_default_size_holds_100_robots_and_a_full_record_drops_its_oldest_stops():
     """Each robot stops 120 times an hour, as the manual assumes."""
     stops, default = drawn(100 * 120, 3_600_000, (4000,)), Retention()

@@ -10,7 +10,7 @@ own. So one that was down, or has a new disk, gets the whole record.
 
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Dict, Iterable, Optional, Tuple
+from typing import Dict, FrozenSet, Iterable, Optional, Tuple
 import zlib
 
 from robot_swarm_orch.coordinator.event_log.chronicle_file import (
@@ -117,7 +117,7 @@ class StandstillWriter(StandstillStore):
     def prune(self, now_ms: int) -> bool:
         """Remove some of the oldest stops if they are due; return whether the size forced it."""
         is_full = self.used_bytes() > self._retention.size_bytes
-        before_ms = now_ms if is_full else now_ms - self._retention.days * DAY_MS
+        before_ms = now_ms if is_full else self._kept_since_ms(now_ms)
         with self._transaction():
             if self._db.execute(
                     'DELETE FROM stop WHERE change IN (SELECT change FROM stop WHERE begin_ms < ? '
@@ -126,6 +126,16 @@ class StandstillWriter(StandstillStore):
                 self._db.executemany('DELETE FROM total WHERE span_ms = ? AND begin_ms <= ?',
                                      [(span, oldest_ms - span) for span in SPANS_MS])
         return is_full
+
+    def _kept_since_ms(self, now_ms: int) -> int:
+        """Count the days back. A longer gap counts as one, because the clock may have jumped."""
+        since_ms = now_ms
+        for _ in range(self._retention.days):
+            (last_ms,), = self._rows('SELECT max(begin_ms) FROM stop WHERE begin_ms < ?', since_ms)
+            if last_ms is None:
+                break
+            since_ms = min(since_ms - DAY_MS, last_ms)
+        return since_ms
 
     # Copying
 
@@ -178,3 +188,16 @@ class StandstillWriter(StandstillStore):
         """Return whether it is more than a message behind every other coordinator."""
         return bool(self._peers) and all(peer.newest - self._copied(peer.store_id) > SYNC_MAX
                                          for _, peer in self._peers.values())
+
+    def lagging(self) -> FrozenSet[str]:
+        """Return the coordinators that are more than a message behind this one."""
+        newest = self._newest()
+        return frozenset(name for name, (_, peer) in self._peers.items()
+                         if newest - dict(peer.known).get(self._store_id, newest) > SYNC_MAX)
+
+    def has_current_peer(self) -> bool:
+        """Return whether another coordinator is known not to be catching up."""
+        newest = {peer.store_id: peer.newest for _, peer in self._peers.values()}
+        newest[self._store_id] = self._newest()
+        return any(store_id in newest and newest[store_id] - change <= SYNC_MAX
+                   for _, peer in self._peers.values() for store_id, change in peer.known)

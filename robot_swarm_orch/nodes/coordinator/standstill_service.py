@@ -15,7 +15,7 @@ from math import inf
 from pathlib import Path
 import sqlite3
 import time
-from typing import Any, Callable, Deque, List, Optional, Tuple
+from typing import Any, Callable, Deque, FrozenSet, List, Optional, Tuple
 
 from rclpy.node import Node
 from rclpy.serialization import serialize_message
@@ -70,7 +70,8 @@ class StandstillService:
         self._explainer = Explainer()
         self._store: Optional[StandstillWriter] = None
         self._sync_s = self._prune_s = self._full_until_s = 0.0
-        self._is_catching_up = False
+        self._is_catching_up = self._defers = False
+        self._answers_for: FrozenSet[str] = frozenset()  # whichever of them leads
         self._fails_since_s = inf
 
     def step(self, now_s: float, ros_ms: int) -> None:
@@ -102,12 +103,12 @@ class StandstillService:
             self.calls.answer(ticket, answer.result())
 
     def _answers(self) -> bool:
-        """Return whether to answer: the leader does, unless only others keep the record."""
+        """Return whether to answer: the leader does, unless only others have all stops."""
         if self._replica.leads:
-            return self._sync_heard_s < max(self._fails_since_s + PEER_SILENT_S,
-                                            self._clock() - PEER_SILENT_S)
-        store = self._store
-        return store is not None and not store.hears(self._replica.raft.leader_id)
+            return not self._defers and self._sync_heard_s < max(
+                self._fails_since_s + PEER_SILENT_S, self._clock() - PEER_SILENT_S)
+        store, leader = self._store, self._replica.raft.leader_id
+        return store is not None and (not store.hears(leader) or leader in self._answers_for)
 
     def wait(self) -> None:
         """Wait until both threads have done the work that they were given."""
@@ -175,6 +176,8 @@ class StandstillService:
                 if sync.upto < sync.newest:  # somebody is catching up
                     self._sync_s = now_s
         self._is_catching_up = store.is_catching_up()
+        self._defers = self._is_catching_up and store.has_current_peer()
+        self._answers_for = frozenset() if self._is_catching_up else store.lagging()
         if now_s >= self._sync_s:
             self._sync_s = now_s + _SYNC_PERIOD_S
             self._outgoing.append((self._sync_out, serialize_message(
@@ -184,7 +187,7 @@ class StandstillService:
         return self._wire.hear(lambda _: read(self._wire, read_message(data, topic.message)), data)
 
     def _close_store(self) -> None:
-        store, self._store = self._store, None
+        store, self._store, self._defers = self._store, None, False
         if store is not None:
             with suppress(sqlite3.Error):
                 store.close()
