@@ -35,7 +35,9 @@ _SECRETS = tuple((re.compile(pattern, re.IGNORECASE | re.DOTALL), shown) for pat
     # 32 bytes in Base64: fleet keys and session cookies
     (r'[a-z\d+/]{43}=|(?<![\w-])(?-i:(?=[\w-]*[a-z][A-Z]))[\w-]{43}(?![\w-])', _HIDDEN),
     (r'\b(\w+://)[^/\s@]+@', rf'\1{_HIDDEN}@'),
-    (r'((?:password|passwd|secret|token|api_?key|private_?key)[\'"]?\s*[:=]\s*)'
+    # gateway_refused.token is a counter
+    (r'((?:password|passwd|secret|(?<!gateway_refused\.)token|api_?key|private_?key)'
+     r'[\'"]?\s*[:=]\s*)'
      r'("[^"]*"|\'[^\']*\'|[^\s,;)}\]]+)', rf'\1{_HIDDEN}')))
 
 

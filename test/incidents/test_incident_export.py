@@ -14,6 +14,7 @@ import pytest
 from recorded_fleets import BLOCKED_LANE, LANE
 from robot_swarm_orch.gateway.app import Gateway
 from robot_swarm_orch.incidents import transfer
+from robot_swarm_orch.incidents.archive import Archive, Scope
 from robot_swarm_orch.incidents.export import Sources, Survey
 from robot_swarm_orch.incidents.transfer import Download, DownloadFailed, FileRequest, Uploads
 from robot_swarm_orch.recorder.recording_file import decode, encode
@@ -174,3 +175,10 @@ def test_a_process_that_cannot_start_a_thread_fails_only_the_download(monkeypatc
     with monkeypatch.context() as patch, pytest.raises(DownloadFailed, match='new thread'):
         patch.setattr(Thread, 'start', fail)
         download_from(Uploads(lambda *_: b'x'))
+
+
+def test_the_counter_of_rejected_tokens_is_not_taken_for_a_token():
+    archive, metrics = Archive(Scope('ring', 0.0, 1.0)), json.dumps({'gateway_refused.token': 3})
+    archive.files['diagnostics.json'] = [metrics, 'mqtt.token: 1234']
+    assert json.loads(files_in(archive.packed())['diagnostics.json']) == [
+        metrics, 'mqtt.token: [hidden]']
