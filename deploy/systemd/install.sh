@@ -96,6 +96,9 @@ fi
 for unit in $old_units; do
   case " $UNITS " in *" $unit "*) ;; *) systemctl --quiet disable $now "$unit" ;; esac
 done
+case " $old_units " in *" swarm-gateway.service "*)
+  [ -f etc/fleet/gateway.yaml ] || rm -f /etc/fleet/tls/gateway.key /etc/fleet/tls/gateway.crt ;;
+esac
 $start || now=
 systemctl --quiet enable $now $UNITS
 

@@ -107,7 +107,7 @@ def checked_settings(spec: ProcessSpec, values: Document, site_id: str) -> Dict[
     """Judge a process by its parameters, names and remappings; return its settings by class."""
     check_names(values, site_id)
     check_policies(values)
-    made: Dict[type, Any] = {config_class: _settings(config_class, values, prefix)
+    made: Dict[type, Any] = {config_class: settings_of(config_class, values, prefix)
                              for config_class, prefix in KINDS[spec.kind].classes()}
     check_ids(site_id)
     if CoordinatorConfig in made:
@@ -133,10 +133,11 @@ def settings_in(path: str, config_class: Type[_Settings]) -> _Settings:
     for _, given in _sections(read_yaml(path, 'parameter file')):
         values.update(_flat(given))
     check_names(values, DEFAULT_SITE)
-    return _settings(config_class, values)
+    return settings_of(config_class, values)
 
 
-def _settings(config_class: Type[_Settings], values: Document, prefix: str = '') -> _Settings:
+def settings_of(config_class: Type[_Settings], values: Document, prefix: str = '') -> _Settings:
+    """Return the settings of one class among some parameters; raises ConfigError."""
     return config_class(**{item.name: fits(item, prefix + item.name, values[prefix + item.name])
                            for item in fields(config_class) if prefix + item.name in values})
 

@@ -90,6 +90,7 @@ class FleetFolder:
         for name in self.before.machines if self.before else ():
             if name not in inventory.machines:
                 shutil.rmtree(self.machines / name, ignore_errors=True)
+            if name not in inventory.gateways:
                 (self.path / 'tls' / f'{name}{SUFFIX}').unlink(missing_ok=True)
         return Written(changed, _put(self.ca, issuer.certificate_pem()),
                        min(one.expires for one in identities.values()))

@@ -9,7 +9,7 @@ from typing import Mapping
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.config import check, check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.domain.node_kinds import KINDS
-from robot_swarm_orch.nodes.launch_checks import checked_settings, values_of
+from robot_swarm_orch.nodes.launch_checks import checked_settings, settings_of, values_of
 from robot_swarm_orch.nodes.params import check_names
 from robot_swarm_orch.provisioning.inventory import GROUPS, Inventory
 from robot_swarm_orch.util.documents import Document
@@ -43,7 +43,9 @@ class FleetParameters:
             **self._preset(kind), **self._given(kind, machine, GROUPS[kind]),
             **self._given(kind, machine, machine)})
         of_unit = {'node_id': machine, 'data_dir': str(STATE_DIR)}
-        with located(f'the parameters of the {kind} node on {machine}'):
+        files = [str(self._files[one]) for one in (GROUPS[kind], machine) if one in self._files]
+        with located(f'{" and ".join(files) or "the parameters"} for the {kind} node on '
+                     f'{machine}'):
             made = checked_settings(self._spec(kind, machine), {**values, **of_unit},
                                     self._site_id)
             self._coordinator = made.get(CoordinatorConfig, self._coordinator)  # servers are first
@@ -71,6 +73,8 @@ class FleetParameters:
             check(bool(values) or machine == _ANY_ROBOT, f'nothing in it applies to the {kind} '
                   f'node on {machine}: write the parameters below `/**:`')
             check_names(values, self._site_id)
+            if machine == _ANY_ROBOT:  # before the coordinators take these limits over
+                settings_of(RobotConfig, values)
             changed = _without_defaults(kind, values)
             managed = [name for name in _MANAGED if name in changed]
             check(not managed, f'remove {", ".join(managed)}, which `swarm init` sets')

@@ -129,6 +129,12 @@ def test_adding_a_robot_changes_only_the_roster_which_running_nodes_accept():
     assert running.look(0.0) and running.ring.roster.of('r003')
 
 
+def test_only_current_gateways_have_a_tls_key():
+    swarm(FIRST)
+    assert swarm('init --gateways c2', password='') == 0
+    assert not Path('fleet/tls/c1.key').exists() and Path('fleet/tls/c2.key').exists()
+
+
 def test_a_removed_machine_loses_all_its_keys_and_a_revoked_one_gets_no_new_key(capsys):
     swarm(FIRST)
     swarm('keys revoke r002 --keys fleet/keys')
@@ -172,7 +178,8 @@ def test_the_maps_of_a_site_go_to_the_servers(tmp_path):
     ('--env NODE_ID=c9', {}, 'cannot set'), ('--env A=$B', {}, 'no quotes'),
     ('--setup setup.bash', {}, 'absolute'), ('--params p.yaml', {}, 'TARGET=YAML'),
     ('--out .', {}, 'not empty'), ('--params robots=p.yaml', {'sped_mps': 1.0}, 'speed_mps'),
-    ('--params r001=p.yaml', {'speed_mps': 99.0}, 'edge node on r001'),
+    ('--params r001=p.yaml', {'speed_mps': 99.0}, 'p.yaml for the edge node on r001'),
+    ('--params robots=p.yaml', {'speed_mps': 'fast'}, 'p.yaml: '),
     ('--params r001=p.yaml', {'section': '/r002/edge', 'speed_mps': 1.0}, 'nothing in it'),
     ('--params coordinators=p.yaml', {'voters': ['c1']}, 'remove voters')])
 def test_bad_input_is_explained_and_nothing_is_written(words, values, message, capsys):

@@ -60,6 +60,16 @@ def test_the_gateway_data_of_an_earlier_release_is_not_hidden_by_a_new_folder(si
     server.run(f'. /etc/fleet/fleet.env; mv {earlier}/gateway /var/lib/fleet')
 
 
+def test_a_server_that_stops_being_a_gateway_loses_its_tls_key(site, tmp_path):
+    server = site.machines['c1']
+    folder = shutil.copytree(site.fleet / 'machines/c1', tmp_path / 'c1',
+                             ignore=shutil.ignore_patterns('gateway*'))
+    server.install(folder)
+    left = server.run('ls /etc/fleet/tls')
+    site.install('c1')
+    assert not left and 'gateway.key' in server.run('ls /etc/fleet/tls')
+
+
 def test_the_installer_says_which_packages_the_gateway_lacks(site, tmp_path):
     server = site.machines['c1']
     folder = shutil.copytree(site.fleet / 'machines/c1', tmp_path / 'c1')

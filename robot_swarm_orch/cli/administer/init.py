@@ -50,7 +50,7 @@ def add_init(verbs: Subcommands) -> None:
              "`gateways`, or for one robot by its ID; it replaces that target's earlier file")
     add_list('--remap', 'FROM:=TO', 'topic remapping on all robots, such as pose:=amcl_pose')
     add_list('--env', 'NAME=VALUE', 'variable for the units on all machines, such as '
-             'RMW_IMPLEMENTATION; NAME= removes it')
+             'RMW_IMPLEMENTATION; NAME= removes it. All their users can read it: pass no secrets')
     add_list('--gateways', 'NAME', 'servers that serve the web UI, each with its own users '
              '(default: the first)')
     add('--admin', metavar='NAME', help='user name of the first administrator (default: admin)')
