@@ -72,11 +72,12 @@ class Folders:
     def files(self, destination: Path) -> Iterator[Tuple[str, Path]]:
         """Yield (name in the archive, path) of all but the Raft log and the archives."""
         roots = {COORDINATOR: self.coordinator, GATEWAY: self.gateway, CONFIG: self.config,
-                 DATA: None if self.data == self.coordinator else self.data}
+                 DATA: None if self.data in (self.coordinator, self.gateway) else self.data}
         others = [destination, *filter(None, roots.values())]
         for part, root in roots.items():
             if root is not None and root.is_dir():
-                for path in _walk(root, others, _LEFT_OUT[part]):
+                left_out = (*_LEFT_OUT[part], *(_LEFT_OUT[DATA] if root == self.data else ()))
+                for path in _walk(root, others, left_out):
                     yield f'{part}/{path.relative_to(root)}', path
 
     def is_secret(self, name: str, path: Path) -> bool:

@@ -87,6 +87,15 @@ def furthest(archives: Sequence[Archive]) -> Archive:
     return ranked[-1]
 
 
+def with_more_history(archives: Sequence[Archive]) -> Optional[Archive]:
+    """Return another server's archive with a database twice the size of that in `furthest`."""
+    used = furthest(archives)
+    sizes = {name: member.size for name, member in used.part(COORDINATOR).items()}
+    return newest(one for one in archives if one.origin.server != used.origin.server and any(
+        name.endswith('.sqlite3') and member.size > 2 * sizes.get(name, 0)
+        for name, member in one.part(COORDINATOR).items()))
+
+
 def fleet_in(archive: Archive, label: str) -> Restored:
     """Return the state with which a cluster starts from the log in an archive."""
     with TemporaryDirectory(prefix=_SCRATCH) as scratch:

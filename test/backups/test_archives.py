@@ -334,3 +334,26 @@ def test_the_service_can_enter_folders_that_were_restored_with_a_strict_umask(c1
     finally:
         os.umask(umask)
     assert (c1.root / 'etc/fleet/site').stat().st_mode & 0o777 == 0o755
+
+
+def test_a_gateway_in_the_top_data_folder_adds_no_sessions_or_journals(c1, share):
+    shutil.rmtree(c1.root / GATEWAY)
+    c1.write('etc/fleet/gateway.yaml', 'data_dir: /var/lib/fleet')
+    for name in ('users.json', 'sessions/1.json'):
+        c1.write(f'var/lib/fleet/{name}', name)
+    c1.swarm('backup', '--to', share)
+    with zipfile.ZipFile(next(share.iterdir())) as opened:
+        assert not [name for name in opened.namelist() if 'sessions' in name or 'robots' in name]
+    c1.wipe()
+    c1.swarm('restore', share)
+    assert {'var/lib/fleet/users.json', *KEPT[4:]} <= c1.files().keys() and c1.log().members()
+
+
+def test_an_archive_with_much_more_history_is_pointed_out(servers, c1, share):
+    StandstillWriter(c1.data / STOP_RECORD, 'c1', 100.0).close()
+    for server in servers[:2]:
+        server.swarm('backup', '--to', share)
+    richer, = share.glob('*-c1-*')
+    assert f'{richer.name} has much more history' in servers[2].swarm('restore', share)
+    assert 'more history' not in servers[2].swarm('restore', richer, '--replace')
+    assert (servers[2].data / STOP_RECORD).exists()

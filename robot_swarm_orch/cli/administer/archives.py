@@ -16,7 +16,7 @@ from robot_swarm_orch.backups.archive import Archive, Origin, SUFFIX
 from robot_swarm_orch.backups.create import create, expired, select
 from robot_swarm_orch.backups.folders import Folders, GATEWAY, PARTS
 from robot_swarm_orch.backups.restore import (
-    CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target)
+    CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target, with_more_history)
 from robot_swarm_orch.cli.administer.backup import follow_up
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
@@ -230,6 +230,9 @@ def _restore(options: Namespace) -> int:
         raise _explained(error) from error
     check(bool(outcome.sources), f'the archives have no files of {nodes[0]}: add one that has')
     _report(outcome, folders, options.label)
+    if outcome.fleet and (richer := with_more_history(archives)):
+        _warn(f'{richer.path.name} has much more history than was restored, but may have older '
+              'orders and stock. To use it, restore that file with --replace on all servers')
     return 0
 
 
