@@ -3,12 +3,13 @@
 """Finds the immediate cause of a robot's current behavior, as a row of `cause_table.Why`."""
 
 from dataclasses import replace
-from typing import Optional, Sequence, Tuple
+from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain import confirmations, reasons
 from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
 from robot_swarm_orch.domain.robot_states import OF_REASON, Passing
 from robot_swarm_orch.insight.cause import Cause, CauseCode
 from robot_swarm_orch.insight.cause_table import Part, Why
@@ -139,8 +140,9 @@ def _no_way(subject: Subject) -> Cause:
         return subject.cause(Why.ALARM, **alarm)
     if area := closed_part(picture, goal):
         return subject.cause(Why.GOAL_CLOSED, area=area, command=unblocking(picture, goal))
-    blocked, obstacles = picture.view and picture.view.blocked, obstacles_in(picture)
-    also, has_route = obstacles and Part.ALSO(why=obstacles), _has_route(subject)
+    blocked, has_route = picture.view and picture.view.blocked, _has_route(subject)
+    obstacles = has_route and _obstacle_on_route(subject) or obstacles_in(picture)
+    also = obstacles and Part.ALSO(why=obstacles)
     # The leader reports no people, and things only after a while. But nothing else bars a lane.
     if has_route or has_route is None and obstacles and not blocked:
         return subject.cause(Why.WAY_OBSTRUCTED, obstacles=also)
@@ -149,14 +151,30 @@ def _no_way(subject: Subject) -> Cause:
         blocked=Part.BLOCKED(nodes=location(picture.site, *blocked)) if blocked else '')
 
 
-def _has_route(subject: Subject) -> Optional[bool]:
+def _obstacle_on_route(subject: Subject) -> Optional[reasons.Reason]:
+    """Return the first reported obstacle that, with those before it, leaves a robot no route."""
+    site = subject.picture.site
+    lanes: List[Tuple[int, int]] = []
+    for one in subject.picture.all_obstacles:
+        if site and site.is_point(one.start) and site.is_point(one.node) and not one.passable:
+            lanes += [(one.start, one.node), (one.node, one.start)]
+            if not _has_route(subject, lanes):
+                start, end = site.node_names[one.start], site.node_names[one.node]
+                report = Diagnosis.OBSTACLE(what=one.what, start=start, end=end, age_s=one.age_s,
+                                            robot=one.robot, advice='remove it')
+                return Part.OBSTACLES(all=ObstacleReport.read(str(report)).args['sighting'],
+                                      what=one.what, where=location_named(site, end))
+    return None
+
+
+def _has_route(subject: Subject, without: Sequence[Tuple[int, int]] = ()) -> Optional[bool]:
     """Return whether open lanes lead a robot to its goal, None if that is not known."""
     site, view, report = subject.picture.site, subject.picture.view, subject.report
     if site is None or view is None or report.site_hash != site.hash or not site.is_point(
             subject.node):
         return None
     rules, barred = site.driving_of(report.robot, report.carrying), site.barred_to(report.robot)
-    closed = rules.closed.union(view.blocked_edges)
+    closed = rules.closed.union(view.blocked_edges, without)
     return report.goal in breadth_first([subject.node], lambda node: (
         after for after in site.successors[node]
         if after not in barred and (node, after) not in closed))

@@ -10,6 +10,7 @@ from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.domain.reasons import Reason
+from robot_swarm_orch.domain.obstacle_list import ReportedObstacle
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
 from robot_swarm_orch.insight.links import GONE, LinkRow, Links, SAME_OUTAGE_S
 from robot_swarm_orch.simtime.state import ClockState
@@ -78,6 +79,7 @@ class Picture:
     simulation: the simulator's clock, None for a fleet in real time. members: the status of each
     coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
     stops: the emergency stops in force. leading_s: for how long the leader has led, if known.
+    all_obstacles: also people and new obstacles, if the leader was asked for them.
     """
 
     site_id: str
@@ -110,6 +112,7 @@ class Picture:
     stops: Tuple[HeldStop, ...] = ()
     links: Links = field(default_factory=Links)
     leading_s: float = inf
+    all_obstacles: Tuple[ReportedObstacle, ...] = ()
 
     @property
     def is_paused(self) -> bool:

@@ -14,6 +14,8 @@ from typing import Tuple
 
 from rclpy.parameter_client import AsyncParameterClient
 from robot_swarm_orch.cli.common import show
+from robot_swarm_orch.client.port import NoConsensus
+from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.insight import doctor, top
 from robot_swarm_orch.insight.link_checks import link_rows, link_table
@@ -51,7 +53,11 @@ def explain_subject(client: FleetClient, options) -> int:
         if not lookout.follow(answer.unheard):
             break
         lookout.listen(_LIMITERS_S, lambda: lookout.has_heard(answer.unheard))
-        answer = _explained(lookout, answer)
+        answer = _explained(lookout.picture(), answer)
+    if options.subject is not None and any(one.kind == 'no_way' for one in answer.causes):
+        with contextlib.suppress(NoAnswer, NoConsensus):  # earlier leaders have no such list
+            picture = replace(lookout.picture(), all_obstacles=client.ask(GetObstacles()).reports)
+            answer = _explained(picture, answer)
     show(options, answer.to_plain(), [answer.text])
     return 1 if answer.causes and answer.causes[0].kind == 'unknown' else 0
 
@@ -126,9 +132,8 @@ def _of_robot(lookout, robot) -> Answer:
     return explain(lookout.picture(), robot)
 
 
-def _explained(lookout, answer) -> Answer:
+def _explained(picture, answer) -> Answer:
     """Return an answer anew, after more was heard."""
-    picture = lookout.picture()
     if answer.subject in picture.statuses:
         return explain_order(picture, answer.subject)
     return explain(picture, answer.subject)
