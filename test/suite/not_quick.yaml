@@ -22,7 +22,7 @@ are longer simulations and searches, or start more fleets over DDS:
   coordinator: [charger_swaps, containment, disk_outage, floor_choices, look_ahead, nearer_robots,
     order_laws, stranded_logs, unusual_orders]
   incidents: [incident_over_dds]
-  recorder: [exact_replay]
+  recorder: [exact_replay, replay_command]
   domain: [operator_commands]
   edge: [corners, docking_server, gear, motion_limits]
   event_log: [log_over_dds]
