@@ -604,6 +604,11 @@ class Replica:
         """Return the last report that this leader has accepted from an enrolled robot, if any."""
         return self._leader and self._leader.reports.report_of(self.state.keeper.numbers[robot])
 
+    def waiting_reason(self, order_id: str):
+        """Return why an order waits, as `swarm why` tells it; None if this one cannot say."""
+        order = self.state.live.get(order_id)
+        return self._leader and order and self._leader.dispatch.status_of(order, True).reason
+
     def leading_s(self):
         """Return for how long this one has led [s], which bounds the times in `words`."""
         return 0.0 if self._leader is None else self._awake_s - self._leader.reports.since_s

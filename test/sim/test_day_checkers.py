@@ -5,12 +5,16 @@
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.stalls import Stall
+from robot_swarm_orch.routing.obstacle_reports import LaneReport
 from robot_swarm_orch.sim.checkers.help_calls import HelpCalls
+from robot_swarm_orch.sim.checkers.holdups import Holdups
 from robot_swarm_orch.sim.checkers.obstacle_checks import ObstacleContactChecker
 from robot_swarm_orch.sim.checkers.reopening_checks import ReopeningChecker
 from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.day_checkers import DayCheckers
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
@@ -69,7 +73,7 @@ def test_a_pass_is_counted_once():
     assert checker.passes == {'r1': 1}
 
 
-def reopening(starts_s, goal='c', speed_mps=1.0, **keys):
+def reopening(starts_s, goal='c', speed_mps=1.0, held_up_s=0, **keys):
     """Return the checker after a person has stood between b and c until 10 s."""
     world = world_with_robot_at(0.0, 0.0, **keys)
     world.obstacles = (Obstacle(12.0, 0.0, 0.3, 'person', until_s=10.0),)
@@ -77,7 +81,8 @@ def reopening(starts_s, goal='c', speed_mps=1.0, **keys):
     for time_s in range(60):
         world.v[0] = speed_mps * (time_s > starts_s)
         world.x[0] += world.v[0]
-        checker.feed(time_s, {0: [[world.site.node_named(goal)]]})
+        checker.feed(time_s, {0: [[world.site.node_named(goal)]]},
+                     is_held_up=lambda *_: time_s <= held_up_s)
     return checker
 
 
@@ -85,6 +90,43 @@ def reopening(starts_s, goal='c', speed_mps=1.0, **keys):
 def test_a_lane_must_be_used_within_15_s_and_the_drive_there(starts_s, is_late):
     checker = reopening(starts_s)
     assert checker.delays_s == [starts_s - 10] and bool(checker.violations) == is_late
+
+
+@pytest.mark.parametrize('held_up_s, reaction_s', [(0, 30), (24, 16), (25, 15)])
+def test_only_the_reaction_time_leaves_out_a_holdup(held_up_s, reaction_s):
+    checker = reopening(40, held_up_s=held_up_s)
+    assert checker.delays_s == [30] and checker.violations
+    assert (checker.worst_reaction_s, len(checker.late_reactions)) == (reaction_s, reaction_s > 15)
+
+
+@pytest.mark.parametrize('waits_for, obstructed, time_s, is_held_up', [
+    ({0: 1, 1: 2}, (), 0, True), ({0: 1}, (), 0, False), ({0: 1, 1: 0}, (), 0, False),
+    ({0: 1}, (1,), 0, True), ({0: 1}, (1,), 11, False), ({}, (0,), 0, False)],
+    ids=['queue moves', 'queue stands', 'deadlock', 'box', 'box is gone', 'box is far away'])
+def test_a_holdup_needs_a_real_cause(waits_for, obstructed, time_s, is_held_up):
+    site = load_site(HAIRPIN)
+    world = World(site, [(name, site.node_named(name)) for name in 'abc'], RobotConfig())
+    world.obstacles, world.v[2] = (Obstacle(10.0, 0.0, 0.3, 'box', until_s=10.0),), 1.0
+    assert Holdups(world, time_s, (), obstructed, waits_for).is_held_up(0) == is_held_up
+
+
+@pytest.mark.parametrize('reports_age', [True, False])
+def test_a_fleet_whose_reports_never_age_reacts_late(monkeypatch, reports_age):
+    if not reports_age:
+        monkeypatch.setattr(LaneReport, 'is_fresh', lambda *_: True)
+    fleet = ScenarioFleet(load_scenario({
+        'site': {**HAIRPIN, 'passing': False}, 'robots': 1, 'step_s': 0.1,
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, DayCheckers)
+    fleet.world.obstacles = (Obstacle(4.0, 2.5, 0.3, 'box', until_s=5.0),)
+    fleet.run(4.0, lambda: False)
+    d, e = map(fleet.site.node_named, 'de')
+    fleet.robots['r001'].agent.notes.report(fleet.now_s, (d, e), 'something', since_s=-100.0)
+    fleet.submit(fleet.script.orders[0].order)
+    while fleet.now_s < 55.0:
+        fleet.serve_client()
+        fleet.step()
+    checker = fleet.judges.reopening
+    assert checker.delays_s and bool(checker.late_reactions) != reports_age
 
 
 def test_a_robot_that_moves_but_never_gets_there_is_late():

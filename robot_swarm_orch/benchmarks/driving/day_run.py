@@ -150,6 +150,8 @@ def measure(run: DayRun) -> Document:
         'passes': sum(checkers.reservation.passes.values()),
         'violations': [text for text in checkers.violations() if text not in late_lanes],
         'reopenings': len(delays_s), 'worst_reopening_s': round(max(delays_s, default=0.0), 1),
+        'worst_reaction_s': round(checkers.reopening.worst_reaction_s, 1),
+        'late_reactions': checkers.reopening.late_reactions,
         'late_reopenings': late_lanes, 'needless_calls': checkers.calls.needless,
         'pending_calls': list(checkers.calls.open), 'cpu_s': round(process_time() - started_s, 1),
         'nearest_obstacle_m': round(checkers.obstacles.nearest_m, 3),

@@ -5,12 +5,13 @@ Measures how long work waits for a lane that is free again, from true positions.
 
 Work depends on a lane if a robot's goal, or a waiting order while a robot is idle, cannot be
 reached without it. The lane is in use again when a robot drives where the obstacle stood.
+The reaction time is the part of that delay in which nothing else holds the work up.
 """
 
 from dataclasses import dataclass
 from functools import lru_cache
 from math import inf
-from typing import Collection, Dict, FrozenSet, List, Mapping, Optional, Sequence
+from typing import Callable, Collection, Dict, FrozenSet, List, Mapping, Optional, Sequence
 
 import numpy as np
 from robot_swarm_orch.sim.checkers.checker import Checker
@@ -27,6 +28,9 @@ _STANDS_S = 2.0  # what stays for less is only walking by
 Errands = Mapping[int, Sequence[Sequence[int]]]
 """For the index of a robot, each sequence of nodes that it has to visit, or is free to."""
 
+HeldUp = Callable[[int, Sequence[int]], bool]
+"""Whether other work or a real obstacle keeps a robot from one of its errands."""
+
 
 @dataclass
 class _Spot:
@@ -39,6 +43,9 @@ class _Spot:
     waited_s: float = 0.0
     traffic_s: float = 0.0  # of that, while a dependent robot moved or waited for another robot
     drive_left_s: Optional[float] = None  # None while no work depends on it
+    reaction_s: float = 0.0
+    standing_s: float = 0.0  # of that, while no dependent robot moved or handled a load
+    reaction_drive_left_s: float = 0.0  # is not used up while the work is held up
 
 
 class ReopeningChecker(Checker):
@@ -56,6 +63,8 @@ class ReopeningChecker(Checker):
         self._standing: Dict[Obstacle, _Spot] = {}
         self._freed: List[_Spot] = []
         self._ended_s: List[float] = []
+        self.worst_reaction_s = 0.0
+        self.late_reactions: List[str] = []
         self.obstructed_s = 0.0  # how long obstacles have stood in lanes, added up
         site = world.site
         self._arcs_s = {(a, b): lane_s(site, a, b, world.config.speed_mps)
@@ -75,7 +84,7 @@ class ReopeningChecker(Checker):
                                 if spot.drive_left_s is not None]
 
     def feed(self, time_s: float, errands: Errands, handling: Collection[int] = (),
-             queuing: Collection[int] = ()) -> None:
+             queuing: Collection[int] = (), is_held_up: HeldUp = lambda *_: False) -> None:
         """Look at the world, given the robots that handle a load or wait for a node."""
         world, dt, self._time_s = self._world, time_s - self._time_s, time_s
         self._follow_obstacles(time_s)
@@ -90,7 +99,15 @@ class ReopeningChecker(Checker):
                 self._end(spot)
                 self._freed.remove(spot)
             elif closed.isdisjoint(spot.lanes):
-                self._wait(spot, dt, self._dependents(spot, closed, errands), handling, queuing)
+                drives_s = self._dependents(spot, closed, errands)
+                works = any(robot in handling or drives[robot] or abs(world.w[robot]) > MOVING
+                            for robot in drives_s)
+                unhindered = self._dependents(spot, closed, {
+                    robot: [trip for trip in errands[robot] if not is_held_up(robot, trip)]
+                    for robot in drives_s})
+                if unhindered and spot.drive_left_s is not None:
+                    self._count_reaction(spot, dt, min(unhindered), works)
+                self._wait(spot, dt, drives_s, works, queuing)
 
     def _follow_obstacles(self, time_s: float) -> None:
         before, self._standing = self._standing, {}
@@ -106,16 +123,28 @@ class ReopeningChecker(Checker):
         if spot.drive_left_s is not None:
             self._ended_s.append(spot.waited_s)
         spot.waited_s, spot.traffic_s, spot.drive_left_s = 0.0, 0.0, None
+        spot.reaction_s = spot.standing_s = 0.0
 
-    def _wait(self, spot: _Spot, dt: float, drives_s: Dict[int, float],
-              handling: Collection[int], queuing: Collection[int]) -> None:
+    def _count_reaction(self, spot: _Spot, dt: float, robot: int, works: bool) -> None:
+        if spot.reaction_drive_left_s > 0.0 and works:
+            spot.reaction_drive_left_s -= dt
+            return
+        spot.standing_s += dt * (not works)
+        if spot.reaction_s <= REOPENING_MAX_S < spot.reaction_s + dt:
+            self.late_reactions.append(
+                f'{self._time_s:.2f} s: {self._world.robots[robot]} has not used the free lane at '
+                f'({spot.at.real:.1f}, {spot.at.imag:.1f}), though nothing else holds it up '
+                f'({spot.standing_s:.0f} s at a standstill, the rest under way)')
+        spot.reaction_s += dt
+        self.worst_reaction_s = max(self.worst_reaction_s, spot.reaction_s)
+
+    def _wait(self, spot: _Spot, dt: float, drives_s: Dict[int, float], works: bool,
+              queuing: Collection[int]) -> None:
         world = self._world
-        works = any(robot in handling or max(abs(world.v[robot]), abs(world.w[robot])) > MOVING
-                    for robot in drives_s)
         if not drives_s:
             self._end(spot)
         elif spot.drive_left_s is None:
-            spot.drive_left_s = min(drives_s.values())
+            spot.drive_left_s = spot.reaction_drive_left_s = min(drives_s.values())
         elif spot.drive_left_s > 0.0 and works:
             spot.drive_left_s -= dt
         else:

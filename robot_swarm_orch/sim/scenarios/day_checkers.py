@@ -2,16 +2,21 @@
 # SPDX-License-Identifier: Apache-2.0
 """The checkers of a scenario in which obstacles come and go, and nothing breaks."""
 
-from typing import Dict, List, Sequence
+from functools import cache
+from typing import Dict, List, Optional, Sequence
 
+from robot_swarm_orch.coordinator.replica import Replica
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.sim.checkers.help_calls import HelpCalls
-from robot_swarm_orch.sim.checkers.reopening_checks import ReopeningChecker
+from robot_swarm_orch.sim.checkers.holdups import Holdups
+from robot_swarm_orch.sim.checkers.reopening_checks import HeldUp, ReopeningChecker
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES
 from robot_swarm_orch.types import Reason
 
 _FEED_STEPS = 50
+_WAITS_FOR_ROBOT = frozenset(('held', 'promised', 'oncoming', 'turn', 'plan'))
 
 
 class DayCheckers(ScenarioCheckers):
@@ -32,7 +37,42 @@ class DayCheckers(ScenarioCheckers):
         if fleet.steps % _FEED_STEPS == 0 and (leader := fleet.leader()) is not None:
             self.calls.feed(fleet.now_s, fleet.replicas[leader].stalls())
             self.reopening.feed(fleet.now_s, self._errands(), self._limited_by(Reason.PAYLOAD),
-                                self._limited_by(Reason.AUTHORITY))
+                                self._limited_by(Reason.AUTHORITY),
+                                self._held_up(fleet.replicas[leader]))
+
+    def _held_up(self, leader: Replica) -> HeldUp:
+        """Return the test for this moment; it asks the leader only when it is called."""
+        holdups, robot_of = cache(lambda: self._holdups(leader)), self._open_orders()
+        ahead_of = cache(lambda order: self._robot_ahead(leader, order, robot_of))
+
+        def is_held_up(robot: int, trip: Sequence[int]) -> bool:
+            if self.cluster.world.robots[robot] in robot_of.values():
+                return holdups().is_held_up(robot)
+            return all(holdups().is_occupied(ahead_of(order)) for order, name in robot_of.items()
+                       if not name and self._trips[order] == trip)
+        return is_held_up
+
+    def _holdups(self, leader: Replica) -> Holdups:
+        fleet, robots = self.cluster, self.cluster.robots
+        passing = [one.index for one in robots.values() if one.report and one.report.passing]
+        return Holdups(
+            fleet.world, fleet.now_s, self._limited_by(Reason.PAYLOAD),
+            passing + self._limited_by(Reason.SCAN) + self._limited_by(Reason.DETECTION),
+            {robots[name].index: robots[holder].index for name, _, kind, holder, _
+             in leader.words()[0] if kind in _WAITS_FOR_ROBOT and holder})
+
+    def _robot_ahead(self, leader: Replica, order: str, robot_of: Dict[str, str]) -> Optional[int]:
+        """Return the robot of the order for which a waiting one is held back, if any."""
+        reason = OrderReason.read(leader.waiting_reason(order) or '')
+        for part in reason.parts() if reason.code is OrderReason.HELD_BACK else ():
+            if 'order' in part.args and (name := robot_of.get(part.args['order'])):
+                return int(self.cluster.robots[name].index)
+        return None
+
+    def _open_orders(self) -> Dict[str, str]:
+        """Return the robot in the status of each order that has not ended."""
+        return {name: changes[-1][2] for name, changes in self.cluster.history.items()
+                if changes and changes[-1][1] not in FINAL_STATES}
 
     def _limited_by(self, reason: Reason) -> List[int]:
         return [robot.index for robot in self.cluster.robots.values()
@@ -40,9 +80,7 @@ class DayCheckers(ScenarioCheckers):
 
     def _errands(self) -> Dict[int, List[Sequence[int]]]:
         """Return where each robot's order leads next; a robot without one could take any."""
-        fleet = self.cluster
-        robot_of = {name: changes[-1][2] for name, changes in fleet.history.items()
-                    if changes and changes[-1][1] not in FINAL_STATES}
+        fleet, robot_of = self.cluster, self._open_orders()
         waiting = [self._trips[name] for name, robot in robot_of.items() if not robot]
         trip_of = {robot: self._trips[name] for name, robot in robot_of.items()}
         errands: Dict[int, List[Sequence[int]]] = {}
