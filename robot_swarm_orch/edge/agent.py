@@ -116,6 +116,8 @@ class RobotAgent(AgentState):
         if estimate is None or base is None or not (motion.speed_mps or motion.yaw_rate_radps):
             return None
         distance_m = self.modes.active.stopping_room_m(self, estimate, base)
+        if self.limiter.obstacle_room_m < distance_m:  # an unknown distance stays unknown
+            distance_m = self.limiter.obstacle_room_m
         return StoppingRoom(estimate.motion, distance_m, self.body.has_yaw_limits)
 
     @property

@@ -195,8 +195,8 @@ class PolygonLimiter(Limiter):
         speed = max(body.motion.speed_mps, s.wanted.speed_mps)
         hidden = self._unseen_m(scan, way + turned, way - self._lead_rad,
                                 self._needed_m(speed) + speed * age)
-        room = min(ahead, hidden) - body.motion.speed_mps * age - config.scan_margin_m
-        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
+        room = min(ahead, hidden) - body.motion.speed_mps * age
+        return (self._approach_mps(room, config.scan_margin_m), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
 
     def _depth(self, s: Situation) -> Verdict:
@@ -238,11 +238,11 @@ class PolygonLimiter(Limiter):
         config = self.config
         step = _STEP_M / config.footprint_radius_m
         angles = np.arange(step, step + stop_distance_m(
-            config.yaw_rate_radps, self.react_s, config.yaw_acceleration_radps2), step)
+            config.yaw_rate_radps, config.react_s, config.yaw_acceleration_radps2), step)
         hit = _touches(self._polygon, np.exp(-1j * sign * angles)[:, None] * points).any(axis=1)
         if not hit.any():
             return inf
-        return stoppable_speed_mps(float(angles[hit][0]) - step, self.react_s,
+        return stoppable_speed_mps(float(angles[hit][0]) - step, config.react_s,
                                    config.yaw_acceleration_radps2)
 
     def _unseen_m(self, scan: Scan, way: float, body_way: float, length_m: float) -> float:

@@ -15,6 +15,7 @@ Rules, the most restrictive wins:
     process dies right after. A base that is faster than that is told to slow down, and brakes.
     Backwards there is no base: nobody drives there.
 -   *Scan*: what lies in the corridor ahead must stay out of the stop distance plus a margin.
+    If this process hangs, the watchdog stops the base within that margin.
     Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
     sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
     within the sensors' range.
@@ -217,8 +218,8 @@ class Limiter:
     def __init__(self, config: RobotConfig):
         """Work by the limits in `config`."""
         self.config = config
-        # Who reacts to scans and neighbours is alive: there is no watchdog to wait for.
-        self.react_s = config.tick_s + config.actuation_delay_s
+        self.react_s = config.tick_s + config.actuation_delay_s  # of a process that is on time
+        self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
         self._rays = (None, None, None)
         self._rules = (self._scan, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
@@ -231,6 +232,7 @@ class Limiter:
 
         To stop at a bend or at the goal is driving as wanted: it is not named as a reason.
         """
+        self.obstacle_room_m = inf
         reason = _why_stand(situation, self.config)
         if reason is not None:
             return Safety(0.0, reason, True, situation.emergency
@@ -293,6 +295,7 @@ class Limiter:
         turn = wrap_rad(body.pose.yaw_rad - body.motion.yaw_rate_radps * age - self._way(s))
         hidden = self._hidden_m(scan, -turn, needed_m)
         if min(nearest, hidden) > needed_m + radius:
+            self.obstacle_room_m = min(nearest, hidden) - radius - speed * age - _BREADTH_M
             return config.speed_mps, Reason.SCAN, '', False
         if s.base.corner is not None and s.base.turns_soon(body.pose):
             ahead = self._round_m(s, ranges, turn + self._way(s))
@@ -301,8 +304,7 @@ class Limiter:
         is_blind = hidden < ahead
         if is_blind:
             ahead = hidden
-        room = ahead - speed * age - config.scan_margin_m
-        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.SCAN,
+        return (self._approach_mps(ahead - speed * age, config.scan_margin_m), Reason.SCAN,
                 scan_detail(round(float(ahead), 2), is_blind), False)
 
     def _range(self, s):
@@ -310,18 +312,27 @@ class Limiter:
         scan, config = s.scan, self.config
         if scan is None or not config.scan_required or s.wanted.speed_mps <= 0.0:
             return config.speed_mps, Reason.SCAN, '', False
-        room = (scan.range_max_m - config.footprint_radius_m - config.scan_margin_m
+        room = (scan.range_max_m - config.footprint_radius_m
                 - s.body.motion.speed_mps * max(0.0, s.control_s - scan.taken_s))
-        allowed = (stoppable_speed_mps(min(room, _BEYOND_ANY_SCAN_M), self.react_s,
-                                       config.brake_mps2) if room > 0.0 else 0.0)
+        allowed = self._approach_mps(room, config.scan_margin_m)
         return (allowed, Reason.SCAN,
                 SafetyDetail.SCAN_SHORT_RANGE(range_m=scan.range_max_m)
                 if allowed < config.speed_mps else '', False)
 
+    def _approach_mps(self, gap_m: float, margin_m: float) -> float:
+        """Return the speed that keeps a margin to an obstacle, and avoids it if ticks stop."""
+        config = self.config
+        gap_m = min(gap_m, _BEYOND_ANY_SCAN_M) if gap_m > 0.0 else 0.0
+        room_m = gap_m - min(margin_m, _BREADTH_M)
+        self.obstacle_room_m = min(self.obstacle_room_m, room_m)
+        return min(stoppable_speed_mps(gap_m - margin_m, self.react_s, config.brake_mps2),
+                   stoppable_speed_mps(room_m, config.react_s, config.brake_mps2))
+
     def _needed_m(self, speed):
         """Return how much free floor the robot needs ahead at a speed."""
         config = self.config
-        return stop_distance_m(speed, self.react_s, config.brake_mps2) + config.scan_margin_m
+        return max(stop_distance_m(speed, self.react_s, config.brake_mps2) + config.scan_margin_m,
+                   stop_distance_m(speed, config.react_s, config.brake_mps2) + _BREADTH_M)
 
     def _hidden_m(self, scan, way, length_m):
         """Return how far the footprint may go until it meets unseen floor within `length_m`."""
@@ -375,12 +386,11 @@ class Limiter:
         if sight is None or not (self._camera_leads(s)
                                  and (sight.blocked or config.camera_required)):
             return config.speed_mps, Reason.DETECTION, '', False
-        room = self._seen_clear_m(s, sight) - config.camera_margin_m
+        room = self._seen_clear_m(s, sight)
         word = ('lane not yet confirmed clear' if not sight.blocked
                 else SafetyDetail.OBJECT_AHEAD(what=sight.what, confidence=sight.sure)
                 if sight.what else f'lane blocked ({sight.sure:.2f})')
-        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
-                word, False)
+        return self._approach_mps(room, config.camera_margin_m), Reason.DETECTION, word, False
 
     def _depth(self, s):
         """Return (speed, reason, detail, stand) by what a depth camera shows above the floor."""
@@ -392,9 +402,7 @@ class Limiter:
         if ahead < s.base.to_stop_m(pose.x_m, pose.y_m):
             margin = max(margin, config.camera_margin_m,
                          s.sight.obstacles_from_m - self._body().reach_m())
-        room = min(ahead, _BEYOND_ANY_SCAN_M) - margin
-        return (stoppable_speed_mps(room, self.react_s, config.brake_mps2), Reason.DETECTION,
-                ABOVE_FLOOR, False)
+        return self._approach_mps(ahead, margin), Reason.DETECTION, ABOVE_FLOOR, False
 
     def _body(self):
         """Return the robot's outline as it is loaded."""

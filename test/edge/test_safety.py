@@ -141,7 +141,10 @@ def test_speed_before_an_obstacle_lets_the_stop_fit_with_the_margin(ahead):
     room = ahead - CONFIG.footprint_radius_m - CONFIG.scan_margin_m
     react = CONFIG.tick_s + CONFIG.actuation_delay_s
     assert safety.reason == Reason.SCAN and not safety.stopped
-    assert stop_distance_m(safety.speed_limit_mps, react, 1.0) == pytest.approx(room, abs=0.01)
+    spare_on_time = room - stop_distance_m(safety.speed_limit_mps, react, 1.0)
+    spare_if_hung = (ahead - CONFIG.footprint_radius_m - 0.05
+                     - stop_distance_m(safety.speed_limit_mps, CONFIG.react_s, 1.0))
+    assert min(spare_on_time, spare_if_hung) == pytest.approx(0.0, abs=0.01)
 
 
 def test_an_old_scan_counts_as_nearer_by_the_way_driven_since():

@@ -101,7 +101,7 @@ ROWS = {
     'end of the base': (Reason.AUTHORITY, False, DEAD_STOP_M - SLACK_M, -1, base_of),
     'something very near': (Reason.SCAN, True, RADIUS_M + BREADTH_M, -1,
                             lambda v: {'scan': scan(0.0, v)}),
-    'something ahead': (Reason.SCAN, False, STOP_M + RADIUS_M + CONFIG.scan_margin_m, -1,
+    'something ahead': (Reason.SCAN, False, DEAD_STOP_M + RADIUS_M + BREADTH_M, -1,
                         lambda v: {'scan': scan(v, 0.0)}),
     'something at the side of the way': (Reason.SCAN, False, RADIUS_M + BREADTH_M, -1,
                                          lambda v: {'scan': scan(1.0, v)}),
