@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The stall monitor on scripted movements: livelocks, detours, slow robots and its cost."""
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import numpy as np
@@ -11,7 +12,7 @@ from robot_swarm_orch.coordinator.right_of_way.reservation_request import Obstac
 from robot_swarm_orch.coordinator.stalls.monitor import FLOOR_S, StallMonitor
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import Mode, Pose, Report
+from robot_swarm_orch.types import Mode, Pose, Reason, Report
 
 COUNT = 40
 
@@ -97,10 +98,28 @@ def test_the_report_ends_when_the_robot_gets_nearer_than_ever_and_not_before():
     assert 66.0 < ring.now_s < 71.0, 'it heads for n6 from 66 s on'
 
 
+@pytest.mark.parametrize('fault_s, causes', [(1.5, []), (6.0, ['fault'])])
+def test_a_brief_fault_of_a_waiting_robot_is_no_stall(fault_s, causes):
+    ring = Ring(20.0)
+    ring.add([1], 11)
+    assert not ring.run(FLOOR_S + 5.0)
+    healthy = ring.reports.report_of
+    ring.reports.report_of = lambda number: replace(healthy(number), safety=Reason.LEASE)
+    assert [stall.cause for stall in ring.run(fault_s)] == causes
+
+
 def test_a_long_detour_is_no_stall():
     ring = Ring()
     ring.add([3, 4, 5, *range(4, 7 - COUNT, -1)], 8)
     assert not ring.run(80.0)
+
+
+def test_a_robot_that_gives_way_on_a_detour_is_stalled_only_if_that_goes_on():
+    ring = Ring()
+    ring.add([*range(3, -12, -1), *[-10, -11] * 99], 8)
+    detour_s = 28.0
+    assert not ring.run(detour_s + FLOOR_S - 3.0)
+    assert ring.run(6.0)
 
 
 def test_a_detour_that_is_closed_in_turn_is_no_stall():

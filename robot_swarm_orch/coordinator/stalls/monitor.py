@@ -11,7 +11,7 @@ A robot with a goal is stalled when all of this holds:
     a queue whose head advances or is at work. Such time does not count below.
 3.  Its route cost has not reached a new minimum for the expected travel time of its trip, and for
     half as long again while it still moves; but for `FLOOR_S` at least. If the cause is known and
-    does not pass by itself, `FLOOR_S` without advancing is enough.
+    does not pass by itself, `FLOOR_S` without advancing is enough. A detour restarts this time.
 
 It stays stalled until its cost reaches a new minimum, it is on a detour, or its goal changes.
 
@@ -26,7 +26,7 @@ from robot_swarm_orch.coordinator.stalls.blockers import blocker_of, Fleet, out_
 from robot_swarm_orch.coordinator.stalls.grouping import stalls_of
 from robot_swarm_orch.coordinator.stalls.obstacles import ObstacleWaits
 from robot_swarm_orch.coordinator.stalls.obstructed_lanes import ObstructedLanes
-from robot_swarm_orch.coordinator.stalls.trips import Trip
+from robot_swarm_orch.coordinator.stalls.trips import DETOUR_NODES, Trip
 from robot_swarm_orch.domain.stalls import OBSTRUCTED, Stall
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
@@ -42,13 +42,13 @@ QUIET_S = 15.0
 _SETTLE_S = 90.0
 """After an obstacle, a robot may back out, yield and drive the same lanes again so long [s]."""
 
+_CONFIRM_S = 3.0
+"""A cause has to last this long, since a late tick or a lost message looks like a fault [s]."""
+
 _MOVING = 1.5
 _STEP_S, _SLICES = 0.1, 10
 _RATINGS_MAX = 4
 """Trips that are rated in one step, if their route tables exist."""
-
-_DETOUR_NODES = 3
-"""A stalled robot that reaches this many new nodes in a row has found a detour."""
 
 
 class _Wait(NamedTuple):
@@ -131,6 +131,10 @@ class StallMonitor:
     def _examine(self, now_s: float, number: int, trip: Trip, clock_s: float) -> None:
         """Apply rules 2 and 3; clock_s: the trip's clock at the previous sample."""
         wait = self._wait_of(now_s, number)
+        if wait.is_normal or wait.cause is None:
+            trip.no_cause_s = now_s
+        elif now_s - trip.no_cause_s < _CONFIRM_S and number not in self._stalled:
+            return
         if wait.is_normal:
             trip.clock_s, trip.cause = clock_s, None
             if wait.cause is not None:  # after an obstacle, traffic needs time to sort itself out
@@ -145,15 +149,15 @@ class StallMonitor:
             self._stalled[number] = _Stalled(trip.advanced_s, trip.clock_s)
         elif (trip.clock_s >= FLOOR_S and (wait.cause or now_s - trip.disturbed_s >= _SETTLE_S)
               and self._rate(number, trip)):
-            lost_s = trip.clock_s - trip.best_s
+            lost_s = trip.clock_s - max(trip.best_s, trip.detour_s)
             if lost_s >= max(FLOOR_S, trip.expected_s * (_MOVING if is_moving else 1.0)):
                 self._stalled[number] = _Stalled(now_s - lost_s, trip.clock_s)
 
     def _check_recovery(self, number: int, trip: Trip) -> None:
         stalled_s = self._stalled[number].clock_s
         if trip.visits[trip.node] > stalled_s and (
-                trip.fresh >= _DETOUR_NODES and sorted(
-                    trip.visits.values())[-_DETOUR_NODES] > stalled_s
+                trip.fresh >= DETOUR_NODES and sorted(
+                    trip.visits.values())[-DETOUR_NODES] > stalled_s
                 or self._rate(number, trip) and trip.best_s > stalled_s):
             del self._stalled[number]
 

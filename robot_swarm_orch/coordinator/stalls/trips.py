@@ -11,6 +11,9 @@ from robot_swarm_orch.routing.planning import drive_time_s, Planner, RouteTable,
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Report
 
+DETOUR_NODES = 3
+"""A robot that reaches this many new nodes in a row is on its route, or on a detour."""
+
 _MOVED_M = 0.2
 """Less than this is localization noise [m]."""
 
@@ -31,12 +34,14 @@ class Trip:
 
     clock_s: the trip's own clock, which stops while the robot waits for a good reason. visits:
     that clock at the first visit of each node. fresh: how many nodes in a row were first visits.
+    detour_s: that clock when they last were `DETOUR_NODES` or more.
     advanced_s, moved_s, sampled_s: on the leader's clock. blockers: robots that it has waited for
     since it last advanced; recent: the nodes that it has been at since then.
     cause: (cause, culprit) of the latest such wait, if known.
     device_s: since when it has been waiting for a door or lift. stalled_at: where it was first
     reported, which stays the same while it shuttles; -1: it is in no report.
     excused_until_s: it is not reported before then. disturbed_s: when an obstacle last mattered.
+    no_cause_s: when it last waited without a cause that needs a person.
     """
 
     def __init__(self, now_s: float, site: Site, report: Report, node: int,
@@ -45,6 +50,7 @@ class Trip:
         self.goal, self.start, self.node = report.goal, node, node
         self.xy, self._yaw_rad = (report.pose.x_m, report.pose.y_m), report.pose.yaw_rad
         self.clock_s, self.fresh, self.stalled_at = 0.0, 0, -1
+        self.detour_s, self.no_cause_s = 0.0, -inf
         self.visits: Dict[int, float] = {node: 0.0}
         self.advanced_s = self.moved_s = self.sampled_s = self.excused_until_s = now_s
         self.blockers: Set[int] = set()
@@ -85,6 +91,8 @@ class Trip:
         self._steps.add(step)
         self.recent.add(node)
         self.visits.setdefault(node, self.clock_s)
+        if self.fresh >= DETOUR_NODES:
+            self.detour_s = self.clock_s
 
     def lanes_just_left(self) -> List[Tuple[int, int]]:
         """Return the last lanes that it has driven to their end, if it is on new ground."""
