@@ -347,7 +347,7 @@ class Why(ReasonTable):
     SLOWING = DRIVING.variant(DRIVING.text + ', slowing toward the end of its reserved route',
                               link=DRIVING.link)
     PASSING = Row(INFO, 'is passing an obstacle')
-    WAITING_TO_PASS = Row(INFO, 'is waiting for the nodes that it needs to pass an obstacle{at}')
+    WAITING_TO_PASS = Row(INFO, 'is waiting for room to pass an obstacle{at}')
     PASS_ABANDONED = Row(INFO, 'could not get past an obstacle, and is returning to its lane')
     RIDING = Row(INFO, 'is in the lift {name} ({state})', '', *_CHECK_DEVICE)
     STARTING = Row(INFO, 'is turning, or about to start, on its route to {goal}',

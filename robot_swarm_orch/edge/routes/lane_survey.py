@@ -39,8 +39,9 @@ class LaneSurvey:
         self._heading = rect(1.0, pose.yaw_rad - motion.yaw_rate_radps * age_s)
         self.origin = complex(pose.x_m, pose.y_m) - self._heading * motion.speed_mps * age_s
         returns = np.concatenate([source.returns() for source in sources_of(scan)])
-        self._returns = self._without_peers(
+        self._all_returns = (
             self.origin + self._heading * returns[np.abs(returns) < _RANGE_M].astype(complex))
+        self._returns = self._without_peers(self._all_returns)
 
     def _without_peers(self, points: np.ndarray) -> np.ndarray:
         for peer in self._peers:
@@ -56,9 +57,9 @@ class LaneSurvey:
         return complex(self._returns[inside][away_m[inside].argmin()]) if inside.any() else None
 
     def is_spot_free(self, spot: complex) -> bool:
-        """Return whether a point is in view, and has no return near it."""
+        """Return whether a point is in view, and has no return near it, not even a robot's."""
         near_m = max(_DETAIL_M, abs(self._scan.angle_step_rad * (spot - self.origin)))
-        return (not (np.abs(self._returns - spot) < near_m).any()
+        return (not (np.abs(self._all_returns - spot) < near_m).any()
                 and self._are_in_view(np.array([spot])))
 
     def is_line_in_view(self, start: complex, end: complex) -> bool:
