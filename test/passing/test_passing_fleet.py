@@ -86,7 +86,7 @@ def test_mutant_that_passes_without_reserving_is_caught(monkeypatch):
 def test_robot_that_is_refused_a_node_gives_up_and_passes_when_it_is_free():
     trip = beside_a_pocket(events=[{'at_s': 2, 'block': 'K'}, {'at_s': 30, 'unblock': 'K'}])
     trip.advance(14)
-    assert 'nodes that it needs to pass' in trip.fleet.why('r1')
+    assert 'waiting for room to pass' in trip.fleet.why('r1')
     assert trip.advance(15, lambda: trip.agent.safety.reason == Reason.SCAN)
     assert abs(trip.widest_m) < 0.1
     trip.finish()
