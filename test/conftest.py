@@ -126,6 +126,13 @@ def pytest_collection_finish():
     gc.freeze()
 
 
+@pytest.fixture(scope='module', autouse=True)
+def _frozen_heap():
+    """Do the same with what earlier files have cached: a collection could take a minute."""
+    gc.collect()
+    gc.freeze()
+
+
 def pytest_sessionfinish():
     """Skip pytest's last garbage collections: xdist interrupts a worker that needs 5 s to exit."""
     gc.freeze()

@@ -9,8 +9,8 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
-from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.domain.obstacle_list import ReportedObstacle
+from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
 from robot_swarm_orch.insight.links import GONE, LinkRow, Links, SAME_OUTAGE_S
 from robot_swarm_orch.simtime.state import ClockState

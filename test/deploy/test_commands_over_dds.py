@@ -13,7 +13,6 @@ from urllib.request import urlopen
 
 from control_plane import until
 import pytest
-import unit_files
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
@@ -21,6 +20,7 @@ pytest.importorskip('jwt', reason='the packages of the gateway are not installed
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noqa: E402
 from robot_swarm_orch.telemetry.probes import LIVE, READY  # noqa: E402
+import unit_files  # noqa: E402
 import yaml  # noqa: E402
 
 pytestmark = pytest.mark.dds

@@ -10,9 +10,9 @@ import numpy as np
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.tick.publishing import error_codes
 from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.edge.tick.publishing import error_codes
 from robot_swarm_orch.types import (
     CommandKind, EmergencyStop, FleetView, Grant, GrantStatus, LoadAction, LoadReading, LoadStatus,
     Mode, Motion, Outcome, Peer, Pose, Reason, Scan, Ways)

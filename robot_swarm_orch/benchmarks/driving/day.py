@@ -123,11 +123,8 @@ def _totals(results: List[Document]) -> Document:
             'reopenings', 'late_reopenings', 'needless_calls', 'pending_calls')},
         'needless_calls_per_hour': _per_hour(results, 'needless_calls'),
         'worst_reopening_s': max(one['worst_reopening_s'] for one in results),
-        # A result without reaction times counts with its whole delays, which are no shorter.
-        'late_reactions': sum(len(one.get('late_reactions', one['late_reopenings']))
-                              for one in results),
-        'worst_reaction_s': max(one.get('worst_reaction_s', one['worst_reopening_s'])
-                                for one in results),
+        'late_reactions': _total(results, 'late_reactions'),
+        'worst_reaction_s': max(one['worst_reaction_s'] for one in results),
         'nearest_obstacle_m': min(one['nearest_obstacle_m'] for one in results),
         'cpu_per_robot_second_ms':
             1e3 * _total(results, 'cpu_s') / max(1, _total(results, 'robot_seconds'))}

@@ -58,6 +58,8 @@ def file_record(folder: Path) -> Ask:
 
 def optional_record(folder: Path) -> Ask:
     """Return the same, with empty answers if there is no record, or it cannot be read."""
+    is_readable = (folder / NAME).is_file()
+
     def ask(query: StandstillQuery) -> StandstillPage:
         nonlocal is_readable
         try:
@@ -66,7 +68,6 @@ def optional_record(folder: Path) -> Ask:
             is_readable = False
             print(f'{_LEFT_OUT}: {error}', file=sys.stderr)
             return StandstillPage()
-    is_readable = (folder / NAME).is_file()
     return ask
 
 

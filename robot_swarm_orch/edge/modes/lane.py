@@ -9,10 +9,10 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.control.motion import Follower
 from robot_swarm_orch.edge.modes.mode import DrivingMode
 from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
+from robot_swarm_orch.edge.safety import clamp
 from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.passing import approach_mps, can_pass, look_ahead, start_if_granted
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
-from robot_swarm_orch.edge.safety import clamp
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.types import Motion, Odometry, Reason

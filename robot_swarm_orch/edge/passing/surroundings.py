@@ -11,7 +11,7 @@ from robot_swarm_orch.edge.passing.path_search import distances_m
 from robot_swarm_orch.edge.ranging.coverage import GRID_M, points_at, unseen
 from robot_swarm_orch.types import Odometry, Peer, Scan, Sight
 
-NO_POINTS = np.zeros(0, complex)
+NO_POINTS: np.ndarray = np.zeros(0, complex)
 
 _RANGE_M = 12.0
 _MEMORY_S = 0.8  # a small object can fall between two beams for this long
