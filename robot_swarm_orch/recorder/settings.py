@@ -4,7 +4,8 @@
 
 from dataclasses import dataclass
 
-from robot_swarm_orch.config import check_ranges, param
+from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.util.spelling import is_ros_name
 
 
 @dataclass(frozen=True)
@@ -20,5 +21,7 @@ class RecorderParams:
         (), 'which of the simulated `robots` have a flight recorder; a real robot always has one')
 
     def __post_init__(self) -> None:
-        """Check the ranges."""
+        """Check the ranges and the names."""
         check_ranges(self)
+        wrong = [robot for robot in self.recorder_robots if not is_ros_name(robot)]
+        check(not wrong, f'recorder_robots {wrong} are not robot ids: name some of `robots`')

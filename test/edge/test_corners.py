@@ -286,7 +286,10 @@ def test_nobody_comes_near_a_robot_where_a_curve_leaves_a_street():
 
 
 @pytest.mark.parametrize('fork, later_m', [((3.0, 3.0), NO_LASER.arrive_m), ((0.0, 3.0), 0.0)])
-def test_a_node_with_an_acute_fork_is_released_later_to_allow_for_tracking_errors(fork, later_m):
+def test_a_node_with_an_acute_fork_is_released_later_to_allow_for_tracking_errors(
+        fork, later_m, monkeypatch):
+    # The lane is slow in order to measure exactly; the margin for slow robots would hide this one.
+    monkeypatch.setattr('robot_swarm_orch.edge.reservation.reserved_nodes._SLOW_MPS', 0.0)
     site = load_site({'nodes': {'a': [0, 0], 'b': [5, 0], 'c': list(fork)},
                       'edges': [['a', 'b', 'both', 0.15], ['a', 'c']]})
     rig = joined_rig(site, NO_LASER)

@@ -86,7 +86,7 @@ def until(holds, again=None):
 
 def word(topic, by):
     """Return a message as its sender would fill it in."""
-    names = {'robot_id': MEMBERS['robot'], 'sender': by, 'reason': 'a word'}
+    names = {'robot_id': MEMBERS['robot'], 'sender': by, 'source_id': by, 'reason': 'a word'}
     kind = topic.message
     return kind(**{field: value for field, value in names.items()
                    if field in kind.get_fields_and_field_types()})

@@ -36,6 +36,7 @@ class _Journey:
         self.goal, self.node, self.attempts = goal, node, 0
         self.visits = {node: 1}
         self.held, self.granted_s = 1, -inf  # how many nodes it holds, and when that last grew
+        self.obstructed_s = -inf  # when it last waited for an obstacle; starting takes a moment
 
 
 class ProgressWatch:
@@ -103,7 +104,11 @@ class ProgressWatch:
         request, journey = self._requests.get(robot), self._journeys.get(robot)
         if request is None or journey is None:
             return False
-        return (now_s - max(request.active_s, request.goal_s, journey.granted_s) < _QUIET_S
+        if (request.report.safety in (Reason.SCAN, Reason.DETECTION)
+                and self._waits_for_device(robot)):
+            journey.obstructed_s = now_s
+        return (now_s - max(request.active_s, request.goal_s, journey.granted_s,
+                            journey.obstructed_s) < _QUIET_S
                 or request.count > 0 and now_s - request.heard_s < _QUIET_S
                 or request.report.safety == Reason.PAYLOAD or request.waits_at == 'plan'
                 or self._waits_for_device(robot))
