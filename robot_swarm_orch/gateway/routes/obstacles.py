@@ -15,7 +15,7 @@ from robot_swarm_orch.domain.tracked_vehicles import (
     YAW_MAX_RAD)
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.names import invalid, Names
-from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, Given, Name
+from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, examples, Given, Name
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.util.spelling import did_you_mean
 
@@ -76,8 +76,9 @@ class GivenPosition(Given):
 class GivenPositions(Given):
     """Positions from a tracking system."""
 
-    vehicles: List[GivenPosition] = Field(
-        max_length=VEHICLES_MAX, examples=[[{'vehicle': 'forklift_1', 'x_m': 12.0, 'y_m': 4.5}]])
+    model_config = examples({'vehicles': [{'vehicle': 'forklift_1', 'x_m': 12.0, 'y_m': 4.5}]})
+
+    vehicles: List[GivenPosition] = Field(max_length=VEHICLES_MAX)
 
 
 class ToldForwarded(BaseModel):
