@@ -126,11 +126,17 @@ class RobotFacts:
         Return the last node that a robot has reserved and can stand at; -1 if unknown.
 
         A robot that holds only part of its next lane has a conflict node after that one.
+        For one that rides a lift it is the exit, although that is granted only on arrival.
         """
         report = self.report(robot)
         if report is None or not report.held:
             return -1
-        return next(filter(self.site.is_point, reversed(report.held)), report.held[-1])
+        site = self.site
+        node = next(filter(site.is_point, reversed(report.held)), report.held[-1])
+        if node not in site.guards:
+            return node
+        return next((landing for landing in report.wanted for cabin in site.guards[node].cabin
+                     if site.is_edge(cabin, landing)), node)
 
     def to_node_s(self, robot: str) -> float:
         """Return the route cost from a robot to that node."""

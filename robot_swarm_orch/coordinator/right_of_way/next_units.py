@@ -115,7 +115,10 @@ class NextUnits:
     def _next(self, wish: ReservationRequest) -> None:
         """Find the unit that follows the base's end."""
         wanted = wish.report.wanted
-        wish.unit = self._units.unit(wish.end, wanted, wish.count, wish.aim)
+        aim = wish.aim
+        if wish.lift_exit and wish.lift_exit[-1] in wanted[wish.count:]:
+            aim = wish.lift_exit[-1]  # the promised unit ends there, whatever the next stop is
+        wish.unit = self._units.unit(wish.end, wanted, wish.count, aim)
         wish.next_unit = () if wish.unit is None else wanted[wish.count:wish.unit[0]]
 
     def go_on(self, wish: ReservationRequest) -> None:
