@@ -54,17 +54,6 @@ def check_ranges(config) -> None:
         raise ConfigError('; '.join(wrong))
 
 
-ORDINARY_DAY_MAX = 20.0
-ORDINARY_DAY_HELP = ('simulate people, manual forklifts and boxes; N people and forklifts stop in '
-                     'a lane per minute, 1 if no number is given')
-
-
-def ordinary_day_param():
-    """Return the field that turns on people, forklifts and boxes in a simulation."""
-    return param(0.0, 'simulate people, manual forklifts and boxes: how many people and forklifts '
-                 'stop in a lane per minute; 0: an empty floor [1/min]', 0.0, ORDINARY_DAY_MAX)
-
-
 def check(holds: bool, text: str) -> None:
     """Raise ConfigError with `text` unless a relation holds."""
     if not holds:

@@ -10,7 +10,7 @@ without `option` are not on the command line.
 from dataclasses import dataclass, field, MISSING
 from typing import Annotated, Any, Callable, Dict, Sequence, Tuple, TYPE_CHECKING, TypeVar
 
-from robot_swarm_orch.config import ORDINARY_DAY_HELP
+from robot_swarm_orch.domain.ordinary_day import ORDINARY_DAY_HELP
 
 if TYPE_CHECKING:
     from typing_extensions import dataclass_transform

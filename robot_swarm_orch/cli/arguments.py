@@ -7,8 +7,8 @@ from contextlib import suppress
 import os
 from typing import Any, Callable, Optional
 
-from robot_swarm_orch.config import ORDINARY_DAY_HELP, ORDINARY_DAY_MAX
 from robot_swarm_orch.domain.action_parameters import read_pair
+from robot_swarm_orch.domain.ordinary_day import ORDINARY_DAY_HELP, ORDINARY_DAY_MAX
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.ros_environment import DEMO_DOMAIN
 

@@ -209,7 +209,7 @@ INCIDENT_FILE_REQUEST = _fleet(
     _best_effort(16), 'Requests for recordings, parameters and logs, only during the export of an '
     'incident. Best effort, because they repeat. A relay passes each to its robot alone.')
 INCIDENT_FILE_CHUNK = _fleet(
-    'incident_file_chunk', 'IncidentFileChunk', 'robots, coordinators -> clients',
+    'incident_file_chunk', 'IncidentFileChunk', 'robots, coordinators -> incident export',
     _best_effort(16), 'Up to 8 KiB of such a file for each request. Best effort, so that no '
     'sender waits; a lost chunk is requested again.')
 CALL_FOR_BIDS = _fleet(

@@ -26,7 +26,8 @@ from typing import Optional, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.config import check, check_ranges, ordinary_day_param, param, RobotConfig
+from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
+from robot_swarm_orch.domain.ordinary_day import ordinary_day_param
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.sim.day.floor_plan import FloorPlan

@@ -4,7 +4,8 @@
 
 from dataclasses import dataclass, fields
 
-from robot_swarm_orch.config import check, check_ranges, ordinary_day_param, param
+from robot_swarm_orch.config import check, check_ranges, param
+from robot_swarm_orch.domain.ordinary_day import ordinary_day_param
 
 ROBOTS_MAX = 500
 

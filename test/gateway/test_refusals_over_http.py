@@ -193,7 +193,10 @@ def test_a_role_that_is_too_low_is_refused_before_the_body_is_read(rig, role, me
 def test_every_route_that_changes_something_needs_more_than_a_viewer(rig):
     for path, methods in rig.gateway.app.openapi()['paths'].items():
         for method, operation in methods.items():
-            assert (operation['x-role'] in ('operator', 'admin')) == (method != 'get'), path
+            if path.startswith('/admin/'):
+                assert operation['x-role'] == 'admin', path
+            else:
+                assert (operation['x-role'] in ('operator', 'admin')) == (method != 'get'), path
 
 
 def body_case(status, kind, *messages, headers=(JSON,), method='POST', path='/orders'):

@@ -20,7 +20,8 @@ from robot_swarm_orch.benchmarks.other_python import checkout_root, in_checkout
 from robot_swarm_orch.capacity.advice import capacity_lines
 from robot_swarm_orch.capacity.bound import Capacity
 from robot_swarm_orch.capacity.demand import demands_of, fleet_of, TypeDemand
-from robot_swarm_orch.config import check, ORDINARY_DAY_MAX
+from robot_swarm_orch.config import check
+from robot_swarm_orch.domain.ordinary_day import ORDINARY_DAY_MAX
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.fitting_radius import read_with_fitting_radius
