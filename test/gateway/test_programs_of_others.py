@@ -46,7 +46,7 @@ def test_what_can_be_had_with_get_can_be_asked_for_with_head(rig, served):
                          if one['in'] == 'query')]
     assert len(paths) >= 10
     with httpx.Client(base_url=served.server.url, headers={
-            'Authorization': f'Bearer {rig.token()}'}) as client:
+            'Authorization': f'Bearer {rig.token("admin")}'}) as client:
         for path in [*paths, '/', '/docs', '/openapi.json']:
             answer = client.head(path)
             assert answer.status_code in (200, 307), path

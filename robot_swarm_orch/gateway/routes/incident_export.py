@@ -31,7 +31,7 @@ def add_incident_export(app: Api, port: FleetPort, names: Names, sources: Source
     @app.serve('GET /admin/incident', 'admin', 'admin', response_class=Response,
                responses={200: {'description': 'the archive', 'content': {_ZIP: _BINARY}}})
     async def export_incident(
-            at: QueryMoment = None,
+            request: Request, at: QueryMoment = None,
             around_s: float = Query(300.0, gt=0.0, le=43_200.0,
                                     description='time to include before and after `at`'),
             robot: Optional[str] = in_query(ROBOT_ID, 'r001', 'download from this robot only'),
@@ -43,6 +43,8 @@ def add_incident_export(app: Api, port: FleetPort, names: Names, sources: Source
         It holds stops, events, the robots' recordings, the site, parameters, versions and logs.
         Its manifest.json lists what is missing, and the header X-Missing-Parts counts that.
         """
+        if request.method == 'HEAD':  # a probe must not download from every robot
+            return Response(media_type=_ZIP)
         if running.locked():
             raise Problem('too-many-requests', 'another export is running', 10.0)
         now_s = port.time_s()
