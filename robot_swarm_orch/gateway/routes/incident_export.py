@@ -5,7 +5,7 @@
 import asyncio
 from typing import Callable, Optional
 
-from fastapi import Query
+from fastapi import Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.middleware.api import Api, in_query
