@@ -121,7 +121,9 @@ def test_a_seed_of_swarm_verify_pairs_its_features_with_relays(tmp_path):
     assert main(['verify', '--relays', '--seeds', '1', '--workers', '1', '--first-seed', '5',
                  '--failures', str(tmp_path), '--results', str(tmp_path / 'r')]) == 0
     record, = read_records(tmp_path / 'r')
-    assert {f'{name} + relays' for name in record.features[:-1]} <= set(record.covered)
+    *paired, relays, day = record.features
+    assert (relays, day) == ('relays', 'ordinary_day')
+    assert {f'{name} + relays' for name in paired} <= set(record.covered)
 
 
 @pytest.mark.parametrize('plant, finding, first', [

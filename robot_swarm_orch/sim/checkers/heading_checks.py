@@ -3,7 +3,7 @@
 """Checks true body yaws: at picks and drops, at no-turn nodes, and on lanes with a rule."""
 
 from math import cos, degrees, hypot, pi, sin
-from typing import Dict, Iterable, Tuple
+from typing import Callable, Dict, Iterable, Sequence, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.world import Happening, World
@@ -21,8 +21,9 @@ def _off_rad(one: float, other: float) -> float:
 class HeadingChecker(Checker):
     """Compares the simulated world with the site's rules; it knows no planner or controller."""
 
-    def __init__(self) -> None:
-        """Have seen nothing."""
+    def __init__(self, passes_along: Callable[[str], Sequence[int]] = lambda robot: ()) -> None:
+        """Take a function for the route beside which a robot passes an obstacle, or ()."""
+        self._passes_along = passes_along
         self._entered: Dict[str, Tuple[int, float]] = {}  # robot -> no-turn node, yaw on arrival
         self._checked: Dict[int, tuple] = {}  # the last state of each robot; at rest it repeats
 
@@ -57,7 +58,10 @@ class HeadingChecker(Checker):
         speed = float(world.bodies.v[index])
         if hypot(dx, dy) <= _AT_NODE_M or abs(speed) < _DRIVING_MPS:
             return
+        route = self._passes_along(robot)
         for other in site.successors[node]:
+            if route and not (node in route and other in route):
+                continue  # it only crosses this lane
             ex, ey = site.xy[other] - site.xy[node]
             if dx * ex + dy * ey > 0.0 and abs(dx * ey - dy * ex) < _AT_NODE_M * hypot(ex, ey):
                 leaves = speed * (cos(yaw) * ex + sin(yaw) * ey) > 0.0

@@ -40,8 +40,12 @@ class Judges:
         self.door = DoorChecker(cluster.world.radii_m)
         self.lift = LiftChecker(cluster.world.radii_m)
         self.stop = StopChecker()
-        self.heading = HeadingChecker()
+        self.heading = HeadingChecker(self._passes_along)
         self.failures = []
+
+    def _passes_along(self, robot: str) -> tuple:
+        agent = self.cluster.robots[robot].agent
+        return () if agent is None or agent.passing.lane is None else agent.passing.lane.nodes
 
     def violations(self) -> list:
         """Return all that any judge found."""
