@@ -42,7 +42,7 @@ are longer simulations and searches, or start more fleets over DDS:
   right_of_way: [authority_invariant, authority_mutants, authority_of_heirs*, blocked_ways, jams,
     obstacle_beliefs, obstructions, pauses, progress_guarantee, site_change_model, ways_by_load]
   security: [signed_fleet]
-  standstills: [stop_delivery, stop_views, stops_over_dds]
+  standstills: [stop_delivery, stop_record_over_dds, stop_views]
   sheets: [import_over_dds]
   sim: [cluster, curved_site, generated_sites, live_changes_of_rules, mixed_robots, order_kinds,
     planted_bugs, random_operator, scenario_operator, site_changes_with_offline_robots,
