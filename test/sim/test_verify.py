@@ -25,7 +25,7 @@ from robot_swarm_orch.sim.verification.verify import (
 QUICK = FaultOptions(start_s=3.0, phase_s=(12.0, 14.0))
 # 10 and 13 pause a series, and the others have workers. The first few suffice, unless the timing
 # of the fleet has changed.
-ALL_COMMANDS_SEEDS = (114, 10, 164, 13, 134, 74, 374, 384, *range(4, 70, 10))
+ALL_COMMANDS_SEEDS = (134, 10, 114, 164, 13, 74, 374, 384, *range(4, 70, 10))
 _REPLAY = """
 import json, sys
 from robot_swarm_orch.sim.verification.faults import FaultOptions

@@ -20,7 +20,7 @@ from robot_swarm_orch.domain.command_descriptor import (
     Argument, Descriptor, Interface, Kind, PLACE_KINDS)
 from robot_swarm_orch.domain.operator_commands import (
     AuditNote, Blockage, Clearance, DESCRIPTORS, Drain, Enrolment, generated_for, make_command,
-    Pause, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
+    Pause, Retirement, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.stock_clerk import answer_differences
@@ -357,6 +357,8 @@ class Operator:
             if self._floor.nodes_touched(robot):
                 self._floor.take_away(robot)
                 yield from console.insist(Clearance(robot, (), _WHO))
+            if not state.robots[robot].order_id:  # it is written off, and returns after all
+                console.send(Retirement(robot, _WHO))
             taken = {record.parking for record in state.robots.values()}
             node = rng.choice([
                 one for name in site.parking if name not in taken
