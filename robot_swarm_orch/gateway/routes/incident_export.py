@@ -19,7 +19,7 @@ from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.util.daemon_call import call_in_daemon
 from robot_swarm_orch.util.precedence import PRECEDENCE
 
-_ZIP = 'application/zip'
+_ZIP = 'application/octet-stream'  # client generators do not know application/zip
 _BINARY = {'schema': {'type': 'string', 'format': 'binary'}}
 
 
