@@ -133,6 +133,16 @@ def test_a_robot_that_moves_but_never_gets_there_is_late():
     assert reopening(10, speed_mps=0.05).violations
 
 
+def test_the_drive_there_is_that_of_the_robot_that_gets_the_order():
+    site = load_site(HAIRPIN)
+    world = World(site, [(name, site.node_named(name)) for name in 'bf'], RobotConfig())
+    world.obstacles, world.v[1] = (Obstacle(12.0, 0.0, 0.3, 'person', until_s=10.0),), 1.0
+    checker, errand = ReopeningChecker(world), [[site.node_named('c')]]
+    for time_s in range(35):
+        checker.feed(time_s, {0: errand, 1: errand} if time_s < 12 else {1: errand})
+    assert checker.delays_s == [0.0]
+
+
 def test_a_lane_that_no_work_depends_on_may_stay_unused():
     assert not reopening(99, goal='f').delays_s
     assert not reopening(99, edges=[*HAIRPIN['edges'], ['c', 'f']]).delays_s

@@ -42,10 +42,12 @@ class _Spot:
     since_s: float
     waited_s: float = 0.0
     traffic_s: float = 0.0  # of that, while a dependent robot moved or waited for another robot
-    drive_left_s: Optional[float] = None  # None while no work depends on it
+    drive_left_s: float = 0.0
     reaction_s: float = 0.0
     standing_s: float = 0.0  # of that, while no dependent robot moved or handled a load
     reaction_drive_left_s: float = 0.0  # is not used up while the work is held up
+    nearest: Optional[int] = None          # whose drive was estimated; None: no work depends
+    closed: FrozenSet[Lane] = frozenset()  # the lanes that this drive had to avoid
 
 
 class ReopeningChecker(Checker):
@@ -53,7 +55,8 @@ class ReopeningChecker(Checker):
     Checks a fleet without breakdowns and closures, on a site that does not change.
 
     The drive there is not counted: that is the time in which a dependent robot moves or handles a
-    load, up to an estimate for the nearest one alone.
+    load, up to an estimate for the nearest one alone. The estimate is renewed when that robot
+    takes other work, or when another obstacle comes or goes.
     """
 
     def __init__(self, world: World):
@@ -80,8 +83,7 @@ class ReopeningChecker(Checker):
     @property
     def delays_s(self) -> List[float]:
         """Return the delay of each lane that work has depended on, or still does."""
-        return self._ended_s + [spot.waited_s for spot in self._freed
-                                if spot.drive_left_s is not None]
+        return self._ended_s + [spot.waited_s for spot in self._freed if spot.nearest is not None]
 
     def feed(self, time_s: float, errands: Errands, handling: Collection[int] = (),
              queuing: Collection[int] = (), is_held_up: HeldUp = lambda *_: False) -> None:
@@ -105,9 +107,16 @@ class ReopeningChecker(Checker):
                 unhindered = self._dependents(spot, closed, {
                     robot: [trip for trip in errands[robot] if not is_held_up(robot, trip)]
                     for robot in drives_s})
-                if unhindered and spot.drive_left_s is not None:
-                    self._count_reaction(spot, dt, min(unhindered), works)
-                self._wait(spot, dt, drives_s, works, queuing)
+                if not drives_s:
+                    self._end(spot)
+                    continue
+                if spot.nearest is not None:
+                    self._wait(spot, dt, drives_s, works, queuing)
+                    if unhindered:
+                        self._count_reaction(spot, dt, min(unhindered), works)
+                if spot.nearest not in drives_s or spot.closed != closed:
+                    spot.nearest, spot.closed = min(drives_s, key=drives_s.__getitem__), closed
+                    spot.drive_left_s = spot.reaction_drive_left_s = drives_s[spot.nearest]
 
     def _follow_obstacles(self, time_s: float) -> None:
         before, self._standing = self._standing, {}
@@ -120,9 +129,9 @@ class ReopeningChecker(Checker):
                         if spot.lanes and time_s - spot.since_s >= _STANDS_S]
 
     def _end(self, spot: _Spot) -> None:
-        if spot.drive_left_s is not None:
+        if spot.nearest is not None:
             self._ended_s.append(spot.waited_s)
-        spot.waited_s, spot.traffic_s, spot.drive_left_s = 0.0, 0.0, None
+        spot.waited_s, spot.traffic_s, spot.nearest = 0.0, 0.0, None
         spot.reaction_s = spot.standing_s = 0.0
 
     def _count_reaction(self, spot: _Spot, dt: float, robot: int, works: bool) -> None:
@@ -141,11 +150,7 @@ class ReopeningChecker(Checker):
     def _wait(self, spot: _Spot, dt: float, drives_s: Dict[int, float], works: bool,
               queuing: Collection[int]) -> None:
         world = self._world
-        if not drives_s:
-            self._end(spot)
-        elif spot.drive_left_s is None:
-            spot.drive_left_s = spot.reaction_drive_left_s = min(drives_s.values())
-        elif spot.drive_left_s > 0.0 and works:
+        if spot.drive_left_s > 0.0 and works:
             spot.drive_left_s -= dt
         else:
             spot.waited_s += dt
