@@ -9,7 +9,7 @@ from typing import Callable, FrozenSet, Iterable, List, Mapping, Tuple
 import numpy as np
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import Site
-from robot_swarm_orch.site.versions import Drawing, shared_ways, site_of
+from robot_swarm_orch.site.versions import changed_places, Drawing, shared_ways, site_of
 
 Way = Tuple[int, int]
 """(from, to)."""
@@ -48,9 +48,7 @@ def changes_between(now: Drawing, coming: Drawing) -> Changes:
     return Changes(
         old, new, frozenset(old.points).difference(new.points),
         frozenset(new.points).difference(old.points), old_ways - new_ways, new_ways - old_ways,
-        tuple(sorted(name for name, place in old.places.items() if name not in new.places
-                     or (place.kind, place.node) != (new.places[name].kind,
-                                                     new.places[name].node))), reshaped)
+        changed_places(now, coming), reshaped)
 
 
 def _ways(site: Site) -> FrozenSet[Way]:
@@ -110,6 +108,10 @@ def _of_places(changes: Changes) -> List[str]:
         before, after = old[name], new[name]
         if before.kind != after.kind:
             return f'{name} becomes a {after.kind.name.lower()} place'
+        if before.node == after.node:
+            return (f'{name} gets another height' if before.height_m != after.height_m else
+                    f'{name} gets another side' if before.side != after.side else
+                    f'{name} with its deep lane')
         return f'{name} to {changes.new.node_names[after.node]}'
     return [*_line('removed places', (name for name in changes.places if name not in new)),
             *_line('changed places', (told(name) for name in changes.places if name in new)),

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from fnmatch import fnmatchcase
 from math import inf, nan
 import re
-from typing import Collection, Dict, Iterable, Iterator, List, Mapping, Tuple
+from typing import Collection, Dict, Iterable, Iterator, List, Mapping, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import ConfigError, SiteError
@@ -25,6 +25,12 @@ FAR_M = 1e6
 
 NODES_MAX = 500_000
 """Nodes that a site may have; each takes about 7 kB of memory to load."""
+
+HEIGHT_MAX_M = 50.0
+"""The highest place that a site may have [m]."""
+
+SIDES = ('left', 'right')
+"""On which side of a robot a place may be."""
 
 _NAMED_AT_MOST = 8
 _is_told = re.compile(r'[^\x00-\x1f\x7f]{1,%d}' % NAME_MAX).fullmatch
@@ -218,16 +224,38 @@ def places_of(places, names):
     number = {name: index for index, name in enumerate(names)}
     result, used = {}, {}
     for name, place in entries('place', places):
-        if not isinstance(place, (list, tuple)) or len(place) != 2:
+        if not isinstance(place, (list, tuple)) or not (
+                len(place) == 2 or len(place) == 3 and isinstance(place[2], dict)):
             raise SiteError(f'place {name} is {place!r}: it must be [kind, node], '
-                            'such as [station, n4], or in a free zone [kind, zone, x, y]')
+                            'such as [station, n4], or in a free zone [kind, zone, x, y], or in a '
+                            'rack [kind, node, {height_m: 1.5, side: left}]')
         kind, node = kind_of(name, place[0]), as_name(place[1])
         check_known([node], number, f'place {name} is at the unknown node')
-        if node in used:
-            raise SiteError(f'places {used[node]} and {name} share the node {node}')
-        used[node] = name
-        result[str(name)] = Place(str(name), kind, number[node], name_before(name))
+        new = result[str(name)] = Place(str(name), kind, number[node], name_before(name),
+                                        *_height_and_side(name, kind, *place[2:]))
+        here = used.setdefault(node, {})
+        other = here.get(new.position) or next(iter(here.values()), new)
+        if new.position in here or other.kind != kind:
+            raise SiteError(f'places {other.name} and {name} share the node {node}: only storage '
+                            'places or only stations can, each with its own height_m or side',
+                            {node})
+        here[new.position] = new
     return result
+
+
+def _height_and_side(name: str, kind: PlaceKind, entry: Optional[Mapping] = None
+                     ) -> Tuple[Optional[float], Optional[str]]:
+    if not entry:
+        return None, None
+    where, side = f'place {name}', entry.get('side')
+    check_keys(where, entry, ('height_m', 'side'))
+    if kind not in (PlaceKind.STORAGE, PlaceKind.STATION):
+        raise SiteError(f'{where} is a {kind.name.lower()} place: only storage places and '
+                        'stations have a height or a side')
+    if side is not None and side not in SIDES:
+        raise SiteError(f'{where}: side is {side!r}: it must be left or right')
+    return (number_in(where, entry, 'height_m', nan, 0.0, HEIGHT_MAX_M, ' [m]')
+            if 'height_m' in entry else None), side
 
 
 def kind_of(name, kind) -> PlaceKind:

@@ -19,6 +19,7 @@ from robot_swarm_orch.site.building import building_of, with_absolute_paths
 from robot_swarm_orch.site.checks import (
     check_apart, check_connected, check_locks, check_streets)
 from robot_swarm_orch.site.curve_nodes import check_curves, laid_out
+from robot_swarm_orch.site.deep_lanes import deep_lanes_of
 from robot_swarm_orch.site.devices import check_devices, check_rides, devices_of, origins_of
 from robot_swarm_orch.site.doorways import rides_of, with_cabins
 from robot_swarm_orch.site.escape_routes import panel_areas_of, panels_of, with_escape
@@ -30,9 +31,10 @@ from robot_swarm_orch.site.free_zones import (
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
-from robot_swarm_orch.site.model import Place, PlaceKind, Site, with_curves
+from robot_swarm_orch.site.model import by_node, Place, PlaceKind, Site, with_curves
 from robot_swarm_orch.site.passing import with_passing
 from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
+from robot_swarm_orch.site.storage_racks import check_sides
 from robot_swarm_orch.site.streets import against_streets, segments_of, topology_of, with_doorways
 from robot_swarm_orch.site.vehicles.body_yaws import driving_of
 from robot_swarm_orch.site.vehicles.descriptions import with_own_footprints
@@ -60,7 +62,7 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
                                'area': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, 'building': {},
-             'passing': {'not_in': str}, **DRIVING_FORM}
+             'passing': {'not_in': str}, 'deep_lanes': {...: {'places': str}}, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
          'warehouse', 'racks', 'levels', *SITE_FORM}
 
@@ -266,13 +268,26 @@ def _build(drawing, site_id) -> Site:
     escape = part(drawing, 'escape', dict)
     if escape:
         site = with_escape(site, escape)
+    site = _with_storage(site, part(drawing, 'deep_lanes', dict))
     site = replace(site, place_groups=place_groups_of(part(drawing, 'place_groups', dict),
-                                                      site.places),
+                                                      site.places, site.deep_lanes),
                    assigned=assigned_of(part(drawing, 'assigned', dict), site.places))
     if buttons := part(drawing, 'buttons', dict):
         site = replace(site, buttons=buttons_of(buttons, site, {*panels, *drawn_devices}))
     return replace(site, load_kinds=load_kinds_of(
         part(drawing, 'loads', dict), part(drawing, 'largest_loads', dict), site.places))
+
+
+def _with_storage(site: Site, drawn_lanes: dict) -> Site:
+    """Return a site with checked racks and deep lanes; without them it keeps its hash."""
+    check_sides(site)
+    lanes = deep_lanes_of(drawn_lanes, site)
+    content = (tuple(sorted((one.name, one.height_m, one.side) for one in site.places.values()
+                            if one.side or one.height_m is not None)),
+               tuple(sorted(map(astuple, lanes.values()))),
+               tuple(kind.names for kind in site.robot_kinds if kind.passes_under_loads))
+    return replace(site, deep_lanes=lanes,
+                   hash=bits_of((site.hash, content)) if any(content) else site.hash)
 
 
 def _with_devices(site, devices) -> Site:
@@ -332,7 +347,7 @@ def _with_zones(site, drawing, zones, spots) -> Site:
                   for index, spot in enumerate(spots))
     full = np.vstack([xy, site.xy[count:]])
     full.setflags(write=False)
-    place_at = {place.node: place for place in places.values()}
+    place_at = by_node(places)
     passing = _pass_costs(len(full), place_at, drawing, count)
     x, y = zip(*(corner for zone in zones for corner in zone.polygon))
     low_x, low_y, high_x, high_y = site.bounds
@@ -361,7 +376,7 @@ def _assemble(drawing, parts, locked, sizes, clearance, rides) -> Site:
     full = np.vstack([xy, conflicts])
     full.setflags(write=False)
     racks.setflags(write=False)
-    place_at = {place.node: place for place in places.values()}
+    place_at = by_node(places)
     lifted = {(a, b): float(np.hypot(*(xy[b] - xy[a]))) for a, b in rides}
     return Site(
         name=str(drawing.get('name') or 'site'), node_names=names, xy=full, real_count=len(xy),
@@ -393,7 +408,7 @@ def _both_ways(segments, values) -> Dict:
 def _pass_costs(count, place_at, drawing, first_spot=inf):
     """Return what it costs to drive through each node: stations are no through streets."""
     costs = np.zeros(count)
-    for node, place in place_at.items():
+    for node, (place, *_) in place_at.items():
         if place.kind != PlaceKind.STORAGE or node >= first_spot:
             costs[node] = number_of(drawing, 'pass_cost_s', 30.0)
     costs.setflags(write=False)

@@ -36,12 +36,55 @@ class Place:
     A named node where robots have something to do.
 
     before: what logs of earlier releases call it, '' for just the same; see `spelling.as_name`.
+    height_m: of a load's underside above the floor. side: 'left' or 'right' of the robot.
     """
 
     name: str
     kind: PlaceKind
     node: int
     before: str = ''
+    height_m: Optional[float] = None
+    side: Optional[str] = None
+
+    @property
+    def position(self) -> Tuple[float, str]:
+        """Return what tells the places at one node apart, and sorts them."""
+        return self.height_m or 0.0, str(self.side)
+
+
+def by_node(places: Mapping[str, Place]) -> Dict[int, Tuple[Place, ...]]:
+    """Return the places at each node, the lowest first."""
+    found: Dict[int, list] = {}
+    for place in places.values():
+        found.setdefault(place.node, []).append(place)
+    return {node: tuple(sorted(here, key=lambda place: place.position))
+            for node, here in found.items()}
+
+
+@dataclass(frozen=True)
+class DeepLane:
+    """
+    Storage places behind each other on the floor, listed from the entry inwards.
+
+    entry: the node in front of the first place. exit: the node behind the last place, from which
+    a first-in-first-out lane is emptied; None for a last-in-first-out lane.
+    """
+
+    name: str
+    places: Tuple[str, ...]
+    nodes: Tuple[int, ...]
+    entry: int
+    exit: Optional[int] = None
+
+    @property
+    def is_fifo(self) -> bool:
+        """Return whether loads leave at the far end."""
+        return self.exit is not None
+
+    def renumbered(self, ids: Tuple[int, ...]) -> 'DeepLane':
+        """Return the same lane for nodes that have other ids."""
+        return DeepLane(self.name, self.places, tuple(ids[node] for node in self.nodes),
+                        ids[self.entry], None if self.exit is None else ids[self.exit])
 
 
 @dataclass(frozen=True)
@@ -100,6 +143,7 @@ class RobotKind:
 
     footprint_radius_m: circle around the largest of them, loaded. footprint: their polygon, None
     for round robots. description: a bundled robot or a URDF file, '' if the site names none.
+    reach_m: the lowest and highest place at which they pick and drop, None for any.
     """
 
     name: str
@@ -107,10 +151,17 @@ class RobotKind:
     footprint_radius_m: float
     footprint: Optional[Footprint] = None
     description: str = ''
+    reach_m: Optional[Tuple[float, float]] = None
+    passes_under_loads: bool = False
 
     def fits(self, robot: str) -> bool:
         """Return whether a robot is of this kind."""
         return any(fnmatchcase(robot, names) for names in self.names)
+
+    def reaches(self, height_m: Optional[float]) -> bool:
+        """Return whether such a robot can pick and drop at a place of some height."""
+        return (self.reach_m is None or height_m is None
+                or self.reach_m[0] <= height_m <= self.reach_m[1])
 
 
 @dataclass(frozen=True)
@@ -271,6 +322,7 @@ class Site:
     # Of a version that followed another: the arguments of `versions.site_of` that made it.
     merged_from: Optional[tuple] = field(default=None, repr=False)
     passing: PassingRules = field(default=PassingRules(), repr=False)
+    deep_lanes: Mapping[str, DeepLane] = field(default_factory=dict, repr=False)
 
     @property
     def has_polygons(self) -> bool:
@@ -309,6 +361,25 @@ class Site:
     def kind_of_robot(self, robot: str) -> Optional[RobotKind]:
         """Return the kind of a robot, by its name; None if it has none."""
         return next((kind for kind in self.robot_kinds if kind.fits(robot)), None)
+
+    def can_reach(self, robot: str, place: str) -> bool:
+        """Return whether the height of a place lets a robot pick and drop there."""
+        height_m = self.places[place].height_m if place in self.places else None
+        kind = None if height_m is None else self.kind_of_robot(robot)
+        return kind is None or kind.reaches(height_m)
+
+    def passes_under_loads(self, robot: str) -> bool:
+        """Return whether a robot without a load can drive under the loads in deep lanes."""
+        kind = self.kind_of_robot(robot)
+        return kind is not None and kind.passes_under_loads
+
+    def deep_lane_of(self, place: str) -> Optional[DeepLane]:
+        """Return the deep lane that a place belongs to, if any."""
+        return self._deep_lane_of.get(place)
+
+    @cached_property
+    def _deep_lane_of(self) -> Dict[str, DeepLane]:
+        return {place: lane for lane in self.deep_lanes.values() for place in lane.places}
 
     def is_assigned(self, place: str, robot: str) -> bool:
         """Return whether a charger or parking place is assigned to a robot or its type."""
@@ -451,8 +522,21 @@ class Site:
         return self._free_zone_at.get(a) or self._free_zone_at.get(b)
 
     def place_at(self, node: int) -> Optional[Place]:
-        """Return the place at a node, None if there is none."""
-        return self._place_at.get(node)
+        """Return the place at a node, the lowest of several; None if there is none."""
+        return self._place_at.get(node, (None,))[0]
+
+    def places_at(self, node: int) -> Tuple[Place, ...]:
+        """Return all places at a node, the lowest first. They are of one kind."""
+        return self._place_at.get(node, ())
+
+    def docks_at(self, node: int) -> Tuple[Dock, ...]:
+        """Return the docks of the places at a node."""
+        return tuple(self.docks[one.name] for one in self.places_at(node)
+                     if one.name in self.docks)
+
+    def nodes_of(self, places: Iterable[str]) -> Tuple[int, ...]:
+        """Return the nodes of some places, each once."""
+        return tuple(dict.fromkeys(self.places[name].node for name in places))
 
     def node_named(self, name: str) -> Optional[int]:
         """Return the node of a place, or that is called so itself; None if there is none."""
@@ -553,7 +637,7 @@ class Site:
             return self._place_each(robot_ids(count))
         chosen = []
         for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE):
-            free = [self.places[name].node for name in self.names_of(kind)]
+            free = self._start_nodes(kind)
             take = min(len(free), count - len(chosen))
             chosen += [free[index * len(free) // take] for index in range(take)]
         if len(chosen) < count:
@@ -561,11 +645,13 @@ class Site:
                             'add parking')
         return tuple(zip(robot_ids(count), chosen))
 
+    def _start_nodes(self, kind: PlaceKind) -> Tuple[int, ...]:
+        return self.nodes_of(name for name in self.names_of(kind) if not self.deep_lane_of(name))
+
     def _place_each(self, robots: Tuple[str, ...]) -> Tuple[Tuple[str, int], ...]:
         """Return (robot id, node) for robots that may not all be everywhere."""
-        free = [self.places[name].node
-                for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE)
-                for name in self.names_of(kind)]
+        free = [node for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE)
+                for node in self._start_nodes(kind)]
         result = []
         for robot in robots:
             barred = self.barred_to(robot)

@@ -72,9 +72,9 @@ def _positions(site: Site) -> List[Tuple[int, int]]:
 
 def _space(site: Site, node: int) -> object:
     """Return the dock or free zone in which a robot may be while it reserves only a node."""
-    zone, place = site.free_zone_at(node), site.place_at(node)
-    dock = site.docks.get(place.name) if place else None
-    return _geometry(zone) if zone else dock and (dock.place, dock.way_m, dock.margin_m, dock.only)
+    zone = site.free_zone_at(node)
+    return _geometry(zone) if zone else {
+        (dock.place, dock.way_m, dock.margin_m, dock.only) for dock in site.docks_at(node)}
 
 
 def _geometry(zone: FreeZone) -> object:

@@ -13,7 +13,8 @@ from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.checks import check_connected
-from robot_swarm_orch.site.format import check_keys, check_known, entries, listed, number_of, some
+from robot_swarm_orch.site.format import (
+    check_keys, check_known, entries, HEIGHT_MAX_M, listed, number_of, number_or_nan, some)
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
 from robot_swarm_orch.site.vehicles.descriptions import description_in, with_bundled_footprint
@@ -22,7 +23,7 @@ from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
 _KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps',
-         'description')
+         'description', 'reach_m', 'passes_under_loads')
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
@@ -45,8 +46,28 @@ def robot_kinds_of(kinds: Mapping[Json, Json], footprint_m: float) -> Tuple[Robo
             raise SiteError(f'robot type {name}: its footprint_radius_m is {radius_m:g}: it must '
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
-        result.append(RobotKind(name, names, radius_m, footprint, description))
+        result.append(RobotKind(name, names, radius_m, footprint, description,
+                                _reach_in(name, told), _passes_under(name, told)))
     return tuple(result)
+
+
+def _reach_in(name: str, entry: Mapping[str, Json]) -> Optional[Tuple[float, float]]:
+    if 'reach_m' not in entry:
+        return None
+    given = entry['reach_m']
+    ends = list(map(number_or_nan, given if isinstance(given, (list, tuple)) else (0.0, given)))
+    if len(ends) != 2 or not 0.0 <= ends[0] <= ends[1] <= HEIGHT_MAX_M:
+        raise SiteError(f'robot type {name}: reach_m is {given!r}: it must be a height from 0 to '
+                        f'{HEIGHT_MAX_M:g} [m], or [lowest, highest]')
+    return ends[0], ends[1]
+
+
+def _passes_under(name: str, entry: Mapping[str, Json]) -> bool:
+    given = entry.get('passes_under_loads', False)
+    if not isinstance(given, bool):
+        raise SiteError(f'robot type {name}: passes_under_loads is {given!r}: it must be true or '
+                        'false')
+    return given
 
 
 def only_of(areas: Iterable[Area], kinds: Tuple[RobotKind, ...]) -> Only:

@@ -29,7 +29,7 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
-from robot_swarm_orch.site.model import Place, Site
+from robot_swarm_orch.site.model import by_node, Place, Site
 from robot_swarm_orch.site.renewal import is_beyond_earlier_releases, keeps_yaws, kept_nodes
 from robot_swarm_orch.site.streets import segments_of, topology_of
 from robot_swarm_orch.util.codec import register
@@ -124,6 +124,12 @@ def shared_ways(now: Drawing, coming: Drawing) -> Set[Street]:
     return _shared(_numbered(now), _numbered(coming))
 
 
+def changed_places(now: Drawing, coming: Drawing) -> Tuple[str, ...]:
+    """Return the sorted names of the places that a change removes or alters."""
+    old, new = _numbered(now), _numbered(coming)
+    return tuple(sorted(name for name in old.plain.places if old.place(name) != new.place(name)))
+
+
 def shows(drawing: Drawing, site: Site) -> bool:
     """Return whether a drawing is that of a site as `load_site` returns it."""
     return _loaded(drawing.text).hash == site.hash
@@ -160,6 +166,12 @@ class _Numbered:
     def named(self, pairs: Iterable[Street]) -> Set[Street]:
         """Return pairs of nodes of `plain` under their ids."""
         return {(self.ids[a], self.ids[b]) for a, b in pairs}
+
+    def place(self, name: str) -> Optional[tuple]:
+        """Return all that must stay the same for a place to be used during a change."""
+        place, lane = self.plain.places.get(name), self.plain.deep_lane_of(name)
+        return None if place is None else (place.kind, self.ids[place.node], place.height_m,
+                                           place.side, lane and lane.renumbered(self.ids))
 
 
 @lru_cache(maxsize=4)
@@ -269,7 +281,9 @@ class _Merged:
             **topology_of(count, arcs, free_zones, devices),
             rides={ride: time_s for (a, b), time_s in plain.rides.items()
                    if (ride := (drawn.ids[a], drawn.ids[b])) in lengths},
-            _place_at={place.node: place for place in places.values()},
+            _place_at=by_node(places),
+            deep_lanes={name: lane.renumbered(drawn.ids) for name, lane in plain.deep_lanes.items()
+                        if all(place in places for place in lane.places)},
             _in_area=frozenset().union(*(area.nodes for area in areas if area.robots_max)),
             speeds={(one.ids[a], one.ids[b]): speed_mps for one in (self._old, self._new)
                     for (a, b), speed_mps in one.plain.speeds.items()
@@ -285,15 +299,9 @@ class _Merged:
 
     def _places(self, drawn: _Numbered, ways: Ways) -> Mapping[str, Place]:
         """Return the places: all, or those that are the same in both versions."""
-        def under_ids(one: _Numbered) -> Dict[str, Place]:
-            return {name: replace(place, node=one.ids[place.node])
-                    for name, place in one.plain.places.items()}
-        places = under_ids(drawn)
-        if ways is Ways.NEW:
-            return places
-        others = under_ids(self._new)
-        return {name: place for name, place in places.items() if name in others
-                and (others[name].kind, others[name].node) == (place.kind, place.node)}
+        return {name: replace(place, node=drawn.ids[place.node])
+                for name, place in drawn.plain.places.items()
+                if ways is Ways.NEW or drawn.place(name) == self._new.place(name)}
 
     def _geometry(self, arcs: List[Street]
                   ) -> Tuple[Dict[Street, float], dict, Dict[Street, Dict[int, float]]]:

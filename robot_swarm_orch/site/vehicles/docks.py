@@ -197,6 +197,8 @@ def _too_near(dock: Dock, others: List[Dock], site: Site, by_circles: bool) -> L
                 by_circles
                 or _meet(dock, site, _along_m(site.xy[[point]])[0] + _reach_m(site, (point,))))]
     for other in others:
+        if site.places[other.place].node == node:  # one robot at a time uses them
+            continue
         one, two, other_m = _space(other, site)
         if segment_segment_m(start, end, one, two)[0] < room_m + other_m and (
                 by_circles or _meet(dock, site, _swept_m(other, site))):

@@ -32,13 +32,13 @@ def reserved_area(site: Site, robot: str, radius_m: float, held: Sequence[int],
 
     area = []
     for node, point in at.items():
-        zone, place = site.free_zone_at(node), site.place_at(node)
+        zone = site.free_zone_at(node)
         area.append(zone.polygon if zone else swept(point, point, node))
         area += [swept(point, at[other], node, other) for other in at
                  if node < other and site.joins(node, other) and site.is_street(node, other)]
-        dock = site.docks.get(place.name) if place else None
-        if dock and (not dock.only or kind and kind.name in dock.only):
-            area.append(swept(point, point + complex(*dock.way_m), node, margin_m=dock.margin_m))
+        area += [swept(point, point + complex(*dock.way_m), node, margin_m=dock.margin_m)
+                 for dock in site.docks_at(node)
+                 if not dock.only or kind and kind.name in dock.only]
     if (len(lane) == 2 and lane[0] not in at and lane[1] in at and site.joins(*lane)
             and site.is_street(*lane)):
         start, end = complex(*site.xy[lane[0]]), at[lane[1]]

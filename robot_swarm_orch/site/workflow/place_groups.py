@@ -9,12 +9,12 @@ They are the leader's policy, and no part of the site's hash.
 """
 
 from functools import lru_cache
-from typing import Dict, List, Mapping, Tuple
+from typing import Dict, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import entries, matching
-from robot_swarm_orch.site.model import Place, PlaceKind, Site
+from robot_swarm_orch.site.model import DeepLane, Place, PlaceKind, Site
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name
 
@@ -32,19 +32,22 @@ def places_for(site: Site, group: str, kind: OrderKind) -> Tuple[str, ...]:
                  and site.places[name].kind in _SUITING.get(kind, tuple(PlaceKind)))
 
 
-def place_groups_of(groups: Mapping[Json, Json],
-                    places: Mapping[str, Place]) -> Dict[str, Tuple[str, ...]]:
-    """Return the places of each group, in the order of the file."""
-    found = {}
+def place_groups_of(groups: Mapping[Json, Json], places: Mapping[str, Place],
+                    lanes: Optional[Mapping[str, DeepLane]] = None) -> Dict[str, Tuple[str, ...]]:
+    """Return the places of each group, in the order of the file; a deep lane is a group too."""
+    in_lane = {name: lane.places for name, lane in (lanes or {}).items()}
+    found = dict(in_lane)
     for name, given in entries('place group', groups):
-        if name in places:
-            raise SiteError(f'place group {name} has the name of a place: rename one of them')
+        if name in places or name in in_lane:
+            raise SiteError(f'place group {name} has the name of a '
+                            f'{"place" if name in places else "deep lane"}: rename one of them')
         patterns = given if isinstance(given, list) else [given]
         if not patterns or any(isinstance(one, (dict, list, type(None))) for one in patterns):
             raise SiteError(f'place group {name} is {str(given)[:60]!r}: it must list places, '
                             "such as [dock_1, 'storage_*']")
         found[str(name)] = tuple(dict.fromkeys(
-            place for pattern in patterns for place in _matches(name, as_name(pattern), places)))
+            place for pattern in map(as_name, patterns)
+            for place in in_lane.get(pattern) or _matches(name, pattern, places)))
     return found
 
 

@@ -1,0 +1,56 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Rack levels and sides: what a robot needs to know to serve one of several places at a node.
+
+A side is as the robot sees it. It names the same shelf only if robots always face the same way.
+"""
+
+from functools import lru_cache
+from typing import Dict, List, Optional
+
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.site.vehicles.driving_rules import angle_between
+
+_SAME_WAY_RAD = 0.75  # yaws this close have the same shelf on their left
+
+
+def facing_rad(site: Site, node: int) -> Optional[float]:
+    """Return the yaw of every robot that works at a node, None if that can differ [rad]."""
+    yaws: List[float] = []
+    for kind, barred in site.barred_by_kind.items():
+        if node in barred:
+            continue
+        rules = site.driving_of_kind(kind)
+        heading = rules.heading_at(node)
+        if heading and heading.tolerance_rad <= _SAME_WAY_RAD:
+            yaws.append(heading.yaw_rad)
+        else:
+            yaws += rules.yaws_at(node) or [
+                rules.yaw_rad(before, node) for before in predecessors(site).get(node, ())
+                if before not in barred and rules.is_open(before, node)]
+    is_fixed = yaws and all(angle_between(yaw, yaws[0]) <= _SAME_WAY_RAD for yaw in yaws)
+    return yaws[0] if is_fixed else None
+
+
+@lru_cache(maxsize=1)
+def predecessors(site: Site) -> Dict[int, List[int]]:
+    """Return the nodes from which a lane leads to each node."""
+    found: Dict[int, List[int]] = {}
+    for node in site.points:
+        for after in site.successors[node]:
+            found.setdefault(after, []).append(node)
+    return found
+
+
+def check_sides(site: Site) -> None:
+    """Raise SiteError for places whose side depends on where a robot comes from."""
+    sided = {place.node: place.name for place in site.places.values() if place.side}
+    unclear = [node for node in sided if facing_rad(site, node) is None]
+    if unclear:
+        raise SiteError(f'left and right are ambiguous at {some(map(sided.get, unclear))}, '
+                        'because robots can face more than one way there: give these places a '
+                        'heading under `headings`, or make the aisle one-way',
+                        {site.node_names[node] for node in unclear})
