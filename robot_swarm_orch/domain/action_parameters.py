@@ -22,6 +22,9 @@ Parameters = Tuple[Tuple[str, Value], ...]
 PARAMETERS_MAX, TEXT_MAX = 16, 256
 """Parameters of one step, and characters of one that is a text."""
 
+DEVICE_PARAMETERS_MAX = PARAMETERS_MAX + 2
+"""A payload device also gets the height and side of the place."""
+
 is_name = re.compile(r'[A-Za-z_][A-Za-z0-9_.-]{0,63}').fullmatch
 """Whether a text names an action or parameter."""
 

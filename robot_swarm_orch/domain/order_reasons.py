@@ -56,6 +56,7 @@ class Bar(ReasonTable):
     LOW_BATTERY = _bar(WARNING, 'has too little battery', 'have too little battery')
     NO_ROUTE = _bar(WARNING, 'has no open route there', 'have no open route there')
     NOT_ALLOWED = _bar(ERROR, 'is not allowed there', 'are not allowed there')
+    OUT_OF_REACH = _bar(ERROR, 'cannot reach that height', 'cannot reach that height')
     NO_DEVICE = _bar(ERROR, 'has no responding payload device',
                      'have no responding payload device')
     TOO_HEAVY = _bar(ERROR, 'cannot carry {mass_kg:g} kg', 'cannot carry {mass_kg:g} kg')
@@ -265,6 +266,7 @@ class OrderReason(Bar):
     PLACE_NAMED = Code(INFO, 'another order names {place}')
     PLACE_TWICE = Code(WARNING, 'the order would pick and drop at {place}')
     PLACE_FORBIDDEN = Code(ERROR, '{robot:s} is not allowed at {place}')
+    PLACE_OUT_OF_REACH = Code(ERROR, '{place} at {height_m:g} m is beyond the reach of {robot:s}')
     PLACE_UNUSABLE = Code(WARNING, '{robot} cannot use {place}')
     LOAD_CLAIMED = Code(INFO, 'order {order:s} picks up the load at {place}')
     LOAD_TAKEN = Code(ERROR, 'order {order:s} has already taken the load from {place}', '',

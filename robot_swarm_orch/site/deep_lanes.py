@@ -39,6 +39,7 @@ def deep_lanes_of(drawn: Mapping[Json, Json], site: Site) -> Dict[str, DeepLane]
             raise SiteError(f'deep lane {lane.name} is reached through the deep lane '
                             f'{owners[end]}: join them into one', {site.node_names[end]})
     if lanes:
+        _check_room(site, owners)
         _check_rest(site, owners)
     return lanes
 
@@ -92,6 +93,19 @@ def _check_two_way(nodes: Tuple[int, ...], site: Site) -> None:
             ends = site.node_names[a], site.node_names[b]
             raise SiteError(f'no straight two-way edge joins {ends[0]} and {ends[1]}: list the '
                             'places in their order, and let robots leave the way they came', ends)
+
+
+def _check_room(site: Site, owners: Mapping[int, str]) -> None:
+    """Raise SiteError if robots could touch a load, which takes the room of a loaded robot."""
+    names = site.node_names
+    for a in site.points:
+        for b in site.successors[a]:
+            for node in site.lock_set(a, b):
+                if node in owners and node not in (a, b):
+                    raise SiteError(
+                        f'deep lane {owners[node]}: robots on {names[a]} - {names[b]} come too '
+                        f'close to the load at {site.places_at(node)[0].name}: move them apart',
+                        {names[a], names[b], names[node]})
 
 
 def _check_rest(site: Site, owners: Mapping[int, str]) -> None:

@@ -284,8 +284,7 @@ def _with_storage(site: Site, drawn_lanes: dict) -> Site:
     lanes = deep_lanes_of(drawn_lanes, site)
     content = (tuple(sorted((one.name, one.height_m, one.side) for one in site.places.values()
                             if one.side or one.height_m is not None)),
-               tuple(sorted(map(astuple, lanes.values()))),
-               tuple(kind.names for kind in site.robot_kinds if kind.passes_under_loads))
+               tuple(sorted(map(astuple, lanes.values()))))
     return replace(site, deep_lanes=lanes,
                    hash=bits_of((site.hash, content)) if any(content) else site.hash)
 

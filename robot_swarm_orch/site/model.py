@@ -152,7 +152,6 @@ class RobotKind:
     footprint: Optional[Footprint] = None
     description: str = ''
     reach_m: Optional[Tuple[float, float]] = None
-    passes_under_loads: bool = False
 
     def fits(self, robot: str) -> bool:
         """Return whether a robot is of this kind."""
@@ -368,10 +367,11 @@ class Site:
         kind = None if height_m is None else self.kind_of_robot(robot)
         return kind is None or kind.reaches(height_m)
 
-    def passes_under_loads(self, robot: str) -> bool:
-        """Return whether a robot without a load can drive under the loads in deep lanes."""
-        kind = self.kind_of_robot(robot)
-        return kind is not None and kind.passes_under_loads
+    @cached_property
+    def has_reach_limits(self) -> bool:
+        """Return whether some place is beyond the reach of some robot type."""
+        heights_m = {place.height_m for place in self.places.values()}
+        return not all(kind.reaches(one) for kind in self.robot_kinds for one in heights_m)
 
     def deep_lane_of(self, place: str) -> Optional[DeepLane]:
         """Return the deep lane that a place belongs to, if any."""

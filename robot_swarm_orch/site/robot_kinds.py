@@ -23,7 +23,7 @@ from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
 _KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps',
-         'description', 'reach_m', 'passes_under_loads')
+         'description', 'reach_m')
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
@@ -47,7 +47,7 @@ def robot_kinds_of(kinds: Mapping[Json, Json], footprint_m: float) -> Tuple[Robo
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
         result.append(RobotKind(name, names, radius_m, footprint, description,
-                                _reach_in(name, told), _passes_under(name, told)))
+                                _reach_in(name, told)))
     return tuple(result)
 
 
@@ -60,14 +60,6 @@ def _reach_in(name: str, entry: Mapping[str, Json]) -> Optional[Tuple[float, flo
         raise SiteError(f'robot type {name}: reach_m is {given!r}: it must be a height from 0 to '
                         f'{HEIGHT_MAX_M:g} [m], or [lowest, highest]')
     return ends[0], ends[1]
-
-
-def _passes_under(name: str, entry: Mapping[str, Json]) -> bool:
-    given = entry.get('passes_under_loads', False)
-    if not isinstance(given, bool):
-        raise SiteError(f'robot type {name}: passes_under_loads is {given!r}: it must be true or '
-                        'false')
-    return given
 
 
 def only_of(areas: Iterable[Area], kinds: Tuple[RobotKind, ...]) -> Only:

@@ -7,14 +7,30 @@ A side is as the robot sees it. It names the same shelf only if robots always fa
 """
 
 from functools import lru_cache
-from typing import Dict, List, Optional
+from typing import Dict, FrozenSet, List, Optional, Tuple
 
+from robot_swarm_orch.domain.action_parameters import Parameters, parameters_of
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.site.vehicles.driving_rules import angle_between
 
 _SAME_WAY_RAD = 0.75  # yaws this close have the same shelf on their left
+
+
+def with_position(site: Site, place: str, parameters: Parameters) -> Parameters:
+    """Return the parameters of a pick or drop with its place's, named as in VDA 5050."""
+    found = site.places.get(place)
+    pairs = (('height', found.height_m), ('side', found.side)) if found else ()
+    own = {name: value for name, value in pairs if value is not None}
+    return parameters_of({**dict(parameters), **own}) if own else parameters
+
+
+def types_out_of_reach(site: Site, places: Tuple[str, ...]) -> FrozenSet[str]:
+    """Return the robot types that reach none of some places."""
+    heights_m = {site.places[name].height_m for name in places}
+    return frozenset(kind.name for kind in site.robot_kinds
+                     if heights_m and not any(map(kind.reaches, heights_m)))
 
 
 def facing_rad(site: Site, node: int) -> Optional[float]:

@@ -25,7 +25,7 @@ HALL = {
     'deep_lanes': {'L': {'places': ['L1', 'L2', 'L3']},
                    'F': {'places': ['F1', 'F2'], 'access': 'fifo'}},
     'place_groups': {'floor': ['F', 'L']},
-    'robots': {'short': {'names': 's*', 'reach_m': 1, 'passes_under_loads': True}}}
+    'robots': {'short': {'names': 's*', 'reach_m': 1}}}
 
 
 def hall(**parts):
@@ -42,7 +42,6 @@ def test_a_node_has_several_places_and_a_robot_type_reaches_some():
     assert facing_rad(site, node) == pytest.approx(-pi / 2)
     assert [site.can_reach('s1', name) for name in ('low', 'top', 'S')] == [True, False, True]
     assert site.can_reach('other', 'top')
-    assert site.passes_under_loads('s1') and not site.passes_under_loads('other')
     with pytest.raises(SiteError, match='places for 1 robots'):
         site.place_robots(2)
 
@@ -70,7 +69,7 @@ def test_the_levels_of_a_rack_share_one_docking_space():
     ('places', {'x': ['storage', 'a', {'side': 'left'}]}, 'ambiguous at x'),
     ('places', {'x': ['storage', 'l1', {'height_m': 1}]}, 'cannot stack'),
     ('robots', {'x': {'names': 'x', 'reach_m': [2, 1]}}, 'lowest, highest'),
-    ('robots', {'x': {'names': 'x', 'passes_under_loads': 'so'}}, 'true or false'),
+    ('nodes', {'l2': [5.2, 4.5], 'l3': [9, 6]}, 'too close to the load at L2'),
     ('deep_lanes', {'L': ['L1']}, 'must be like'),
     ('deep_lanes', {'L': {'places': ['L3']}}, 'at least two'),
     ('deep_lanes', {'L': {'places': ['L1', 'L4']}}, 'unknown places: L4'),

@@ -68,6 +68,8 @@ class Candidate(NamedTuple):
         """Return what the robot lacks to do a lane's orders (Bar), None if nothing."""
         if lane.kinds is not None and self.kind not in lane.kinds:
             return Bar.NOT_ALLOWED
+        if self.kind in lane.out_of_reach:
+            return Bar.OUT_OF_REACH
         if self.name in lane.unable:
             return Bar.NO_ROUTE
         if self.payload_max_kg and lane.mass_kg > self.payload_max_kg:
@@ -286,8 +288,7 @@ def allowed(robots, lanes, times_s, *, costs_s=None):
     costs_s = times_s if costs_s is None else costs_s
     result = np.array(times_s)
     asks = [index for index, lane in enumerate(lanes)
-            if lane.robot or lane.needs_payload or lane.mass_kg or lane.tools
-            or lane.kinds is not None or lane.unable]
+            if lane.needs_payload or lane.is_selective or lane.unable]
     if asks:
         limits = {}  # lanes that differ by place only ask the same
         for index in asks:

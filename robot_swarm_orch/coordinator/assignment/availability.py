@@ -58,7 +58,8 @@ def why_none(reasons: Iterable[str]) -> str:
 def _summary(*reasons: str) -> str:
     """Return the first reason, and a further robot to recover or kind of closure."""
     read = [OrderReason.read(reason) for reason in reasons]
-    first = next((one for one in read if not one.part(OrderReason.PLACE_FORBIDDEN)), read[0])
+    first = next((one for one in read if not one.part(
+        OrderReason.PLACE_FORBIDDEN, OrderReason.PLACE_OUT_OF_REACH)), read[0])
     by_alarm = next(filter(None, (one.part(*BY_ALARM) for one in read)), None)
     if by_alarm:  # the order must not time out, whatever is wrong with its other places
         return by_alarm
@@ -112,7 +113,7 @@ class Availability(RobotFacts):
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
         self.waits: Optional[Waits] = None
-        self._has_types = bool(self.site.only or self.site.driving)
+        self._has_types = bool(self.site.only or self.site.driving or self.site.has_reach_limits)
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
         self._shut: Lanes = frozenset()            # closed by operators and alarms
         self._alarms: FrozenSet[str] = frozenset()  # the areas that have one
@@ -162,7 +163,7 @@ class Availability(RobotFacts):
 
     @property
     def is_uniform(self) -> bool:
-        """Return whether every robot can drive every lane."""
+        """Return whether every robot can drive every lane, and reach every place."""
         return not (self._has_types or self._nodes or self._shut or self._sighted
                     or self._robot_at or self._alarms)
 
@@ -306,7 +307,15 @@ class Availability(RobotFacts):
 
     def why_closed(self, robot: Optional[str], place: str, after: Optional[str] = None) -> str:
         """Return why a robot can handle no load at a place."""
-        return self.why_unreachable(robot, place, after) or self.out_of_order.get(place, '')
+        return (self.why_out_of_reach(robot, place) or self.why_unreachable(robot, place, after)
+                or self.out_of_order.get(place, ''))
+
+    def why_out_of_reach(self, robot: Optional[str], place: str) -> Optional[str]:
+        """Return that a place is too high or too low for a robot."""
+        if not (robot and self.site.has_reach_limits) or self.site.can_reach(robot, place):
+            return None
+        return OrderReason.PLACE_OUT_OF_REACH(place=place, robot=robot,
+                                              height_m=self.site.places[place].height_m)
 
     def why_no_drop(self, order: OrderRecord, place: str) -> str:
         """Return why an order's robot cannot set its load down at a place."""
@@ -349,14 +358,22 @@ class Availability(RobotFacts):
 
     def times_s(self, robot: str, places: Iterable[str]) -> Dict[str, float]:
         """Return how long it takes a robot to drive to each place, and to wait for its turn."""
-        ways_s = self.timed_routes(robot).from_node(self.node(robot))
-        pace = self.consumption(robot).pace
-        times_s = {name: pace * ways_s.item(self.site.places[name].node) for name in places}
+        nodes = {name: self.site.places[name].node for name in places}
+        times_s = self.node_times_s(robot, np.array(list(nodes.values()), dtype=int))
+        return dict(zip(nodes, times_s.tolist()))
+
+    def node_times_s(self, robot: str, nodes: np.ndarray) -> np.ndarray:
+        """Return the same for nodes; robots also take turns at different places of one node."""
+        times_s = self.consumption(robot).pace * self.timed_routes(robot).from_node(
+            self.node(robot))
+        is_asked, places = np.zeros(len(times_s), dtype=bool), self.site.places
+        is_asked[nodes] = True
         for order in map(self.state.live.__getitem__, sorted(self.state.engaged)):
             if order.robot != robot and order.robot not in self.out_of_service:
-                for place in times_s.keys() & places_left(order):
-                    times_s[place] += SWAP_S + self.stays.expected_s(order, place, self.now_ms)
-        return times_s
+                for name in dict.fromkeys(places_left(order)):
+                    if name in places and is_asked[node := places[name].node]:
+                        times_s[node] += SWAP_S + self.stays.expected_s(order, name, self.now_ms)
+        return times_s[nodes]
 
     def soonest(self, robot: str, places: Collection[str]) -> List[str]:
         """Return places, the one first that a robot can use soonest."""

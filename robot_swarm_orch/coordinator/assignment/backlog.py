@@ -74,6 +74,7 @@ class Lane(NamedTuple):
     robot could charge; inf for a single leg. dead_ends: those that its orders queue for.
     pick: set if they begin at a place of a group that is still to be chosen; `goal` is -1 then.
     unable: robots that were found unable to use their places, although others can.
+    out_of_reach: the kinds of robots that cannot reach the height of a pick or drop.
     """
 
     goal: int
@@ -87,6 +88,13 @@ class Lane(NamedTuple):
     dead_ends: Tuple[Tuple[int, ...], ...] = ()
     pick: Optional[GroupPick] = None
     unable: FrozenSet[str] = frozenset()
+    out_of_reach: FrozenSet[str] = frozenset()
+
+    @property
+    def is_selective(self):
+        """Return whether some robots might never be able to do its orders."""
+        return bool(self.robot or self.mass_kg or self.tools or self.kinds is not None
+                    or self.out_of_reach)
 
     def goals(self, pick_nodes):
         """Return the nodes where its orders could begin; see `PlaceGroups.pick_nodes`."""

@@ -73,8 +73,7 @@ class Eligibility:
         now: if false, only say if no enrolled robot ever can, else return NONE.
         """
         keeper, never = self._state.keeper, []
-        if not now and not (
-                lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):  # as most are
+        if not now and not lane.is_selective:  # as most are
             return _NOTHING_TO_SAY
         names = [lane.robot] if lane.robot else [
             name for name, is_enrolled in zip(keeper.names, keeper.enrolled) if is_enrolled]
@@ -116,7 +115,7 @@ class Eligibility:
     def equipped(self, order: OrderRecord) -> List[str]:
         """Return a working robot of each region that has one with what an order asks for."""
         lane, drained = self._starts.demands_of(order), self._state.pauses.drained
-        if not (drained or lane.robot or lane.mass_kg or lane.tools or lane.kinds is not None):
+        if not (drained or lane.is_selective):
             return [names[0] for names in self._view.regions()]
         return list(filter(None, (next((
             name for name in names if lane.robot in ('', name) and name not in drained

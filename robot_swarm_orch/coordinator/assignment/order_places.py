@@ -104,8 +104,11 @@ class OrderPlaces:
                  else places_for(view.site, group, order.leg_kind) if group
                  else self.options(order) if order.leg_kind == OrderKind.MOVE
                  else places_left(order))
-        return pick and view.why_unreachable(robot, pick, sightings=False) or why_none(
-            view.why_unreachable(robot, drop, pick, sightings=False) for drop in drops) or None
+
+        def why_not(place: str, after: Optional[str] = None) -> str:
+            return (order.leg_kind == OrderKind.MOVE and view.why_out_of_reach(robot, place)
+                    or view.why_unreachable(robot, place, after, sightings=False))
+        return pick and why_not(pick) or why_none(why_not(drop, pick) for drop in drops) or None
 
     def hold(self, order: OrderRecord, why_not: str) -> List[object]:
         """Return the events of an order that waits for a place, or has waited too long."""

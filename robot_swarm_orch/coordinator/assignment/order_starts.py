@@ -5,7 +5,7 @@
 from dataclasses import replace
 from itertools import takewhile
 from math import inf
-from typing import Callable, Dict, FrozenSet, Iterable, Iterator, List, Optional
+from typing import Callable, Dict, FrozenSet, Iterable, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Lane
@@ -15,12 +15,30 @@ from robot_swarm_orch.coordinator.assignment.place_groups import group_pick
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.storage_racks import types_out_of_reach
 from robot_swarm_orch.types import Leg, OrderKind
 
 Command = Callable[..., events.CommandSent]
 """Makes the event of a command from the robot, the kind, the place and optionally an order id."""
 
 _TRIED = 4  # places of a stop among which one is sought for an estimate
+
+
+class _Stop(NamedTuple):
+    """The places of which a robot uses one; for the rest, see `Lane`."""
+
+    places: Tuple[str, ...]
+    kinds: Optional[FrozenSet[str]]
+    out_of_reach: FrozenSet[str]
+
+
+def _stop_at(site: Site, names: Iterable[str]) -> _Stop:
+    places = tuple(filter(site.places.__contains__, names))
+    nodes = site.nodes_of(places) if site.only else ()
+    return _Stop(places, frozenset().union(*(site.only[node] for node in nodes))
+                 if nodes and all(node in site.only for node in nodes) else None,
+                 types_out_of_reach(site, places) if site.has_reach_limits else frozenset())
 
 
 class OrderStarts:
@@ -33,6 +51,7 @@ class OrderStarts:
                              parts.travel.routes)
         self.dead_ends = DeadEndLimits(view)
         self.unable: Dict[str, FrozenSet[str]] = {}  # by order id; see `Lane.unable`
+        self._groups: Dict[str, _Stop] = {}
 
     def exclude(self, order_id: str, robots: FrozenSet[str]) -> None:
         """Set the robots that cannot use the places of a waiting order."""
@@ -67,12 +86,12 @@ class OrderStarts:
                     self.energy.tail_s((start, *self._nodes_along(once[:1])[1:]))
                     if len(once) > 1 else inf,
                     () if order.only_robot else self.dead_ends.of(order), pick,
-                    self.unable.get(order.order_id, frozenset()))
+                    self.unable.get(order.order_id, frozenset()), self._out_of_reach(order))
 
     def demands_of(self, order: OrderRecord) -> Lane:
         """Return the part of an order's Lane that says which robots may ever do it."""
         return Lane(-1, False, order.load_mass_kg, order.tools, order.only_robot,
-                    kinds=self._kinds(order))
+                    kinds=self._kinds(order), out_of_reach=self._out_of_reach(order))
 
     def nodes_of(self, order: OrderRecord) -> List[int]:
         """Return the nodes to which the remaining legs of an order lead, in turn."""
@@ -83,23 +102,38 @@ class OrderStarts:
         return [self._site.places[next((
             name for name in names[:_TRIED] if len(names) > 1
             and not self._view.why_unreachable(None, name)), names[0])].node
-            for leg in legs for names in self._stops(leg) if names]
+            for leg in legs for names, _, _ in self._stops(leg) if names]
 
-    def _stops(self, leg: Leg) -> Iterator[List[str]]:
-        """Yield the places of a leg's pick and drop; those of a group begin at its middle."""
-        for names in ((leg.pick,), (leg.drop, *leg.alternates)):
-            if group := self._site.place_groups.get(names[0]):
-                names = (*group[len(group) // 2:], *group[:len(group) // 2])
-            yield [name for name in names if name in self._site.places]
+    def _stops(self, leg: Leg) -> Tuple[_Stop, _Stop]:
+        """Return a leg's pick and drop."""
+        return self._stop(leg.pick), self._stop(leg.drop, *leg.alternates)
+
+    def _stop(self, *names: str) -> _Stop:
+        """Return the stop at one of some places; those of a group begin at its middle."""
+        group = self._site.place_groups.get(names[0])
+        if group and names[0] not in self._groups:
+            middle = len(group) // 2
+            self._groups[names[0]] = _stop_at(self._site, group[middle:] + group[:middle])
+        return self._groups[names[0]] if group else _stop_at(self._site, names)
+
+    def _legs_left(self, order: OrderRecord) -> Tuple[Leg, ...]:
+        first, *later = legs_of(order)[order.leg:]
+        return replace(first, pick=order.source or first.pick or order.place('pick')), *later
 
     def _kinds(self, order: OrderRecord) -> Optional[FrozenSet[str]]:
         """Return the kinds of robots that may be at one of the places of each stop."""
         if not self._site.only:
             return None
-        site, legs = self._site, legs_of(order)[order.leg:]
-        stops = [[site.places[name].node for name in names]
-                 for leg in (replace(legs[0], pick=order.source or legs[0].pick), *legs[1:])
-                 for names in self._stops(leg)]
-        allowed = [frozenset().union(*(site.only[node] for node in nodes)) for nodes in stops
-                   if nodes and all(node in site.only for node in nodes)]
+        allowed = [stop.kinds for leg in self._legs_left(order) for stop in self._stops(leg)
+                   if stop.kinds is not None]
         return frozenset.intersection(*allowed) if allowed else None
+
+    def _out_of_reach(self, order: OrderRecord) -> FrozenSet[str]:
+        """Return the kinds of robots that reach no place of some pick or drop."""
+        if not self._site.has_reach_limits:
+            return frozenset()
+        slot_of = self._view.state.ledger.slot_of
+        return frozenset().union(*(
+            stop.out_of_reach for leg in self._legs_left(order) if leg.kind == OrderKind.MOVE
+            for stop in (self._stop(leg.pick not in self._site.places and slot_of(leg.load_id)
+                                    or leg.pick), self._stop(leg.drop, *leg.alternates))))

@@ -14,8 +14,10 @@ from collections import Counter
 from itertools import islice
 from typing import Dict, Iterable, List, Optional, Set, Tuple
 
+import numpy as np
 from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
 from robot_swarm_orch.coordinator.assignment.backlog import GroupPick
+from robot_swarm_orch.coordinator.assignment.group_index import GroupIndex
 from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.load_rules import why_absent
@@ -55,6 +57,8 @@ class PlaceGroups:
         self._found: Dict[tuple, Tuple[str, ...]] = {}
         self._promised: Promises = Counter()
         self._nodes: Dict[object, Tuple[int, ...]] = {}
+        self._indexes: Dict[Tuple[str, OrderKind], GroupIndex] = {}
+        self._coming: object = None                      # the site change that they are for
 
     def refresh(self) -> None:
         """Forget what was worked out, because the state or what is closed may have changed."""
@@ -96,17 +100,32 @@ class PlaceGroups:
         if key not in self._nodes and len(self._nodes) >= _SEARCHES:
             key = rough
         if key not in self._nodes:
-            places = (self._pick_candidates(pick.group, pick.load_id) if is_pick
-                      else self._visit_candidates(pick.group, pick.kind, ''))
-            if self._view.is_uniform:  # a sample could miss all places that one robot can use
-                places = places[::1 + len(places) // (_SAMPLE + 1)]
-            if key is pick or pick.load_id:
-                places = [place for place in places if not (
-                    self._view.why_closed(None, place) or self._why_no_pick(pick, place)
-                    or self._why_claimed('pick', place) if is_pick
-                    else self._why_claimed('visit', place))] or places
-            self._nodes[key] = tuple(self._site.places[place].node for place in places)
+            index = self._members(pick.group, pick.kind)
+            mask = (self._pick_candidates(index, pick.load_id) if is_pick
+                    else self._visit_candidates(index, pick.kind, ''))
+            self._nodes[key] = (
+                self._rack_nodes(index, mask, is_pick)
+                if index.has_racks and np.count_nonzero(mask) > _SAMPLE
+                else self._checked_nodes(pick, list(index.each(mask)), key is pick))
         return self._nodes[key]
+
+    def _rack_nodes(self, index: GroupIndex, mask: np.ndarray, is_pick: bool) -> Tuple[int, ...]:
+        """Return a sample for each region, unchecked: of a node's many places, one will do."""
+        view = self._view
+        return tuple(sorted({node for robot, *_ in view.regions() for node in index.sample_nodes(
+            index.in_reach(robot if is_pick else None, mask),
+            view.lanes(robot).usable_from(view.node(robot)), _SAMPLE)}))
+
+    def _checked_nodes(self, pick: GroupPick, places: List[str],
+                       is_exact: bool) -> Tuple[int, ...]:
+        if self._view.is_uniform:  # a sample could miss all places that one robot can use
+            places = places[::1 + len(places) // (_SAMPLE + 1)]
+        if is_exact or pick.load_id:
+            places = [place for place in places if not (
+                self._view.why_closed(None, place) or self._why_no_pick(pick, place)
+                or self._why_claimed('pick', place) if pick.kind == OrderKind.MOVE
+                else self._why_claimed('visit', place))] or places
+        return self._site.nodes_of(places)
 
     def _suitable(self, order: OrderRecord, robot: Optional[str], step: str) -> Tuple[str, ...]:
         """Return places that suit a step of a leg now: at most two more than there are robots."""
@@ -116,8 +135,9 @@ class PlaceGroups:
         key = robot, step, group_pick(order, self._site) if step == 'pick' else (
             leg.drop, self._site.kind_of_load(order.load_of_leg), leg.kind, _robot_of(order))
         if key not in self._found:
+            index, mask = self._candidates(order, step, robot)
             self._found[key] = tuple(islice((
-                place for place in self._candidates(order, step)
+                place for place in index.each(mask)
                 if not (self.why_unusable(order, robot, step, place)
                         or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
@@ -131,7 +151,10 @@ class PlaceGroups:
         key = ('why', step, leg, _own(order), robot, _robot_of(order), order.load_mass_kg,
                order.tools)
         if not is_promised and key not in self._found:
-            places = islice(self._candidates(order, step), 4 * len(self._state.robots) + 1)
+            index, mask = self._candidates(order, step, robot)
+            if not mask.any():  # then say which places are out of reach
+                index, mask = self._candidates(order, step, None)
+            places = islice(index.each(mask), 4 * len(self._state.robots) + 1)
             self._found[key] = tuple(
                 OrderReason.PLACE_TWICE(place=place)
                 if place in _own(order) and place != order.place(step)
@@ -161,22 +184,25 @@ class PlaceGroups:
         place that it has. After a failure, places that it has had before come last.
         """
         own, tried = _own(order), self._tried.setdefault(order.order_id, set())
-        places = [place for place in self._candidates(order, step) if place not in own]
+        index, mask = self._candidates(order, step, order.robot)
+        mask = mask & ~index.mask(*own)
 
         def is_free(place: str) -> bool:
             return not (self.why_unusable(order, order.robot, step, place)
                         or self._state.slots.why_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
-        if not any(place not in chosen for place in filter(is_free, places)):
+        if not any(place not in chosen for place in filter(is_free, index.each(mask))):
             return None, self._why_none(order, order.robot, step,
-                                        any(map(is_free, chosen & set(places))))
-        places = self._view.soonest(order.robot, places)
+                                        any(map(is_free, index.each(mask & index.mask(*chosen)))))
+        places: Iterable[str] = index.each(mask) if np.count_nonzero(mask) < 2 else index.by_time(
+            mask, self._view.node_times_s(order.robot, index.nodes.compress(mask)))
         if step == 'visit':  # an idle robot would have to make way first
-            places.sort(key=lambda place: self._is_occupied(place, order.robot)
-                        or not self._site.may_rest_at(place, order.robot))
-        if order.attempts or reason:
-            places.sort(key=tried.__contains__)
-        best = next(place for place in places if place not in chosen and is_free(place))
+            places = sorted(places, key=lambda place: self._is_occupied(place, order.robot)
+                            or not self._site.may_rest_at(place, order.robot))
+        free = (place for place in places if place not in chosen and is_free(place))
+        best = next(free)
+        if best in tried and (order.attempts or reason):
+            best = next((place for place in free if place not in tried), best)
         chosen.add(best)
         tried.add(best)
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
@@ -198,19 +224,25 @@ class PlaceGroups:
 
     # Places
 
-    def _members(self, group: str, kind: OrderKind = OrderKind.MOVE) -> Iterable[str]:
+    def _members(self, group: str, kind: OrderKind) -> GroupIndex:
         """Return the places of a group, except for those that a site change is removing."""
-        coming, members = self._state.versions.coming, places_for(self._site, group, kind)
-        return members if coming is None else [
-            place for place in members if place not in coming.places]
+        coming = self._state.versions.coming
+        if coming is not self._coming:
+            self._coming, self._indexes = coming, {}
+        if (group, kind) not in self._indexes:
+            gone = frozenset(coming.places if coming else ())
+            self._indexes[group, kind] = GroupIndex(self._site, [
+                place for place in places_for(self._site, group, kind) if place not in gone])
+        index = self._indexes[group, kind]
+        index.follow(self._state.ledger)
+        return index
 
-    def _visit_candidates(self, group: str, kind: OrderKind, robot: str) -> List[str]:
-        """Return the places of a group; for parking, those that no other robot has."""
+    def _visit_candidates(self, index: GroupIndex, kind: OrderKind, robot: str) -> np.ndarray:
+        """Select the places of a group; for parking, those that no other robot has."""
         if kind != OrderKind.PARK:
-            return list(self._members(group, kind))
+            return ~index.mask()
         kept = {record.parking for name, record in self._state.robots.items() if name != robot}
-        return [place for place in self._members(group, kind)
-                if place not in kept and not self._is_occupied(place, robot)]
+        return ~index.mask(*kept, *(one for one in index.names if self._is_occupied(one, robot)))
 
     def _is_occupied(self, place: str, robot: str) -> bool:
         """Return whether the reserved route of another robot ends at a place."""
@@ -218,23 +250,22 @@ class PlaceGroups:
         other = keeper.names[keeper.owner[node]] if node in keeper.owner else robot
         return other != robot and self._view.node(other) in (node, -1)
 
-    def _candidates(self, order: OrderRecord, step: str) -> List[str]:
-        """Return the stations of a group, and its slots that have the load, or are empty."""
+    def _candidates(self, order: OrderRecord, step: str,
+                    robot: Optional[str]) -> Tuple[GroupIndex, np.ndarray]:
+        """Select the stations of a group, and its slots that have the load, or are empty."""
         leg = order.present
+        index = self._members(leg.pick if step == 'pick' else leg.drop, leg.kind)
         if step == 'visit':
-            return self._visit_candidates(leg.drop, leg.kind, _robot_of(order))
-        if step == 'pick':
-            return self._pick_candidates(leg.pick, leg.load_id)
-        return [place for place in self._members(leg.drop) if place not in self._state.slots.loads]
+            return index, self._visit_candidates(index, leg.kind, _robot_of(order))
+        return index, index.in_reach(
+            robot, self._pick_candidates(index, leg.load_id) if step == 'pick' else ~index.is_full)
 
-    def _pick_candidates(self, group: str, load_id: str) -> List[str]:
-        slots, loads = self._state.slots.places, self._state.slots.loads
-        members = self._members(group)
+    def _pick_candidates(self, index: GroupIndex, load_id: str) -> np.ndarray:
         ledger = self._loads.ledger
         last = ledger.loads[load_id].place if load_id in ledger.loads else None
-        if ledger.slot_of(load_id) or last and last in members:
-            return [place for place in members if place == last]
-        return [place for place in members if place not in slots or place in loads and not load_id]
+        if ledger.slot_of(load_id) or last in index.rows:
+            return index.mask(last)
+        return ~index.is_slot if load_id else ~index.is_slot | index.is_full
 
     def _why_claimed(self, step: str, place: str, order_id: str = '') -> str:
         """

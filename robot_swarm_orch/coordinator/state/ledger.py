@@ -10,10 +10,11 @@ people take loads from stations without telling the fleet. Only the newest of th
 `load_rules.py` says which order may pick a load, and `load_moves.py` applies events to the ledger.
 """
 
+from collections import deque
 from dataclasses import dataclass, field, replace
 from enum import IntEnum
 from itertools import chain, count, islice
-from typing import Dict, FrozenSet, Mapping, NamedTuple, Optional, Set, Tuple
+from typing import Deque, Dict, FrozenSet, List, Mapping, NamedTuple, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import ENDED, State
@@ -30,6 +31,7 @@ INHERITED_MS = -1
 
 DIFFERENCES_KEPT = 200
 _TRAIL_LENGTH = 4
+_JOURNAL_LENGTH = 256
 
 
 class Load(NamedTuple):
@@ -77,6 +79,25 @@ class Difference:
     order_id: Optional[str] = None
 
 
+class Journal:
+    """The slots that were filled or emptied last, for the leader's indexes; it is not stored."""
+
+    def __init__(self) -> None:
+        """Start without changes."""
+        self.count = 0
+        self._slots: Deque[str] = deque(maxlen=_JOURNAL_LENGTH)
+
+    def note(self, slot: str) -> None:
+        """Record a change."""
+        self.count += 1
+        self._slots.appendleft(slot)
+
+    def since(self, known: int) -> Optional[List[str]]:
+        """Return the slots of all but the first `known` changes, None if some are forgotten."""
+        new = self.count - known
+        return list(islice(self._slots, new)) if 0 <= new <= len(self._slots) else None
+
+
 @dataclass
 class Ledger:
     """
@@ -99,6 +120,7 @@ class Ledger:
     _reported: int = 0
     _departed: Dict[str, None] = field(default_factory=dict)
     _indexed: Dict[str, Tuple[Set[str], Set[str]]] = field(default_factory=dict)
+    journal: Journal = field(default_factory=Journal, compare=False, repr=False)
 
     def slot_of(self, load_id: str) -> Optional[str]:
         """Return the slot that holds a load."""
@@ -172,11 +194,13 @@ class Ledger:
 
     def _set_full(self, slot: str, load_id: str) -> None:
         self.stock[slot] = load_id
+        self.journal.note(slot)
         self.vacancies.pop(slot, None)
         self.unchecked.add(slot)
 
     def _set_empty(self, slot: str, vacancy: Vacancy) -> None:
         del self.stock[slot]
+        self.journal.note(slot)
         self.vacancies[slot] = vacancy
         self.unchecked.add(slot)
 

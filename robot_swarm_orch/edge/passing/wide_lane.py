@@ -195,8 +195,7 @@ class WideLane:
         for node in sorted({b for _, b in self._lanes_near()}):
             point = complex(*self.roadmap.points[node])
             yield _Traffic(node, point, point, site.room_m(node))
-            place = site.place_at(node)
-            if place is not None and (dock := site.docks.get(place.name)) is not None:
+            for dock in site.docks_at(node):
                 yield _Traffic(node, point + complex(*dock.way_m), point,
                                site.room_m(node) + dock.margin_m)
             yield from (_Traffic(node, complex(*zone.entries[node]), point, site.room_m(node))

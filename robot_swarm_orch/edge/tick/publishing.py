@@ -15,7 +15,9 @@ from robot_swarm_orch.edge.reporting import ReportClock
 from robot_swarm_orch.edge.task_runner import Phase
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.words import errors_of, explained
-from robot_swarm_orch.types import Ack, LOAD_UNKNOWN, Mode, Odometry, Peer, Reason, Report, Safety
+from robot_swarm_orch.site.storage_racks import with_position
+from robot_swarm_orch.types import (
+    Ack, LOAD_UNKNOWN, LoadAction, LoadRequest, Mode, Odometry, Peer, Reason, Report, Safety)
 
 
 class Publisher:
@@ -39,7 +41,7 @@ class Publisher:
                          report.carrying, estimate.pose_error_m, now_s, agent.zone_roster(), vows)
             if not self._reports.is_for_leader(now_s, agent.clock):
                 report = None
-        return Outputs(agent.motion, report, state, acks, agent.runner.load_request(now_s), safety,
+        return Outputs(agent.motion, report, state, acks, _load_request(agent, now_s), safety,
                        () if track is None else track.nodes,
                        None if inputs.call is None else _bid(agent, tick, inputs.call),
                        agent.is_by_hand, agent.notes.due(now_s, agent.book.incarnation), room)
@@ -77,6 +79,14 @@ def error_codes(agent: AgentState, is_load_known: bool = True) -> Tuple[str, ...
     if not is_load_known and agent.steering.empty_only:
         errors += (LOAD_UNKNOWN,)
     return errors if agent.docks.supervisor is None else errors + agent.docks.supervisor.errors()
+
+
+def _load_request(agent: AgentState, now_s: float) -> Optional[LoadRequest]:
+    request = agent.runner.load_request(now_s)
+    if request is None or request.action not in (LoadAction.PICK, LoadAction.DROP):
+        return request
+    return replace(request,
+                   parameters=with_position(agent.site, request.place, request.parameters))
 
 
 def _next_report(agent: AgentState, inputs: Inputs, estimate: Odometry) -> Report:

@@ -35,10 +35,11 @@ def write_parameters(parameters: Parameters) -> List[Parameter]:
     return made
 
 
-def read_parameters(msg: Any, field: str, told: Sequence[Parameter]) -> Parameters:
+def read_parameters(msg: Any, field: str, told: Sequence[Parameter],
+                    most: int = PARAMETERS_MAX) -> Parameters:
     """Return the parameters in a field of a message."""
     found = []
-    for one in at_most(msg, field, told, PARAMETERS_MAX, 'parameters'):
+    for one in at_most(msg, field, told, most, 'parameters'):
         if one.value.type not in _BY_TYPE:
             refuse(msg, field, f'{one.name[:80]!r} must be a string, a number, true or false')
         value = getattr(one.value, _BY_TYPE[one.value.type])

@@ -14,6 +14,7 @@ from typing import Any, Callable, Tuple
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
 import numpy as np
+from robot_swarm_orch.domain.action_parameters import DEVICE_PARAMETERS_MAX
 from robot_swarm_orch.domain.robot_reasons import safety_code
 from robot_swarm_orch.edge.monitors.map_match import OccupancyMap
 from robot_swarm_orch.msg import LoadCommand, LoadState, SafetyState
@@ -209,7 +210,7 @@ def _of_robot(value_type: Any, message_type: Any, **rules: Rule) -> Tuple[Callab
 
 write_load_request, read_load_request = _of_robot(
     LoadRequest, LoadCommand, action_id=ID, order_id=TEXT,
-    parameters=checked(read_parameters, write=write_parameters))
+    parameters=checked(read_parameters, DEVICE_PARAMETERS_MAX, write=write_parameters))
 
 write_load_reading, read_load_reading = _of_robot(
     LoadReading, LoadState, action_id=checked(id_or_empty), reason=TEXT,

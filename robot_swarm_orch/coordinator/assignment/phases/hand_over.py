@@ -7,7 +7,7 @@ That happens in three cases (`saga.Event.HAND_OVER`):
 
 - The battery reaches neither the drop nor a charger. A robot that can still reach a charger takes
   its load along (`energy_manager.py`), so this is for what nobody foresaw.
-- The robot is cut off from the drop, and another one, such as a smaller one, is not.
+- The robot is cut off from the drop, and another one, such as a smaller or taller one, is not.
 - It has waited `drop_wait_s` for the recovery of another robot, and could do other work.
 """
 
@@ -79,16 +79,18 @@ def _for_route(view: Availability, rules: Eligibility, order: OrderRecord) -> _O
     own = view.lanes(order.robot, sightings=False).usable_from(view.node(order.robot))
     is_overdue = bool(view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
                       and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
-    suits = own & is_overdue
+    reaches, takers = view.site.can_reach, {order.robot: own} if is_overdue else {}
     for name in rules.equipped(order):
         theirs = view.lanes(name).usable_from(view.node(name))
-        if any(theirs[node] and not own[node] and not slots.why_taken(drop, order.order_id)
-               for drop, node in zip(drops, nodes)):
-            suits |= own & theirs
-    if not suits.any():
+        if any(drop not in slots.loads and theirs[node] and reaches(name, drop)
+               and not (own[node] and reaches(order.robot, drop))
+               and not slots.why_taken(drop, order.order_id) for drop, node in zip(drops, nodes)):
+            takers[name] = own & theirs
+    if not takers:
         return None
     pick, places = order.place('pick'), view.site.places
-    free = [name for name in (pick, *view.slots())
-            if name in places and suits[places[name].node] and name not in slots.loads]
+    free = [name for name in (pick, *view.slots()) if name in places and name not in slots.loads
+            and any(suits[places[name].node] and reaches(taker, name)
+                    for taker, suits in takers.items())]
     return (sorted(view.soonest(order.robot, free), key=pick.__ne__),
             OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=leg.drop))
