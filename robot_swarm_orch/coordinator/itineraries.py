@@ -24,7 +24,8 @@ def itinerary_of(view: Availability, plan: ChargingPlan, number: int) -> Itinera
     """Return what the schedule needs to know of a robot."""
     state, name = view.state, view.state.keeper.names[number]
     order = state.live.get(state.robots[name].order_id)
-    return Itinerary(() if order is None else stops_of(view, order), view.consumption(name).pace,
+    stops, use = () if order is None else stops_of(view, order), view.consumption(name)
+    return Itinerary(stops, use.slowest_pace if stops and stops[0].is_loaded else use.pace,
                      plan.is_urgent or view.is_crowded and bool(view.site.chargers))
 
 

@@ -72,6 +72,8 @@ class ReportBook:
         self.quiet_s = (config.lease_s + robot.tick_s + robot.actuation_delay_s
                         + robot.speed_mps / robot.brake_mps2)
         self._top_mps, self._brake_mps2 = robot.speed_mps, robot.brake_mps2
+        self._lost_after_s = config.robot_silent_s
+        self._allow_for_loads(site)
         self.refusals = []
         self.boots = {}
         self.sites = {}            # robot -> the site that the boot to register drives by
@@ -86,6 +88,15 @@ class ReportBook:
         """Go by another version of the site; who was about to join by the former asks again."""
         self._site = site
         self.boots.clear()
+        self._allow_for_loads(site)
+
+    def _allow_for_loads(self, site):
+        """Assume that a silent robot has stopped only once it would have with a load."""
+        brake_mps2 = site.loaded_limits().brake_mps2
+        if brake_mps2 < self._brake_mps2:
+            self.quiet_s += self._top_mps / brake_mps2 - self._top_mps / self._brake_mps2
+            self._brake_mps2 = brake_mps2
+            self._lost_after_s = max(self._lost_after_s, self.quiet_s)
 
     # One report
 
@@ -272,7 +283,7 @@ class ReportBook:
         for number, name in enumerate(keeper.names):
             if not keeper.enrolled[number] or keeper.boots[number] == NOBODY:
                 continue
-            silent = now_s - self._of(number).heard_s > self._config.robot_silent_s
+            silent = now_s - self._of(number).heard_s > self._lost_after_s
             was_lost = self._state.robots[name].lost
             if silent and not was_lost:
                 lost.append(name)

@@ -28,6 +28,7 @@ from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.plugins import MotionDriver
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.safety import Limiter
+from robot_swarm_orch.edge.tick.load_limits import follow_load
 from robot_swarm_orch.edge.tick.membership import receive, update_operating_mode
 from robot_swarm_orch.edge.tick.publishing import Publisher
 from robot_swarm_orch.edge.tick.site_switch import follow_site
@@ -37,6 +38,7 @@ from robot_swarm_orch.moved import keep_old_class_names, old_names
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.loaded_limits import NO_LIMITS
 from robot_swarm_orch.types import Mode
 
 
@@ -106,6 +108,8 @@ class RobotAgent(AgentState):
             if where.track is not None and self.book.mode == Mode.AUTOMATIC:
                 self.modes.active.localize(self, where.track, odometry, tick.estimate)
         follow_site(self, odometry)
+        if self.loaded_limits is not NO_LIMITS:
+            follow_load(self, tick.is_empty)
         if self.steering.rules is not None:
             self.steering.check_heading(tick.estimate,
                                         self.situation.working or self.docks.is_engaged)

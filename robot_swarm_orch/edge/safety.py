@@ -215,6 +215,8 @@ def scan_detail(distance_m: float, is_blind: bool = False) -> str:
 class Limiter:
     """Judges one robot's situation each tick."""
 
+    loaded_mps = inf  # the speed limit for the load that the robot may be carrying
+
     def __init__(self, config: RobotConfig):
         """Work by the limits in `config`."""
         self.config = config
@@ -245,8 +247,8 @@ class Limiter:
                     return Safety(0.0, why, True, name)
                 if allowed < limit:
                     limit, reason, detail = allowed, why, name
-        limit = min(limit, self.config.speed_mps)
-        slows = limit < max(abs(situation.wanted.speed_mps), 1e-3) or (
+        limit = min(limit, self.config.speed_mps, self.loaded_mps)
+        slows = limit < max(abs(situation.wanted.speed_mps), 1e-3) and limit < self.loaded_mps or (
             situation.wanted.speed_mps == 0.0
             and situation.base.has_moved_up(situation.body, self.config.position_error_m))
         if not slows or (reason == Reason.AUTHORITY and not situation.base.waits
@@ -259,7 +261,7 @@ class Limiter:
         """Return whether the laser sees far enough, `way_rad` from ahead, or need not."""
         if scan is None:
             return not self.config.scan_required
-        needed_m = self._needed_m(self.config.speed_mps)
+        needed_m = self._needed_m(min(self.config.speed_mps, self.loaded_mps))
         return self._hidden_m(scan, way_rad, needed_m) >= needed_m
 
     def free_m(self, scan: Scan, way_rad: float) -> float:

@@ -111,14 +111,15 @@ class Steering:
     def follow(self, follower: Follower, body: Odometry, base: Base, track: Track,
                scan: Optional[Scan]) -> Motion:
         """Return the motion that follows a base."""
-        limit_mps = min(self._limiter.config.speed_mps, base.approach_mps)
+        limit_mps = min(self._limiter.config.speed_mps, self._limiter.loaded_mps,
+                        base.approach_mps)
         if self.gear is not None:
             if self.gear.must_change(body, base, track, scan):
                 return STANDSTILL
             limit_mps = min(limit_mps, self.gear.speed_mps)
         if track.roadmap.site.speeds:
             limit_mps = min(limit_mps, base.speed_mps(body.pose.x_m, body.pose.y_m,
-                                                      self._config.brake_mps2))
+                                                      self._limiter.config.brake_mps2))
         if base.final_yaw_rad is not None:  # the follower knows only the end that leads
             base.final_yaw_rad = (base.final_yaw_rad + pi * self.is_back
                                   if self._turns_to_heading(base) else None)

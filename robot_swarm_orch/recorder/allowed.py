@@ -19,7 +19,7 @@ from robot_swarm_orch.errors import RecordingError
 CLASS_MODULES = (
     'config', 'domain.bids', 'edge', 'routing', 'site.free_zones', 'site.passing',
     'site.vehicles.dock', 'site.vehicles.driving_rules', 'site.vehicles.footprints',
-    'stops', 'types')
+    'site.vehicles.loaded_limits', 'stops', 'types')
 FUNCTION_MODULES = ('edge.free_zones.free_ways', 'edge.free_zones.orca')
 DENIED = ('edge.journal:FileJournal', 'edge.site_versions:SiteVersions')
 _ENUM_MODULES = ('domain', 'site')

@@ -133,7 +133,8 @@ class ThirdParty:
             ahead_m, left_m = seen_from(leading, thing)
             if ahead_m > 0.0 and abs(left_m) < reach_m:
                 most_mps = min(most_mps, stoppable_speed_mps(
-                    ahead_m - sqrt(reach_m ** 2 - left_m ** 2), config.react_s, config.brake_mps2))
+                    ahead_m - sqrt(reach_m ** 2 - left_m ** 2), config.react_s,
+                    world.brakes.now_mps2.item(self.index)))
         self.robot.field_violation = bool(motion.speed_mps) and most_mps < STILL_MPS
         return replace(motion, speed_mps=max(-most_mps, min(most_mps, motion.speed_mps)))
 
@@ -287,6 +288,7 @@ class MixedCluster(Cluster):
         robot.mode = 'MANUAL' if is_by_hand else 'AUTOMATIC'
         if robot.swerves and self.options.scans:
             here.show_obstacles(self.world)
+        robot.brake_at(self.world.brakes.now_mps2.item(here.index))
         motion = robot.drive(here.localize(self.world), now_s)
         if self.options.scans and (self.world.obstacles or robot.field_violation):
             motion = here.protect(self.world, motion)

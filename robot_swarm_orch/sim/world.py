@@ -35,6 +35,7 @@ from robot_swarm_orch.sim.day.visitors import OrdinaryDay, RobotZones
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
 from robot_swarm_orch.sim.hardware.bodies import clearances
+from robot_swarm_orch.sim.hardware.brakes import Brakes
 from robot_swarm_orch.sim.hardware.doors import Doors
 from robot_swarm_orch.sim.hardware.obstacles import LASER_HEIGHT_M, Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Mover, Pallet, PalletOptions, Pallets, Spot
@@ -197,7 +198,7 @@ class World:
         self._capacities = np.asarray([one.battery_drive_h / config.battery_drive_h
                                        for one in own])
         self.radii_m = np.asarray([one.footprint_radius_m for one in own])
-        self._brakes_mps2 = np.asarray([one.brake_mps2 for one in own])
+        self._own = dict(zip(self.robots, own))
         self._near_m = np.full(len(own), 2.0 * config.position_error_m)  # to be at a charger
         self._footprints = [site.polygon_of(robot) for robot in self.robots]
         self._initial = site, tuple(placement), seed, tuple(obstacles)
@@ -227,6 +228,7 @@ class World:
                                   dict(zip(self.robots, self.radii_m.tolist())))
         if self._configs:
             self.bodies.limit_each(self._configs)
+        self.brakes = Brakes(site, self._own)
         self.battery = np.asarray([self._rng.uniform(0.7, 1.0) for _ in range(count)])
         self.docking_faults = {}  # place -> one of hardware.docking.FAULTS
         self._unpowered = set()  # nodes of chargers that give no current
@@ -256,7 +258,7 @@ class World:
     def _robot_zones(self) -> RobotZones:
         """Return the floor that each robot needs to stop."""
         stop_m = self.v * (self.config.react_s + _NOTICE_S
-                           + 0.5 * np.abs(self.v) / self._brakes_mps2)
+                           + 0.5 * np.abs(self.v) / self.brakes.now_mps2)
         return RobotZones(self.x + 1j * self.y, stop_m * np.exp(1j * self.yaw), self.radii_m)
 
     def _pose_errors(self, rng):
@@ -361,6 +363,7 @@ class World:
                 self._working.remove(robot)
                 self._masses_kg[robot] = device.mass_kg
         self.bodies.carry(self._masses_kg)
+        self.brakes.carry(self.bodies, self._masses_kg)
 
     def _show(self) -> None:
         """Update the loads and obstacles that Gazebo displays."""
@@ -414,6 +417,7 @@ class World:
     def change_site(self, site: Site) -> None:
         """Rebuild the hall: places and racks are where another version of the site has them."""
         self.site, self._chargers = site, self._chargers_of(site)
+        self.brakes.change_site(site)
         if self.pallets is not None:
             self.pallets.change_slots(site.storage)
         for index, robot in enumerate(self.robots if self.options.physics == 'kinematic' else ()):

@@ -42,6 +42,7 @@ from robot_swarm_orch.site.vehicles.docks import docks_of, with_docking_space
 from robot_swarm_orch.site.vehicles.driving_format import DRIVING_FORM, Layout
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.site.vehicles.load_lanes import with_load_lanes
+from robot_swarm_orch.site.vehicles.loaded_limits import NO_LIMITS
 from robot_swarm_orch.site.vehicles.swept_bodies import swept_bodies_of
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.site.workflow.assigned_places import assigned_of
@@ -247,6 +248,9 @@ def _build(drawing, site_id) -> Site:
         sizes = tuple(astuple(kind)[:4] for kind in robots)  # without the description
         site = replace(site, body_yaws=bodies.yaws, untyped_radius_m=untyped_m, hash=bits_of((
             site.hash, untyped_m, sizes)))
+    if site.loaded_limits() != NO_LIMITS:
+        site = replace(site, hash=bits_of((site.hash, tuple(
+            (kind.names, *astuple(kind.loaded)) for kind in robots))))
     if zones:
         site = _with_zones(site, drawing, zones, spots)
     if devices:

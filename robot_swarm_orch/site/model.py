@@ -18,6 +18,7 @@ from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.vehicles.dock import Dock
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, rules_for
 from robot_swarm_orch.site.vehicles.footprints import Footprint
+from robot_swarm_orch.site.vehicles.loaded_limits import LoadedLimits, lowest, NO_LIMITS
 from robot_swarm_orch.util.spelling import composed
 
 
@@ -152,6 +153,7 @@ class RobotKind:
     footprint: Optional[Footprint] = None
     description: str = ''
     reach_m: Optional[Tuple[float, float]] = None
+    loaded: LoadedLimits = NO_LIMITS
 
     def fits(self, robot: str) -> bool:
         """Return whether a robot is of this kind."""
@@ -398,6 +400,13 @@ class Site:
         if kind is None:
             return self.untyped_radius_m or self.footprint_radius_m
         return kind.footprint_radius_m
+
+    def loaded_limits(self, robot: Optional[str] = None) -> LoadedLimits:
+        """Return the speed and braking rate of a loaded robot; None: the lowest of all types."""
+        if robot is None:
+            return lowest(kind.loaded for kind in self.robot_kinds)
+        kind = self.kind_of_robot(robot)
+        return NO_LIMITS if kind is None else kind.loaded
 
     def driving_of_kind(self, kind: str) -> DrivingRules:
         """Return how a robot type may drive and turn; '' for robots without a type."""

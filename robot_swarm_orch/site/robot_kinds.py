@@ -14,16 +14,19 @@ import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.checks import check_connected
 from robot_swarm_orch.site.format import (
-    check_keys, check_known, entries, HEIGHT_MAX_M, listed, number_of, number_or_nan, some)
+    check_keys, check_known, entries, HEIGHT_MAX_M, listed, number_in, number_of, number_or_nan,
+    some)
 from robot_swarm_orch.site.lock_sets import Clearance, Rooms
 from robot_swarm_orch.site.model import Area, largest_m, RobotKind
 from robot_swarm_orch.site.vehicles.descriptions import description_in, with_bundled_footprint
 from robot_swarm_orch.site.vehicles.footprint_format import footprint_in, KEYS
+from robot_swarm_orch.site.vehicles.loaded_limits import LoadedLimits, NO_LIMITS
 from robot_swarm_orch.util.documents import Json
 
 _FORM = "{names: 'TOT-*', footprint_radius_m: 0.4}"
+_LOADED_MAX = {'loaded_speed_mps': 5.0, 'loaded_brake_mps2': 10.0}
 _KEYS = ('names', 'footprint_radius_m', *sorted(KEYS), 'backwards_mps', 'sideways_mps',
-         'description', 'reach_m')
+         'description', 'reach_m', *_LOADED_MAX)
 
 Only = Dict[int, FrozenSet[str]]
 """The names of the kinds that may be at a node, where not all may."""
@@ -47,8 +50,15 @@ def robot_kinds_of(kinds: Mapping[Json, Json], footprint_m: float) -> Tuple[Robo
                             f'be above 0 and at most that of the site, {footprint_m:g}, which is '
                             'for the largest robot')
         result.append(RobotKind(name, names, radius_m, footprint, description,
-                                _reach_in(name, told)))
+                                _reach_in(name, told), _loaded_in(name, told)))
     return tuple(result)
+
+
+def _loaded_in(name: str, entry: Mapping[str, Json]) -> LoadedLimits:
+    where = f'robot type {name}'
+    limits = {key.removeprefix('loaded_'): number_in(where, entry, key, most, 0.05, most)
+              for key, most in _LOADED_MAX.items() if key in entry}
+    return LoadedLimits(**limits) if limits else NO_LIMITS
 
 
 def _reach_in(name: str, entry: Mapping[str, Json]) -> Optional[Tuple[float, float]]:

@@ -33,7 +33,7 @@ class LoadActions:
         self._action: Optional[Action] = None
         self._status, self._reason = LoadStatus.IDLE, ''
         self._state: Optional[State] = None
-        self._carrying = False       # by what it has done, if it does not measure
+        self._carrying: Optional[bool] = None  # by what it has done, if it does not measure
         self._carried: Optional[bool] = None  # before the action, as measured
         self._has_charged = self._is_charge_begun = False
         self.is_cancelled = False    # the running action is to stop
@@ -175,6 +175,12 @@ class LoadActions:
             self._carrying = {LoadAction.PICK: True, LoadAction.DROP: False}.get(
                 self._request.action, self._carrying)
 
+    @property
+    def is_empty(self) -> bool:
+        """Return whether the vehicle is known to carry nothing."""
+        measured = None if self._state is None else self._state.carrying
+        return (self._carrying if measured is None else measured) is False
+
     def reading(self) -> Optional[LoadReading]:
         """Return the newest state, None before the vehicle has spoken."""
         state = self._state
@@ -186,7 +192,7 @@ class LoadActions:
         else:
             action_id, status = _newest(state.actions)
         if state.carrying is None:
-            return LoadReading(action_id, status, self._carrying, nan, '', reason)
+            return LoadReading(action_id, status, bool(self._carrying), nan, '', reason)
         return LoadReading(action_id, status, state.carrying, state.mass_kg, state.load_id, reason)
 
 

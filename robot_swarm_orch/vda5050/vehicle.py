@@ -36,6 +36,7 @@ from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.track.track_geometry import Base, Progress
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.vehicles.loaded_limits import LoadedLimits, NO_LIMITS
 from robot_swarm_orch.types import (
     LoadAction, LoadReading, LoadRequest, Motion, Nodes, Odometry, Pose)
 from robot_swarm_orch.vda5050.auto_charging import AutoCharging
@@ -342,7 +343,9 @@ class Vehicle:
         self._halts = self._has_strange_order or not goes and not released.is_over
         if (goes and released.is_over and self._takes_new_order and not any(self._obstacles())
                 and ears.now_s - released.sent_s >= ears.sheet.order_interval_s):
-            released.begin(self._new_id(), self.guidance.corridor_order(self._node, body.pose))
+            start, end = self.guidance.corridor_order(self._node, body.pose)
+            released.begin(self._new_id(), (start, replace(
+                end, speed_mps=min(end.speed_mps, self._load_limits.speed_mps))))
         return ears.motion
 
     def _turn(self, body: Odometry) -> None:
@@ -463,7 +466,8 @@ class Vehicle:
         stops: List[Stop] = []
         count = self.options.streets_ahead + (state is not None and state.wants_base)
         needed_m = stop_distance_m(self._top_speed_mps, _ROUND_TRIP_S,
-                                   min(config.brake_mps2, self.ears.sheet.brake_mps2))
+                                   min(config.brake_mps2, self.ears.sheet.brake_mps2,
+                                       self._load_limits.brake_mps2))
         room_m = -base.edges[0].along_m(body.pose.x_m, body.pose.y_m)
         for edge in base.edges:
             if len(stops) >= count and room_m >= needed_m and not self._is_doorway(stops[-1]):
@@ -481,8 +485,12 @@ class Vehicle:
 
     @property
     def _top_speed_mps(self) -> float:
-        """Return the lower of the configured speed and that of the factsheet."""
-        return min(self._config.speed_mps, self.ears.sheet.speed_mps)
+        """Return the lowest speed that the settings, the factsheet and the load allow."""
+        return min(self._config.speed_mps, self.ears.sheet.speed_mps, self._load_limits.speed_mps)
+
+    @property
+    def _load_limits(self) -> LoadedLimits:
+        return NO_LIMITS if self.handling.is_empty else self._site.loaded_limits(self.robot)
 
     @property
     def _unlimited_mps(self) -> float:
@@ -738,9 +746,11 @@ class Vehicle:
         if ears.now_s - self._lost_s < _LOST_SHOWN_S:
             found.append(Condition(1, 'lost its order, probably in a restart; the fleet continued '
                                    'from where it stopped'))
-        if self._unlimited_mps > self._config.speed_mps:
+        limit_mps, key = min((self._config.speed_mps, 'speed_mps'),
+                             (self._site.loaded_limits(self.robot).speed_mps, 'loaded_speed_mps'))
+        if self._unlimited_mps > limit_mps:
             found.append(Condition(
-                1, f'may drive faster than speed_mps {self._config.speed_mps:g}: its factsheet '
+                1, f'may drive faster than {key} {limit_mps:g}: its factsheet '
                 f'does not list {self.address.dialect["maximum_speed"]}'))
         return found
 

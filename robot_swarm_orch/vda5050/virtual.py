@@ -100,6 +100,12 @@ class VirtualVehicle(VdaRobot):
         self.size_m = tuple(2.0 * min(max(axis), -min(axis))
                             for axis in zip(*(footprint.empty if footprint else ())))
 
+    def brake_at(self, brake_mps2: float) -> None:
+        """Plan stops with the braking rate that the body has with its present load."""
+        if brake_mps2 != self._follower.config.brake_mps2:
+            self._reckoner.config = replace(self._follower.config, brake_mps2=brake_mps2)
+            self._follower.configure(self._reckoner.config)
+
     def reboot(self) -> None:
         """Restart: order, pause, errors and message numbers are lost; body and load stay."""
         if self.errand.cancel() is not None:
@@ -183,7 +189,7 @@ class VirtualVehicle(VdaRobot):
         if self.swerves and base.edges:
             base = self.swerve.base(self.errand, body) or base
         motion = self._follower.drive(state, base, base.speed_mps(
-            state.pose.x_m, state.pose.y_m, self.config.brake_mps2))
+            state.pose.x_m, state.pose.y_m, self._follower.config.brake_mps2))
         self._reckoner.sent(now_s, motion)
         return Motion(-motion.speed_mps, motion.yaw_rate_radps) if self._is_backwards else motion
 

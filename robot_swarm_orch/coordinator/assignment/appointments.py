@@ -65,7 +65,7 @@ class Appointments:
             return None
         stops = ([view.site.places[name].node for name in places_left(order)] if order.robot
                  else self._starts.nodes_of(order))
-        takes_s = (DETOUR * view.trip_s(robot, stops) * view.consumption(robot).pace
+        takes_s = (DETOUR * view.trip_s(robot, stops) * view.consumption(robot).slowest_pace
                    + WORK_S * (len(stops) - 1) + _SLACK_S + view.stays.stop_s)
         spare_s = order.appointment_s - view.parts.ros_time() - takes_s
         return Wait(stops[0], spare_s) if stops and spare_s > 0.0 else None

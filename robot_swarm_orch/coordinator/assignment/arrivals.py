@@ -8,7 +8,9 @@ from typing import List, NamedTuple, Optional, Sequence, Tuple, TypeVar
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.routing.planning import stop_cost_s
 from robot_swarm_orch.routing.schedule.errands import Stop
+from robot_swarm_orch.types import OrderKind
 
 _Times = TypeVar('_Times', float, np.ndarray)
 
@@ -45,9 +47,19 @@ TO_TAKE_OVER = Lead(8.0, 0.5)
 
 def stops_of(view: Availability, order: OrderRecord) -> Tuple[Stop, ...]:
     """Return the stops that are left of an order's leg, with the expected time at each."""
-    places = view.site.places
-    return tuple(Stop(places[name].node, stay_s)
-                 for name, stay_s in view.stays.ahead(order, view.now_ms) if name in places)
+    places, ahead = view.site.places, view.stays.ahead(order, view.now_ms)
+    drop = ahead[-1][0] if ahead and order.leg_kind == OrderKind.MOVE else None
+    return tuple(Stop(places[name].node, stay_s, name == drop)
+                 for name, stay_s in ahead if name in places)
+
+
+def _loaded_s(view: Availability, robot: str, cost_s: float) -> float:
+    """Return the least time for a route at a robot's loaded limits; 0 if it has none [s]."""
+    empty = view.parts.robot
+    loaded = view.site.loaded_limits(robot).applied_to(empty)
+    if loaded is empty or not cost_s:
+        return 0.0
+    return (cost_s - stop_cost_s(empty)) * empty.speed_mps / loaded.speed_mps + stop_cost_s(loaded)
 
 
 def visits(view: Availability, robot: str, stops: Sequence[Stop],
@@ -67,7 +79,9 @@ def visits(view: Availability, robot: str, stops: Sequence[Stop],
         table, last = routes.within_budget(stop.node), found[-1]
         if table is None or table.item(last.node) == inf:
             return None
-        arrive_s = last.leave_s + pace * table.item(last.node)
+        cost_s = table.item(last.node)
+        arrive_s = last.leave_s + max(
+            pace * cost_s, _loaded_s(view, robot, cost_s) if stop.is_loaded else 0.0)
         found.append(Visit(stop.node, arrive_s, arrive_s + stop.stay_s))
     return found
 

@@ -115,6 +115,7 @@ def clear_within_s(site: Site, robot: RobotConfig, coordinator: CoordinatorConfi
     As if the leader died at that moment, all of them had the longest way out, and they left one
     after another. No promise: who stands for a reason of its own is not out by then.
     """
+    robot = site.loaded_limits().applied_to(robot)
     begins_s = (coordinator.lease_s + coordinator.election_max_s + coordinator.resend_max_s
                 + 2.0 * coordinator.traffic_period_s)
     ways = [way_to_refuge(Floor(site), node) or () for node in sorted(site.escape)

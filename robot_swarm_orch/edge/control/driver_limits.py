@@ -40,6 +40,10 @@ class DriverLimits:
         self.driver, self._config = driver, config
         self._body = Odometry(Pose(0.0, 0.0, 0.0), STANDSTILL, 0.0, inf)
 
+    def configure(self, config: RobotConfig) -> None:
+        """Use settings with another braking rate."""
+        self._config = config
+
     @property
     def committed(self) -> Nodes:
         """Return the way that the robot drives whatever it is told from now on."""

@@ -245,8 +245,12 @@ class Follower:
 
     def __init__(self, config: RobotConfig, reckoner: Reckoner):
         """Follow by the limits in `config`; the reckoner knows what was commanded."""
-        self.config = config
         self.reckoner = reckoner
+        self.configure(config)
+
+    def configure(self, config: RobotConfig) -> None:
+        """Follow by these limits from now on."""
+        self.config = config
         self._brake = _BRAKE_SHARE * config.brake_mps2
         self._jerk_step = config.jerk_mps3 * config.tick_s    # change of acceleration a period
         self._yaw_step = config.yaw_acceleration_radps2 * config.tick_s

@@ -37,6 +37,8 @@ _OVERSPEED = 1.25
 class DockingSupervisor:
     """Supervises one robot; the agent calls `see`, `step` and `say` in each tick."""
 
+    loaded_mps = inf  # see `Limiter.loaded_mps`
+
     def __init__(self, robot: str, site: Site, config: RobotConfig, journal: Journal,
                  runner: TaskRunner):
         """Continue from the journal."""
@@ -57,6 +59,10 @@ class DockingSupervisor:
         self._here: Optional[Dock] = None
         self._leaves, self._seq = False, -1
         runner.docks_at = docks.__contains__
+
+    def configure(self, config: RobotConfig) -> None:
+        """Use settings with another braking rate."""
+        self._config = self._lidar.config = config
 
     @property
     def is_engaged(self) -> bool:
@@ -219,7 +225,8 @@ class DockingSupervisor:
         motion = self._lidar.steer(limit_yaw(self._server.motion, self._config.yaw_rate_radps),
                                    seen.pose.yaw_rad, self._scan if self._drives_itself else None)
         return clamp(motion,
-                     Safety(min(dock.speed_mps, self._config.speed_mps), Reason.PAYLOAD, False))
+                     Safety(min(dock.speed_mps, self._config.speed_mps, self.loaded_mps),
+                            Reason.PAYLOAD, False))
 
     def _is_paused(self, site: Site, node: int) -> bool:
         paused = self._paused

@@ -48,6 +48,14 @@ class RoadmapPosition:
         self._config, self._book, self._following, self._guide = config, book, following, guide
         self._drives_round = guide is None and not site.has_polygons and drives_round(config)
 
+    def configure(self, config: RobotConfig) -> None:
+        """Use settings with another braking rate."""
+        self._config = config
+        if self.track is not None:
+            self.track.configure(config)
+        if self.floor is not None:
+            self.floor.adopt(self.roadmap.site, config)
+
     def stop_at_corners(self) -> None:
         """Turn only on the spot on all tracks that are laid from now on."""
         self._drives_round = False

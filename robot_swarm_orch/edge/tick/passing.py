@@ -46,6 +46,7 @@ def passing_mps(agent: AgentState, lane: WideLane) -> float:
     """Return the highest speed beside some lanes."""
     gear = agent.steering.gear
     return min(agent.site.passing.speed_mps, agent.body.limiter.config.speed_mps,
+               agent.body.limiter.loaded_mps,
                inf if gear is None else gear.speed_mps, *(edge.speed_mps for edge in lane.edges))
 
 

@@ -10,6 +10,7 @@ from robot_swarm_orch.edge.free_zones.free_floor import floor_of
 from robot_swarm_orch.edge.site_fit import config_on, forbids_curves, why_not_on
 from robot_swarm_orch.edge.site_versions import SiteVersion
 from robot_swarm_orch.edge.tick.body import body_on
+from robot_swarm_orch.edge.tick.load_limits import follow_load
 from robot_swarm_orch.edge.tick.membership import rejoin
 from robot_swarm_orch.edge.tick.state import AgentState
 from robot_swarm_orch.site import Site
@@ -42,6 +43,8 @@ def _can_switch(agent: AgentState, site: Site, odometry: Optional[Odometry]) -> 
 
 def _switch(agent: AgentState, version: SiteVersion) -> None:
     site, robot, floor = version.site, agent.robot, agent.where.floor
+    follow_load(agent, is_empty=True)  # the new version's limits are applied in the same tick
+    agent.loaded_limits = site.loaded_limits(robot)
     agent.site, agent.config = site, config_on(site, robot, agent.given_config)
     agent.book.go_over(site.hash)
     agent.way.change_planner(version.planner)

@@ -114,6 +114,12 @@ class RoundTrack(Track):
         self._corner: Optional[Corner] = None  # the one that the robot drives round, or will next
         self._way_back: Optional[Tuple[int, int]] = None
 
+    def configure(self, config: RobotConfig) -> None:
+        """Use settings with another braking rate, and the speeds in curves that it allows."""
+        self.config, self._corners = config, corners_of(self.roadmap, config)
+        if self._corner is not None:
+            self._corner = self._corners.at(*self._corner.nodes)
+
     def _found(self, x_m: float, y_m: float) -> Optional[Tuple[Corner, Spot]]:
         """Return the corner that a robot is in, and where; None before the curve begins."""
         corner = self._corner

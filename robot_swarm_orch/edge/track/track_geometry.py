@@ -159,6 +159,10 @@ class Track:
         self._horizon: Tuple[Nodes, int, List[int]] = ((), 0, [])
         self._run: Tuple[Nodes, FrozenSet[int], Run] = ((), frozenset(), ((), None))
 
+    def configure(self, config: RobotConfig) -> None:
+        """Use settings with another braking rate."""
+        self.config = config
+
     @property
     def first(self) -> Optional[Edge]:
         """Return the edge that the robot is on or drives first, None at the end and in a lift."""

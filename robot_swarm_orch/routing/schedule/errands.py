@@ -14,6 +14,7 @@ class Stop(NamedTuple):
 
     node: int
     stay_s: float = 0.0
+    is_loaded: bool = False  # on the way there
 
 
 class Step(NamedTuple):

@@ -110,7 +110,7 @@ class Search:
         cost_s, _, stage, last, gone_s, _, ready_s, penalty_s, has_stopped, _ = state
         errand, reserved = self._errand, self._reserved
         moves, pace, lead_s = errand.moves, errand.pace, errand.moves.lead_s
-        goal, stay_s = errand.stops[stage] if stage < len(errand.stops) else (-1, 0.0)
+        goal, stay_s = errand.stops[stage][:2] if stage < len(errand.stops) else (-1, 0.0)
         turns = errand.turns if last < 0 else (
             moves.after_stop if has_stopped else moves.rolling)[last]
         is_open, waits_s = errand.open_moves.is_open, errand.open_moves.waits_s

@@ -28,8 +28,9 @@ _ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.R
 def longest_trip_s(site: Site, speeds_mps: Mapping[str, float]) -> float:
     """Return the longest time that one of some robots, alone, needs between two nodes."""
     return max(_diameter_s(site, speed_mps, sorted(set(site.points) - barred))
-               for speed_mps, barred in {(speed_mps, site.barred_to(name))
-                                         for name, speed_mps in speeds_mps.items()})
+               for speed_mps, barred in {
+                   (min(speed_mps, site.loaded_limits(name).speed_mps), site.barred_to(name))
+                   for name, speed_mps in speeds_mps.items()})
 
 
 def _diameter_s(site: Site, speed_mps: float, nodes: Sequence[int]) -> float:

@@ -15,8 +15,10 @@ class VehicleCheckers(StrictJudges):
         """Judge a mixed fleet; the robot that brakes longest sets the time to rest."""
         super().__init__(cluster)
         self.authentication, options = cluster.authentication, cluster.options
+        loaded = [cluster.site.loaded_limits(name).applied_to(options.own.get(name, options.robot))
+                  for name in cluster.world.robots]
         longest_s = max(safe_stop_bound_s(config, options.coordinator)
-                        for config in (options.robot, *options.own.values()))
+                        for config in (options.robot, *options.own.values(), *loaded))
         more_s = longest_s - safe_stop_bound_s(options.robot, options.coordinator)
         self.rest.bound_s += more_s
 

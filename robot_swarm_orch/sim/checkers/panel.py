@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """The judges of a simulated fleet in one place: what is shown to whom, and when."""
 
+from math import inf
+
 from robot_swarm_orch.sim.checkers.checks import (
     HoldJudge, InsideJudge, LeaderJudge, LoadJudge, OrderJudge, OverlapJudge, PrefixJudge)
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker, LiftChecker
 from robot_swarm_orch.sim.checkers.heading_checks import HeadingChecker
+from robot_swarm_orch.sim.checkers.loaded_speed_checks import LoadedSpeedChecker
 from robot_swarm_orch.sim.checkers.obstacle_checks import ObstacleContactChecker
 from robot_swarm_orch.sim.checkers.polygon_checks import PolygonContactChecker
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
@@ -41,6 +44,8 @@ class Judges:
         self.lift = LiftChecker(cluster.world.radii_m)
         self.stop = StopChecker()
         self.heading = HeadingChecker(self._passes_along)
+        self.loaded_speed = (LoadedSpeedChecker() if cluster.site.loaded_limits().speed_mps < inf
+                             else None)
         self.failures = []
 
     def _passes_along(self, robot: str) -> tuple:
@@ -87,6 +92,8 @@ class Judges:
                                    for lift in doors.lifts.values()], world.robots, x, y)
         if world.site.driving:
             self.heading.feed(now_s, world.site, world, happenings)
+        if self.loaded_speed is not None:
+            self.loaded_speed.feed(world, happenings, self.cluster.joysticks)
         for happening in happenings:
             self.order.feed(happening)
             self.load.feed(happening)

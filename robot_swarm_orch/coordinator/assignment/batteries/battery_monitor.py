@@ -38,7 +38,7 @@ class BatteryMonitor:
 
     def change_site(self, site: Site) -> None:
         """Use another version of the site."""
-        self._site = site
+        self._site, self._has_loaded_speeds = site, site.loaded_limits().speed_mps < inf
         self._charger_at = {site.places[name].node: name for name in site.chargers}
         self.chargers.keep_only(site.chargers)
 
@@ -62,7 +62,11 @@ class BatteryMonitor:
     def consumption(self, robot: str) -> Consumption:
         """Return the best estimate of what a robot uses."""
         meter = self._meters.get(robot)
-        return self._recorded(robot) if meter is None else meter.consumption
+        use = self._recorded(robot) if meter is None else meter.consumption
+        if not self._has_loaded_speeds:
+            return use
+        loaded_mps = self._site.loaded_limits(robot).speed_mps
+        return use._replace(loaded_pace=self._speed_mps / loaded_mps)
 
     def speed_mps(self, robot: str) -> float:
         """Return the speed at which a robot covers a route."""
@@ -70,7 +74,8 @@ class BatteryMonitor:
 
     def slowest_pace(self) -> float:
         """Return the largest travel time per second of route cost in the fleet."""
-        return max((self.consumption(name).pace for name in self._state.robots), default=1.0)
+        return max((self.consumption(name).slowest_pace for name in self._state.robots),
+                   default=1.0)
 
     def failures(self) -> Dict[str, str]:
         """Return the state of each failed charger, for people."""
@@ -81,7 +86,7 @@ class BatteryMonitor:
         if now_s < self._record_s:
             return []
         self._record_s = now_s + _RECORD_EVERY_S
-        rows = tuple((name, *meter.consumption) for name, meter in sorted(self._meters.items())
+        rows = tuple((name, *meter.consumption[:4]) for name, meter in sorted(self._meters.items())
                      if _differ(meter.consumption, self._recorded(name)))
         failed = tuple(self.chargers.failed)
         if not rows and failed == self._state.energy_hints.failed_chargers:

@@ -38,18 +38,25 @@ class Consumption(NamedTuple):
     What one robot uses of its battery, where 1 is a full charge.
 
     drive, rest: per second of driving, and of standing. pace: its travel time per second of route
-    cost. is_measured: whether `drive` comes from its reports.
+    cost. is_measured: whether `drive` comes from its reports. loaded_pace: the least pace
+    with a load, by the site; it is not stored.
     """
 
     drive: float
     rest: float
     pace: float = 1.0
     is_measured: bool = False
+    loaded_pace: float = 0.0
+
+    @property
+    def slowest_pace(self) -> float:
+        """Return the pace with a load, for estimates that must not be too short."""
+        return max(self.pace, self.loaded_pace)
 
     @property
     def route(self) -> float:
         """Return the charge to allow for each second of route cost."""
-        return MARGIN * self.drive * self.pace
+        return MARGIN * self.drive * self.slowest_pace
 
 
 def configured(robot: RobotConfig) -> Consumption:
@@ -139,7 +146,8 @@ class ConsumptionMeter:
 
     def _measure_pace(self, last: Report, report: Report, gap_s: float, site: Site) -> None:
         speed_mps = abs(report.speed_mps)
-        if speed_mps <= STILL_MPS:
+        if speed_mps <= STILL_MPS or (
+                report.carrying and site.loaded_limits(report.robot).speed_mps < inf):
             return
         # On short lanes only a crawl is steady, but a robot is no slower than it was seen to be.
         self._slowness = min(self._slowness, max(1.0, self._speed_mps / speed_mps))
