@@ -125,7 +125,8 @@ class Happening:
 
     Kinds: pick_started, pick, drop_started, drop, inspect (these with order, place and action id),
     moves, rests, watchdog (a moving base heard no velocity for too long), touches (an obstacle),
-    loaded and unloaded (by a person), pick_failed and drop_failed (after it had started).
+    loaded and unloaded (by a person), pick_failed and drop_failed (after it had started),
+    missed (the forks did not get to a rack place; `action` says why).
     """
 
     time_s: float

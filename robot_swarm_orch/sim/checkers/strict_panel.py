@@ -19,6 +19,7 @@ from robot_swarm_orch.sim.checkers.checks import (
     MandateJudge, OwnerJudge, RestJudge, SentReports, SequenceChecker, VoteJudge)
 from robot_swarm_orch.sim.checkers.feature_counts import FeatureCounts
 from robot_swarm_orch.sim.checkers.fleet_stock import FleetStock
+from robot_swarm_orch.sim.checkers.pallet_contact_checks import PalletContactChecker
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.reservation_checks import ReservationChecker
 from robot_swarm_orch.sim.checkers.restriction_checks import RestrictionChecker
@@ -58,12 +59,14 @@ class StrictJudges(Judges):
         self.restriction = RestrictionChecker()
         self.reservation = ReservationChecker(cluster.world)
         self.transport = TransportChecker({})
-        self.snapshots = self.overshoot = self.stock = None
+        self.snapshots = self.overshoot = self.stock = self.pallet_contact = None
         if (pallets := cluster.world.pallets) is not None:
             self.stock = StockChecker(pallets, lambda: cluster.now_s)
             self._fleet_stock = FleetStock()
             self._pallet_work = PalletWork(cluster.world, pallets, self.stock,
                                            cluster.options.pallets.restocks)
+            self.pallet_contact = PalletContactChecker(cluster.world, pallets, self._is_recorded,
+                                                       self.owner.nodes_of)
         self.features = FeatureCounts()
         self.followers = []   # functions that get each committed entry once
         self.leaders = []     # (term, id) in the order in which they began to lead
@@ -111,6 +114,11 @@ class StrictJudges(Judges):
             self._check_stock(entry.index, batch)
         for follower in self.followers:
             follower(entry)
+
+    def _is_recorded(self, spot):
+        records = self.stock.records
+        return spot in records.loads or (spot in records.in_transfer
+                                         and not self.stock.excuses.covers(records, spot))
 
     def _check_stock(self, index, batch):
         update = None
@@ -229,6 +237,8 @@ class StrictJudges(Judges):
         self._check_stops(robot, inputs, outputs)
         if outputs.load_request is not None:
             self.transport.request(name, outputs.load_request)
+        if self.pallet_contact is not None:
+            self.pallet_contact.sent(name, robot.agent.runner.goal)
         if outputs.report is not None:
             report = outputs.report
             self.reports.sent(now, name, report.boot_id, report.seq)
@@ -294,6 +304,11 @@ class StrictJudges(Judges):
         for happening in happenings:
             self.turn.feed(happening)
             self._digest.update(repr(happening).encode())
+            if happening.kind == 'missed':
+                self.stock.report(happening.time_s, f'the forks of {happening.robot} miss: '
+                                  f'{happening.action}')
+        if self.pallet_contact is not None:
+            self.pallet_contact.feed(self.cluster.joysticks)
 
     def stepped(self):
         """Look at the whole, at the end of a step."""

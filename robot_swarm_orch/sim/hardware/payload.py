@@ -13,6 +13,7 @@ from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, LoadSta
 
 _NOTES = {LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.INSPECT: 'inspect',
           LoadAction.ACT: 'act', LoadAction.REPEATABLE_ACT: 'act'}
+_FORK_PLAY_M = 0.05
 _reading = lru_cache(maxsize=2048)(LoadReading)  # one stays the same for many ticks
 
 
@@ -83,6 +84,9 @@ class PayloadDevice:
         if request.action == LoadAction.DROP and not self._carrying:
             return 'no load to drop'
         pallets, name, report = self._world.pallets, self._name, None
+        if pallets is not None and request.place and (missed := self._why_missed(request)):
+            self._world.note('missed', self._robot, place=request.place, action=missed)
+            return missed
         if pallets is not None and request.action == LoadAction.PICK:
             report = pallets.why_no_pick(name, request.place,
                                          dict(request.parameters).get(EXPECTED_LOAD))
@@ -92,6 +96,23 @@ class PayloadDevice:
             return ''
         pallets.on_failure(request.place)
         return report.reason
+
+    def _why_missed(self, request: LoadRequest) -> Optional[str]:
+        """Return why forks that go by the parameters of a pick or drop miss its place."""
+        if request.action not in (LoadAction.PICK, LoadAction.DROP):
+            return None
+        site, told = self._world.site, dict(request.parameters)
+        place, kind = site.places[request.place], site.kind_of_robot(self._name)
+        if place.side not in (None, told.get('side')):
+            return f'{place.name} is on the {place.side}, but the side is {told.get("side")}'
+        if place.height_m is None:
+            return None
+        if kind and kind.reach_m and not kind.reach_m[0] <= place.height_m <= kind.reach_m[1]:
+            return f'{place.name} is at {place.height_m:g} m, out of reach'
+        height = told.get('height', 0.0)
+        if not isinstance(height, (int, float)) or abs(height - place.height_m) > _FORK_PLAY_M:
+            return f'{place.name} is at {place.height_m:g} m, but the height is {height}'
+        return None
 
     def fail_transfer(self, reason: str) -> None:
         """End a running pick or drop, with the load where it was."""

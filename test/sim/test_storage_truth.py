@@ -1,0 +1,56 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Simulated pallets in racks and deep lanes: what forks reach, and what a robot runs into."""
+
+import numpy as np
+import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.sim.checkers.pallet_contact_checks import PalletContactChecker
+from robot_swarm_orch.sim.hardware.pallets import Mover, PalletOptions, Spot
+from robot_swarm_orch.sim.world import World, WorldOptions
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import LoadAction, LoadRequest, Pose
+
+SITE = load_site({
+    'name': 'store', 'nodes': {name: [2 * x, 0] for x, name in enumerate('raxyz', -1)},
+    'edges': [*map(list, ('ra', 'ax', 'xy', 'yz'))],
+    'places': {'low': ['storage', 'r', {'height_m': 1.5, 'side': 'left'}],
+               'top': ['storage', 'r', {'height_m': 3, 'side': 'left'}],
+               **{name.upper(): ['storage', name] for name in 'xyz'}},
+    'deep_lanes': {'lane': {'places': ['X', 'Y', 'Z']}},
+    'robots': {'truck': {'names': 'r*', 'reach_m': 2}}})
+
+
+def store():
+    return World(SITE, [('r1', SITE.places['low'].node)], RobotConfig(), 0,
+                 WorldOptions(pick_s=0.1),
+                 pallets=PalletOptions({'low': 'L', 'top': 'T', 'Y': 'P'}))
+
+
+@pytest.mark.parametrize('place, parameters, reason', [
+    ('low', {'height': 1.5, 'side': 'left'}, ''),
+    ('low', {'side': 'left'}, 'low is at 1.5 m, but the height is 0.0'),
+    ('low', {'height': 1.5, 'side': 'right'}, 'low is on the left, but the side is right'),
+    ('top', {'height': 3.0, 'side': 'left'}, 'top is at 3 m, out of reach')])
+def test_a_pick_in_a_rack_needs_its_height_its_side_and_the_reach(place, parameters, reason):
+    world = store()
+    world.request_load(0, LoadRequest('1', LoadAction.PICK, 'o', place, '',
+                                      tuple(parameters.items())))
+    world.step(0.2)
+    assert (world.load(0).carrying, world.load(0).reason) == (not reason, reason)
+
+
+@pytest.mark.parametrize('goal, to_m, is_loaded, is_recorded, touches', [
+    ('X', 2, True, True, False), ('Y', 4, False, True, False), ('Y', 4, True, True, True),
+    ('X', 4, False, True, True), ('Y', 6, False, True, True), ('Z', 6, True, False, False)])
+def test_only_the_forks_of_an_empty_robot_may_enter_a_known_pallet(
+        goal, to_m, is_loaded, is_recorded, touches):
+    world = store()
+    checker = PalletContactChecker(world, world.pallets, lambda _: is_recorded, lambda _: ())
+    checker.sent('r1', SITE.places[goal].node)
+    if is_loaded:
+        world.pallets.move(world.pallets.labeled('L'), Spot('r1', True), Mover.ROBOT)
+    for x_m in (*np.linspace(0, to_m, 30), *np.linspace(to_m, 0, 30)):
+        world.put(0, Pose(x_m, 0.0, 0.0))
+        checker.feed()
+    assert checker.violations == ['0.00 s: r1 runs into P at Y'] * touches
