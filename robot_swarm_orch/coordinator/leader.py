@@ -38,6 +38,7 @@ from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
 from robot_swarm_orch.coordinator.right_of_way.handovers import Handovers
+from robot_swarm_orch.coordinator.right_of_way.lane_access import LaneAccess
 from robot_swarm_orch.coordinator.right_of_way.scheduling import ScheduleInputs
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.robot_commands import RobotCommands
@@ -84,8 +85,7 @@ class Leader:
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
         self.traffic = self._new_traffic()
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
-                                        self._is_paused,
-                                        term, now_s)
+                                        self._is_paused, term, now_s, self._is_out_of_turn)
         self._watch_stalls()
         self.questions = Questions(state, term)
         self.back_pressure = BackPressure(parts.robot.report_period_s,
@@ -115,7 +115,8 @@ class Leader:
         self.panels = FirePanels(state, self.node_id, term, now_s)
         self._clearing = ObstacleClearing(parts.floor, term)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
-                                 self.questions, self.commanding.to_place, self._is_coming)
+                                 self.questions, self.commanding.to_place, self._is_coming,
+                                 self._why_not_occupy)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
         self._timeouts = ConfirmationTimeouts(state)
         self._take_over()
@@ -127,9 +128,11 @@ class Leader:
             lambda number: itinerary_of(self.availability, self.dispatch.fleet.charging.plan,
                                         number),
             parts.config.schedule_robots_max, parts.show_life)
+        self.lane_access = LaneAccess(parts.site, self.state)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
-                       obstacles=parts.floor, schedule=schedule, containment=parts.containment)
+                       obstacles=parts.floor, schedule=schedule, containment=parts.containment,
+                       lane_access=self.lane_access if parts.site.deep_lanes else None)
 
     def _watch_stalls(self):
         parts = self._parts
@@ -392,6 +395,7 @@ class Leader:
         self.reports.boots.clear()
         heirs = self.traffic.heirs
         heirs.are_named = self.has_group_id  # else some member could not read it
+        self.lane_access.update()
         rows = self.traffic.decide(now_s)
         if rows:
             decided.append(events.AuthorityChanged(rows, heirs.named, heirs.declining))
@@ -434,7 +438,8 @@ class Leader:
     def _look(self, now_s):
         """Bring the view of what is usable up to date."""
         self.availability.update(now_s, self.log_time_ms(now_s), self.devices.closed,
-                                 self.handovers.out_of_order(now_s), self.is_upgraded)
+                                 self.handovers.out_of_order(now_s), self.is_upgraded,
+                                 self.lane_access.closed)
 
     def _evacuate(self, now_s):
         """Return the commands that send robots to refuges."""
@@ -445,6 +450,18 @@ class Leader:
 
     def _is_paused(self, name):
         return self.traffic.is_paused(self.keeper.numbers[name])
+
+    def _is_out_of_turn(self, order):
+        return bool(self._site.deep_lanes) and self._containment.call(
+            'deep lanes', False, self.availability.is_out_of_turn, order)
+
+    def _why_not_occupy(self, place):
+        """Return which working robot a new load at a place would wall in, or None."""
+        robot = self.lane_access.robot_behind(place)
+        if robot is None or self._is_paused(robot) or self.availability.has_failed(robot):
+            return None
+        return (f'{robot} is in the deep lane, and a load at {place} would block it. Wait until '
+                f'it has left, or pause {robot} first if the load is there already')
 
     def housekeeping(self, now_ms):
         """Return events that keep the state small and compared."""
@@ -548,7 +565,9 @@ class Leader:
     def _full_view(self, now_s):
         """Renew the delays by tracked vehicles; return the status with all that routes need."""
         delays = self._parts.floor.vehicle_delays = self._parts.vehicles.delays(now_s, self._site)
-        return replace(self.view(), street_loads=self.traffic.loads.word(now_s),
+        view = self.view()
+        view = replace(view, blocked_edges=(*view.blocked_edges, *sorted(self.lane_access.closed)))
+        return replace(view, street_loads=self.traffic.loads.word(now_s),
                        vehicle_lanes=tuple(delays), vehicle_delays=bytes(delays.values()))
 
     def _status_of(self, order, now=False):

@@ -10,7 +10,7 @@ orders of a group.
 
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import Any, Callable, Dict, Iterator, List, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
@@ -25,7 +25,8 @@ from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
 from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
-    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LedgerOpened, LoadStranded)
+    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LedgerOpened, LoadStranded,
+    SlotSet)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
@@ -55,7 +56,8 @@ class Requests:
     def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
                  changing: SiteChanges,
                  panels: FirePanels, questions: Questions, command: Callable[..., CommandSent],
-                 is_coming: Callable[[str], bool]):
+                 is_coming: Callable[[str], bool],
+                 why_not_occupy: Callable[[str], Optional[str]] = lambda place: None):
         """
         Have none yet.
 
@@ -69,6 +71,7 @@ class Requests:
         self._parts, self._state, self._reports = parts, state, reports
         self._changing, self._panels, self._questions = changing, panels, questions
         self._command, self._is_coming = command, is_coming
+        self._why_not_occupy = why_not_occupy
         self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
         self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
         self._recoveries: List[Tuple[Recovery, object]] = []
@@ -127,6 +130,8 @@ class Requests:
         elif isinstance(act, Retirement) and not self._state.ledger.is_open:
             # The ledger opens once all members run a release that can read both.
             why_not = 'upgrade all coordinators before you retire a robot'
+        elif isinstance(event, SlotSet) and event.is_occupied:
+            why_not = why_not or self._why_not_occupy(event.place) or ''
         elif isinstance(event, LoadStranded) and self.earlier_members:
             event, why_not = replace(event, rules=EARLIER_RULES), self._why_upgrade_first(event)
         if not why_not and isinstance(act, Clearance):

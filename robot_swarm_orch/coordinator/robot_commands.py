@@ -39,12 +39,13 @@ class RobotCommands:
 
     def __init__(self, parts: Context, state: FleetState, reports: ReportBook,
                  handovers: Handovers,
-                 is_paused: Callable[[str], bool], term: int, now_s: float):
+                 is_paused: Callable[[str], bool], term: int, now_s: float,
+                 is_out_of_turn: Callable[[OrderRecord], bool] = lambda order: False):
         """Begin with the commands that are open; is_paused: whether people paused a robot."""
         self.acks: Dict[str, events.CommandAcked] = {}
         self._parts, self._config, self._state = parts, parts.config, state
         self._reports, self._handovers, self._is_paused = reports, handovers, is_paused
-        self._term = term
+        self._term, self._is_out_of_turn = term, is_out_of_turn
         self._dispatcher = Dispatcher(parts.config, parts.rng)
         self._breakers: Dict[str, Breaker] = {}  # robot -> that of what it does after a pick
         self._not_before: Dict[str, float] = {}
@@ -110,6 +111,8 @@ class RobotCommands:
                 order = None
             elif self._is_paused(name) or not self._may_try(now_s, name, order) or (
                     kind in _HANDOVERS and self._handovers.waits_for(now_s, place)):
+                continue
+            elif order and order.state == saga.State.AT_DROP and self._is_out_of_turn(order):
                 continue
             self._not_before[name] = now_s + self._config.traffic_period_s
             try:

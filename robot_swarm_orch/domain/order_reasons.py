@@ -273,6 +273,11 @@ class OrderReason(Bar):
                       'cancel this order if it still waits, and submit a new one only if another '
                       'load is there')
     LOAD_AWAITED = Code(INFO, 'order {order:s} moves the load first')
+    BURIED_UNTIL = Code(INFO, '{place} is behind {loads}; order {order:s} goes first')
+    BURIED = Code(WARNING, '{place} is behind {loads}, which no order can remove now', '',
+                  'order the loads in front to another place')
+    LANE_AWAITED = Code(INFO, 'order {order:s} needs a deeper place of {lane} first')
+    SAME_LANE = Code(WARNING, 'the load would go back into its own lane {lane}')
     LOAD_ELSEWHERE = Code(ERROR, 'the load {load} is recorded at {other}, not at {place}', '',
                           *_CORRECT_IT)
     LOAD_NOT_FOUND = Code(ERROR, 'the load {load} is not at {place}, and its location is unknown',
@@ -329,6 +334,13 @@ NEEDS_RECOVERY = (OrderReason.ROBOT_IN_THE_WAY, OrderReason.PLACE_OBSTRUCTED,
 
 BY_ALARM = OrderReason.PLACE_IN_ALARM, OrderReason.ALARM_IN_THE_WAY
 """The codes of an order that waits until the alarm in an area has ended."""
+
+BY_DEEP_LANE = OrderReason.BURIED_UNTIL, OrderReason.LANE_AWAITED
+"""The codes of an order that waits for its turn in a deep lane."""
+
+WILL_PASS = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
+             OrderReason.LOAD_AWAITED, *NEEDS_RECOVERY, *BY_ALARM, *BY_DEEP_LANE)
+"""The codes of a held order that waits without a time limit."""
 
 
 def for_operator(text: str) -> str:

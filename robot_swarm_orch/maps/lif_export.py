@@ -50,7 +50,8 @@ def not_exported(site: Site, mapping: Document) -> List[str]:
             *(f'the settings of {device.kind} {device.name}' for device in site.devices
               if not device.is_lift),
             *(f'{one.kind} {one.name}' for one in site.handovers),
-            *(f'the limit of area {area.name}' for area in site.areas if area.robots_max),
+            *(f'the limit of area {area.name}' for area in site.areas
+              if area.robots_max and area.name not in site.deep_lanes),
             *(['heading tolerances'] if mapping.get('headings') else []),
             *(f'names and size of type {kind.name}' for kind in site.robot_kinds)]
 

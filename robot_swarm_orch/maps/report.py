@@ -3,10 +3,12 @@
 """What `swarm map check` says of a site that may be driven: facts, and hints for traffic."""
 
 from collections import Counter
+from itertools import takewhile
 from typing import List, NamedTuple, Tuple
 
 from robot_swarm_orch.maps import vehicle_report
 from robot_swarm_orch.routing.progress_guarantee import check_progress
+from robot_swarm_orch.routing.single_lanes import SingleLanes
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.passing import passing_width_m
 from robot_swarm_orch.util.wording import counted
@@ -102,7 +104,8 @@ def hints(site: Site, remedy: str = '') -> List[str]:
                      f'blocks them (such as {site.node_names[one]} - {site.node_names[two]} next '
                      f'to {site.place_at(node).name})')
     parks = {site.places[name].node for name in site.parking}
-    limited = [area.name for area in site.areas if area.robots_max]
+    limited = [area.name for area in site.areas
+               if area.robots_max and area.name not in site.deep_lanes]
     if limited and all(map(site.is_in_area, parks)):
         found.append(f'there is no parking place outside the area {limited[0]}: idle robots stay '
                      'in it and count toward its limit')
@@ -110,7 +113,23 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     if bare:
         found.append(f'{counted(len(bare), "dead end")} without a place (such as {bare[0]}): '
                      'fine for a passing bay; otherwise add the missing place or lane')
+    if rows := _undeclared_lanes(site):
+        found.append(f'{counted(len(rows), "dead end")} with storage places behind each other: '
+                     'robots drive over the front ones, whatever they hold. If the loads stand on '
+                     'the nodes, declare each like `deep_lanes: {lane_1: {places: '
+                     f'[{", ".join(rows[0])}]}}}}`')
     return found
+
+
+def _undeclared_lanes(site):
+    """Return the places, from the entry inwards, of dead ends that look like deep lanes."""
+    def is_on_floor(node):
+        place = site.place_at(node)
+        return (len(site.places_at(node)) == 1 and place.kind == PlaceKind.STORAGE
+                and not (place.side or place.height_m or site.deep_lane_at(node)))
+    rows = ([site.place_at(node).name for node in takewhile(is_on_floor, nodes[:0:-1])][::-1]
+            for nodes in sorted(set(SingleLanes(site).dead_ends.values())))
+    return [row for row in rows if len(row) > 1]
 
 
 def _streets(site):

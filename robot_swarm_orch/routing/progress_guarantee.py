@@ -10,7 +10,8 @@ any node; `deadlock_solver.py` then finds such moves. Each of two conditions is 
 *   Sidings: every robot can be put out of the way, with one siding to spare (`sidings.py`).
 
 Lane orientations and no-turn nodes leave both intact, because a robot can drive any open lane
-whatever it did before. Lanes that are closed to some robot type are not counted on.
+whatever it did before. Lanes that are closed to some robot type are not counted on, nor are deep
+lanes, which may be full.
 
 docs/concepts/progress.md has the argument for both.
 """
@@ -86,9 +87,9 @@ def check_progress(site: Site, robots: int) -> Verdict:
 def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     """Return the verdict if nobody uses some lanes."""
     graph = MoveGraph(site)
-    nodes = [node for node in site.points if node not in site.guards]
+    nodes = [node for node in site.points if not (node in site.guards or site.deep_lane_at(node))]
     moves = [move for node in nodes for move in graph.moves_from(node)
-             if closed.isdisjoint(move.lanes)]
+             if closed.isdisjoint(move.lanes) and not site.deep_lane_at(move.end)]
     plain = [move for move in moves if not _restriction(site, move, robots)]
     lanes = _single_lanes(site, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots

@@ -62,6 +62,8 @@ def _check_place(name: str, site: Site, owners: Mapping[int, str]) -> None:
 def _lane(name: str, places: Tuple[str, ...], access: str, site: Site) -> DeepLane:
     if name in site.places:
         raise SiteError('it has the name of a place: rename one of them')
+    if any(area.name == name for area in site.areas):
+        raise SiteError('it has the name of an area: rename one of them')
     if access.lower() not in ('lifo', 'fifo'):
         raise SiteError(f'access is {access[:60]!r}: it must be lifo or fifo')
     if len(places) < 2:

@@ -31,7 +31,7 @@ from robot_swarm_orch.site.free_zones import (
 from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
-from robot_swarm_orch.site.model import by_node, Place, PlaceKind, Site, with_curves
+from robot_swarm_orch.site.model import Area, by_node, Place, PlaceKind, Site, with_curves
 from robot_swarm_orch.site.passing import with_passing
 from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
 from robot_swarm_orch.site.storage_racks import check_sides
@@ -289,7 +289,9 @@ def _with_storage(site: Site, drawn_lanes: dict) -> Site:
     content = (tuple(sorted((one.name, one.height_m, one.side) for one in site.places.values()
                             if one.side or one.height_m is not None)),
                tuple(sorted(map(astuple, lanes.values()))))
-    return replace(site, deep_lanes=lanes,
+    areas = [Area(name, frozenset(lane.nodes), robots_max=1) for name, lane in lanes.items()]
+    return replace(site, deep_lanes=lanes, areas=(*site.areas, *areas),
+                   _in_area=site._in_area.union(*(area.nodes for area in areas)),
                    hash=bits_of((site.hash, content)) if any(content) else site.hash)
 
 

@@ -379,6 +379,11 @@ class Site:
         """Return the deep lane that a place belongs to, if any."""
         return self._deep_lane_of.get(place)
 
+    def deep_lane_at(self, node: int) -> Optional[DeepLane]:
+        """Return the deep lane that a node belongs to, if any."""
+        place = self.place_at(node) if self.deep_lanes else None
+        return place and self.deep_lane_of(place.name)
+
     @cached_property
     def _deep_lane_of(self) -> Dict[str, DeepLane]:
         return {place: lane for lane in self.deep_lanes.values() for place in lane.places}

@@ -18,12 +18,14 @@ from typing import (
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
+from robot_swarm_orch.coordinator.assignment.deep_lanes import DeepLanes
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.order_reasons import (
+    BY_ALARM, BY_DEEP_LANE, NEEDS_RECOVERY, OrderReason)
 from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.routing.schedule.schedule import Delay
 from robot_swarm_orch.site.escape_routes import alarm_nodes
@@ -60,9 +62,9 @@ def _summary(*reasons: str) -> str:
     read = [OrderReason.read(reason) for reason in reasons]
     first = next((one for one in read if not one.part(
         OrderReason.PLACE_FORBIDDEN, OrderReason.PLACE_OUT_OF_REACH)), read[0])
-    by_alarm = next(filter(None, (one.part(*BY_ALARM) for one in read)), None)
-    if by_alarm:  # the order must not time out, whatever is wrong with its other places
-        return by_alarm
+    passing = next(filter(None, (one.part(*BY_ALARM, *BY_DEEP_LANE) for one in read)), None)
+    if passing:  # the order must not time out, whatever is wrong with its other places
+        return passing
     named = {part.args.get('robot') for part in first.parts()}
     other = next((part for one in read for part in one.parts()
                   if part.code in NEEDS_RECOVERY and part.args['robot'] not in named), None)
@@ -110,6 +112,7 @@ class Availability(RobotFacts):
         """Take the arguments of RobotFacts, and start with nothing closed."""
         super().__init__(*facts)
         self.stays = Stays(self.state, self.site)
+        self.deep_lanes = DeepLanes(self)
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
         self.waits: Optional[Waits] = None
@@ -132,7 +135,8 @@ class Availability(RobotFacts):
         return self.waits is not None and self.waits.are_known
 
     def update(self, now_s: float, now_ms: int, closed: Iterable[int],
-               out_of_order: Mapping[str, str], may_interrupt: bool) -> None:
+               out_of_order: Mapping[str, str], may_interrupt: bool,
+               dividers: Lanes = frozenset()) -> None:
         """Begin a decision; closed: nodes in doorways and lifts that are out of order."""
         self._observe(now_s, now_ms)
         self.out_of_order, self.may_interrupt, self._regions = out_of_order, may_interrupt, None
@@ -141,6 +145,8 @@ class Availability(RobotFacts):
         floor = (frozenset(closed).union(keeper.shut_nodes),
                  frozenset(keeper.shut_edges), self.parts.floor.closed(now_s, self.site, _LOOK_S),
                  self._obstacles(), self.state.alarms.areas)
+        if dividers and any(floor):  # otherwise no place depends on a route through a deep lane
+            floor = (floor[0], floor[1] | dividers, *floor[2:])
         if floor != (self._nodes, self._shut, self._sighted, self._robot_at, self._alarms):
             self._nodes, self._shut, self._sighted, self._robot_at, self._alarms = floor
             self._lanes, self._reasons, self._rests = {}, {}, {}
@@ -321,13 +327,26 @@ class Availability(RobotFacts):
         """Return why an order's robot cannot set its load down at a place."""
         return (self.state.slots.why_taken(place, order.order_id)
                 or self.why_closed(order.robot, place)
+                or self.deep_lanes.why_no_drop(order, place)
                 or ('' if self.site.takes_load(place, order.load_of_leg) else
                     OrderReason.LOAD_NOT_ACCEPTED(place=place)))
+
+    def deeper_place(self, order: OrderRecord) -> Optional[str]:
+        """Return the place further into its deep lane that an order has to take for its drop."""
+        return next((place for place in self.deep_lanes.deeper(order)
+                     if not self.why_closed(order.robot, place)), None)
+
+    def is_out_of_turn(self, order: OrderRecord) -> bool:
+        """Return whether a robot at its drop place would close a deep lane too early."""
+        return bool(self.deep_lanes.why_no_drop(order, order.place('drop'))
+                    or self.deeper_place(order))
 
     def slots(self) -> List[str]:
         """Return the storage places that can be chosen: those that no site change affects."""
         coming = self.state.versions.coming
         lasting = self.state.slots.places.difference(coming.places if coming else ())
+        if self.site.deep_lanes:
+            lasting -= self.deep_lanes.not_next()
         return [name for name in self.site.storage if name in lasting]
 
     def rests(self, robot: str) -> FrozenSet[int]:

@@ -92,7 +92,8 @@ def way_to_refuge(floor: Floor, start: int,
 def _rank(floor: Floor, node: int) -> Optional[int]:
     """Return how good it is to stand at a node, 0 for best; None: nobody may."""
     site = floor.site
-    if node in floor.taken or node in site.escape or not site.is_point(node):
+    if (node in floor.taken or node in site.escape or not site.is_point(node)
+            or site.deep_lane_at(node)):
         return None
     is_refuge = node in site.refuges
     if not is_refuge and site.is_junction(node):

@@ -19,12 +19,9 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import BY_ALARM, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.order_reasons import OrderReason, WILL_PASS
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
-
-_PASSING = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
-            OrderReason.LOAD_AWAITED, *NEEDS_RECOVERY, *BY_ALARM)
 
 
 class Destination(NamedTuple):
@@ -116,8 +113,8 @@ class OrderPlaces:
         held = events.OrderHeld(order.order_id, reason)
         if not order.held_ms:
             return [held]
-        if not reason.part(*_PASSING) and order.leg_kind != OrderKind.CHARGE:
-            if OrderReason.read(order.reason).part(*_PASSING):  # the time-out begins now
+        if not reason.part(*WILL_PASS) and order.leg_kind != OrderKind.CHARGE:
+            if OrderReason.read(order.reason).part(*WILL_PASS):  # the time-out begins now
                 return [events.OrderHeld(order.order_id, ''), held]
             if view.now_ms - order.held_ms >= int(1000.0 * view.config.drop_wait_s):
                 return [events.OrderGivenUp(order.order_id, why_not)]
@@ -131,14 +128,16 @@ class OrderPlaces:
             return (
                 pick and view.why_closed(robot, pick)
                 or self._loads.why_not(order, claims.loads)
+                or view.deep_lanes.why_no_pick(order, pick)
                 or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
                 or self._state.why_not_ready(order, drop or '')
                 or drop and view.why_closed(robot, drop, pick)
+                or drop and view.deep_lanes.why_no_drop(order, drop)
                 or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places
                     and drop in self._state.slots.places else None))
         if drop is None:
             return self._groups.why_not_begin(order, robot, claims.groups)
-        return view.why_unreachable(robot, drop) or (
+        return view.why_unreachable(robot, drop) or view.deep_lanes.why_no_visit(order, drop) or (
             self._charging.why_no_charging(order, drop, claims.places)
             if order.leg_kind == OrderKind.CHARGE else None)
 

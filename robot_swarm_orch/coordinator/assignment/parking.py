@@ -106,7 +106,8 @@ def aside(view, name, taken=(), successor='', avoided=frozenset(), is_urgent=Fal
             return name_at(site, way[-1])
     here = name_at(site, start)  # for a robot that is boxed in, and has to give up its place
     return next((name_at(site, node) for node in site.successors[start]
-                 if node not in nodes | traps and node not in site.guards),
+                 if node not in nodes | traps and node not in site.guards
+                 and not site.deep_lane_at(node)),
                 here if view.state.robots[name].parking and here not in kept else '')
 
 

@@ -132,7 +132,8 @@ class PlaceGroups:
         if self._index != self._state.index:
             self.refresh()
         leg = order.present
-        key = robot, step, group_pick(order, self._site) if step == 'pick' else (
+        asker = self._asker(order, step)
+        key = robot, step, asker, group_pick(order, self._site) if step == 'pick' else (
             leg.drop, self._site.kind_of_load(order.load_of_leg), leg.kind, _robot_of(order))
         if key not in self._found:
             index, mask = self._candidates(order, step, robot)
@@ -142,6 +143,10 @@ class PlaceGroups:
                         or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
 
+    def _asker(self, order: OrderRecord, step: str) -> Optional[str]:
+        """Return an order's id if answers hold for it alone, as those about deep lanes do."""
+        return order.order_id if order.place_group(step) in self._view.deep_lanes.groups else None
+
     def _why_none(self, order: OrderRecord, robot: Optional[str], step: str,
                   is_promised: bool) -> str:
         """Return why an order finds no place in its group."""
@@ -149,7 +154,7 @@ class PlaceGroups:
         if group not in self._site.place_groups:
             return OrderReason.GROUP_REMOVED(group=group)
         key = ('why', step, leg, _own(order), robot, _robot_of(order), order.load_mass_kg,
-               order.tools)
+               order.tools, self._asker(order, step))
         if not is_promised and key not in self._found:
             index, mask = self._candidates(order, step, robot)
             if not mask.any():  # then say which places are out of reach
@@ -203,6 +208,9 @@ class PlaceGroups:
         best = next(free)
         if best in tried and (order.attempts or reason):
             best = next((place for place in free if place not in tried), best)
+        if step == 'drop':
+            best = self._view.deep_lanes.best_drop(order, best, free, lambda place: (
+                place not in chosen and place not in _own(order) and is_free(place)))
         chosen.add(best)
         tried.add(best)
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
@@ -214,9 +222,12 @@ class PlaceGroups:
 
     def why_unusable(self, order: OrderRecord, robot: Optional[str], step: str, place: str) -> str:
         """Return why a robot cannot use a place for an order; '' if it can."""
+        lanes = self._view.deep_lanes
         if step == 'visit':
-            return self._view.why_unreachable(robot, place)
-        return self._view.why_closed(robot, place) or (
+            return (self._view.why_unreachable(robot, place)
+                    or lanes.why_no_visit(order, place) or '')
+        why_not_in_lane = lanes.why_no_pick if step == 'pick' else lanes.why_no_drop
+        return self._view.why_closed(robot, place) or why_not_in_lane(order, place) or (
             self._why_no_pick(group_pick(order, self._site), place)
             or why_absent(self._loads.ledger, order, place) or '' if step == 'pick'
             else '' if self._site.takes_load(place, order.load_of_leg)

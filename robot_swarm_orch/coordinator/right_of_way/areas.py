@@ -8,6 +8,8 @@ promised nodes there. Whoever is inside is never held back by it. More robots th
 packing hall only wait for each other there, and for those who want out.
 """
 
+from collections import defaultdict
+
 
 class Areas:
     """Who is in which area, counted anew for each decision."""
@@ -20,14 +22,15 @@ class Areas:
         for index, area in enumerate(self._areas):
             for node in area.nodes:
                 self._at.setdefault(node, []).append(index)
-        self._inside = [set() for _ in self._areas]
-        self._promised = [set() for _ in self._areas]
+        self._inside, self._promised = defaultdict(set), defaultdict(set)  # by index
 
     def count(self, promised):
         """Count who owns nodes in each area; `promised`: {node: number} of nodes kept for some."""
-        for index, area in enumerate(self._areas):
-            self._inside[index] = {self._owner[node] for node in area.nodes if node in self._owner}
-            self._promised[index] = {promised[node] for node in area.nodes if node in promised}
+        for robots, holders in (self._inside, self._owner), (self._promised, promised):
+            robots.clear()
+            for node in self._at.keys() & holders.keys():
+                for index in self._at[node]:
+                    robots[index].add(holders[node])
 
     def give(self, number, nodes):
         """Note that a robot is given nodes."""

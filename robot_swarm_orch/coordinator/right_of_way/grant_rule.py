@@ -76,11 +76,11 @@ class GrantRule:
 
     def _why_shut(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return where the first edge of a robot's next unit leads that is blocked."""
-        shut = self._keeper.shut_edges
-        if not shut:
+        shut, dividers = self._keeper.shut_edges, self._limits.dividers
+        if not (shut or dividers):
             return None
         return next((Obstacle(edge[1], 'shut') for edge in self._survey.edges_ahead(wish)
-                     if edge in shut), None)
+                     if edge in shut or edge in dividers), None)
 
     def _why_barred(self, wish: ReservationRequest) -> Optional[Obstacle]:
         """Return the first node of a robot's next unit where it may not be."""

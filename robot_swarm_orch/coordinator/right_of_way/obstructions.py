@@ -96,6 +96,8 @@ class Obstructions:
         barred, closed = self._restrictions.barred_to(robot), self._restrictions.closed_to(robot)
         key = barred, closed, is_obstructed
         if key not in self._lanes:
+            if len(self._lanes) > 2 * len(self._keeper.names):  # loads in deep lanes come and go
+                self._lanes.clear()
             self._lanes[key] = OpenLanes(self._site.node_count, self._units.lanes_without(
                 barred | self._closed[0], closed | self._closed[1],
                 self.nodes if is_obstructed else ()))

@@ -2,10 +2,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes that a robot may not enter because of operator commands or site rules."""
 
-from typing import Collection, Dict, FrozenSet, List, Mapping, Tuple
+from typing import Collection, Dict, FrozenSet, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.areas import Areas
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.lane_access import LaneAccess
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.state.keeper import Keeper
 from robot_swarm_orch.coordinator.state.pauses import Pauses
@@ -17,10 +18,12 @@ class Restrictions:
     """Answers by what the log says now."""
 
     def __init__(self, site: Site, keeper: Keeper, pauses: Pauses, areas: Areas,
-                 devices: Devices, requests: Mapping[int, ReservationRequest]):
+                 devices: Devices, requests: Mapping[int, ReservationRequest],
+                 lane_access: Optional[LaneAccess] = None):
         """Look at what the traffic policy knows, as it changes."""
         self._site, self._keeper, self._pauses = site, keeper, pauses
         self._areas, self._devices, self._requests = areas, devices, requests
+        self._lane_access = lane_access
         self._area_nodes: Dict[str, FrozenSet[int]] = {}  # of areas that are paused, or were
 
     def is_paused(self, number: int) -> bool:
@@ -50,15 +53,24 @@ class Restrictions:
 
     def barred_to(self, number: int) -> FrozenSet[int]:
         """Return the nodes where a robot may not be."""
-        return self._site.barred_to(self._keeper.names[number])
+        if self._lane_access is None:
+            return self._site.barred_to(self._keeper.names[number])
+        request = self._requests.get(number)
+        return self._lane_access.barred_to(number, -1 if request is None else request.end)
+
+    @property
+    def dividers(self) -> FrozenSet[Tuple[int, int]]:
+        """Return the edges in deep lanes that no robot may cross."""
+        return frozenset() if self._lane_access is None else self._lane_access.closed
 
     def closed_to(self, number: int) -> FrozenSet[Tuple[int, int]]:
-        """Return the lanes that a robot's type cannot drive, as it is loaded."""
+        """Return the lanes that a robot cannot drive, by its type and load or as `dividers`."""
         if not self._site.driving:
-            return frozenset()
+            return self.dividers
         request = self._requests.get(number)
-        return self._site.driving_of(self._keeper.names[number],
-                                     request is not None and request.report.may_carry).closed
+        closed = self._site.driving_of(self._keeper.names[number],
+                                       request is not None and request.report.may_carry).closed
+        return closed | self.dividers if self.dividers else closed
 
     def open_neighbours(self, node: int) -> List[int]:
         """

@@ -163,12 +163,12 @@ class Situation:
             for area in {area for node in keeper.owned[robot] for area in graph.areas_at(node)}:
                 taken[area] += 1
         barred = {robot: self.obstructions.barred_to(robot) for robot in positions
-                  } if graph.site.only or self.obstructions.nodes else {}
+                  } if graph.site.only or graph.site.deep_lanes or self.obstructions.nodes else {}
         return Problem(positions, first, self._requests[first].goal, barred, closed,
                        self.closed_lanes(now_s), taken, horizon, estimate_s,
                        self._unwelcome.union(one.goal for one in self._requests.values()),
                        {robot: self._restrictions.closed_to(robot) for robot in positions
-                        } if graph.site.driving else {})
+                        } if graph.site.driving or graph.site.deep_lanes else {})
 
     def _positions(self, now_s: float, first: int, busy: FrozenSet[int]) -> Dict[int, int]:
         """Return where the robots are that can be moved; one that arrives for work cannot."""

@@ -46,6 +46,7 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
     its routes keep rule 13.
 15. *Passing.* A robot that is to pass an obstacle is given its route up to the end of the pass,
     and then the nodes beside it (`passing_grants.py`).
+16. *Deep lanes.* A robot is given no node with a load on it, except to pick it (`lane_access.py`).
 
 What keeps a robot from its next unit is said by one rule (`grant_rule.py`). Nodes are given by it,
 and its answer is kept for people (`obstacle`).
@@ -96,7 +97,7 @@ class Traffic:
 
     def __init__(self, site, robot, coordinator, keeper, lookahead_m=None, travel=None,
                  pauses=None, devices=None, units=None, obstacles=None, schedule=None,
-                 containment=None):
+                 containment=None, lane_access=None):
         """
         Read the site once. `lookahead_m` overrides the computed look-ahead [m].
 
@@ -104,7 +105,8 @@ class Traffic:
         come to rest; nobody if None. devices: the doors on the way; all shut if None. units: of
         the site, if they are worked out already. obstacles: what robots have seen on the lanes.
         schedule: ScheduleInputs; without them, robots always plan for themselves. containment:
-        takes the exceptions of the schedule and of deadlock resolution.
+        takes the exceptions of the schedule and of deadlock resolution. lane_access: of a site
+        with deep lanes.
         """
         self._containment = containment or Containment()
         self.keeper = keeper
@@ -120,7 +122,7 @@ class Traffic:
         self._devices = devices or Devices(site, 0, robot, coordinator, 0.0)
         self._wishes = {}
         limits = self._limits = Restrictions(site, keeper, pauses or Pauses(), self._areas,
-                                             self._devices, self._wishes)
+                                             self._devices, self._wishes, lane_access)
         self._junction = self._units.junction
         self._claims = Claims(keeper, self._by_hand, self._wishes)
         self._passing = PassingGrants(site, self._claims, self._areas, limits)

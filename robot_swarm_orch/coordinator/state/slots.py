@@ -58,6 +58,11 @@ class Slots:
         """Return the name of the load in each occupied slot."""
         return self.ledger.stock
 
+    @property
+    def planned_picks(self) -> dict:
+        """Return by place or place group the orders with a pick there that has not begun."""
+        return self._named['pick']
+
     def lay(self, places) -> None:
         """Fix which places are slots."""
         self.ledger.set_slots(frozenset(places))

@@ -3,12 +3,13 @@
 """
 Loaded robots that cannot deliver set the load down, and the order waits for one that can.
 
-That happens in three cases (`saga.Event.HAND_OVER`):
+That happens in four cases (`saga.Event.HAND_OVER`):
 
 - The battery reaches neither the drop nor a charger. A robot that can still reach a charger takes
   its load along (`energy_manager.py`), so this is for what nobody foresaw.
 - The robot is cut off from the drop, and another one, such as a smaller or taller one, is not.
 - It has waited `drop_wait_s` for the recovery of another robot, and could do other work.
+- It and another loaded robot each wait for the deep lane that the other has picked from.
 """
 
 from typing import Iterable, Optional, Set, Tuple
@@ -41,13 +42,23 @@ class HandOver(Phase):
         view, forecast, robot = self.view, self.fleet.forecast, order.robot
         if not order.held_ms and forecast.is_carefree(robot) or not view.is_working(robot):
             return []
-        if options := _for_route(view, self.fleet.rules, order) or _for_battery(forecast, order):
+        if options := (_for_route(view, self.fleet.rules, order) or _for_battery(forecast, order)
+                       or _for_lane(view, order)):
             places, reason = options
             for place in places:
                 if place not in chosen and not view.why_no_drop(order, place):
                     chosen.add(place)
                     return [events.LoadHandedOver(order.order_id, place, reason)]
         return []
+
+
+def _for_lane(view: Availability, order: OrderRecord) -> _Options:
+    """Return where a load can wait so that another order gets its turn in a deep lane."""
+    if not view.deep_lanes.is_deadlocked(order):
+        return None
+    outside = [name for name in view.slots() if not view.site.deep_lane_of(name)]
+    return ([*view.soonest(order.robot, outside), order.place('pick')],
+            OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=order.present.drop))
 
 
 def _for_battery(forecast: Forecast, order: OrderRecord) -> _Options:

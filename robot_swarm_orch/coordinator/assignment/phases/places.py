@@ -40,6 +40,9 @@ class Places(Phase):
             return self._first_place(order, 'pick', claims.places)
         if order.state in (State.GOING, State.TO_WORK) and order.place_group('drop'):
             return self._first_place(order, 'visit', claims.places)
+        if order.state in (State.GOING, State.TO_WORK) and (
+                why_not := self.view.deep_lanes.why_no_visit(order, order.place('drop'))):
+            return [events.OrderReleased(order.order_id, order.robot, why_not)]
         if order.state in saga.CARRYING:
             return self._put_back(order, claims.places)
         if order.state == State.TO_WORK and not order.place('drop'):
@@ -51,7 +54,9 @@ class Places(Phase):
     def _detain(self, order: OrderRecord, claims: Claims) -> None:
         """Let a loaded robot wait if it is cut off from its place, or early for an appointment."""
         robot = order.robot
-        if order.state == State.TO_SET_DOWN or order.held_ms and order.state == State.TO_DROP:
+        if why_not := self.view.deep_lanes.why_wait_outside(order):
+            claims.detained[robot] = why_not
+        elif order.state == State.TO_SET_DOWN or order.held_ms and order.state == State.TO_DROP:
             if why_not := self.fleet.places.why_cut_off(order, robot):
                 claims.detained[robot] = OrderReason.NO_PLACE(why=why_not)
         elif wait := self.fleet.appointments.wait(robot, order):
@@ -69,7 +74,7 @@ class Places(Phase):
         place, choice = order.place(step), None
         if not order.place_group(step):  # a later leg begins without the match phase
             why_not = order.leg and self.view.may_interrupt and self.fleet.loads.why_not(
-                order, {}) or None
+                order, {}) or self.view.deep_lanes.why_no_pick(order, place)
         else:
             why_not = place and self.fleet.groups.why_unusable(order, order.robot, step, place)
             if place and not why_not:
@@ -96,6 +101,8 @@ class Places(Phase):
         view, place = self.view, order.place('drop')
         why_not = place and (view.why_no_drop(order, place) or self._why_failed(order)) or ''
         if place and not why_not:
+            if deeper := view.deeper_place(order):
+                return self._go_deeper(order, deeper, chosen)
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else (
                 self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
         choice: events.PlaceChosen | events.OrderRedirected | None
@@ -118,6 +125,14 @@ class Places(Phase):
         chosen.add(choice.place)
         return [choice]
 
+    def _go_deeper(self, order: OrderRecord, place: str, chosen: Set[str]) -> Proposals:
+        """Move a drop further into its deep lane; an order that had that place chooses again."""
+        if place in chosen:
+            return []
+        chosen.add(place)
+        return [*(events.OrderRedirected(one, '', '') for one in self.state.slots.aims_at(place)),
+                events.PlaceChosen(order.order_id, order.leg, 'drop', place, '')]
+
     def _why_failed(self, order: OrderRecord) -> Optional[str]:
         """Return how a robot has failed at its drop place, if it has too often."""
         if order.misses < MISSES:
@@ -134,6 +149,7 @@ class Places(Phase):
             return []
         free = [name for name in sorted(set(view.slots()) - {place, *chosen})
                 if not view.why_no_drop(order, name)]
+        free = [name for name in free if not view.site.deep_lane_of(name)] or free
         return self._redirect(order, free, chosen, OrderReason.NEAREST_FREE())
 
     def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],

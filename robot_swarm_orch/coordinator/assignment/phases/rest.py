@@ -72,7 +72,8 @@ class Rest(Phase):
             if name in places:
                 continue
             if name in plan.leaving or diversions.has_lost_its_place(view, name) or (
-                    name in loaded and name not in early and not record.parking):
+                    name in loaded and name not in early and not record.parking) or (
+                    record.open is None and view.site.deep_lane_at(robot.node)):
                 leaving.append(name)
             elif (name in early or record.open is not None or self.fleet.appointments.stays(name)
                   or name in plan.busy and name not in plan.waiting):

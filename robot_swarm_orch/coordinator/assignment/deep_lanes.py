@@ -1,0 +1,228 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Says which places of deep lanes an order can use, and which other order it waits for.
+
+A pick waits only for the loads in front of it. A drop also waits for the orders that still need a
+place behind it. Drops that have chosen from a place group do not wait for each other: the first
+robot to enter the lane takes the deepest place (`phases/places.py`).
+
+A wait for another order has no time limit, so it counts only if that order can run. Otherwise a
+drop goes ahead, and a pick is given up like any other held order.
+"""
+
+from itertools import chain, islice, pairwise, takewhile
+from typing import Callable, Iterable, Iterator, List, Optional, Sequence, Set
+
+from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied, robot_in
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason, WILL_PASS
+from robot_swarm_orch.site.model import DeepLane
+from robot_swarm_orch.util.wording import first_few
+
+_LOADS_NAMED = 2  # so that a reason fits into a status
+_ORDERS_TRIED = 16
+
+
+class DeepLanes:
+    """Answers by the state as it is now. Places outside deep lanes are never objected to."""
+
+    def __init__(self, view: RobotFacts):
+        """Find the place groups that reach into lanes."""
+        self._view, self._site, self._state = view, view.site, view.state
+        groups = self._site.place_groups if self._site.deep_lanes else {}
+        self.groups = {name: members for name, places in groups.items()
+                       if (members := frozenset(filter(self._site.deep_lane_of, places)))}
+
+    def why_no_pick(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return which loads are in front of the one at a place."""
+        lane = self._site.deep_lane_of(place)
+        return lane and self._why_buried(order, lane, place, lane.is_fifo)
+
+    def why_no_visit(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return which load keeps a robot from driving to a place without handling one there."""
+        lane = self._site.deep_lane_of(place)
+        if lane and place in self._state.ledger.stock:
+            return str(self._state.slots.why_taken(place))
+        return lane and self._why_buried(order, lane, place, False) and self.why_no_pick(
+            order, place)
+
+    def why_no_drop(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return which loads are in front of a place, or which order needs one behind it."""
+        lane, pick = self._site.deep_lane_of(place), order.place('pick')
+        if lane is None:
+            return None
+        if place == pick:  # a load is put back, from either end
+            return self.why_no_visit(order, place)
+        if order.state in saga.SETTING_DOWN:  # it waits for no other order
+            return self._why_buried(order, lane, place, False)
+        if pick in lane.places and order.place_group('drop') and not lane.is_fifo:
+            return OrderReason.SAME_LANE(lane=lane.name)
+        return (self._why_buried(order, lane, place, False)
+                or self._why_later(lane, self._running_behind(order, lane, place))
+                or (None if order.robot else self._why_better_later(order, place)))
+
+    def _why_better_later(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return which order that has not begun would be cut off by a drop at a place."""
+        lane, slots = self._site.deep_lane_of(place), self._state.slots
+        if lane is None:
+            return None
+        others = {one for behind in self._free_behind(place)
+                  for one in slots.planned_at(behind, 'drop')}
+        for behind in () if lane.is_fifo else _behind(lane, place):
+            others.update(self._picks_of(behind))
+        now_s = self._view.parts.ros_time()
+        return self._why_later(lane, (
+            one.order_id for one in self._able(others, order)
+            if max(one.not_before_s, one.appointment_s) <= now_s
+            and one.only_robot not in self._view.out_of_service))
+
+    def _free_behind(self, place: str) -> List[str]:
+        """Return the empty places from behind one up to the next load, the deepest first."""
+        lane, stock = self._site.deep_lane_of(place), self._state.ledger.stock
+        return list(takewhile(lambda one: one not in stock, _behind(lane, place))
+                    )[::-1] if lane else []
+
+    def best_drop(self, order: OrderRecord, first: str, others: Iterator[str],
+                  is_free: Callable[[str], bool]) -> str:
+        """Return the first place that cuts off no other order, or the deepest one behind it."""
+        place = next((one for one in chain([first], others)
+                      if not self._why_better_later(order, one)), first)
+        return next((one for one in self._free_behind(place)
+                     if self._suits(order, one) and is_free(one)), place)
+
+    def not_next(self) -> Set[str]:
+        """Return the places that have an empty one right behind them."""
+        stock = self._state.ledger.stock
+        return {place for lane in self._site.deep_lanes.values()
+                for place, behind in pairwise(lane.places) if behind not in stock}
+
+    def deeper(self, order: OrderRecord) -> List[str]:
+        """Return the places behind its drop that an order should take instead, the best first."""
+        state, place = self._state, order.place('drop')
+        lane = self._site.deep_lane_of(place)
+        is_first = lane is not None and robot_in(state, lane) == order.robot
+        return [one for one in self._free_behind(place) if self._suits(order, one)
+                and not state.slots.picks_at(one) and all(
+                    is_first and self._may_take(order, one, state.live[other])
+                    for other in state.slots.aims_at(one))]
+
+    def _suits(self, order: OrderRecord, place: str) -> bool:
+        coming = self._state.versions.coming
+        return (place in self.groups.get(order.place_group('drop'), ())
+                and self._site.takes_load(place, order.load_of_leg)
+                and place not in dict(order.left_places)
+                and not (coming and place in coming.places))
+
+    def _may_take(self, order: OrderRecord, place: str, other: OrderRecord) -> bool:
+        """Return whether an order that comes first may take the drop place of another."""
+        return bool(other.state == State.TO_DROP and other.place_group('drop')
+                    and self._suits(order, place))
+
+    def why_wait_outside(self, order: OrderRecord) -> Optional[str]:
+        """Return why a loaded robot has to park instead of blocking a lane or its entry."""
+        site, robot = self._site, order.robot
+        if not site.deep_lanes or order.state not in saga.CARRYING:
+            return None
+        if order.state in saga.SETTING_DOWN:
+            why_not = self._state.slots.why_taken(order.refuge, order.order_id) or (
+                self.why_no_drop(order, order.refuge))
+            return OrderReason.NO_PLACE(why=why_not) if (
+                why_not and site.deep_lane_of(order.refuge)) else None
+        is_in_the_way = (site.deep_lane_of(order.place('drop'))
+                         or site.deep_lane_at(self._view.node(robot))
+                         or self._state.robots[robot].parking)
+        return order.reason if order.held_ms and is_in_the_way else None
+
+    def is_deadlocked(self, order: OrderRecord) -> bool:
+        """Return whether loaded robots wait for each other's lanes, and this one is to yield."""
+        if not (self._site.deep_lanes and order.held_ms):
+            return False
+        cycle = [order.order_id]
+        while (other := self._awaited(self._state.live[cycle[-1]])) and other not in cycle:
+            cycle.append(other)
+        return other == order.order_id == max(cycle) and any(
+            OrderReason.read(self._state.live[one].reason).part(*BY_DEEP_LANE) for one in cycle)
+
+    def _running_behind(self, order: OrderRecord, lane: DeepLane, place: str) -> Iterator[str]:
+        """Yield the running orders that need a place behind one, if only to put a load back."""
+        state, free = self._state, self._free_behind(place)
+        for behind in _behind(lane, place)[:len(free) + (not lane.is_fifo)]:
+            yield from sorted(set(state.slots.picks_at(behind)) - {order.order_id})
+        for behind in free:
+            for other in map(state.live.__getitem__, state.slots.aims_at(behind, order.order_id)):
+                is_there = other.state in (State.AT_DROP, State.DROPPING)
+                if not (is_there or self._may_take(order, behind, other)):
+                    yield other.order_id
+
+    @staticmethod
+    def _why_later(lane: DeepLane, orders: Iterator[str]) -> Optional[str]:
+        return next((OrderReason.LANE_AWAITED(lane=lane.name, order=one) for one in orders), None)
+
+    def _why_buried(self, order: OrderRecord, lane: DeepLane, place: str,
+                    from_exit: bool) -> Optional[str]:
+        state, index = self._state, lane.places.index(place)
+        own = None if order.state in saga.CARRYING else order.place('pick')
+        loads = [one for one in occupied(state, lane) if lane.places[one] != own]
+        front = ([lane.places[one] for one in loads[::-1] if one > index] if from_exit
+                 else [lane.places[one] for one in loads if one < index])
+        if not front:
+            return None
+        names = first_few((f'{state.ledger.stock.get(one) or "a load"} at {one}' for one in front),
+                          _LOADS_NAMED)
+        if first := self._remover(order, lane.places[loads[-1 if lane.is_fifo else 0]]):
+            return OrderReason.BURIED_UNTIL(place=place, loads=names, order=first)
+        return OrderReason.BURIED(place=place, loads=names)
+
+    def _remover(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return an order that will take the load at a place, which nothing is in front of."""
+        state = self._state
+        others = [*state.slots.picks_at(place), *self._picks_of(place)]
+        planned = state.slots.planned_picks
+        for group in planned.keys() & self.groups.keys():
+            if place in self.groups[group]:
+                others += (one for one in planned[group] if not state.live[one].named_load)
+        others += (one for one in state.engaged if not state.live[one].place('pick')
+                   and place in self.groups.get(state.live[one].place_group('pick'), ()))
+        # A loaded robot cannot count on an order that may need this very robot.
+        return dropping_at(state, place) or next((
+            one.order_id for one in self._able(others, order)
+            if one.robot or order.state not in saga.CARRYING), None)
+
+    def _picks_of(self, place: str) -> Sequence[str]:
+        """Return the open orders that name the load at a place, or that place as their pick."""
+        ledger = self._state.ledger
+        return (*self._state.slots.planned_at(place, 'pick'),
+                *ledger.named_by.get(ledger.stock.get(place, ''), ()))
+
+    def _able(self, order_ids: Iterable[str], waiter: OrderRecord) -> Iterator[OrderRecord]:
+        """Yield those of some orders that can run while `waiter` waits."""
+        orders = sorted(map(self._state.live.__getitem__, set(order_ids)), key=lambda one: (
+            one.state == State.WAITING, one.placed_ms, one.order_id))
+        return (one for one in islice(orders, _ORDERS_TRIED) if self._can_run(one, waiter))
+
+    def _can_run(self, order: OrderRecord, waiter: OrderRecord) -> bool:
+        live, found = self._state.live, [order.order_id]
+        for one in map(live.__getitem__, found):
+            if one is waiter or one.is_paused:
+                return False
+            awaited = self._awaited(one)
+            if one.held_ms and not any(part.code in WILL_PASS or 'order' in part.args
+                                       for part in OrderReason.read(one.reason).parts()):
+                return False
+            found += (other for other in (*one.after, awaited)
+                      if other and other in live and other not in found)
+        return True
+
+    def _awaited(self, order: OrderRecord) -> Optional[str]:
+        """Return the open order for which one is held."""
+        parts = OrderReason.read(order.reason).parts() if order.held_ms else ()
+        return next((part.args['order'] for part in parts
+                     if part.args.get('order') in self._state.live), None)
+
+
+def _behind(lane: DeepLane, place: str) -> Sequence[str]:
+    return lane.places[lane.places.index(place) + 1:]

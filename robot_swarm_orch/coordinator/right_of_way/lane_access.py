@@ -1,0 +1,125 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Keeps robots away from the loads in deep lanes.
+
+A lane is an area for one robot, so no robot sets a load down behind another's back. A
+first-in-first-out lane has a *divider*: a closed edge that makes it two dead ends. The divider
+belongs just behind the next load to pick, but never moves past a robot. So drops come from the
+entry, picks from the exit, and a robot leaves the way it came.
+
+In each dead end the first load and all nodes behind it are barred. The exceptions are the node
+that a robot is on, and the load that it is sent to pick.
+"""
+
+from typing import Dict, FrozenSet, List, Optional, Set, Tuple
+
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
+from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied, robot_in
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.routing.move_graph import Lane
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.model import DeepLane
+
+
+class LaneAccess:
+    """As of the last `update`: `dividers` by lane name, and `closed`, those in both directions."""
+
+    def __init__(self, site: Site, state: BaseFleet):
+        """Derive everything from the replicated state."""
+        self._site, self._state = site, state
+        self._stock_changes = state.ledger.journal.count
+        self._in_use = set(site.deep_lanes)
+        self._splits: Dict[str, int] = {}  # lane -> number of places on its entry side
+        self._barred_in: Dict[str, FrozenSet[int]] = {}
+        self._barred: FrozenSet[int] = frozenset()
+        self._barred_to: Dict[int, Tuple[FrozenSet[int], FrozenSet[int]]] = {}
+        self._index = -1
+        self.dividers: Dict[str, Lane] = {}
+        self.closed: FrozenSet[Lane] = frozenset()
+        self.update()
+
+    def update(self) -> None:
+        """Look again at the lanes that robots use or have just used, or whose stock changed."""
+        state, site, ledger = self._state, self._site, self._state.ledger
+        if not site.deep_lanes or self._index == state.index:
+            return
+        places = {state.live[one].refuge or state.live[one].place('drop') for one in state.engaged}
+        slots = ledger.journal.since(self._stock_changes)
+        places.update(ledger.slots if slots is None else slots)
+        self._stock_changes = ledger.journal.count
+        in_use = {lane.name for lane in (*map(site.deep_lane_of, places),
+                                         *map(site.deep_lane_at, state.keeper.owner)) if lane}
+        changed: Set[int] = set()
+        for name in in_use | self._in_use:
+            barred = self._survey(site.deep_lanes[name])
+            changed |= barred.symmetric_difference(self._barred_in.get(name, ()))
+            self._barred_in[name] = barred
+        if changed:
+            self._barred, self._barred_to = self._barred ^ changed, {}
+        self._in_use, self._index = in_use, state.index
+
+    def _survey(self, lane: DeepLane) -> FrozenSet[int]:
+        """Move a lane's divider; return its barred nodes."""
+        loads, split = occupied(self._state, lane), len(lane.nodes)
+        if lane.exit is not None:
+            split = self._splits[lane.name] = self._split(lane, loads)
+            edge = (lane.entry, *lane.nodes)[split], (*lane.nodes, lane.exit)[split]
+            if edge != (before := self.dividers.get(lane.name, ())):
+                self.dividers[lane.name] = edge
+                self.closed = self.closed.difference((before, before[::-1])) | {edge, edge[::-1]}
+        return frozenset(lane.nodes[min(loads[0], split):max(loads[-1] + 1, split)] if loads
+                         else ())
+
+    def _split(self, lane: DeepLane, loads: List[int]) -> int:
+        wanted = loads[-1] if loads else len(lane.nodes)
+        held = [index for index, node in enumerate(lane.nodes) if node in self._state.keeper.owner]
+        if not held:
+            return wanted
+        came_by_entry = (held[0] < self._splits[lane.name] if lane.name in self._splits
+                         else self._came_by_entry(lane, loads, held))
+        return max(wanted, held[-1] + 1) if came_by_entry else min(wanted, held[0])
+
+    def _came_by_entry(self, lane: DeepLane, loads: List[int], held: List[int]) -> bool:
+        """Work out for a new leader on which side of a lane's loads its robot is."""
+        state, owner = self._state, self._state.keeper.owner
+        if others := [index for index in loads if index not in held]:
+            return others[-1] > held[-1]
+        for end in (lane.entry, lane.exit):
+            if owner.get(end) == owner[lane.nodes[held[0]]]:
+                return end == lane.entry
+        if not loads:
+            record = state.robots[robot_in(state, lane) or '']
+            return not any(record.order_id in state.slots.picks_at(one) for one in lane.places)
+        if (held[0] < loads[0]) != (held[-1] > loads[-1]):
+            return held[0] < loads[0]
+        place, record = lane.places[loads[0]], state.robots[robot_in(state, lane) or '']
+        load = state.ledger.loads.get(state.ledger.stock.get(place, ''))
+        if dropping_at(state, place):
+            return record.order_id not in state.slots.picks_at(place)
+        # It has set this load down, unless it came for a pick, which may have been cancelled.
+        return load is not None and (record.idle_ms == load.since_ms or (
+            record.idle_ms < load.since_ms and record.order_id not in state.slots.picks_at(place)))
+
+    def barred_to(self, number: int, at: int) -> FrozenSet[int]:
+        """Return where a robot whose base ends at a node may not be, by its type or for loads."""
+        state, name = self._state, self._state.keeper.names[number]
+        order = state.live.get(state.robots[name].order_id)
+        pick = (self._site.places.get(order.place('pick'))
+                if order and order.state == State.TO_PICK else None)
+        exempt = self._barred.intersection((at, pick.node) if pick else (at,))
+        if number not in self._barred_to or self._barred_to[number][0] != exempt:
+            barred = self._barred - exempt if exempt else self._barred
+            by_type = self._site.barred_to(name)
+            self._barred_to[number] = exempt, barred | by_type if by_type else barred
+        return self._barred_to[number][1]
+
+    def robot_behind(self, place: str) -> Optional[str]:
+        """Return the robot that would be walled in by a new load at a place, or run into it."""
+        state, lane = self._state, self._site.deep_lane_of(place)
+        if lane is None or place in state.ledger.stock:
+            return None
+        self.update()
+        index, split = lane.places.index(place), self._splits.get(lane.name, len(lane.nodes))
+        nodes = lane.nodes[index:split] if index < split else lane.nodes[split:index + 1]
+        return None if state.keeper.owner.keys().isdisjoint(nodes) else robot_in(state, lane)

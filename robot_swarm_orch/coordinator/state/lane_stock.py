@@ -1,0 +1,32 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Reads from the fleet state where loads are in deep lanes. Nothing here is replicated."""
+
+from typing import List, Optional
+
+from robot_swarm_orch.coordinator.state.fleet import BaseFleet
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.site.model import DeepLane
+
+_MAYBE_DOWN = frozenset((State.DROPPING, State.DROP_IN_DOUBT, State.SETTING_DOWN,
+                         State.SET_DOWN_IN_DOUBT))
+
+
+def dropping_at(state: BaseFleet, place: str) -> Optional[str]:
+    """Return the order whose load may be at a place already, although the ledger lacks it."""
+    return next((one for one in state.slots.aims_at(place)
+                 if state.live[one].state in _MAYBE_DOWN), None)
+
+
+def occupied(state: BaseFleet, lane: DeepLane) -> List[int]:
+    """Return the positions in a lane that may hold a load; 0 is next to the entry."""
+    stock = state.ledger.stock
+    return [index for index, place in enumerate(lane.places)
+            if place in stock or dropping_at(state, place)]
+
+
+def robot_in(state: BaseFleet, lane: DeepLane) -> Optional[str]:
+    """Return the robot that has reserved a node of a lane."""
+    keeper = state.keeper
+    return next((keeper.names[keeper.owner[node]] for node in lane.nodes if node in keeper.owner),
+                None)

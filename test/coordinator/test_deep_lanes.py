@@ -1,0 +1,90 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Fleets fill and empty deep lanes in a possible order, and drive through no pallet."""
+
+from lane_hall import lane_hall, LaneRun
+import pytest
+from ring_hall import move
+
+FULL = {'A1': 'P', 'A2': 'Q', 'A3': 'R'}
+
+
+def store(load, drop, pick='dock_1', **more):
+    return move(f'store_{load}', pick, drop, load_id=load, **more)
+
+
+def ship(load, pick, drop='dock_2', **more):
+    return move(f'ship_{load}', pick, drop, load_id=load, **more)
+
+
+@pytest.mark.parametrize('lane', 'AF')
+def test_a_lane_fills_from_its_far_end(lane):
+    run = LaneRun([store(load, lane) for load in 'PQR']).passed()
+    assert [place for _, place in run.drops] == [lane + depth for depth in '321']
+
+
+def test_the_robot_that_arrives_first_takes_the_deepest_place():
+    run = LaneRun([store('P', 'A', 'dock_3', robot='r1'), store('Q', 'A', robot='r2', at_s=2)],
+                  robots={'r1': {'at': 'dock_3'}, 'r2': {'at': 'dock_1'}},
+                  expect=[{'order': 'store_P', 'why_contains': 'A3'}]).passed()
+    assert run.drops == [('Q', 'A3'), ('P', 'A2')]
+
+
+def test_drops_that_name_their_places_run_deepest_first():
+    run = LaneRun([store(load, place) for place, load in FULL.items()]).passed()
+    assert [load for load, _ in run.drops] == list('RQP')
+
+
+@pytest.mark.parametrize('lane, loads', [('A', 'PQR'), ('F', 'RQP')])
+def test_a_lane_is_emptied_from_its_pick_end(lane, loads):
+    run = LaneRun([move(f'o{one}', lane, 'dock_2') for one in range(3)],
+                  {lane + place[1]: load for place, load in FULL.items()},
+                  coordinator={'drop_wait_s': 2}).passed()
+    assert [load for load, _ in run.picks] == list(loads)
+
+
+def test_an_order_for_a_buried_load_waits_for_the_orders_in_front_without_a_time_limit():
+    run = LaneRun([ship('R', 'A3', priority=200), ship('Q', 'A'), ship('P', 'A1', 'block')], FULL,
+                  robots=1, coordinator={'drop_wait_s': 2}, expect=[{
+                      'order': 'ship_R',
+                      'why_contains': 'A3 is behind P at A1, Q at A2; order ship_P goes first'}])
+    assert run.passed().drops == [('P', 'B3'), ('Q', 'dock_2'), ('R', 'dock_2')]
+
+
+@pytest.mark.parametrize('others', [[], [ship('P', 'A1', after=['ship_Q'])]])
+def test_an_order_fails_if_no_order_can_uncover_its_load(others):
+    run = LaneRun([ship('Q', 'A2'), *others], FULL, coordinator={'drop_wait_s': 2},
+                  expect=[{'state': ['failed', 'cancelled']}]).passed()
+    assert 'A2 is behind P at A1, which no order can remove now' in run.fleet.why('ship_Q')
+
+
+def test_a_drop_does_not_wait_for_a_deeper_one_that_depends_on_it():
+    LaneRun([store('P', 'A1'), move('out', 'A1', 'dock_2', after=['store_P']),
+             store('Q', 'A3', after=['out'])], robots=1).passed()
+
+
+def test_two_lanes_exchange_their_loads():
+    run = LaneRun([ship('P', 'A3', 'B'), ship('Q', 'B3', 'A')], {'A3': 'P', 'B3': 'Q'}).passed()
+    assert run.fleet.world.pallets.stock == {'A3': 'Q', 'B3': 'P'}
+
+
+@pytest.mark.parametrize('robots', [1, 2])
+def test_a_fifo_lane_is_no_short_cut(robots):
+    run = LaneRun([{'kind': 'go', 'drop': 'dock_3', 'robot': 'r1'}], {'F3': 'P'},
+                  dict([('r1', {'at': 'park_2'}), ('r2', {'at': 'park_4'})][:robots])).passed()
+    assert run.result.driven_m > 24
+
+
+def test_a_cancelled_load_goes_back_before_its_lane_is_filled():
+    run = LaneRun([ship('R', 'A3', 'dock_3'), store('P', 'A', at_s=3)], {'A3': 'R'},
+                  events=[{'at_s': 14, 'cancel': 'ship_R'}]).passed()
+    assert run.drops == [('R', 'A3'), ('P', 'A2')]
+
+
+def test_a_robot_leaves_a_lane_on_a_site_without_parking():
+    site = lane_hall()
+    site['places'] = {name: one for name, one in site['places'].items() if one[0] != 'parking'}
+    run = LaneRun([store('P', 'A')], robots={'r1': {'at': 'dock_1'}}, site=site, duration_s=25)
+    assert run.run.finish(full=True).passed
+    assert not any(map(run.fleet.world.site.deep_lane_at,
+                       run.fleet.replicas['c1'].state.keeper.owner))
