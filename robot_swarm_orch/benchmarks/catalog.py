@@ -377,9 +377,12 @@ class OrdersOptions:
                          'file', one_of=True)
     runs: Count = option('--runs', 20, 'number of allocations per size and strategy, or readings')
     seed: int = _seed('robots and orders')
-    burst_robots: Count = option('--burst-robots', 100, 'number of robots for the 1,000 orders')
+    burst_robots: Count = option('--burst-robots', 100, 'number of robots for the 1,000 orders, '
+                                 'or for --places')
     growth: Count = option('--growth', 0, "check that a leader's state and tables level off over "
                            'N orders; its caches need about 100,000 to do so', one_of=True)
+    places: Count = option('--places', 0, 'time the allocation of a working fleet in a warehouse '
+                           'with N rack places, such as 50000', one_of=True)
 
 
 @benchmark('desk', 'services.web_ui')

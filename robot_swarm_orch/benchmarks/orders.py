@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from robot_swarm_orch.benchmarks.catalog import OrdersOptions
-from robot_swarm_orch.benchmarks.driving import allocation
+from robot_swarm_orch.benchmarks.driving import allocation, rack_allocation
 from robot_swarm_orch.benchmarks.figures import summary
 from robot_swarm_orch.benchmarks.harness import timed
 from robot_swarm_orch.benchmarks.services import (
@@ -23,6 +23,8 @@ _COLUMNS = ('Order', 'From', 'To', 'Priority', 'Deadline', 'Pallet', 'Weight', '
 
 def build_report(options: OrdersOptions) -> Json:
     """Return the report of the measurement that was asked for."""
+    if options.places:
+        return rack_allocation.measure(options.places, options.burst_robots, 180.0, options.seed)
     if options.growth:
         return state_growth.measure(options.growth, options.seed)
     with TemporaryDirectory(prefix='swarm-bench-orders-') as name:

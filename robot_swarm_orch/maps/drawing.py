@@ -5,7 +5,7 @@
 from dataclasses import dataclass, field, replace
 from fnmatch import fnmatchcase
 from math import cos, inf, radians, sin
-from typing import Callable, Dict, List, Optional, Sequence, Tuple
+from typing import Callable, Dict, Iterable, List, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -14,6 +14,7 @@ from robot_swarm_orch.maps.graph.rules import (
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.site.curves import to_line_m
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.graphs import components
 
@@ -76,6 +77,7 @@ class Drawing:
     out or decided, for people. walls: of the floor that the streets were laid on, if there is one.
     curves: (from, to) -> the points that a street leads through, where it is not straight [m].
     levels: the floors, from the lowest. origins: of the floors, once they lie side by side [m].
+    shelves: height and side of the places that have them.
     """
 
     nodes: Dict[str, Tuple[float, float]] = field(default_factory=dict)
@@ -92,6 +94,14 @@ class Drawing:
     origins: Dict[str, Point] = field(default_factory=dict)
     wall_lines: List[Line] = field(default_factory=list)
     door_lines: List[Line] = field(default_factory=list)
+    shelves: Dict[str, Shelf] = field(default_factory=dict)
+
+    def rival_of(self, place: str, others: Iterable[str]) -> Optional[str]:
+        """Return the first of some places with which a place cannot share a node."""
+        kind, key = self.places[place][0], self.shelves.get(place, Shelf()).key
+        return next((other for other in others if kind not in ('storage', 'station')
+                     or self.places[other][0] != kind
+                     or self.shelves.get(other, Shelf()).key == key), None)
 
     def on(self, lane: Lane) -> LaneRules:
         """Return the rules of one direction of a lane."""
@@ -213,7 +223,8 @@ class Drawing:
                 'pose_error_m': pose_error_m,
                 'nodes': {node: [round(x, 4), round(y, 4)] for node, (x, y) in self.nodes.items()},
                 'edges': self.edges(),
-                'places': {place: [kind, node] for place, (kind, node) in self.places.items()},
+                'places': {place: self.shelves.get(place, Shelf()).entry(kind, node)
+                           for place, (kind, node) in self.places.items()},
                 'racks': [[round(value, 4) for value in rack] for rack in self.racks]}
 
 

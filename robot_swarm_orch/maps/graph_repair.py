@@ -45,14 +45,15 @@ def _joined(drawing: Drawing) -> Drawing:
         now[names[two]] = now[names[one]]
     gone = [name for name in names if now[name] != name]
     places: Dict[str, Tuple[str, str]] = {}
-    at: Dict[str, str] = {}  # node -> the place there
+    at: Dict[str, list[str]] = {}  # node -> the places there
     remarks = [f'{len(gone)} nodes coincide with others and are merged (such as {gone[0]} with '
                f'{now[gone[0]]})']
     for place, (kind, node) in drawing.places.items():
-        if now[node] in at:
-            remarks.append(f'place {place} is omitted: {at[now[node]]} is at the same point')
+        if rival := drawing.rival_of(place, at.setdefault(now[node], [])):
+            remarks.append(f'place {place} is omitted: {rival} is at the same point')
             continue
-        at[now[node]], places[place] = place, (kind, now[node])
+        at[now[node]].append(place)
+        places[place] = kind, now[node]
     lane_rules: Dict[Lane, LaneRules] = {}
     for a, b in sorted(drawing.streets):
         add_rules(lane_rules, (now[a], now[b]), drawing.on((a, b)))

@@ -12,10 +12,12 @@ people's own rules before them (`Drawing.named`). The trajectory of an edge beco
 its street. LIF has no doors: they are read from the descriptions that `lif_export.py` writes.
 """
 
+from cmath import rect
 from collections import Counter
 from dataclasses import replace
+from math import atan2, nan
 from pathlib import Path
-from typing import Dict, List, Tuple
+from typing import Collection, Dict, List, Optional, Set, Tuple
 
 from robot_swarm_orch.maps.curves import Curves, nurbs_line
 from robot_swarm_orch.maps.drawing import Drawing, KINDS, need
@@ -25,12 +27,17 @@ from robot_swarm_orch.maps.graph.reachability import largest_part
 from robot_swarm_orch.maps.graph.rules import EVERY_TYPE, named_like
 from robot_swarm_orch.maps.json_files import name_in, normal, point_of, read_json
 from robot_swarm_orch.maps.lif_rules import add_properties
-from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.format import HEIGHT_MAX_M, number_or_nan, SIDES, some
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.spelling import did_you_mean
 
 DOORWAY = 'doorway of '
 """What the description of a node begins with, before the name of its door."""
 
+ON_SIDE = ' on the '
+"""What stands between kind and side in the description of a station."""
+
+_BESIDE_M = 0.3  # a station that is nearer to a vehicle's center line has no side
 _TYPES_MAX = 200
 _EMPTY = ('unloaded',)
 _LIMITS = {'maxRotationSpeed': 'rotation speed limits [rad/s]',
@@ -271,25 +278,70 @@ def _add_curves(drawing: Drawing, edges: Dict[Tuple[str, str], List[dict]],
 
 
 def _add_stations(drawing, path, layouts, nodes):
-    taken = {}
+    stations = {}
     for where, station in _items(path, layouts, 'stations'):
         name, at = name_in(where, station, 'stationId'), station.get('interactionNodeIds')
         need(isinstance(at, list) and at, f'{where}: station {name} has no interactionNodeIds')
         at = [normal(node) for node in at]
         need(at[0] in nodes, f'{where}: station {name} is at the unknown node {at[0]}')
         node = next((node for node in at if node in drawing.nodes), None)
-        if node is None or node in taken:
-            drawing.remarks.append(f'station {name} is omitted: ' + (
-                'no usable lane leads to it' if node is None
-                else f'{taken[node]} is at node {node}'))
+        if node is None:
+            drawing.remarks.append(f'station {name} is omitted: no usable lane leads to it')
             continue
-        taken[node] = name
         if len(at) > 1:
             drawing.remarks.append(f'station {name} has {len(at)} nodes: the first '
                                    f'{"" if node == at[0] else "usable "}one is used, {node}')
-        kind = station.get('stationDescription')
+        kind, _, side = str(station.get('stationDescription')).partition(ON_SIDE)
         drawing.places[name] = kind if kind in KINDS else _kind(
             {word for one in nodes[node][1] for word in _actions(one)}), node
+        drawing.shelves[name] = Shelf(_height_m(drawing, name, station.get('stationHeight')),
+                                      side if kind in KINDS and side in SIDES else None)
+        stations[name] = station
+    at_node = {}
+    for name, station in stations.items():
+        at_node.setdefault(drawing.places[name][1], {})[name] = station
+    yaws = _yaws_rad(drawing)
+    for node, here in at_node.items():
+        if len({drawing.shelves[name].key for name in here}) < len(here):
+            _add_sides(drawing, here, node, yaws.get(node, ()))
+        kept = []
+        for name in here:
+            if rival := drawing.rival_of(name, kept):
+                drawing.remarks.append(f'station {name} is omitted: {rival} is at node {node}')
+                del drawing.places[name]
+            else:
+                kept.append(name)
+
+
+def _height_m(drawing: Drawing, name: str, given: object) -> Optional[float]:
+    if 0.0 <= (height_m := number_or_nan(given)) <= HEIGHT_MAX_M:
+        return height_m
+    if given not in (None, ''):
+        drawing.remarks.append(f'the height {str(given)[:40]} of station {name} is omitted: it '
+                               f'must be 0 to {HEIGHT_MAX_M:g} m')
+    return None
+
+
+def _yaws_rad(drawing: Drawing) -> Dict[str, Set[float]]:
+    """Return how vehicles may face at each node; NaN where their lane has rules of its own."""
+    found: Dict[str, Set[float]] = {}
+    for a, b in drawing.streets:
+        (x0, y0), (x1, y1) = drawing.line(a, b)[-2:]
+        found.setdefault(b, set()).update(drawing.at(b).headings.values() or [
+            nan if set(drawing.on((a, b)).drives.values()) - {'forwards'}
+            else atan2(y1 - y0, x1 - x0)])
+    return found
+
+
+def _add_sides(drawing: Drawing, stations: Dict[str, dict], node: str,
+               yaws_rad: Collection[float]) -> None:
+    """Tell the stations at a node apart by their positions, if vehicles face one way there."""
+    for name, station in stations.items():
+        if len(yaws_rad) == 1 and isinstance(at := station.get('stationPosition'), dict):
+            point = complex(number_or_nan(at.get('x')), number_or_nan(at.get('y')))
+            left_m = ((point - complex(*drawing.nodes[node])) * rect(1.0, -min(yaws_rad))).imag
+            if abs(left_m) > _BESIDE_M:
+                drawing.shelves[name] = drawing.shelves[name]._replace(side=SIDES[left_m < 0.0])
 
 
 def _kind(actions):

@@ -5,14 +5,15 @@ Writes a site in the Layout Interchange Format 1.0.0: one layout for each level.
 
 Curves are written as the straight lanes that robots drive, and lifts as edges between layouts.
 LIF has no doors, so the description of a node names the door whose doorway it is.
+Nor has it kinds or sides of stations, which are in their descriptions.
 """
 
 from math import inf, pi, remainder
 from typing import Dict, List, Tuple
 
 from robot_swarm_orch.maps.importer import ImportOptions
-from robot_swarm_orch.maps.lif import DOORWAY
-from robot_swarm_orch.site import PlaceKind, Site
+from robot_swarm_orch.maps.lif import DOORWAY, ON_SIDE
+from robot_swarm_orch.site import Place, PlaceKind, Site
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.util.documents import Document
 
@@ -35,10 +36,7 @@ def lif_document(site: Site, timestamp: str) -> Document:
         layout['nodes'].append(_node(site, node, level))
         layout['edges'] += [_edge(site, node, end) for end in site.successors[node]
                             if site.free_zone_at(end) is None and _users(site, node, end)]
-        place = site.place_at(node)
-        if place is not None:
-            layout['stations'].append({'stationId': place.name, 'interactionNodeIds': [name],
-                                       'stationDescription': place.kind.name.lower()})
+        layout['stations'] += [_station(place, name) for place in site.places_at(node)]
     return {'metaInformation': {'projectIdentification': site.name, 'creator': 'robot_swarm_orch',
                                 'exportTimestamp': timestamp, 'lifVersion': '1.0.0'},
             'layouts': list(layouts.values())}
@@ -53,6 +51,7 @@ def not_exported(site: Site, mapping: Document) -> List[str]:
             *(f'the limit of area {area.name}' for area in site.areas
               if area.robots_max and area.name not in site.deep_lanes),
             *(['heading tolerances'] if mapping.get('headings') else []),
+            *(f'the reach of type {kind.name}' for kind in site.robot_kinds if kind.reach_m),
             *(f'names and size of type {kind.name}' for kind in site.robot_kinds)]
 
 
@@ -123,6 +122,13 @@ def _node(site: Site, node: int, level: str) -> Document:
             'vehicleTypeNodeProperties': [
                 {'vehicleTypeId': name, 'actions': actions, **_theta(_rules(site, name), node)}
                 for name in _types(site, node)]}
+
+
+def _station(place: Place, node: str) -> Document:
+    words = filter(None, (place.kind.name.lower(), place.side))
+    return {'stationId': place.name, 'interactionNodeIds': [node],
+            'stationDescription': ON_SIDE.join(words),
+            **({} if place.height_m is None else {'stationHeight': place.height_m})}
 
 
 def _edge(site: Site, start: int, end: int) -> Document:

@@ -100,7 +100,7 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
                     pivot='tip', units='inches', scale=9.0, width=0.02, headwidth=4.5)
     axes.scatter(xs, ys, s=4, color='#37474f', zorder=2)
     for kind, colour in _COLOURS.items():
-        at = [nodes[str(node)] for known, node in mapping.get('places', {}).values()
+        at = [nodes[str(node)] for known, node, *_ in mapping.get('places', {}).values()
               if known == kind and str(node) in nodes]
         if at:
             axes.scatter(*zip(*at), s=28, color=colour, zorder=3, label=f'{len(at)} {kind}')

@@ -12,6 +12,7 @@ from robot_swarm_orch.maps.lane_edits import Arc, edits_for, Lanes, Point, SPUR_
 from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.format import some
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.spelling import as_name
 
@@ -41,12 +42,15 @@ def with_place(mapping: Document, name: str, place: List[Json], yaw_deg: Optiona
 
 
 def insert_place(mapping: Document, site: Site, building: Building, name: str, kind: str,
-                 point: Point, yaw_deg: Optional[float] = None) -> Insertion:
+                 point: Point, yaw_deg: Optional[float] = None,
+                 shelf: Shelf = Shelf()) -> Insertion:
     """Return a site with a place at a point; raises SiteError with the reason and a remedy."""
     for zone in site.free_zones:
         if _is_inside(point, zone.polygon):
             if yaw_deg is not None:
                 raise SiteError(f'places in the free zone {zone.name} have no heading: omit it')
+            if any(shelf):
+                raise SiteError(f'places in the free zone {zone.name} have no height or side')
             edited = with_place(mapping, name, [kind, zone.name, *point], None)
             return Insertion(edited, load_site(edited), f'is in the free zone {zone.name}')
     nearest, before = site.node_near(*point), Lanes.of(site)
@@ -58,7 +62,8 @@ def insert_place(mapping: Document, site: Site, building: Building, name: str, k
             _check_rules(mapping, site, before, after)
             if floor is not None:
                 after = _with_speed_mask(floor, before, after)
-            edited = with_place(_redrawn(mapping, before, after), name, [kind, node], yaw_deg)
+            edited = with_place(_redrawn(mapping, before, after), name, shelf.entry(kind, node),
+                                yaw_deg)
             result = load_site(edited)
             if floor is not None:
                 _check_floor(result, floor, node, after.arcs.keys() - before.arcs.keys())

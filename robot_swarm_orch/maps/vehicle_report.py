@@ -21,6 +21,10 @@ def facts(site: Site) -> List[str]:
              f'{_size(kind.footprint.loaded)} loaded, turns in a circle of '
              f'{2.0 * kind.footprint.radius_m:.2f} m'
              for kind in site.robot_kinds if kind.footprint is not None]
+    lines += [f'robot type {kind.name} reaches {kind.reach_m[0]:g} to {kind.reach_m[1]:g} m; '
+              'places beyond that: '
+              f'{sum(not kind.reaches(place.height_m) for place in site.places.values())}'
+              for kind in site.robot_kinds if kind.reach_m]
     rules = site.driving.values()
     counts = {
         'places with a heading': len({node for one in rules for node in one.headings}),
@@ -29,6 +33,8 @@ def facts(site: Site) -> List[str]:
             {frozenset(lane) for one in rules for lane, offset in one.offsets.items() if offset}),
         'lanes for empty robots only': len(
             {frozenset(lane) for one in rules for lane in one.empty_only}),
+        'nodes with several places': sum(len(site.places_at(node)) > 1 for node in site.points),
+        'deep lanes': len(site.deep_lanes),
         'docks': len(site.docks)}
     found = ', '.join(f'{what}: {count}' for what, count in counts.items() if count)
     return [*lines, found] if found else lines
@@ -37,6 +43,11 @@ def facts(site: Site) -> List[str]:
 def hints(site: Site) -> List[str]:
     """Return what is valid, but probably not what the author means."""
     return [text.format(some(names)) for text, names in (
+        ('no robot type that may drive to {} reaches that height: correct height_m or reach_m',
+         _out_of_reach(site)),
+        ('robots do not dock at {}, but at other places of the same node: list each level under '
+         '`docking`', [one.name for node in site.nodes_of(site.docks)
+                       for one in site.places_at(node) if one.name not in site.docks]),
         ('the heading or docking direction at {} looks like radians, but yaw_deg and '
          'direction_deg are in degrees', _in_radians(site)),
         ('docking at {} moves the robot into a rack: unless it is built to drive in there, '
@@ -46,6 +57,12 @@ def hints(site: Site) -> List[str]:
          'nothing may stand between its forks',
          [kind.name for kind in site.robot_kinds if kind.footprint is not None and (
              _is_concave(kind.footprint.empty) or _is_concave(kind.footprint.loaded))])) if names]
+
+
+def _out_of_reach(site: Site) -> List[str]:
+    return [name for name, place in site.places.items() if site.has_reach_limits and not any(
+        kind.reaches(place.height_m) and place.node not in site.barred_by_kind[kind.name]
+        for kind in site.robot_kinds)]
 
 
 def _size(polygon: Polygon) -> str:

@@ -20,7 +20,7 @@ from robot_swarm_orch.util.spelling import did_you_mean
 PROBLEMS_MAX = 1000
 _NOTHING = ('-', '\N{EN DASH}', '\N{EM DASH}')
 _MAY_BE_DATES = ('group', 'repeat')  # other names that are dates were converted by a spreadsheet
-_DECIMALS = ('mass', 'x', 'y', 'quantity')
+_DECIMALS = ('mass', 'x', 'y', 'height', 'quantity')
 _COUNT = r"\d[\d.,' ]*(?: ?kg| [^\W\d]+)?"  # 12, 1,250 kg or 3 orders
 _IS_COUNT = re.compile(_COUNT).fullmatch
 _IS_TOTAL = re.compile(

@@ -81,7 +81,10 @@ PLACES = Vocabulary({
     'y': 'y',
     'node': 'node knoten noeud nodo knooppunt wezel',
     'heading': 'heading yaw theta orientation ausrichtung orientacion orientamento',
+    'level': 'level racklevel shelflevel tier ebene regalebene niveau nivel livello poziom',
+    'height': 'height liftheight hohe hoehe hubhohe hauteur altura altezza hoogte wysokosc',
+    'side': 'side seite cote lado lato zijde strona',
 }, {'name': _NUMBERS | {'place', 'platz'}, 'x': _METRES, 'y': _METRES,
-    'node': _NUMBERS | {'name'},
+    'node': _NUMBERS | {'name'}, 'level': _NUMBERS | _METRES, 'height': _METRES,
     'heading': frozenset('in deg degrees grad rad radians'.split())}, 'Name, Kind, X, Y, Node')
 """Places of a site."""

@@ -14,8 +14,10 @@ from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.listing import Listing, Problem
 from robot_swarm_orch.sheets.names import PLACES
+from robot_swarm_orch.sheets.shelves import Levels, ShelfCells
 from robot_swarm_orch.sheets.writing import Cell
 from robot_swarm_orch.site import Place, PlaceKind, Site
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
 COLUMNS = ('name', 'kind', 'x', 'y', 'node')
@@ -33,7 +35,7 @@ KINDS = {
 
 _KINDS = {word: kind for kind, words in KINDS.items() for word in words.split()}
 _AXES = ('x', 'y')
-_NUMBERS = (*_AXES, 'heading')
+_NUMBERS = (*_AXES, 'heading', 'height', 'level')
 
 EXACT_M = 0.01
 """A place that is this close to its coordinates is where it was put."""
@@ -47,6 +49,7 @@ class PlaceRow(NamedTuple):
     kind: PlaceKind
     point: Tuple[float, float]
     yaw_deg: Optional[float] = None
+    shelf: Shelf = Shelf()
 
 
 class PlaceTable(NamedTuple):
@@ -66,6 +69,7 @@ class Placed(NamedTuple):
     node: str
     away_m: Optional[float]
     yaw_deg: Optional[float] = None
+    shelf: Shelf = Shelf()
 
 
 class NewPlaces(NamedTuple):
@@ -77,24 +81,26 @@ class NewPlaces(NamedTuple):
     without_node: Tuple[PlaceRow, ...] = ()
 
 
-def read_place_rows(path: str, sheet: str = '', encoding: str = '') -> PlaceTable:
+def read_place_rows(path: str, sheet: str = '', encoding: str = '',
+                    levels: Levels = None) -> PlaceTable:
     """Return the places of a table by their coordinates; raises ConfigError for another table."""
     listing = _open(path, sheet, encoding)
     listing.need(*_AXES)
-    reader, rows = _Cells(listing), []
+    reader, rows = _Cells(listing, levels), []
     for row, cells in listing.rows():
-        name, kind, point, yaw_deg = reader.read(row, cells)
+        name, kind, point, yaw_deg, shelf = reader.read(row, cells)
         if not cells.keys() >= set(_AXES):
             listing.wrong(row, '', 'the location is missing: enter x and y')
         if row not in listing.wrong_fields and kind is not None and point is not None:
-            rows.append(PlaceRow(row, name, kind, point, yaw_deg))
+            rows.append(PlaceRow(row, name, kind, point, yaw_deg, shelf))
     if not rows and not listing.problems:
         raise ConfigError(listing.idle('place'))
-    return PlaceTable(tuple(rows), tuple(listing.problems), tuple(listing.remarks('a place')))
+    return PlaceTable(tuple(rows), tuple(listing.problems),
+                      (*listing.remarks('a place'), *reader.shelves.remarks))
 
 
 def read_places(path: str, site: Site, within_m: Optional[float], sheet: str = '',
-                encoding: str = '') -> NewPlaces:
+                encoding: str = '', levels: Levels = None) -> NewPlaces:
     """
     Return what the table in a file adds to a site; ConfigError says why it can't be one of places.
 
@@ -102,11 +108,12 @@ def read_places(path: str, site: Site, within_m: Optional[float], sheet: str = '
     is listed as `without_node` if there is none. sheet, encoding: see `read_table`.
     """
     listing = _open(path, sheet, encoding)
-    reader = _Reader(listing, site, within_m)
+    cell_reader = _Cells(listing, levels)
+    reader = _Reader(listing, cell_reader, site, within_m)
     found = [one for row, cells in listing.rows() for one in [reader.placed(row, cells)] if one]
     if not (found or reader.without_node or reader.known or listing.problems):
         raise ConfigError(listing.idle('place'))
-    remarks = listing.remarks('a place')
+    remarks = listing.remarks('a place') + cell_reader.shelves.remarks
     if reader.known:
         remarks.append(f'already on the site, unchanged: {reader.known}')
     return NewPlaces(tuple(found), tuple(listing.problems), tuple(remarks),
@@ -129,21 +136,24 @@ def _open(path: str, sheet: str, encoding: str) -> Listing:
 class _Cells:
     """Reads the cells that need no site."""
 
-    def __init__(self, listing: Listing):
+    def __init__(self, listing: Listing, levels: Levels):
         self._listing = listing
         self._style = values.style_of(cell for field in _NUMBERS if field in listing.columns
                                       for cell in listing.cells(field))
         self._rows: Dict[str, int] = {}  # name -> its row
+        self.shelves = ShelfCells(listing, self._style, levels)
 
     def read(self, row: int, cells: Dict[str, str]) -> Tuple[
-            str, Optional[PlaceKind], Optional[Tuple[float, float]], Optional[float]]:
-        """Return name, kind, position and heading, and note what is wrong with them."""
+            str, Optional[PlaceKind], Optional[Tuple[float, float]], Optional[float], Shelf]:
+        """Return name, kind, position, heading and shelf, and note what is wrong with them."""
         name, kind, point = cells.get('name', ''), self._kind(row, cells), self._point(row, cells)
         if not name:
             self._listing.wrong(row, 'name', 'the cell is empty')
         elif (first := self._rows.setdefault(name, row)) != row:
             self._listing.wrong(row, 'name', f'{name} is also in row {first}')
-        return name, kind, point, self._yaw_deg(row, cells)
+        has_loads = kind in (PlaceKind.STORAGE, PlaceKind.STATION)
+        return (name, kind, point, self._yaw_deg(row, cells),
+                self.shelves.read(row, cells) if has_loads else Shelf())
 
     def _kind(self, row: int, cells: Dict[str, str]) -> Optional[PlaceKind]:
         kind = _KINDS.get(plain(cells.get('kind', '')).replace(' ', ''))
@@ -183,34 +193,37 @@ class _Cells:
 class _Reader:
     """Finds the nodes of rows."""
 
-    def __init__(self, listing: Listing, site: Site, within_m: Optional[float]):
+    def __init__(self, listing: Listing, cells: _Cells, site: Site, within_m: Optional[float]):
         """Know where the nodes are, and what is at them."""
         self._listing, self._site, self._within_m = listing, site, within_m
         self._number = {name: number for number, name in enumerate(site.node_names)}
-        self._at: Dict[int, str] = {place.node: f'{name!r} of the site'
-                                    for name, place in site.places.items()}
-        self._cells = _Cells(listing)
+        self._at: Dict[object, List[Tuple[PlaceKind, Shelf, str]]] = {  # by node, or by point
+            node: [(one.kind, one.shelf, f'{one.name!r} of the site')
+                   for one in site.places_at(node)] for node in site.points}
+        self._cells = cells
         self.known = 0
         self.without_node: List[PlaceRow] = []
 
     def placed(self, row: int, cells: Dict[str, str]) -> Optional[Placed]:
         """Return the place of a row; None if the site has it, it has no node, or it is wrong."""
-        name, kind, point, yaw_deg = self._cells.read(row, cells)
+        name, kind, point, yaw_deg, shelf = self._cells.read(row, cells)
         node = self._node(row, cells, point)
         if row in self._listing.wrong_fields or kind is None:
             return None
         there = self._site.places.get(name)
-        if there is not None and (there.kind, there.node) == (kind, node):
+        if there is not None and (there.kind, there.node) == (kind, node) and all(
+                new in (None, old) for new, old in zip(shelf, there.shelf)):
             self.known += 1
             return None
-        self._check_free(row, name, node)
+        self._check_free(row, name, kind, shelf, node, point)
         if row in self._listing.wrong_fields:
             return None
         if node is None:
-            self.without_node += [PlaceRow(row, name, kind, point, yaw_deg)] if point else []
+            self.without_node += (
+                [PlaceRow(row, name, kind, point, yaw_deg, shelf)] if point else [])
             return None
         return Placed(row, name, kind, self._site.node_names[node],
-                      dist(point, self._site.xy[node]) if point else None, yaw_deg)
+                      dist(point, self._site.xy[node]) if point else None, yaw_deg, shelf)
 
     def _node(self, row: int, cells: Dict[str, str], point: Optional[Tuple[float, float]]
               ) -> Optional[int]:
@@ -237,23 +250,38 @@ class _Reader:
                                 f'{self._within_m:g} m: correct it, or raise --within')
         return node
 
-    def _check_free(self, row: int, name: str, node: Optional[int]) -> None:
+    def _check_free(self, row: int, name: str, kind: PlaceKind, shelf: Shelf, node: Optional[int],
+                    point: Optional[Tuple[float, float]]) -> None:
         """Note whether the site has another place of this name, or another one at this node."""
         known = self._site.places.get(name)
         if known is not None:
             self._listing.wrong(
                 row, 'name', f'the site already has {name} as {known.kind.name.lower()} at node '
-                f'{self._site.node_names[known.node]}: change it there, or rename this one')
-        if known is not None or node is None:
+                + f'{self._site.node_names[known.node]} {known.shelf}'.strip()
+                + ': change it there, or rename this one')
             return
-        there = self._at.setdefault(node, f'{name!r} of row {row}')
-        if there != f'{name!r} of row {row}':
-            self._listing.wrong(row, '', f'node {self._site.node_names[node]} is already used by '
-                                f'{there}: a node can have only one place')
+        here = self._at.setdefault(point if node is None else node, [])
+        for other_kind, other_shelf, other in here:
+            if other_kind != kind or other_shelf.key == shelf.key:
+                where = 'its point' if node is None else f'node {self._site.node_names[node]}'
+                self._listing.wrong(row, '', f'{where} is already used by {other}: places at one '
+                                    'node need the same kind, and different heights or sides')
+                return
+        here.append((kind, shelf, f'{name!r} of row {row}'))
+
+
+def columns_of(site: Site) -> Tuple[str, ...]:
+    """Return `COLUMNS`, with height and side if a place of the site has one."""
+    has_shelves = any(place.shelf != Shelf() for place in site.places.values())
+    return (*COLUMNS, 'height', 'side') if has_shelves else COLUMNS
 
 
 def rows_of(site: Site, places: Iterable[Place]) -> List[List[Cell]]:
-    """Return places of a site as rows below `COLUMNS`, from which `read_places` makes the same."""
-    return [[place.name, place.kind.name.lower(),
-             *(round(float(part), 3) for part in site.xy[place.node]),
-             site.node_names[place.node]] for place in places]
+    """Return places of a site as rows below `columns_of`, which `read_places` reads back."""
+    rows: List[List[Cell]] = [
+        [place.name, place.kind.name.lower(),
+         *(round(float(part), 3) for part in site.xy[place.node]),
+         site.node_names[place.node], '' if place.height_m is None else place.height_m,
+         place.side or ''] for place in places]
+    width = len(columns_of(site))
+    return [row[:width] for row in rows]

@@ -393,10 +393,11 @@ class World:
     @staticmethod
     def _working_points(site, nodes):
         """Return where robots charge or handle loads at the nodes of places, (n, 2) [m]."""
-        points = site.xy[nodes].reshape(-1, 2)
         if not site.docks:
-            return points
-        docks = [site.docks.get(site.place_at(node).name) for node in nodes]
+            return site.xy[nodes].reshape(-1, 2)
+        places = [place for node in dict.fromkeys(nodes) for place in site.places_at(node)]
+        points = site.xy[[place.node for place in places]].reshape(-1, 2)
+        docks = [site.docks.get(place.name) for place in places]
         docked = points + np.reshape([dock.way_m if dock else (0.0, 0.0) for dock in docks],
                                      (-1, 2))
         # Where only some robot types dock, the others work at the node.

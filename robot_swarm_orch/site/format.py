@@ -233,13 +233,13 @@ def places_of(places, names):
         check_known([node], number, f'place {name} is at the unknown node')
         new = result[str(name)] = Place(str(name), kind, number[node], name_before(name),
                                         *_height_and_side(name, kind, *place[2:]))
-        here = used.setdefault(node, {})
-        other = here.get(new.position) or next(iter(here.values()), new)
-        if new.position in here or other.kind != kind:
+        here, key = used.setdefault(node, {}), new.shelf.key
+        other = here.get(key) or next(iter(here.values()), new)
+        if key in here or other.kind != kind:
             raise SiteError(f'places {other.name} and {name} share the node {node}: only storage '
                             'places or only stations can, each with its own height_m or side',
                             {node})
-        here[new.position] = new
+        here[key] = new
     return result
 
 

@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 from functools import cached_property
 from math import inf
 from pathlib import Path
-from typing import Dict, FrozenSet, Iterable, Mapping, Optional, Tuple
+from typing import Dict, FrozenSet, Iterable, List, Mapping, NamedTuple, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.domain.buttons import Button
@@ -31,6 +31,28 @@ class PlaceKind(IntEnum):
     PARKING = 3
 
 
+class Shelf(NamedTuple):
+    """Where a place is at its node; see `Place`."""
+
+    height_m: Optional[float] = None
+    side: Optional[str] = None
+
+    @property
+    def key(self) -> Tuple[float, str]:
+        """Return what must differ between the places at one node, and sorts them."""
+        return self.height_m or 0.0, str(self.side)
+
+    def entry(self, kind: str, node: str) -> List[object]:
+        """Return a place with this shelf as a site file has it."""
+        given = {key: value for key, value in self._asdict().items() if value is not None}
+        return [kind, node, given] if given and kind in ('storage', 'station') else [kind, node]
+
+    def __str__(self) -> str:
+        """Return words such as `1.5 m left`."""
+        return ' '.join(filter(None, (self.height_m is not None and f'{self.height_m:g} m',
+                                      self.side)))
+
+
 @dataclass(frozen=True)
 class Place:
     """
@@ -48,9 +70,9 @@ class Place:
     side: Optional[str] = None
 
     @property
-    def position(self) -> Tuple[float, str]:
-        """Return what tells the places at one node apart, and sorts them."""
-        return self.height_m or 0.0, str(self.side)
+    def shelf(self) -> Shelf:
+        """Return its height and side."""
+        return Shelf(self.height_m, self.side)
 
 
 def by_node(places: Mapping[str, Place]) -> Dict[int, Tuple[Place, ...]]:
@@ -58,7 +80,7 @@ def by_node(places: Mapping[str, Place]) -> Dict[int, Tuple[Place, ...]]:
     found: Dict[int, list] = {}
     for place in places.values():
         found.setdefault(place.node, []).append(place)
-    return {node: tuple(sorted(here, key=lambda place: place.position))
+    return {node: tuple(sorted(here, key=lambda place: place.shelf.key))
             for node, here in found.items()}
 
 

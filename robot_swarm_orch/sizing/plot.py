@@ -23,7 +23,7 @@ def draw_result(result: Document, drawing: Document, path: Path) -> None:
                 ('limit', result['settings']['wait_s']),
                 (('wait_s', 'mean'), ('wait_p95_s', '95th percentile')))
     axes['wait'].set_xlim(axes['rate'].get_xlim())
-    on_nodes = {name: place for name, place in drawing['places'].items() if len(place) == 2}
+    on_nodes = {name: place for name, place in drawing['places'].items() if len(place) < 4}
     draw_roadmap(axes['map'], {**drawing, 'places': on_nodes},
                  floors=read_building(load_site(drawing)).values())
     if result['bottleneck']:

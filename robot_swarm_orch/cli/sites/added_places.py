@@ -5,7 +5,7 @@
 import argparse
 from pathlib import Path
 import sys
-from typing import Tuple
+from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.cli.tables import lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
@@ -13,9 +13,9 @@ from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.importer import Found
 from robot_swarm_orch.maps.map_file import read_floor
-from robot_swarm_orch.maps.place_insertion import insert_place, with_place
+from robot_swarm_orch.maps.place_insertion import insert_place
 from robot_swarm_orch.sheets.listing import Problem
-from robot_swarm_orch.sheets.places import NewPlaces, Placed, read_places
+from robot_swarm_orch.sheets.places import NewPlaces, Placed, PlaceRow, read_places
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.building import with_relative_paths
 from robot_swarm_orch.site.editing import edited_text
@@ -30,15 +30,14 @@ def add_places(options: argparse.Namespace, found: Found, site: Site) -> int:
     if options.out and not options.out.lower().endswith(('.yaml', '.yml')):
         raise ConfigError(f'--add writes a site file: --out {options.out} must end in .yaml')
     within_m = options.within or (site.clearance_m if options.snap else None)
-    new = read_places(options.add, site, within_m, options.sheet, options.encoding)
-    mapping = found.mapping
-    for one in new.places:
-        mapping = with_place(mapping, one.name, [one.kind.name.lower(), one.node], one.yaw_deg)
+    new = read_places(options.add, site, within_m, options.sheet, options.encoding,
+                      options.level_heights)
+    mapping = _with_places(found.mapping, new.places)
     if new.without_node:
         mapping, new = _inserted(options, mapping, new)
     print('\n'.join([
         *lines_of(('name', 'kind', 'node', 'distance [m]'), [one.row for one in new.places],
-                  [(one.name, one.kind.name.lower(), one.node,
+                  [(one.name, one.kind.name.lower(), f'{one.node} {one.shelf}'.strip(),
                     '' if one.away_m is None else f'{one.away_m:.2f}') for one in new.places],
                   3),
         *notes_of(new.remarks, new.problems),
@@ -56,6 +55,21 @@ def add_places(options: argparse.Namespace, found: Found, site: Site) -> int:
     return 0
 
 
+def _with_places(mapping: Document, places: Sequence[Placed]) -> Document:
+    """Return the content of a site file with more places, and a heading for each node."""
+    result = {**mapping, 'places': {**(mapping.get('places') or {}), **{
+        one.name: one.shelf.entry(one.kind.name.lower(), one.node) for one in places}}}
+    headings: Dict[str, Document] = {}
+    for one in (one for one in places if one.yaw_deg is not None):
+        first = headings.setdefault(one.node, {'places': [one.name], 'yaw_deg': one.yaw_deg})
+        if (first['yaw_deg'] - one.yaw_deg) % 360.0:
+            raise ConfigError(f'row {one.row}: {one.name} shares its node with '
+                              f'{first["places"][0]}: give both the same heading')
+    if headings:
+        result['headings'] = [*(mapping.get('headings') or ()), *headings.values()]
+    return result
+
+
 def _inserted(options: argparse.Namespace, mapping: Document, new: NewPlaces
               ) -> Tuple[Document, NewPlaces]:
     """Give each place without a node its own, or add the reason to the problems."""
@@ -64,17 +78,26 @@ def _inserted(options: argparse.Namespace, mapping: Document, new: NewPlaces
     if options.walls and not building:
         building = {None: read_floor(options.walls)}
     places, problems, remarks = list(new.places), list(new.problems), list(new.remarks)
-    for number, one in enumerate(new.without_node, 1):
+    racks: Dict[Tuple[float, float], List[PlaceRow]] = {}
+    for one in new.without_node:
+        racks.setdefault(one.point, []).append(one)
+    for number, (one, *others) in enumerate(racks.values(), 1):
         if number % _PROGRESS_EVERY == 0:
-            print(f'connecting place {number} of {len(new.without_node)}', file=sys.stderr)
+            print(f'connecting place {number} of {len(racks)}', file=sys.stderr)
+        headings = mapping.get('headings') or []
         try:
             mapping, site, summary = insert_place(
-                mapping, site, building, one.name, one.kind.name.lower(), one.point, one.yaw_deg)
+                mapping, site, building, one.name, one.kind.name.lower(), one.point, one.yaw_deg,
+                one.shelf)
         except SiteError as error:
             problems.append(Problem(one.row, '', f'{one.name} cannot be added: {error}'))
             continue
-        places.append(Placed(one.row, one.name, one.kind,
-                             site.node_names[site.places[one.name].node], 0.0, one.yaw_deg))
+        node = site.node_names[site.places[one.name].node]
+        here = [Placed(row.row, row.name, row.kind, node, 0.0, row.yaw_deg, row.shelf)
+                for row in (one, *others)]
+        places += here
+        if others:  # with the headings as they were before, so that the node gets only one
+            mapping = _with_places({**mapping, 'headings': headings}, here)
         remarks.append(f'{one.name} {summary}')
     if not building and len(places) > len(new.places):
         remarks.append('the site has no `building`: check that the floor along new lanes is free, '

@@ -8,6 +8,7 @@ import re
 import sys
 from typing import List
 
+from robot_swarm_orch.cli.arguments import argument_type
 from robot_swarm_orch.cli.tables import add_reading, notes_of
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps.building import read_level
@@ -17,6 +18,7 @@ from robot_swarm_orch.maps.importer import empty_site, Found, ImportOptions, NAV
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.sheets.places import read_place_rows
+from robot_swarm_orch.sheets.shelves import read_levels
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.building import building_of
 from robot_swarm_orch.site.editing import edited_text
@@ -36,7 +38,16 @@ def add_generation(command: argparse.ArgumentParser) -> None:
         'fit')
     add('--start-over', action='store_true',
         help='with --places and a site: discard the lanes that were generated before')
-    add_reading(add)
+    add_place_reading(command)
+
+
+def add_place_reading(command: argparse.ArgumentParser) -> None:
+    """Add the options that say how to read a table of places."""
+    add_reading(command.add_argument)
+    command.add_argument('--level-heights', metavar='LEVEL=M,...',
+                         type=argument_type(read_levels, '{text!r}: {error}'),
+                         help="height in meters of each rack level in the table's level column, "
+                         'such as 1=0,2=1.5')
 
 
 def generated(options: argparse.Namespace, reading: ImportOptions) -> Found:
@@ -72,11 +83,11 @@ def _site_so_far(path: Path, reading: ImportOptions) -> Document:
 
 
 def _places(options: argparse.Namespace) -> List[PlacePose]:
-    table = read_place_rows(options.places, options.sheet, options.encoding)
+    table = read_place_rows(options.places, options.sheet, options.encoding, options.level_heights)
     notes = notes_of(table.remarks, table.problems)
     if table.problems:
         raise ConfigError('\n'.join([f'{options.places}: correct these rows', *notes]))
     for note in notes:
         print(note, file=sys.stderr)
-    return [PlacePose(row.name, row.kind.name.lower(), *row.point, row.yaw_deg)
+    return [PlacePose(row.name, row.kind.name.lower(), *row.point, row.yaw_deg, row.shelf)
             for row in table.rows if row.point is not None]

@@ -16,9 +16,9 @@ from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.added_places import add_places
 from robot_swarm_orch.cli.sites.map_editor import add_edit
-from robot_swarm_orch.cli.sites.map_generation import add_generation, generated, regenerated_text
+from robot_swarm_orch.cli.sites.map_generation import (
+    add_generation, add_place_reading, generated, regenerated_text)
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
-from robot_swarm_orch.cli.tables import add_reading
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.building import read_building
@@ -33,7 +33,7 @@ from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimpor
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
-from robot_swarm_orch.sheets.places import COLUMNS, rows_of
+from robot_swarm_orch.sheets.places import columns_of, rows_of
 from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.building import with_relative_paths
 from robot_swarm_orch.site.checks import TooClose
@@ -101,13 +101,14 @@ def add_map(verbs) -> None:
                         'extended site file')
     places.add_argument('--add', default='', metavar='TABLE',
                         help='read more places from a CSV or XLSX file (name, kind, x and y or '
-                        'node, and optionally heading), and connect each where it is')
+                        'node, and optionally heading, level or height, and side), and connect '
+                        'each where it is')
     places.add_argument('--snap', action='store_true', help='with --add: move each place to the '
                         'nearest node, and leave the lanes as they are')
     places.add_argument('--within', type=a_positive, default=0.0, metavar='METERS',
                         help='implies --snap: maximum distance from x and y to a node, in meters '
                         '(default: the minimum distance between two robots)')
-    add_reading(places.add_argument)
+    add_place_reading(places)
     export = add_command(acts, 'export', _export, summary='convert a map to a LIF layout')
     export.add_argument('--out', default='', metavar='JSON',
                         help='LIF file to write (default: standard output)')
@@ -269,13 +270,13 @@ def _places(options) -> int:
     width = max(map(len, site.places), default=0)
     places = sorted(site.places.values(), key=lambda place: (place.kind, place.name))
     if options.out:
-        write_table(options.out, COLUMNS, rows_of(site, places))
+        write_table(options.out, columns_of(site), rows_of(site, places))
         print(f'{options.out}: {len(places)} places')
         return 0
     for place in places:
         x_m, y_m = site.xy[place.node]
         print(f'{place.name:{width}}  {place.kind.name.lower():8}  x {x_m:8.2f}  y {y_m:8.2f}  '
-              f'node {site.node_names[place.node]}')
+              f'node {site.node_names[place.node]}  {place.shelf}'.rstrip())
     return 0
 
 

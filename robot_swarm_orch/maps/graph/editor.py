@@ -91,7 +91,7 @@ class GraphEditor:
         self._remove(node)
 
     def merge(self, gone: str, kept: str) -> Optional[str]:
-        """Give the lanes and the place of a node to another; return a place that is lost."""
+        """Give the lanes and the places of a node to another; name the places that are lost."""
         for other in sorted(self.neighbours[gone]):
             for a, b in self.directions(gone, other):
                 rules, via = self._take((a, b))
@@ -106,10 +106,13 @@ class GraphEditor:
         place = self.place_at.pop(gone, None)
         if place is None:
             return None
+        here = [name for name, (_, node) in drawing.places.items() if node == gone]
         if kept in self.place_at:
-            del drawing.places[place]
-            return place
-        self.place_at[kept], drawing.places[place] = place, (drawing.places[place][0], kept)
+            for name in here:
+                del drawing.places[name]
+            return ', '.join(here)
+        self.place_at[kept] = place
+        drawing.places.update({name: (drawing.places[name][0], kept) for name in here})
         return None
 
     def shift_m(self, node: str, to: Point) -> float:

@@ -21,6 +21,7 @@ from robot_swarm_orch.site.curves import is_curved
 from robot_swarm_orch.site.format import (
     check_known, kind_of, listed, matching, number_in, part, places_of, point_of)
 from robot_swarm_orch.site.lock_sets import point_segment_m
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.documents import Json
 
 NODE_PREFIX = 'wp'
@@ -48,15 +49,19 @@ class Draft:
             self.edges.append([str(row[0]), str(row[1]), *row[2:]])
         check_known(sorted(self.with_lanes()), self.nodes, 'lanes end at the unknown nodes')
         names = list(self.nodes)
+        known = places_of(part(site, 'places', dict), names)
+        self.shelves = {name: place.shelf for name, place in known.items()}
         self.places: Dict[str, List[str]] = {
-            name: [place.kind.name.lower(), names[place.node]]
-            for name, place in places_of(part(site, 'places', dict), names).items()}
+            name: [place.kind.name.lower(), names[place.node]] for name, place in known.items()}
         self.headings: List[Json] = part(site, 'headings', list)
         need(all(isinstance(entry, dict) for entry in self.headings),
              'each entry of headings must be like {places: [dock_1], yaw_deg: 90}')
         self.rest = {key: value for key, value in site.items()
                      if key not in ('nodes', 'edges', 'places', 'headings')}
         self.referenced = set(_words(self.rest))
+        self._racks: Dict[Point, List[str]] = {}  # the places at each point
+        for name, (_, node) in self.places.items():
+            self._racks.setdefault(self.nodes[node], []).append(name)
         for place in places:
             self._put(place)
         for name, point in self.nodes.items():
@@ -77,7 +82,8 @@ class Draft:
                 for entry in self.headings for pattern in listed(entry.get('places', []))
                 for name in ([pattern] if pattern in self.places
                              else matching('headings', [pattern], self.places))}
-        return {node: yaws.get(name) for name, (_, node) in self.places.items()}
+        return {**{node: None for _, node in self.places.values()},
+                **{self.places[name][1]: yaw_deg for name, yaw_deg in yaws.items()}}
 
     def may_split(self, row: Sequence[Json]) -> bool:
         """Return whether a junction may be put on a lane."""
@@ -125,15 +131,28 @@ class Draft:
                 self.edges = [row for row in self.edges if node not in row[:2]]
             else:
                 at = self.nodes[node]
+        elif rack := self._rack_for(place, at):
+            node = rack
         else:
             while node in self.nodes:
                 node += '_'
+        self._racks.setdefault(at, []).append(place.name)
+        if place.shelf != Shelf() or place.name not in self.shelves:
+            self.shelves[place.name] = place.shelf
         self.nodes[node] = at
         known_deg = self.yaws_deg()[node] if place.name in self.places else None
         self.places[place.name] = [kind_of(place.name, place.kind).name.lower(), node]
         if place.yaw_deg not in (None, known_deg):
             self._remove_heading(place.name)
             self.headings.append({'places': [place.name], 'yaw_deg': place.yaw_deg})
+
+    def _rack_for(self, place: PlacePose, at: Point) -> Optional[str]:
+        """Return the node of the places at a point, if a new one can share it."""
+        others = [name for name in self._racks.get(at, ())
+                  if self.nodes[self.places[name][1]] == at]
+        fits = others and all(self.places[name][0] == place.kind
+                              and self.shelves[name].key != place.shelf.key for name in others)
+        return self.places[others[0]][1] if fits else None
 
     def _remove_heading(self, place: str) -> None:
         for entry in list(self.headings):

@@ -62,7 +62,7 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     need(area_m2 <= AREA_MAX_M2, f'the map has {area_m2:,.0f} m2 of free floor, and '
          f'the limit is {AREA_MAX_M2:,}: check its resolution, or crop it')
     progress('measuring the floor')
-    spots = [draft.nodes[node] for _, node in draft.places.values()]
+    spots = list({node: draft.nodes[node] for _, node in draft.places.values()}.values())
     masked, racks = without_racks(floor, spots) if avoid_racks else (floor, [])
     space = Space(masked, robot_of(site))
     if not keep_lanes:
@@ -98,7 +98,7 @@ def _refuse_places(draft: Draft, space: Space, floor: Floor) -> List[Finding]:
     taken = {node: draft.nodes[node] for node in sorted(draft.with_lanes() - draft.generated())}
     findings = []
     for name, (_, node) in list(draft.places.items()):
-        if node in taken:
+        if node in taken or name not in draft.places:
             continue
         finding = check_place(space, floor, name, draft.nodes[node], taken)
         if finding is None:
@@ -116,7 +116,8 @@ def _refuse_unreached(draft: Draft, is_joined: np.ndarray, access: Access) -> Li
     for (node, at), is_reached in zip(draft.nodes.items(), is_joined):
         if not is_reached and node in place_at:
             findings += access.refusal(place_at[node], at)
-            draft.remove_place(place_at[node])
+            for name in [name for name, place in draft.places.items() if place[1] == node]:
+                draft.remove_place(name)
         elif not is_reached and node not in generated:
             findings.append(Finding(
                 'lane', at, f'the node {node} at {coordinates(at)} is left out, because no lanes '

@@ -5,6 +5,7 @@
 from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.maps.findings import Finding
+from robot_swarm_orch.site.model import Shelf
 from robot_swarm_orch.util.documents import Document
 
 __all__ = ['Finding', 'PlacePose', 'Roadmap']
@@ -18,6 +19,7 @@ class PlacePose(NamedTuple):
     x_m: float
     y_m: float
     yaw_deg: Optional[float] = None
+    shelf: Shelf = Shelf()
 
 
 class Roadmap(NamedTuple):

@@ -18,7 +18,8 @@ from robot_swarm_orch.util.documents import Document, Json
 
 def site_mapping(draft: Draft, space: Space, layout: Layout, parking: Sequence[int]) -> Document:
     """Return the site of a layout whose first nodes are those of the draft."""
-    names, at, places = dict(enumerate(draft.nodes)), dict(draft.nodes), dict(draft.places)
+    names, at = dict(enumerate(draft.nodes)), dict(draft.nodes)
+    places = {name: draft.shelves[name].entry(*place) for name, place in draft.places.items()}
     unused = {prefix: (name for name in map((prefix + '{}').format, count(1))
                        if name not in at and name not in places)
               for prefix in (NODE_PREFIX, 'park_')}

@@ -102,8 +102,8 @@ class _SiteIndex(Lanes):
     def __init__(self, site: Site, robots: Tuple[str, ...]):
         super().__init__(site)
         self._zones = frozenset(node for zone in site.free_zones for node in zone.points)
-        self._docks = {site.places[name].node: abs(complex(*dock.way_m)) + site.pose_error_m
-                       for name, dock in site.docks.items()}
+        self._docks = {node: max(abs(complex(*dock.way_m)) for dock in site.docks_at(node))
+                       + site.pose_error_m for node in site.nodes_of(site.docks)}
         self._sizes = {(_inscribed_m(site, name), site.barred_to(name)) for name in robots}
         self._near: Dict[object, Tuple[List[Lane], List[_Claim]]] = {}
 
