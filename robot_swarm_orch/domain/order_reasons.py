@@ -277,6 +277,7 @@ class OrderReason(Bar):
     BURIED = Code(WARNING, '{place} is behind {loads}, which no order can remove now', '',
                   'order the loads in front to another place')
     LANE_AWAITED = Code(INFO, 'order {order:s} needs a deeper place of {lane} first')
+    LANE_YIELDED = Code(INFO, 'another load has to leave {place} first')
     SAME_LANE = Code(WARNING, 'the load would go back into its own lane {lane}')
     LOAD_ELSEWHERE = Code(ERROR, 'the load {load} is recorded at {other}, not at {place}', '',
                           *_CORRECT_IT)

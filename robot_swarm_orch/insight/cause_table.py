@@ -308,6 +308,8 @@ class Why(ReasonTable):
     AREA_FULL = Row(INFO, '{waiting} for {target}, in an area that is at its robot limit')
     BARRED = Row(ERROR, '{waiting} for {target}, where robots of its kind are not allowed', '',
                  'if it is in that area, drive it out manually')
+    LOAD_IN_LANE = Row(ERROR, '{waiting} for {target}, but a load in that deep lane is in the way',
+                       '', 'move the load away, and mark its place as empty')
     BATTERY = Row(ERROR, 'is stopped{at}: its battery is at {percent:.0f} %, and it gets no '
                   'orders', '', 'check that a charger is free and reachable, or move the robot to '
                   'one', link='is stopped{at} with an empty battery')

@@ -34,6 +34,9 @@ def authority(subject: Subject) -> Cause:
     node, holder, target = wait.node, wait.holder, location(picture.site, wait.node)
     if wait.kind in _FOR_ROBOT and holder:
         return subject.cause(_FOR_ROBOT[wait.kind], node, holder, target=target)
+    if wait.kind == 'barred' and picture.site and picture.site.deep_lane_at(node) and (
+            node not in picture.site.barred_to(subject.robot)):
+        return subject.cause(Why.LOAD_IN_LANE, node, target=target)
     if wait.kind in _PLAIN:
         return subject.cause(_PLAIN[wait.kind], node, target=target)
     if wait.kind == 'shut':

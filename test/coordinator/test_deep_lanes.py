@@ -5,6 +5,10 @@
 from lane_hall import lane_hall, LaneRun
 import pytest
 from ring_hall import move
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.maps.report import hints
+from robot_swarm_orch.routing.progress_guarantee import check_progress
+from robot_swarm_orch.site import load_site
 
 FULL = {'A1': 'P', 'A2': 'Q', 'A3': 'R'}
 
@@ -88,3 +92,42 @@ def test_a_robot_leaves_a_lane_on_a_site_without_parking():
     assert run.run.finish(full=True).passed
     assert not any(map(run.fleet.world.site.deep_lane_at,
                        run.fleet.replicas['c1'].state.keeper.owner))
+
+
+def test_a_load_waits_outside_instead_of_burying_one_that_was_ordered_later():
+    run = LaneRun([store('P', 'A'), ship('R', 'A3', 'dock_1', at_s=2)], {'A3': 'R'}, 1).passed()
+    assert run.drops == [('P', 'rack_1'), ('R', 'dock_1'), ('P', 'A3')]
+
+
+@pytest.mark.parametrize('vda5050', [False, True])
+def test_a_robot_backs_out_of_a_fifo_lane_after_a_failover_during_its_drop(vda5050):
+    run = LaneRun([store('P', 'F'), {'kind': 'go', 'drop': 'dock_3', 'after': ['store_P']}],
+                  robots={'r1': {'at': 'dock_1', 'vda5050': vda5050}},
+                  world={'pick_s': 1, 'drop_s': 8},
+                  events=[{'at_s': 16, 'for_s': 1, 'kill': 'c1'}])
+    run.run.finish(until=lambda: run.fleet.now_s > 15.5)
+    assert run.fleet.replicas['c1'].state.live['store_P'].state == State.DROPPING
+    assert run.run.finish().passed
+
+
+def test_a_stock_correction_walls_in_only_a_paused_robot_which_then_says_why():
+    run = LaneRun([store('P', 'A')], robots={'r1': {'at': 'dock_1'}},
+                  world={'pick_s': 1, 'drop_s': 8}, events=[
+        {'at_s': 11, 'occupy': 'A2'}, {'at_s': 12, 'for_s': 2, 'pause': 'r1'},
+        {'at_s': 13, 'occupy': 'A1'}, {'at_s': 24, 'vacate': 'A1'}], expect=[
+        {'robot': 'r1', 'why_contains': 'a load in that deep lane is in the way'},
+        {'robot': 'r1', 'at': 'A3', 'from_s': 23}]).passed()
+    assert 'A2' not in run.fleet.replicas['c1'].state.ledger.stock
+
+
+def test_the_map_check_points_out_undeclared_lanes():
+    plain = {**lane_hall(), 'deep_lanes': {}, 'place_groups': {}}
+    assert any('2 dead ends' in one and '[A1, A2, A3]' in one for one in hints(load_site(plain)))
+    assert not any('deep_lanes' in one for one in hints(load_site(lane_hall())))
+
+
+def test_the_progress_guarantee_does_not_count_on_deep_lanes():
+    plain = {**lane_hall(), 'deep_lanes': {}, 'place_groups': {}}
+    assert check_progress(load_site(lane_hall()), 5).holds
+    assert check_progress(load_site(plain), 21).holds
+    assert not check_progress(load_site(lane_hall()), 21).holds

@@ -19,8 +19,8 @@ are longer simulations and searches, or start more fleets over DDS:
   benchmarks: [bench_avoidance, bench_contacts, bench_day, bench_lidars, bench_overload,
     bench_site, bench_throughput, bench_traffic]
   commissioning: [recorded_robots]
-  coordinator: [charger_swaps, containment, disk_outage, floor_choices, look_ahead, nearer_robots,
-    order_laws, stranded_logs, unusual_orders]
+  coordinator: [charger_swaps, containment, deep_lanes, disk_outage, floor_choices, look_ahead,
+    nearer_robots, order_laws, stranded_logs, unusual_orders]
   incidents: [incident_over_dds]
   recorder: [exact_replay, replay_command]
   domain: [operator_commands]

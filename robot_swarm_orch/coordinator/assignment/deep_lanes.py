@@ -12,7 +12,7 @@ drop goes ahead, and a pick is given up like any other held order.
 """
 
 from itertools import chain, islice, pairwise, takewhile
-from typing import Callable, Iterable, Iterator, List, Optional, Sequence, Set
+from typing import Callable, Dict, Iterable, Iterator, List, Optional, Sequence, Set
 
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.state import saga
@@ -33,9 +33,28 @@ class DeepLanes:
     def __init__(self, view: RobotFacts):
         """Find the place groups that reach into lanes."""
         self._view, self._site, self._state = view, view.site, view.state
+        self._removers: Dict[tuple, Optional[str]] = {}
         groups = self._site.place_groups if self._site.deep_lanes else {}
         self.groups = {name: members for name, places in groups.items()
                        if (members := frozenset(filter(self._site.deep_lane_of, places)))}
+
+    def is_buried(self, place: str, step: str) -> bool:
+        """Return whether a load is in front of a pick or drop; to find out why takes longer."""
+        lane = self._site.deep_lane_of(place)
+        if lane is None or step == 'visit':
+            return False
+        return not self._state.ledger.stock.keys().isdisjoint(
+            _behind(lane, place) if lane.is_fifo and step == 'pick'
+            else lane.places[:lane.places.index(place)])
+
+    def depends_on(self, order: OrderRecord, step: str) -> bool:
+        """Return whether an order may get other places than its like, as others wait for it."""
+        state = self._state
+        return bool(self.groups and step == 'drop' and (
+            order.legs or order.robot or order.order_id in state.ties.followers
+            or len(state.ledger.named_by.get(order.load, ())) > 1
+            or self._site.deep_lane_of(order.place('pick'))
+            or order.place_group('pick') in self.groups))
 
     def why_no_pick(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which loads are in front of the one at a place."""
@@ -74,11 +93,8 @@ class DeepLanes:
                   for one in slots.planned_at(behind, 'drop')}
         for behind in () if lane.is_fifo else _behind(lane, place):
             others.update(self._picks_of(behind))
-        now_s = self._view.parts.ros_time()
         return self._why_later(lane, (
-            one.order_id for one in self._able(others, order)
-            if max(one.not_before_s, one.appointment_s) <= now_s
-            and one.only_robot not in self._view.out_of_service))
+            one.order_id for one in self._able(others, order) if self._is_due(one)))
 
     def _free_behind(self, place: str) -> List[str]:
         """Return the empty places from behind one up to the next load, the deepest first."""
@@ -137,6 +153,22 @@ class DeepLanes:
                          or self._state.robots[robot].parking)
         return order.reason if order.held_ms and is_in_the_way else None
 
+    def would_bury(self, order: OrderRecord) -> bool:
+        """Return whether a loaded robot is about to bury a load that a waiting order needs."""
+        place = order.place('drop')
+        lane = self._site.deep_lane_of(place)
+        if lane is None or lane.is_fifo or order.source or order.state != State.TO_DROP:
+            return False
+        others = (self._state.live[one] for behind in _behind(lane, place)
+                  if behind in self._state.ledger.stock and not self.is_buried(behind, 'pick')
+                  for one in self._picks_of(behind))
+        return any(not one.robot and self._is_due(one) and not self._state.comes_after(one)
+                   for one in others)
+
+    def _is_due(self, order: OrderRecord) -> bool:
+        return (max(order.not_before_s, order.appointment_s) <= self._view.parts.ros_time()
+                and order.only_robot not in self._view.out_of_service)
+
     def is_deadlocked(self, order: OrderRecord) -> bool:
         """Return whether loaded robots wait for each other's lanes, and this one is to yield."""
         if not (self._site.deep_lanes and order.held_ms):
@@ -173,7 +205,10 @@ class DeepLanes:
             return None
         names = first_few((f'{state.ledger.stock.get(one) or "a load"} at {one}' for one in front),
                           _LOADS_NAMED)
-        if first := self._remover(order, lane.places[loads[-1 if lane.is_fifo else 0]]):
+        key = state.index, order.order_id, lane.places[loads[-1 if lane.is_fifo else 0]]
+        if key not in self._removers:  # the places of a lane are asked for one after the other
+            self._removers = {key: self._remover(order, key[-1])}
+        if first := self._removers[key]:
             return OrderReason.BURIED_UNTIL(place=place, loads=names, order=first)
         return OrderReason.BURIED(place=place, loads=names)
 

@@ -132,14 +132,16 @@ class PlaceGroups:
         if self._index != self._state.index:
             self.refresh()
         leg = order.present
-        asker = self._asker(order, step)
+        lanes = self._view.deep_lanes
+        asker = self._asker(order, step) if lanes.depends_on(order, step) else None
         key = robot, step, asker, group_pick(order, self._site) if step == 'pick' else (
             leg.drop, self._site.kind_of_load(order.load_of_leg), leg.kind, _robot_of(order))
         if key not in self._found:
             index, mask = self._candidates(order, step, robot)
             self._found[key] = tuple(islice((
                 place for place in index.each(mask)
-                if not (self.why_unusable(order, robot, step, place)
+                if not (lanes.is_buried(place, step)
+                        or self.why_unusable(order, robot, step, place)
                         or self._why_claimed(step, place))), len(self._state.robots) + 2))
         return self._found[key]
 
@@ -193,7 +195,8 @@ class PlaceGroups:
         mask = mask & ~index.mask(*own)
 
         def is_free(place: str) -> bool:
-            return not (self.why_unusable(order, order.robot, step, place)
+            return not (self._view.deep_lanes.is_buried(place, step)
+                        or self.why_unusable(order, order.robot, step, place)
                         or self._state.slots.why_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
         if not any(place not in chosen for place in filter(is_free, index.each(mask))):

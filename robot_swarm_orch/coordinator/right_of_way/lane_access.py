@@ -28,7 +28,7 @@ class LaneAccess:
     def __init__(self, site: Site, state: BaseFleet):
         """Derive everything from the replicated state."""
         self._site, self._state = site, state
-        self._stock_changes = state.ledger.journal.count
+        self._stock, self._stock_changes = state.ledger.stock, state.ledger.journal.count
         self._in_use = set(site.deep_lanes)
         self._splits: Dict[str, int] = {}  # lane -> number of places on its entry side
         self._barred_in: Dict[str, FrozenSet[int]] = {}
@@ -46,8 +46,9 @@ class LaneAccess:
             return
         places = {state.live[one].refuge or state.live[one].place('drop') for one in state.engaged}
         slots = ledger.journal.since(self._stock_changes)
-        places.update(ledger.slots if slots is None else slots)
-        self._stock_changes = ledger.journal.count
+        is_current = ledger.is_open and ledger.stock is self._stock
+        places.update(slots if slots is not None and is_current else ledger.slots)
+        self._stock, self._stock_changes = ledger.stock, ledger.journal.count
         in_use = {lane.name for lane in (*map(site.deep_lane_of, places),
                                          *map(site.deep_lane_at, state.keeper.owner)) if lane}
         changed: Set[int] = set()

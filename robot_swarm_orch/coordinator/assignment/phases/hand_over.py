@@ -9,7 +9,8 @@ That happens in four cases (`saga.Event.HAND_OVER`):
   its load along (`energy_manager.py`), so this is for what nobody foresaw.
 - The robot is cut off from the drop, and another one, such as a smaller or taller one, is not.
 - It has waited `drop_wait_s` for the recovery of another robot, and could do other work.
-- It and another loaded robot each wait for the deep lane that the other has picked from.
+- In a deep lane it would bury a load that a waiting order needs, or it and another loaded robot
+  each wait for the lane that the other has picked from.
 """
 
 from typing import Iterable, Optional, Set, Tuple
@@ -40,7 +41,8 @@ class HandOver(Phase):
 
     def _check(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
         view, forecast, robot = self.view, self.fleet.forecast, order.robot
-        if not order.held_ms and forecast.is_carefree(robot) or not view.is_working(robot):
+        is_fine = not (order.held_ms or view.deep_lanes.would_bury(order))
+        if is_fine and forecast.is_carefree(robot) or not view.is_working(robot):
             return []
         if options := (_for_route(view, self.fleet.rules, order) or _for_battery(forecast, order)
                        or _for_lane(view, order)):
@@ -54,11 +56,14 @@ class HandOver(Phase):
 
 def _for_lane(view: Availability, order: OrderRecord) -> _Options:
     """Return where a load can wait so that another order gets its turn in a deep lane."""
-    if not view.deep_lanes.is_deadlocked(order):
+    is_deadlocked = view.deep_lanes.is_deadlocked(order)
+    if not (is_deadlocked or view.deep_lanes.would_bury(order)):
         return None
-    outside = [name for name in view.slots() if not view.site.deep_lane_of(name)]
-    return ([*view.soonest(order.robot, outside), order.place('pick')],
-            OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=order.present.drop))
+    slots = view.state.slots
+    outside = [name for name in view.slots() if not (
+        view.site.deep_lane_of(name) or name in slots.loads or slots.is_named(name, 'drop'))]
+    return (view.soonest(order.robot, outside) + [order.place('pick')] * is_deadlocked,
+            OrderReason.LANE_YIELDED(place=order.present.drop))
 
 
 def _for_battery(forecast: Forecast, order: OrderRecord) -> _Options:
