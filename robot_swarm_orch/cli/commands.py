@@ -51,7 +51,7 @@ COMMANDS: Mapping[str, Tuple[str, str]] = MappingProxyType({
     'cancel': ('operate.acts.add_acts',
                'cancel an order or order group; a picked load is set down'),
     'amend': ('operate.acts.add_acts',
-              'change the priority or deadline of an order or order group'),
+              'change the priority, deadline or destination of orders'),
     **_described('operate.people.add_confirm', 'confirm'),
     **_described('operate.people.add_press', 'press'),
     'orders': ('operate.orders.add_orders', 'show order counts and list the open orders'),

@@ -3,14 +3,19 @@
 """The door for orders: what is refused before it reaches the log, and why."""
 
 from dataclasses import fields, replace
-from itertools import islice
+from itertools import chain, islice
 import re
+from typing import Callable, Iterable, Optional
 
+from robot_swarm_orch.coordinator.state.ledger import Ledger
+from robot_swarm_orch.coordinator.state.load_following import followed_loads
 from robot_swarm_orch.domain.action_parameters import faults_of, PLAIN, Work
 from robot_swarm_orch.domain.error_codes import ALSO, code_of, coded, Fault, Refusal, words_of
-from robot_swarm_orch.domain.orders import ADDED_FIELDS, AFTER_MAX, CHOICES_MAX, is_group
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.orders import (
+    ADDED_FIELDS, AFTER_MAX, CHOICES_MAX, is_group, Leg, Order)
 from robot_swarm_orch.domain.recurrence import ID_MAX, rule_of
-from robot_swarm_orch.site import PlaceKind
+from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.workflow.place_groups import places_for, VISITS
 from robot_swarm_orch.types import content_digest, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -141,6 +146,45 @@ def why_not_after(order, state_of):
     return ALSO.join(faults[:_NAMED_AT_MOST])
 
 
+def why_no_transport(leg: Leg, site: Site) -> Optional[str]:
+    """Return what is wrong with the places of a transport."""
+    faults = _faults_of_part(leg, site) or _faults_of_load(leg, leg.load_id, site)
+    return faults[0][0] if faults else None
+
+
+def why_not_located(order: Order, ledger: Ledger, site: Site,
+                    coming: Callable[[], Iterable[Order]]) -> Optional[str]:
+    """Return why the fleet cannot find a load without a pick; coming: uncommitted orders."""
+    if not followed_loads(order):
+        return None
+    if not ledger.is_open:
+        return coded(Refusal.INVALID, 'an order without a pick needs the load ledger: upgrade '
+                     'and start all coordinators first', 'pick')
+
+    def will_move(load_id: str, number: int) -> bool:
+        earlier = chain(order.legs[:number], (
+            part for other in coming() for part in other.legs or (other,)))
+        return load_id in ledger.named_by or load_id in ledger.claimed_by or any(
+            part.kind == OrderKind.MOVE and part.load_id == load_id for part in earlier)
+
+    for number, part in enumerate(order.legs or (order,)):
+        if part.kind != OrderKind.MOVE or part.pick:
+            continue
+        load_id, place, words = part.load_id, ledger.place_of(part.load_id), None
+        if place not in site.places and (
+                place or not (ledger.robot_of(load_id) or will_move(load_id, number))):
+            words = (f'the location of the load {load_id!r} is unknown: give its pick place, or '
+                     'record it in the stock')
+        elif place in (part.drop, *part.alternates) and not (
+                order.after or order.not_before_s or order.appointment_s or order.repeat
+                or will_move(load_id, number)):
+            words = OrderReason.LOAD_IS_THERE(load=load_id, place=place)
+        if words:
+            return (coded(Refusal.INVALID, f'leg {number}: {words}', f'legs/{number}/load_id')
+                    if order.legs else coded(Refusal.INVALID, words, 'load_id'))
+    return None
+
+
 def why_none(order_id, reason):
     """Return why an order is refused that is wanted only together with another, refused one."""
     code = Refusal.QUEUE_FULL if code_of(reason) is Refusal.QUEUE_FULL else Refusal.INVALID
@@ -155,7 +199,7 @@ def _faults_of_part(part, site):
         return faults
     if part.kind == OrderKind.MOVE:
         drops = (part.drop, *part.alternates)
-        if part.pick in drops:
+        if part.pick and part.pick in drops:
             return [Fault(f'pick and drop are the same place {part.pick!r}', 'pick')]
         if len(set(drops)) < len(drops):
             return [Fault('drop and alternates name a place twice', 'alternates')]
@@ -163,7 +207,8 @@ def _faults_of_part(part, site):
             return [Fault(f'{part.drop!r} is a place group, which takes no alternates: add them '
                           'to the group', 'alternates')]
         ends = {'pick': part.pick, 'drop': part.drop}
-        places = {where: name for where, name in ends.items() if name not in site.place_groups}
+        places = {where: name for where, name in ends.items()
+                  if name and name not in site.place_groups}
         return _wrong_groups(ends, part.kind, site) or _wrong_places(
             {**places, **_numbered('alternates', part.alternates)}, site, _SERVING, 'loads')
     if part.kind in VISITS and part.drop in site.place_groups:
@@ -271,8 +316,9 @@ def _faults_of_fields(part):
     if needs is None:
         return [Fault(f'unknown kind {int(part.kind)}')]
     for name in needs:
-        if not getattr(part, name, ()):
+        if not getattr(part, name, ()) and not (name == 'pick' and part.load_id):
             what = (f'1 to {_LEGS_AT_MOST} places' if name == 'places' else
+                    'a pick or a load_id' if name == 'pick' else
                     name if name in _MANY else f'a {name}')
             return [Fault(f'{_a(part.kind)} needs {what}')]
     for name, kind in _MEANT.items():

@@ -12,8 +12,10 @@ Orders that come in are facts, not decisions: they are proposed at once.
 """
 
 from dataclasses import replace
+from itertools import chain
 from math import inf
 
+from robot_swarm_orch.coordinator import amendments
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.battery_monitor import BatteryMonitor
 from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
@@ -27,7 +29,7 @@ from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.grant_sending import GrantSending
 from robot_swarm_orch.coordinator.intake import (
     of_its_kind, place_groups_of, refusal, visits_group, why_another, why_none, why_not_after,
-    why_refused)
+    why_not_located, why_refused)
 from robot_swarm_orch.coordinator.itineraries import ExpectedWaits, itinerary_of
 from robot_swarm_orch.coordinator.mileage import Mileage
 from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
@@ -246,6 +248,8 @@ class Leader:
                 self._config.inspect_places_max)
             reason = reason or why_not_after(order, self._state_of) or self._memory.why_too_old(
                 order, self.log_time_ms(now_s), self._parts.ros_time())
+            reason = reason or why_not_located(
+                order, self.state.ledger, self._site, self._all_coming) or ''
             if not reason and self.requests.earlier_members and visits_group(order, self._site):
                 reason = coded(Refusal.INVALID, self.requests.why_too_early(
                     'place groups in go, park and act orders'))
@@ -282,6 +286,9 @@ class Leader:
         """Return an order that was handed in and is not committed yet, or None."""
         return self._orders_in.get(order_id) or self._orders_proposed.get(order_id)
 
+    def _all_coming(self):
+        return chain(self._orders_in.values(), self._orders_proposed.values())
+
     def _is_coming(self, order_id):
         return self._coming(order_id) is not None
 
@@ -312,6 +319,7 @@ class Leader:
             self._orders_in = {}
         if self._in_flight > self.state.index:
             return proposed
+        amended = self.requests.take_destinations(now_s, self._check_destination)
         decided = self.requests.due(now_s)
         missed = self._containment.call('statistics', (), self._tally.missed)
         if missed:
@@ -325,7 +333,9 @@ class Leader:
         # What is decided with a blockage does not know of it yet.
         if now_s >= self._traffic_s and not any(
                 isinstance(event, events.WayBlocked) for event in decided):
-            decided += self._decide_by_the_clock(now_s)
+            # Nor does dispatch know of a new destination, so it decides on that order next time.
+            decided += [event for event in self._decide_by_the_clock(now_s)
+                        if getattr(event, 'order_id', None) not in amended]
         if decided:
             acks.clear()
             self._in_flight = propose(tuple(decided))
@@ -333,6 +343,10 @@ class Leader:
                 self._stranding = self._in_flight
             self.requests.proposed(self._in_flight)
         return proposed or bool(decided)
+
+    def _check_destination(self, now_s, event):
+        self._look(now_s)
+        return amendments.checked(event, self.availability, self.dispatch.fleet.groups)
 
     def _accept(self):
         """Return the events of the orders that came in: all or none, as they may be related."""

@@ -10,7 +10,7 @@ orders of a group.
 
 from contextlib import contextmanager
 from dataclasses import replace
-from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
+from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
@@ -25,8 +25,8 @@ from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
 from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
-    AlarmRaised, CommandSent, DependenciesRepaired, EARLIER_RULES, LedgerOpened, LoadStranded,
-    SlotSet)
+    AlarmRaised, CommandSent, DependenciesRepaired, DestinationChanged, EARLIER_RULES,
+    LedgerOpened, LoadStranded, SlotSet)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
@@ -75,6 +75,7 @@ class Requests:
         self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
         self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
         self._recoveries: List[Tuple[Recovery, object]] = []
+        self._destinations: List[Tuple[DestinationChanged, object]] = []  # not checked yet
         self._proposals: List[Tuple[SiteChange, Job, object]] = []  # sites being checked
         self._group_acts = GroupCommands(state)
         # By the index of the entry that decides them: (position there, event, request id).
@@ -132,6 +133,8 @@ class Requests:
             why_not = 'upgrade all coordinators before you retire a robot'
         elif isinstance(event, SlotSet) and event.is_occupied:
             why_not = why_not or self._why_not_occupy(event.place) or ''
+        elif isinstance(event, DestinationChanged) and not self._state.ledger.is_open:
+            why_not = 'upgrade all coordinators before you change a destination'
         elif isinstance(event, LoadStranded) and self.earlier_members:
             event, why_not = replace(event, rules=EARLIER_RULES), self._why_upgrade_first(event)
         if not why_not and isinstance(act, Clearance):
@@ -191,8 +194,34 @@ class Requests:
         """Let an act be proposed, or answer why it is not."""
         if why_not:
             self.answers.append((request_id, False, why_not))
+        elif isinstance(event, DestinationChanged):
+            self._destinations.append((event, request_id))
         else:
             self._acts.append((event, request_id))
+
+    def take_destinations(self, now_s: float,
+                          check: Callable[[float, DestinationChanged], object]) -> Set[str]:
+        """
+        Make changes of destination due, and return their orders; check: `amendments.checked`.
+
+        They come first in their entry, and one for each order, to meet the state that was checked.
+        """
+        taken: Set[str] = set()
+        if not self._destinations or self._recoveries:  # a recovery must come first, too
+            return taken
+        waiting, self._destinations = self._destinations, []
+        for event, request_id in waiting:
+            if event.order_id in taken or self._is_coming(event.order_id):
+                self._destinations.append((event, request_id))
+                continue
+            with self.contained(request_id):
+                result = check(now_s, event)
+                if isinstance(result, str):
+                    self._take(None, request_id, result)
+                else:
+                    self._acts.insert(len(taken), (result, request_id))
+                    taken.add(event.order_id)
+        return taken
 
     def plan(self, now_s: float, asked: PlanRecovery) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
         """Return the plan of a recovery and its commands, by the state as it is now."""
@@ -302,8 +331,8 @@ class Requests:
     def abandoned(self) -> List[Answer]:
         """Return answers to the requests that this leadership can no longer answer."""
         lost = [request_id for *_, request_id in (
-            *self._acts, *self._unloadings, *self._recoveries, *self._proposals)
-            if request_id is not None]
+            *self._acts, *self._unloadings, *self._recoveries, *self._proposals,
+            *self._destinations) if request_id is not None]
         lost += self._questions.abandoned()
         lost += [request_id for asked in self._open.values() for *_, request_id in asked]
         return [(request_id, False, LEADER_CHANGED)

@@ -18,6 +18,7 @@ from typing import Callable, Dict, Iterable, List, Mapping, Optional, Tuple, Uni
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import ABSENT, NOBODY
+from robot_swarm_orch.coordinator.state.load_following import followed_places
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.reasons import Reason
@@ -120,6 +121,7 @@ class SiteChanges:
         parts: Tuple[Union[Order, Leg], ...] = (order, *order.legs)
         found = {place for part in parts
                  for place in (part.pick, part.drop, *part.alternates, *part.places)}
+        found.update(followed_places(self._state.ledger, order))
         there = sorted(found.intersection(coming.places))
         return coded(Refusal.QUEUE_FULL, f'a site change in progress affects {there[0]}: try '
                      'again later') if there else ''

@@ -29,6 +29,7 @@ _ALARM_AREA = Argument('area', Kind.TEXT, 'area, aisle or floor; default: the wh
 _COORDINATOR = Argument('coordinator', Kind.COORDINATOR, 'coordinator ID')
 _CHANGES = (Argument('priority', Kind.PRIORITY, 'new priority'),
             Argument('deadline_s', Kind.DEADLINE, 'new deadline'))
+_DROP = Argument('drop', Kind.TEXT, 'new destination, a place or place group', 'place')
 
 
 def command(name: str, verb: int, text: str, *arguments: Argument,
@@ -118,6 +119,8 @@ def _amended(event: Mapping[str, Any]) -> str:
     changes = [f'priority {event["priority"]}'] * (event['priority'] >= 0)
     if event['deadline_s'] >= 0.0:
         changes.append('new deadline' if event['deadline_s'] else 'no deadline')
+    if event.get('drop'):
+        changes.append(f'destination {event["drop"]}')
     return f'Changed order {event["order_id"]}: {", ".join(changes)}'
 
 
@@ -253,21 +256,30 @@ class Cancellation:
     operator_id: str = ''
 
 
-@command('amend', 10, 'change the priority or deadline of an open order', ORDER, *_CHANGES,
+# A verb of its own, because earlier releases ignore the place of AMEND and report success.
+@command('amend_destination', 35, 'change the destination of a transport until its drop begins',
+         ORDER, *_CHANGES, _DROP, details='Unlike AMEND, a leader of an earlier release rejects '
+         'it.', requires=('drop',), when=lambda values: values.get('drop'),
+         generated=Interface.NONE, event='DestinationChanged', category='orders',
+         action='change_order', audit=_amended)
+@command('amend', 10, 'change the priority, deadline or destination of an open order', ORDER,
+         *_CHANGES, _DROP, when=lambda values: not values.get('drop'),
          generated=Interface.NONE, event='OrderAmended', category='orders', action='change_order',
          audit=_amended)
 @dataclass(frozen=True)
 class Amendment:
     """
-    Operator command: change the priority or deadline of an order that has not ended.
+    Operator command: change the priority, deadline or destination of an order that has not ended.
 
     priority: 0 to 255; -1: unchanged. deadline_s: ROS time [s]; 0: none; negative: unchanged.
+    drop: a place or place group for its last transport. All changes are made, or none.
     """
 
     order_id: str
     priority: int = -1
     deadline_s: float = -1.0
     operator_id: str = ''
+    drop: Optional[str] = None
 
 
 @command('resume_schedule', 32, 'resume a paused schedule with its next repetition',

@@ -120,6 +120,17 @@ class OrderReason(Bar):
                            'the leader changed meanwhile')
     SEVERAL = Code(ERROR, '{first}; also {rest}', first=(INVALID,), rest=())
 
+    # Answers to a change of destination
+    DESTINATION_KEPT = Code(WARNING, 'order {order:s} still goes to {place}: {why}', why=())
+    GOES_TO = Code(INFO, 'order {order:s} now goes to {place}')
+    DROP_BEGUN = Code(INFO, 'order {order:s} is already setting its load down at {place}')
+    DROP_UNSETTLED = Code(WARNING, 'order {order:s} may have set its load down at {place}: '
+                          'recover its robot first')
+    DELIVERED = Code(INFO, 'order {order:s} has already delivered its load to {place}')
+    ORDER_ENDING = Code(WARNING, 'order {order:s} was cancelled or given up, so its load is put '
+                        'back: submit a new order for it')
+    NO_TRANSPORT = Code(ERROR, 'order {order:s} moves no load: cancel it, and submit a new one')
+
     # A person took the load off the robot
     LOAD_RESCUED = Code(WARNING, 'its load was left at {place}; order {rescue:s} goes on from '
                         'there', '', 'follow it with {swarm:why {rescue}}', 'follow {rescue}')
@@ -283,6 +294,10 @@ class OrderReason(Bar):
                           *_CORRECT_IT)
     LOAD_NOT_FOUND = Code(ERROR, 'the load {load} is not at {place}, and its location is unknown',
                           '', *_CHECK_IT)
+    LOAD_UNLOCATED = Code(ERROR, 'the location of the load {load} is unknown', '',
+                          'record it with {swarm:occupy PLACE --load NAME}, or order it with its '
+                          'pick place', 'correct the stock, or order it with its pickup place')
+    LOAD_IS_THERE = Code(WARNING, 'the load {load} is already at {place}')
     LOAD_AMBIGUOUS = Code(ERROR, 'two loads have the id {load}', '', *_CHECK_IT)
     OTHER_LOAD_THERE = Code(ERROR, 'the load at {place} is {other}, not {load}', '', *_CORRECT_IT)
     FOUND_EMPTY = Code(ERROR, '{robot:s} found no load at {place}', '', *_CHECK_IT)

@@ -142,8 +142,8 @@ async def _check_deadline(port: FleetPort, order: Order) -> None:
 def what_changes(port: FleetPort, given: GivenChange) -> Tuple[int, float]:
     """Return (priority, deadline [s]) of a change, as an Amendment has them; raise Problem."""
     named = given.model_fields_set
-    if not named:
-        raise Problem('invalid', 'specify a priority or a deadline to change')
+    if not (named - {'drop'} or given.drop):
+        raise Problem('invalid', 'specify a priority, a deadline or a drop to change')
     deadline_s = (given.deadline or 0.0) if 'deadline' in named else -1.0
     if 0.0 < deadline_s <= port.time_s():
         raise _passed()

@@ -105,7 +105,7 @@ def read_orders(path: str, now: datetime, settings: Settings = Settings(),
     """
     listing = Listing(path, ORDERS, (), _NUMBERS, settings.sheet, settings.encoding, _LISTS, data)
     if 'kind' not in listing.columns:
-        listing.need('from', 'to')
+        listing.need('load' if 'load' in listing.columns else 'from', 'to')
     stem = settings.ids or _id_of(path)
     found = _Reader(path, listing, now, settings.day_first, stem).understood()
     if not found.orders and not found.problems:
@@ -257,7 +257,8 @@ class _Reader:
         needs = {OrderKind.MOVE: ('from', 'to'), OrderKind.GO: ('to',), OrderKind.PARK: ('to',),
                  OrderKind.ACT: ('to', 'action')}
         named = f'{"an" if kind.name[0] in "AI" else "a"} {kind.name.lower()}'
-        missing = [field for field in needs.get(kind, ()) if field not in cells]
+        missing = [field for field in needs.get(kind, ()) if field not in cells
+                   and not (field == 'from' and 'load' in cells)]
         if kind == OrderKind.INSPECT and not cells.keys() & {'places', 'to'}:
             missing = ['places']
         for field in missing:

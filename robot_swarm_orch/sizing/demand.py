@@ -122,6 +122,7 @@ def _open_to(site: Site, robot: str, places: Sequence[str]) -> Tuple[str, ...]:
 
 def _place(site: Site, robot: str, file: str, item: Listed, name: str, rng: random.Random) -> str:
     """Return the place that a cell names; of a place group, any member."""
+    check(bool(name), f'{file}: row {item.row}: sizing knows no stock, so it needs From')
     if name not in site.places and name not in site.place_groups:
         check(False, f'{file}: row {item.row}: the site has no place {name[:80]!r}'
               + did_you_mean(name, site.places))

@@ -28,6 +28,7 @@ def act_of(*words):
     ('amend --group W1 --priority 7', GroupAmendment('W1', 7)),
     ('amend o1 --priority 7', Amendment('o1', 7)),
     ('amend o1 --priority High', Amendment('o1', 200)),
+    ('amend o1 --drop dock', Amendment('o1', drop='dock')),
     ('amend o1 --no-deadline', Amendment('o1', -1, 0.0)),
     ('clear r1 --confirm r1 --confirm r1', Clearance('r1')),
     ('clear r1 --occupied 3,4 --confirm r1 --confirm r1', Clearance('r1', (3, 4))),
@@ -90,6 +91,7 @@ def test_a_deadline_counts_from_now():
 @pytest.mark.parametrize('words, says', [
     ('cancel', 'or --group'), ('cancel o1 --group W1', 'or --group'),
     ('amend o1', 'nothing to amend'), ('amend o1 --priority 256', '0 and 255'),
+    ('amend --group W1 --drop dock', 'changes one order'),
     ('amend o1 --deadline 5 --no-deadline', 'not both'),
     ('clear r1 --confirm r1', '--confirm'), ('clear r1 --confirm r1 --confirm r2', 'not confirm'),
     ('clear r1', '--confirm'),

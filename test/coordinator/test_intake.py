@@ -41,7 +41,7 @@ def test_an_order_of_each_kind_with_all_that_it_takes_is_let_in():
 
 
 @pytest.mark.parametrize('kind, field, words', [
-    (OrderKind.MOVE, 'pick', 'a move needs a pick'),
+    (OrderKind.MOVE, 'pick', 'a move needs a pick or a load_id'),
     (OrderKind.MOVE, 'drop', 'a move needs a drop'),
     (OrderKind.GO, 'drop', 'a go needs a drop'), (OrderKind.PARK, 'drop', 'a park needs a drop'),
     (OrderKind.INSPECT, 'places', 'an inspect needs 1 to 1000 places'),

@@ -229,6 +229,25 @@ def test_an_order_is_amended_and_cancelled_and_its_owner_sees_it(rig):
     assert again.json()['order']['state'] == 'cancelled'
 
 
+def test_a_load_is_ordered_by_its_id_and_sent_elsewhere_over_http(rig):
+    slot, (first, second) = SITE.storage[0], SITE.stations[:2]
+    unknown = rig.order('wms-1', kind='move', load_id='P', drop=first)
+    assert unknown.status_code == 422 and unknown.json()['errors'][0]['where'] == 'body/load_id'
+    rig.call('POST', f'/places/{slot}/slot', json={'is_occupied': True, 'load_id': 'P'})
+    assert rig.order('wms-1', kind='move', load_id='P', drop=first, group='g').status_code == 201
+    for _ in range(2):
+        answer = rig.call('PATCH', '/orders/wms-1', json={'drop': second})
+        assert answer.json()['text'] == f'order wms-1 now goes to {second}'
+    wrong = rig.call('PATCH', '/orders/wms-1', json={'drop': 'nowhere', 'priority': 7})
+    assert wrong.status_code == 409 and f'still goes to {second}' in wrong.json()['detail']
+    assert rig.call('PATCH', '/groups/g', json={'drop': first}).status_code == 422
+    status = rig.call('GET', '/orders/wms-1').json()['status']
+    assert (status['pick'], status['drop'], status['priority']) == (slot, second, 100)
+    assert rig.order('wms-1', kind='move', load_id='P', drop=first, group='g').status_code == 200
+    rig.call('POST', '/order-commands', json={'order_ids': ['wms-1'], 'change': {'drop': first}})
+    assert rig.call('GET', '/orders/wms-1').json()['order']['drop'] == first
+
+
 def test_what_is_paused_and_drained_is_seen(rig):
     robot = rig.robots[0]
     for path in ('/fleet/pause', f'/robots/{robot}/drain'):

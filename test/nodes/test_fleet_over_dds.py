@@ -9,7 +9,7 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from fleet_rig import PATIENCE_S  # noqa: E402,I100
+from fleet_rig import PATIENCE_S, SITE  # noqa: E402,I100
 from lifecycle_msgs.msg import Transition  # noqa: E402
 from lifecycle_msgs.srv import ChangeState  # noqa: E402
 from rclpy.qos import QoSProfile, ReliabilityPolicy  # noqa: E402
@@ -24,7 +24,8 @@ pytestmark = pytest.mark.dds
 @pytest.fixture(scope='module')
 def fleet(new_module_fleet):
     """Return a running fleet of two robots."""
-    return new_module_fleet().start()
+    places = {**SITE['places'], 'belt': ['station', 'g']}
+    return new_module_fleet(drawing={**SITE, 'places': places}).start()
 
 
 @pytest.fixture(scope='module')
@@ -93,6 +94,32 @@ def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
     assert not refused.accepted and 'nowhere' in refused.status.reason
     with watcher.fleet.fast_forward():
         watcher.until(lambda: watcher.ended('dds-2'), 'the order has ended')
+
+
+def test_a_load_is_fetched_by_its_id_and_redirected_just_before_its_drop(fleet, watcher):
+    """The robot waits for a person at each destination, so the change is always in time."""
+    def swarm(line):
+        code, said = fleet.swarm(*line.split())
+        return code, said.strip()
+
+    def until_it_waits_at(place):
+        watcher.until(lambda: any(status.reason.endswith(f' at {place}')
+                                  for status in watcher.statuses.get('dds-4', ())),
+                      f'the robot waits at {place}')
+    assert swarm('occupy shelf --load P7')[0] == 0
+    assert swarm('order desk --fetch P7 --id dds-4 --confirm drop --no-follow')[0] == 0
+    with fleet.fast_forward():
+        until_it_waits_at('desk')
+    assert swarm('amend dds-4 --drop belt') == (0, 'order dds-4 now goes to belt')
+    with fleet.fast_forward():
+        until_it_waits_at('belt')
+    assert swarm('confirm dds-4 --wait 2')[0] == 0
+    watcher.until(lambda: watcher.ended('dds-4'), 'the order has ended')
+    assert swarm('amend dds-4 --drop desk') == (
+        1, 'order dds-4 has already delivered its load to belt')
+    wait_for_drop(fleet, watcher, 'dds-4')
+    assert [line['place'] for line in fleet.events()
+            if line['event'] == 'drop' and line['order'] == 'dds-4'] == ['belt']
 
 
 def test_an_act_on_a_robot_that_is_heard_is_refused_with_the_reason(watcher):

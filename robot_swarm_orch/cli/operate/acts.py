@@ -44,6 +44,8 @@ def add_acts(verbs) -> None:
           help='new deadline in seconds from now, or a duration such as 10m or 2h (default: '
           'unchanged)')
     given('--no-deadline', action='store_true', help='remove the deadline')
+    given('--drop', metavar='PLACE', help='new destination of the load, a place or place group; '
+          'possible until the drop begins, and not with --group (default: unchanged)')
     given = add('clear', _clearance, ' Other robots may then drive through its last position, so '
                 'the command shows that position and asks for confirmation twice. Nodes given '
                 'with --occupied stay blocked.')
@@ -84,10 +86,12 @@ def _amendment(options):
         raise ConfigError(f'--priority {options.priority} must be between 0 and 255')
     if options.deadline and options.no_deadline:
         raise ConfigError('give --deadline or --no-deadline, not both')
-    if options.priority < 0 and not options.deadline and not options.no_deadline:
-        raise ConfigError('nothing to amend: give --priority, --deadline or --no-deadline')
+    if options.priority < 0 and not (options.deadline or options.no_deadline or options.drop):
+        raise ConfigError('nothing to amend: give --priority, --deadline, --no-deadline or --drop')
+    if options.drop and options.group:
+        raise ConfigError('--drop changes one order: give its ID instead of --group')
     deadline_s = time.time() + options.deadline if options.deadline else -1.0
-    make = GroupAmendment if options.group else Amendment
+    make = GroupAmendment if options.group else partial(Amendment, drop=options.drop or None)
     return make(options.group or options.order, options.priority,
                 0.0 if options.no_deadline else deadline_s)
 

@@ -11,7 +11,7 @@ from robot_swarm_orch.domain.confirmations import AFTER_TIMEOUT, STEPS
 
 _OF_A_LEG = ('pick', 'alternate', 'inspect', 'charge', 'park', 'act', 'repeatable', 'parameter',
              'pick_parameter', 'drop_parameter', 'confirm', 'confirm_timeout', 'on_timeout',
-             'prompt', 'load')
+             'prompt', 'load', 'fetch')
 
 
 class _Then(argparse.Action):
@@ -34,6 +34,8 @@ def add_order(verbs) -> None:
         help='place or place group to which the robot or its load goes')
     add('--pick', metavar='PLACE', help='place or place group where the load is picked up '
         '(default: none; the robot only drives to DROP)')
+    add('--fetch', metavar='LOAD', help='move this load from wherever the fleet has recorded it; '
+        'replaces --pick and --load (default: none)')
     add('--alternate', action='append', default=[], metavar='PLACE',
         help='fallback destination if DROP is blocked or occupied; may be repeated (default: '
         'none)')

@@ -5,6 +5,7 @@
 from argparse import Namespace
 from dataclasses import replace
 import getpass
+import sys
 from typing import List, Optional, Sequence, Tuple
 import uuid
 
@@ -54,7 +55,10 @@ def follow_order(client: FleetClient, options) -> int:
                         f'{options.timeout:g} s. ' + (
                             'It was sent, and may be accepted after the pause. '
                             if client.is_paused else '') + client.what_to_check())
-    _order_of(options, 0)  # wrong options are reported without waiting for the fleet
+    draft = _order_of(options, 0)  # wrong options are reported without waiting for the fleet
+    if draft.kind == OrderKind.GO and draft.load_id:
+        print('warning: without --pick the robot only drives there; to move the load, give '
+              '--fetch instead of --load', file=sys.stderr)
     if not client.meet_clock():
         raise unanswered()
     order = _order_of(options, client.now_ns())
@@ -127,8 +131,10 @@ def _legs_of(options) -> Tuple[Leg, ...]:
 
 
 def _leg_of(options) -> Leg:
+    check(not (options.fetch and (options.pick or options.load)),
+          '--fetch names the load and finds its place: leave out --pick and --load')
     return Leg(_kind_of(options), options.pick or '', options.drop, tuple(options.alternate),
-               tuple(filter(None, options.inspect.split(','))), options.load,
+               tuple(filter(None, options.inspect.split(','))), options.fetch or options.load,
                Work(options.act, options.repeatable, options.parameter, options.pick_parameter,
                     options.drop_parameter, _confirm_of(options)))
 
@@ -146,7 +152,7 @@ def _confirm_of(options) -> Optional[Confirm]:
 def _kind_of(options) -> OrderKind:
     """Return the kind of order that the options describe; raises ConfigError."""
     chosen = [kind for kind, given in (
-        (OrderKind.MOVE, options.pick), (OrderKind.INSPECT, options.inspect),
+        (OrderKind.MOVE, options.pick or options.fetch), (OrderKind.INSPECT, options.inspect),
         (OrderKind.CHARGE, options.charge), (OrderKind.PARK, options.park),
         (OrderKind.ACT, options.act)) if given]
     if len(chosen) > 1:

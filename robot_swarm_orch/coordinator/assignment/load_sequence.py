@@ -11,12 +11,12 @@ therefore never wait for each other in a cycle.
 
 from collections import Counter, deque
 from itertools import islice
-from typing import Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
+from typing import Callable, Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger, LOADED
-from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_claimed
+from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_claimed, why_not_follow
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -37,9 +37,9 @@ _UNNAMED_SEARCHED = 16  # orders that it visits for one without a load id, in a 
 class LoadSequence:
     """Reads the fleet state, and keeps only caches."""
 
-    def __init__(self, state: FleetState, site: Site):
-        """Take the site for its place groups."""
-        self._state = state
+    def __init__(self, state: FleetState, site: Site, ros_time: Callable[[], float] = lambda: 0.0):
+        """Take the site for its place groups, and the time by which orders are due."""
+        self._state, self._ros_time = state, ros_time
         self._groups = {name: frozenset(places) for name, places in site.place_groups.items()}
         self._index = -1
         self._ledger = state.ledger
@@ -83,7 +83,7 @@ class LoadSequence:
             return claimed
         if first := self._runs_first(order):
             return OrderReason.LOAD_AWAITED(order=first)
-        return why_absent(self.ledger, order, pick) if pick else None
+        return why_not_follow(order) or (why_absent(self.ledger, order, pick) if pick else None)
 
     def _runs_first(self, order: OrderRecord) -> Optional[str]:
         """Return an order that this one waits for and that does not wait in vain itself."""
@@ -111,6 +111,8 @@ class LoadSequence:
         ledger, pick = self.ledger, order.place('pick')
         if pick:
             return not why_absent(ledger, order, pick)
+        if order.follows_load:
+            return False
         slot = ledger.slot_of(order.named_load) if order.named_load else None
         return slot is None or self._meet(slot, _pick(order))
 
@@ -118,6 +120,8 @@ class LoadSequence:
         """Return orders of which one should run before a transport."""
         load_id, found = order.named_load, []
         rivals = self.ledger.named_by.get(load_id, set()) if load_id else set()
+        if order.follows_load:
+            return self._earlier(order, rivals)
         if len(rivals) > _PLANNED:
             fillers = rivals.intersection(self._state.slots.planned_at(_pick(order), 'drop'))
             if fillers and not self._can_pick(order):
@@ -126,6 +130,17 @@ class LoadSequence:
             found = _some(self._preferred(order, load_id) if self._can_pick(order)
                           else self._bringers(order, load_id), order)
         return found or _some(self._fillers(order), order)
+
+    def _earlier(self, order: OrderRecord, rivals: Set[str]) -> List[OrderRecord]:
+        """Return the first orders that were placed for a load before one that follows it."""
+        live, slots = self._state.live, self._state.slots
+        unnamed = (one for one in slots.planned_at(order.place('pick'), 'pick')
+                   if not live[one].named_load)
+        start_s = max(_start_s(order), self._ros_time())
+        earlier = sorted((other for other in map(live.__getitem__, {*rivals, *unnamed})
+                          if _turn(other) < _turn(order) and _start_s(other) <= start_s),
+                         key=_turn)
+        return _some((other for other in earlier if other.turn or self._can_pick(other)), order)
 
     def _bringers(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
         """Yield the orders that bring a load to a pick; it may pass from station to station."""
@@ -156,7 +171,8 @@ class LoadSequence:
         if is_at_start and self._leads_to(moves, order.present.drop, start):
             return
         for (pick, drop), orders in moves.items():
-            if self._meet(pick, start) and (not is_at_start or self._leads_to(moves, drop, start)):
+            if pick and self._meet(pick, start) and (
+                    not is_at_start or self._leads_to(moves, drop, start)):
                 yield from (other for other in orders
                             if _start_s(other) <= _start_s(order) or self._is_older(other, order))
 
@@ -223,6 +239,11 @@ def _some(orders: Iterator[OrderRecord], without: OrderRecord) -> List[OrderReco
 
 def _pick(order: OrderRecord) -> str:
     return order.place('pick') or order.present.pick
+
+
+def _turn(order: OrderRecord) -> Tuple[bool, int, int, str]:
+    """Return a sort key; a rescue goes first, and in one log entry orders with a pick place do."""
+    return not order.is_rescue, order.placed_ms, order.turn, order.order_id
 
 
 def _start_s(order: OrderRecord) -> float:

@@ -111,6 +111,8 @@ class OrderPlaces:
         """Return the events of an order that waits for a place, or has waited too long."""
         reason, view = OrderReason.NO_PLACE(why=self._with_cause(why_not)), self._view
         held = events.OrderHeld(order.order_id, reason)
+        if reason.part(OrderReason.LOAD_IS_THERE):  # it must not fetch the load back later
+            return [events.OrderGivenUp(order.order_id, why_not)]
         if not order.held_ms:
             return [held]
         if not reason.part(*WILL_PASS) and order.leg_kind != OrderKind.CHARGE:

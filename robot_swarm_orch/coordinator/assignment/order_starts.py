@@ -72,13 +72,13 @@ class OrderStarts:
         """Return the Lane of an order."""
         step = 'pick' if order.leg_kind == OrderKind.MOVE else 'drop'
         first = order.place(step)
-        legs = legs_of(order)[order.leg:]
+        legs = self._route_legs(order)
         # A battery has to last until the robot charges, and no longer.
         once = list(takewhile(lambda leg: leg.kind != OrderKind.CHARGE, legs))
         nodes = self._nodes_along(once)
         goal = self._site.places[first].node if first else -1
         pick = group_pick(order, self._site) if order.place_group(step) and not first else None
-        start = nodes[0] if once and nodes and pick else goal
+        start = nodes[0] if once and nodes and not first else goal
         return Lane(goal, any(leg.kind == OrderKind.MOVE for leg in legs),
                     order.load_mass_kg, order.tools, order.only_robot,
                     self.energy.tail_s((start, *nodes[1:])) if once else -inf,
@@ -95,7 +95,10 @@ class OrderStarts:
 
     def nodes_of(self, order: OrderRecord) -> List[int]:
         """Return the nodes to which the remaining legs of an order lead, in turn."""
-        return self._nodes_along(legs_of(order)[order.leg:])
+        return self._nodes_along(self._route_legs(order))
+
+    def _route_legs(self, order: OrderRecord) -> Tuple[Leg, ...]:
+        return self._legs_left(order) if order.follows_load else legs_of(order)[order.leg:]
 
     def _nodes_along(self, legs: Iterable[Leg]) -> List[int]:
         """Return the nodes of some legs; of each stop, its first place that can be reached."""

@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.types import OrderKind
 
+_Amendment = events.OrderAmended | events.DestinationChanged
 _OPEN = 1 << 62
 SCHEMA = """
 CREATE TABLE IF NOT EXISTS due (until_ms INTEGER, order_id TEXT, since_ms INTEGER, kind TEXT,
@@ -64,7 +65,7 @@ class OverdueOrders:
             for _, event in sorted(entry.events.items()):
                 if isinstance(event, events.OrderPlaced):
                     self._open(event, entry.ros_time_ms, places)
-                elif isinstance(event, events.OrderAmended) and event.deadline_s >= 0.0:
+                elif isinstance(event, _Amendment) and event.deadline_s >= 0.0:
                     self._amend(event, entry.ros_time_ms)
             for order_id, record in entry.ended.items():
                 self._close(order_id, entry.ros_time_ms, record.robot)
@@ -93,7 +94,7 @@ class OverdueOrders:
             _OPEN, order.order_id, _since_ms(order.deadline_s, now_ms),
             OrderKind(order.kind).name.lower(), station_of(order, places)))
 
-    def _amend(self, event: events.OrderAmended, now_ms: int) -> None:
+    def _amend(self, event: _Amendment, now_ms: int) -> None:
         self._archive(event.order_id, now_ms, '')
         self._db.execute(f'UPDATE due SET since_ms = ? WHERE {_IS_OPEN}',
                          (_since_ms(event.deadline_s, now_ms), event.order_id))

@@ -244,6 +244,25 @@ class OrderAmended:
     operator_id: str = ''
 
 
+@stored(119)
+class DestinationChanged:
+    """
+    An OrderAmended that also gives the order's last transport another place or group to drop at.
+
+    The leader adds what it knows of the site. kept_place: the present drop place, if the new group
+    has it. unusable: why the order's robot cannot deliver there.
+    """
+
+    order_id: str
+    drop: str
+    priority: int = -1
+    deadline_s: float = -1.0
+    operator_id: str = ''
+    is_group: bool = False
+    kept_place: Optional[str] = None
+    unusable: Optional[str] = None
+
+
 @stored(43)
 class SlotsLaid:
     """The places of the site that take one pallet each."""

@@ -14,13 +14,14 @@ from itertools import islice
 from typing import Iterable
 
 from robot_swarm_orch.coordinator.state import (
-    alarms, commands, earlier_rules, events, order_acts, recalls, renaming, robot_events,
-    saga, site_versions)
+    alarms, commands, destinations, earlier_rules, events, order_acts, recalls, renaming,
+    robot_events, saga, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.ledger_opening import open_ledger
+from robot_swarm_orch.coordinator.state.load_following import follow_moved_loads
 from robot_swarm_orch.coordinator.state.load_moves import release_outdated_picks
 from robot_swarm_orch.coordinator.state.order_book import OrderBook
 from robot_swarm_orch.coordinator.state.order_dependencies import Dependencies, tell_followers
@@ -97,6 +98,8 @@ class FleetState(OrderBook):
             why_not = _APPLY[type(event)](self, event, effects)
             if self.ledger.unchecked:
                 release_outdated_picks(self, effects)
+            if self.ledger.moved:
+                follow_moved_loads(self, effects)
             if self.ties.ends:
                 tell_followers(self, effects)
             if why_not:
@@ -109,6 +112,8 @@ class FleetState(OrderBook):
             if not why_not and type(event) is events.OrderCancelled:
                 effects.notes[position] = self._what_follows(
                     event.order_id, frozenset(effects.orders[told:]))
+            elif not why_not and type(event) is events.DestinationChanged:
+                effects.notes[position] = destinations.note_on(self.order(event.order_id))
             elif not why_not and self.alarms and (note := alarms.note_on(self, event)):
                 effects.notes[position] = note
         self.live.before = None
@@ -324,6 +329,7 @@ _APPLY = {
     **order_acts.APPLY,
     events.CommandSent: commands.send,
     events.CommandAcked: commands.answer,
+    events.DestinationChanged: destinations.change,
     events.StateDigest: _compare,
     events.ButtonPressed: lambda state, event, effects: '',
     events.OrderReleased: recalls.release,

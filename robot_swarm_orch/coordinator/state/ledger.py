@@ -105,7 +105,8 @@ class Ledger:
 
     stock: slot -> id of its load, or '' for a load without an id, as in released snapshots.
     named_by: load id -> the open orders that name it. claimed_by: those that have a robot for it.
-    unchecked: places whose picks must be checked again; empty between events.
+    unchecked: places whose picks must be checked again. moved: loads that orders name, and that
+    have moved. Both are empty between events.
     """
 
     is_open: bool = False
@@ -117,14 +118,19 @@ class Ledger:
     named_by: Dict[str, Set[str]] = field(default_factory=dict)
     claimed_by: Dict[str, Set[str]] = field(default_factory=dict)
     unchecked: Set[str] = field(default_factory=set)
+    moved: Set[str] = field(default_factory=set)
     _reported: int = 0
     _departed: Dict[str, None] = field(default_factory=dict)
     _indexed: Dict[str, Tuple[Set[str], Set[str]]] = field(default_factory=dict)
     journal: Journal = field(default_factory=Journal, compare=False, repr=False)
 
+    def place_of(self, load_id: str) -> Optional[str]:
+        """Return the slot that holds a load, or the station where it was seen last."""
+        return self.loads[load_id].place if load_id in self.loads else None
+
     def slot_of(self, load_id: str) -> Optional[str]:
         """Return the slot that holds a load."""
-        place = self.loads[load_id].place if load_id in self.loads else None
+        place = self.place_of(load_id)
         return place if place and self.stock.get(place) == load_id else None
 
     def robot_of(self, load_id: str) -> Optional[str]:
@@ -176,6 +182,8 @@ class Ledger:
         self.loads[load_id] = Load(place, robot, time_ms, before.is_provisional
                                    if is_provisional is None else is_provisional, trail)
         self._departed.pop(load_id, None)
+        if load_id in self.named_by:
+            self.moved.add(load_id)
         if not self.is_in_stock(load_id):
             self._forget_oldest()
             self._departed[load_id] = None

@@ -98,7 +98,8 @@ def _loads_of(order: OrderRecord) -> Iterator[LoadPlace]:
         yield present
     if order.kind == OrderKind.SEQUENCE:
         for leg in legs_of(order)[order.leg + 1:]:
-            if leg.kind == OrderKind.MOVE and leg.load_id and leg.pick not in order.place_groups:
+            if leg.kind == OrderKind.MOVE and leg.load_id and leg.pick and (
+                    leg.pick not in order.place_groups):
                 yield LoadPlace(leg.load_id, LoadState.STANDS, leg.pick, '', order.order_id)
 
 

@@ -20,8 +20,18 @@ from robot_swarm_orch.domain.recurrence import series_of
 def why_not_pick(state: BaseFleet, order: OrderRecord) -> Optional[str]:
     """Return why the present leg of an order, a transport, must not pick now."""
     pick = order.place('pick')
-    return why_claimed(state, state.ledger, order) or (
+    return why_claimed(state, state.ledger, order) or why_not_follow(order) or (
         why_absent(state.ledger, order, pick) if pick else None)
+
+
+def why_not_follow(order: OrderRecord) -> Optional[str]:
+    """Return why an order that names only its load has nowhere to fetch it from."""
+    if not order.follows_load:
+        return None
+    pick, leg = order.place('pick'), order.present
+    if pick in (leg.drop, *leg.alternates):
+        return OrderReason.LOAD_IS_THERE(load=leg.load_id, place=pick)
+    return None if pick else OrderReason.LOAD_UNLOCATED(load=leg.load_id)
 
 
 def why_claimed(state: BaseFleet, ledger: Ledger, order: OrderRecord) -> Optional[str]:

@@ -105,14 +105,19 @@ def cancel(state, event, effects) -> str:
     return ''
 
 
+def why_no_priority(priority: int) -> str:
+    """Return why an amendment's priority is invalid, '' if it is not."""
+    return f'priority {priority} must be between 0 and 255' if priority > 255 else ''
+
+
 def amend(state, event, effects) -> str:
     """Apply an OrderAmended."""
     order = state.live.get(event.order_id)
     if order is None:
         ended = state.ended.get(event.order_id)
         return unknown_words(state, event.order_id) if ended is None else state.ended_words(ended)
-    if event.priority > 255:
-        return f'priority {event.priority} must be between 0 and 255'
+    if why_not := why_no_priority(event.priority):
+        return why_not
     for one in (order, *state.parts_of(order)):
         if event.priority >= 0:
             one.spec = replace(one.spec, priority=event.priority)

@@ -15,6 +15,7 @@ from typing import Optional
 from robot_swarm_orch.coordinator.state import load_moves, order_dependencies, saga
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.legs import leg_count
+from robot_swarm_orch.coordinator.state.load_following import followed_loads, locate
 from robot_swarm_orch.coordinator.state.load_places import note_step
 from robot_swarm_orch.coordinator.state.load_rules import why_not_pick
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
@@ -94,6 +95,9 @@ class OrderBook:
     def accept(self, order: OrderRecord, effects: Effects) -> None:
         """Let a new order wait for a robot."""
         self.live[order.order_id] = order
+        if followed_loads(order.spec):
+            order.turn = len(self.live) + self.done + self.failed + self.cancelled
+            locate(self.ledger, order)
         self.index_order(order)
         order_dependencies.begin(self, order)
         effects.marks.append(('accepted', order.order_id))
@@ -150,6 +154,7 @@ class OrderBook:
         order.wrong_load = order.meant_load = None
         order.source = order.target = order.origin = order.found_load = ''
         order.attempts = order.misses = order.step = order.held_ms = 0
+        locate(self.ledger, order)
         why_not = self.why_not_ready(order)
         if why_not and order.present.alternates:
             order.target = next((place for place in order.present.alternates
@@ -288,6 +293,8 @@ class OrderBook:
         order.robot = order.chosen = order.target = ''
         if not order.source:
             order.origin = order.found_load = ''
+        if locate(self.ledger, order):
+            self.index_order(order)
         effects.marks.append(('returned', order.order_id))
         if order.attempts >= ATTEMPTS and not order.is_cancelled:
             self.move(order, Event.GAVE_UP, effects, reason)

@@ -96,6 +96,7 @@ class OrderRecord(FlatOrder):
     robot's reason for the last of its `misses`. left_places: the drop places that it gave up after
     failures, each with the log time since which it could not be used. meant_load: the load that
     was in its pick slot when it was placed without a load id, once another order has taken that.
+    turn: of an order that follows a load (`load_following.py`), its number among all orders.
     """
 
     spec: OrderSpec
@@ -136,6 +137,7 @@ class OrderRecord(FlatOrder):
     drop_failure: Optional[str] = None
     left_places: Tuple[Tuple[str, int], ...] = ()
     meant_load: Optional[str] = None
+    turn: int = 0
 
     @property
     def present(self) -> Leg:
@@ -168,6 +170,11 @@ class OrderRecord(FlatOrder):
         """Return the load that this leg must pick, None if it takes whichever is there."""
         return self._as_leg.load_id or self.meant_load or (
             self.found_load or self.order_id if self.source else None)
+
+    @property
+    def follows_load(self) -> bool:
+        """Return whether this leg picks its load wherever the ledger has it."""
+        return bool(self.turn) and self.leg_kind == OrderKind.MOVE and not self._as_leg.pick
 
     @property
     def load_label(self) -> Optional[str]:

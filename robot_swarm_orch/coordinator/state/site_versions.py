@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.legs import Leg
+from robot_swarm_orch.coordinator.state.load_following import followed_places
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.util.wording import first_few
@@ -161,7 +162,8 @@ def orders_there(state: Fleet) -> Iterator[str]:
         return
     places = frozenset(coming.places)
     for order_id, order in dict.items(state.live):
-        if not places.isdisjoint(places_of(order)):
+        if not places.isdisjoint(places_of(order)) or order.turn and not places.isdisjoint(
+                followed_places(state.ledger, order.spec)):
             yield order_id
 
 

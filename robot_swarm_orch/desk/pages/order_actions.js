@@ -4,8 +4,9 @@
 import { ask, download, el, note } from '../dom.js';
 import { retrying } from '../order_ids.js';
 import { counted, localText } from '../wording.js';
-import { PriorityFields, showFirstError } from './order_fields.js';
+import { Field, Invalid, PriorityFields, showFirstError, textInput } from './order_fields.js';
 import { sentence, TIME_ZONE } from './order_labels.js';
+import { Places } from './order_step.js';
 import { DeadlineFields } from './order_timing.js';
 
 /**
@@ -84,6 +85,29 @@ export async function changeDeadline(desk, orders) {
   return await askFor(`Change the deadline of ${named(orders)}`, fields.element,
     () => { due = fields.read(desk.fleetTime); })
     && apply(desk, orders, { change: { deadline: due ? new Date(due).toISOString() : null } }, 'changed');
+}
+
+/** Whether an order has a transport, whose destination can be changed.
+ * @param {import('./order_labels.js').Body | null | undefined} order */
+export function movesLoad(order) {
+  return [order, ...order?.legs ?? []].some((part) => part?.kind === 'move');
+}
+
+/** The fleet's answer says where the load goes, also if it is too late. @param {Desk} desk @param {string} id */
+export async function changeDestination(desk, id) {
+  const groups = await desk.link.get('/place-groups').catch(() => null);
+  const places = new Places(desk.floor, groups?.place_groups ?? {});
+  const field = new Field('New destination', textInput(), {
+    hint: 'A place or place group. It can be changed until the robot begins to set the load down.',
+    parse: (text) => {
+      if (!text) throw new Invalid('Enter a place.');
+      return places.named(text, 'move');
+    } });
+  field.input.setAttribute('list', 'places-to-move');
+  const content = el('div', {}, field.element, ...places.lists);
+  if (await askFor(`Change the destination of ${id}`, content, () => field.read())) {
+    await desk.acts.act('', `/orders/${encodeURIComponent(id)}`, { drop: field.read() }, 'PATCH');
+  }
 }
 
 /** @param {Desk} desk @param {Order[]} orders @param {'csv' | 'xlsx'} type @param {string} name of the list */

@@ -6,7 +6,7 @@ import { button, el, refill } from '../dom.js';
 import { Refused } from '../link.js';
 import { ENDED } from '../orders.js';
 import { causeOf, readStops, whereStopped } from '../standstills.js';
-import { cancelOrders, changeDeadline, changePriority } from './order_actions.js';
+import { cancelOrders, changeDeadline, changeDestination, changePriority, movesLoad } from './order_actions.js';
 import { parametersText } from './order_fields.js';
 import { openOrderForm } from './order_form.js';
 import {
@@ -27,7 +27,7 @@ const EVENTS = {
   OrderPlaced: 'Submitted', OrderAmended: 'Priority or deadline changed', DeadlinesMissed: 'Deadline missed',
   TaskAssigned: 'Assigned', WaitConfirmed: 'Confirmed', WaitTimedOut: 'Nobody confirmed in time',
   OrderRedirected: 'Sent to another destination', PlaceChosen: 'Place chosen', OrderRepeated: 'Due by its schedule',
-  SchedulePaused: 'Schedule paused or resumed',
+  SchedulePaused: 'Schedule paused or resumed', DestinationChanged: 'Destination changed',
   TaskPreempted: 'Robot taken by a more urgent order', OrderCancelled: 'Cancellation requested' };
 /** The reasons of an order whose load was removed; a copy would move that load a second time. */
 const STRANDED = ['load_left', 'load_arrived', 'load_rescued'];
@@ -139,6 +139,7 @@ export class OrderDetail {
         isOpen && button('Show on map', () => desk.choose({ order: this.id })),
         isOpen && operate('Priority …', () => changePriority(desk, [status])),
         isOpen && operate('Deadline …', () => changeDeadline(desk, [status])),
+        isOpen && movesLoad(order) && operate('Destination …', () => changeDestination(desk, this.id)),
         Boolean(order) && !isStranded && operate('Copy', () => openOrderForm(desk, reusable(order))),
         isOpen && operate('Cancel …', () => cancelOrders(desk, [status]))),
       el('div', { className: 'sheet summary' }, statePill(desk, status),

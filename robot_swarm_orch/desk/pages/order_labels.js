@@ -86,7 +86,7 @@ export function lateness(order, now) {
 export function routeOf(order) {
   if (order.legs?.length) return order.legs.map((/** @type {Body} */ leg) => taskOf(leg)).join('; ');
   if (order.places?.length) return order.places.length > 3 ? `${order.places.length} places` : order.places.join(', ');
-  if (order.kind === 'move') return `${order.pick || '…'} → ${order.drop || '…'}`;
+  if (order.kind === 'move') return `${order.pick || order.load_id || '…'} → ${order.drop || '…'}`;
   return [order.action, order.drop].filter(Boolean).join(' at ');
 }
 

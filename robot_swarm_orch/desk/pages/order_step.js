@@ -74,7 +74,8 @@ export class Step {
     this.fields = {
       kind: new Field(isLeg ? 'Kind of step' : 'Kind of order',
         select(Object.entries(KINDS).filter(([kind]) => !isLeg || kind !== 'sequence'))),
-      pick: new Field('From', textInput(), { parse: place }),
+      pick: new Field('From', textInput({ placeholder: 'or enter only the load' }),
+        { parse: (text) => (text || !this.fields.load_id.input.value.trim() ? place(text) : '') }),
       drop: new Field('To', textInput(), { parse: (text) => {
         const name = place(text);
         if (name && this.kind === 'move' && name === this.fields.pick.input.value.trim()) {

@@ -91,11 +91,12 @@ def add_at_once_routes(app: Api, gate: Gate, names: Names) -> None:
             raise invalid('give either cancel or change', 'body')
         ids = list(dict.fromkeys(given.order_ids))
         change = what_changes(gate.port, given.change) if given.change else None
+        drop = given.change.drop if given.change else None
         told = ToldOrderCommand(done=[], refused={})
         for start in range(0, len(ids), _ORDERS_AT_ONCE):
             some = ids[start:start + _ORDERS_AT_ONCE]
             results = await asyncio.gather(*(gate.port.operate(
-                Amendment(one, *change, who(request)) if change
+                Amendment(one, *change, who(request), drop) if change
                 else Cancellation(one, who(request)))
                 for one in some))
             for order_id, (done, reason) in zip(some, results):

@@ -29,6 +29,9 @@ def add_group_routes(app: Api, gate: Gate) -> None:
     @route(app, 'amend_group', '/groups/{group}', 'PATCH', 'orders')
     async def change_group(request: Request, group: GroupName, given: GivenChange) -> ToldAct:
         """Change the priority or deadline of all open orders of a group."""
+        if given.drop:
+            raise Problem('invalid', 'body/drop: an order group has no destination: change its '
+                          'orders, for example with POST /order-commands')
         priority, deadline_s = what_changes(gate.port, given)
         return await _act(gate, request, GroupAmendment(group, priority, deadline_s, who(request)))
 

@@ -130,13 +130,14 @@ def _add_look(app, port, names):
         page = await with_order_terms(port, await _known(port, order_id))
         lines = await _lines_of(port, order_id, page.history)
         told = tell_page(page, lines, port.time_s())
-        if not names.site.place_groups.keys().isdisjoint((told.status.pick, told.status.drop)):
+        if told.status.load_id and not told.status.pick or (
+                names.site.place_groups.keys() & {told.status.pick, told.status.drop}):
             await _add_chosen_places(port, page.status, told.status)
         return told
 
 
 async def _add_chosen_places(port, status, line):
-    """Put the places chosen from place groups into a line; only a search returns them."""
+    """Put the places that the fleet has chosen into a line; only a search returns them."""
     found = await port.ask(OrderSearch(robot=status.robot, after=status.order_id[:-1], limit=500))
     for one in found.orders:
         if (one.order_id, one.leg) == (status.order_id, status.leg) and one.facts is not None:
@@ -180,9 +181,14 @@ def _add_commands(app, gate, names):
 
     @route(app, 'amend', '/orders/{order_id}', 'PATCH', 'orders')
     async def change_order(request: Request, order_id: OrderId, given: GivenChange):
-        """Change the priority or deadline of an open order."""
+        """
+        Change the priority, deadline or destination of an open order.
+
+        After a change of `drop`, the response or problem says where the load goes or went.
+        """
         priority, deadline_s = what_changes(gate.port, given)
-        return await _act(gate, request, Amendment(order_id, priority, deadline_s, who(request)))
+        return await _act(gate, request, Amendment(order_id, priority, deadline_s, who(request),
+                                                   given.drop))
 
     @route(app, 'cancel', '/orders/{order_id}', 'DELETE', 'orders')
     async def cancel_order(request: Request, order_id: OrderId):

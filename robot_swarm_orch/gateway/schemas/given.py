@@ -120,6 +120,9 @@ class GivenChange(Given):
 
     priority: Priority = 100
     deadline: Moment = None
+    drop: Annotated[Optional[Name], Field(
+        description='new destination of the load, a place or place group; possible until the '
+        'drop begins, and not for an order group')] = None
 
 
 class GivenPlace(Given):

@@ -125,7 +125,8 @@ class GivenOrder(_Added, GivenWork):
     order_id: Annotated[Optional[str], Field(
         pattern=ORDER_ID, description='alternative to the Idempotency-Key header')] = None
     kind: KINDS
-    pick: Annotated[Text, Field(description='move: the pickup place or place group')] = ''
+    pick: Annotated[Text, Field(
+        description='move: the pickup place or place group; default: where load_id is')] = ''
     drop: Annotated[Text, Field(
         description='destination of the load or robot; move, go, park, act: may be a place group'
     )] = ''

@@ -82,6 +82,8 @@ class OperationWire:
         fields = {'verb': descriptor.verb, 'operator_id': value.operator_id}
         for one in descriptor.arguments:
             given = getattr(acts[0], one.name)
+            if given is None:
+                continue
             if one.kind is Kind.ROBOTS:
                 given = ' '.join(getattr(act, one.name) for act in acts)
             elif one.kind is Kind.DEADLINE:

@@ -111,6 +111,6 @@ class FleetStock:
         orders = [order for order in self.state.live.values()
                   if any(leg.load_id == load for leg in (order.spec, *order.legs))]
         if any(one.kind != OrderKind.MOVE or one.place_groups or one.after or one.not_before_s
-               or one.appointment_s or one.is_rescue for one in orders):
+               or one.appointment_s or one.is_rescue or not one.pick for one in orders):
             return ()
         return tuple(Link(one.order_id, one.place('pick'), one.place('drop')) for one in orders)

@@ -107,6 +107,9 @@ class StrictJudges(Judges):
         if self.snapshots is not None:
             self.snapshots.feed(entry.index, batch)
         events = self._effective(events)
+        for kind, event in events:
+            if kind == 'DestinationChanged':
+                self._redirected(event.order_id, event.drop)
         self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner)
         self.owner.feed(entry.index, events)
         self.features.feed(events, self.cluster.site.chargers)
@@ -128,6 +131,9 @@ class StrictJudges(Judges):
             self.stock.feed(update)
         if update is not None:
             self.stock.compare()
+
+    def _redirected(self, order_id, drop):
+        """Note the new destination of an order; only scenarios change one."""
 
     def _effective(self, events):
         """Return the events of an entry by which reservations and restrictions are judged."""

@@ -15,8 +15,10 @@ from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.model import Event
+from robot_swarm_orch.sim.scenarios.parse_requests import Send
 from robot_swarm_orch.sim.world import Happening
-from robot_swarm_orch.types import Leg, Order, OrderKind
+from robot_swarm_orch.types import Amendment, Leg, Order, OrderKind
 
 
 class ScenarioCheckers(VehicleCheckers):
@@ -29,7 +31,7 @@ class ScenarioCheckers(VehicleCheckers):
         self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups,
                                      self.stock.excuses.orders if self.stock else ())
         self.ack = _SubmissionChecker({order.order_id for order in orders})
-        if fleet.script.check_log:
+        if fleet.script.check_log or any(map(_changes_destination, fleet.script.events)):
             self.snapshots = SnapshotChecker()
         self.blind_driving = BlindDrivingChecker(fleet.options.robot)
 
@@ -42,11 +44,22 @@ class ScenarioCheckers(VehicleCheckers):
             self.blind_driving.feed(fleet.now_s, robot.name, robot.boots, fleet.lidars[robot.name],
                                     speed_mps > STILL_MPS)
 
+    def _redirected(self, order_id: str, drop: str) -> None:
+        if isinstance(self.order, DeliveryChecker):
+            self.order.redirect(order_id, drop)
+
     def _effective(self, events: Sequence[Tuple[str, object]]) -> Sequence[Tuple[str, object]]:
         """Leave out rejected commands: the checkers know only the rules for sensible ones."""
         rejected = self.snapshots.rejected if self.snapshots else ()
         return [(kind, event) for position, (kind, event) in enumerate(events)
                 if position not in rejected or not hasattr(event, 'operator_id')]
+
+
+def _changes_destination(event: Event) -> bool:
+    """Return whether the checkers need a fleet state, to know if the event came in time."""
+    command = event.command
+    return bool(isinstance(command, Amendment) and command.drop
+                or isinstance(command, Send) and command.values.get('drop'))
 
 
 class DeliveryChecker(OrderJudge):
@@ -94,6 +107,11 @@ class DeliveryChecker(OrderJudge):
         if left != []:
             for step in ('pick', 'drop'):
                 self._starts.pop((happening.order, step), None)
+
+    def redirect(self, order_id: str, drop: str) -> None:
+        """Expect the last load of an order at a destination that the fleet has accepted."""
+        if left := self._left.get(original_of(order_id)):
+            left[-1] = (drop, *self._groups().get(drop, ()))
 
     def close(self, ended: Collection[str]) -> None:
         """Judge the orders that are reported as DONE."""

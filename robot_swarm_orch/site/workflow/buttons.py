@@ -79,7 +79,7 @@ def _leg(fields: Any, types: Mapping[str, Any], site: Site) -> Leg:
     if kind not in kinds:
         raise ValueError(f'kind is {kind!r}: use one of {", ".join(kinds)}')
     for key in _NEEDS[kind]:
-        if not fields.get(key):
+        if not fields.get(key) and not (key == 'pick' and fields.get('load_id')):
             raise ValueError(f'an order of kind {kind} needs {key}')
     own, of_pick, of_drop = (parameters_of({
         str(name): value for name, value in fields.get(key, {}).items()}) for key in _PARAMETERS)

@@ -40,7 +40,7 @@ class Fleet:
         self.bids = BidBook(term, view.config.bid_period_s)
         self.forecast, self.plugins = Forecast(view), PluginCalls(view)
         self.charging = EnergyManager(self.forecast, self.plugins)
-        self.loads = LoadSequence(view.state, view.site)
+        self.loads = LoadSequence(view.state, view.site, view.parts.ros_time)
         self.groups, self.starts = PlaceGroups(view, self.loads), OrderStarts(view, command)
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,

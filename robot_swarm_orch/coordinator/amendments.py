@@ -1,0 +1,68 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Checks a new destination against the site and the order's robot, which the fleet state cannot.
+
+The check is made when the change is proposed, so that no decision lies between the two.
+"""
+
+from dataclasses import replace
+from typing import Optional, Union
+
+from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
+from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
+from robot_swarm_orch.coordinator.intake import why_no_transport
+from robot_swarm_orch.coordinator.state import destinations, saga
+from robot_swarm_orch.coordinator.state.events import DestinationChanged
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.orders import OrderKind
+from robot_swarm_orch.site.workflow.place_groups import places_for
+from robot_swarm_orch.util.spelling import composed
+
+
+def checked(event: DestinationChanged, view: Availability,
+            groups: PlaceGroups) -> Union[DestinationChanged, str]:
+    """Return the event to propose, or why the destination is rejected."""
+    order, drop = view.state.live.get(event.order_id), composed(event.drop)
+    event = replace(event, drop=drop, is_group=drop in view.site.place_groups)
+    if order is None or destinations.why_fixed(order):  # the fleet state answers
+        return event
+    if why_not := _why_invalid(order, drop, view):
+        return event if destinations.is_met(order, drop) else why_not
+    if not order.robot:
+        return event
+    place = destinations.destination_of(order)
+    if place in view.site.place_groups.get(drop, ()) and not view.state.slots.why_reserved(
+            place, order.order_id):
+        return replace(event, kept_place=place)
+    return replace(event, unusable=str(_why_unusable(order, event, view, groups)) or None)
+
+
+def _why_invalid(order: OrderRecord, drop: str, view: Availability) -> Optional[str]:
+    """Return why an order could not have been submitted with a destination."""
+    leg, coming = destinations.last_transport(order), view.state.versions.coming
+    if destinations.is_last_transport(order) and (order.robot or order.source):
+        leg = replace(leg, pick=order.place('pick') or leg.pick, load_id=order.load_of_leg)
+    if drop == leg.pick or destinations.is_last_transport(order) and drop == order.refuge:
+        why_not: Optional[str] = (f'{drop} is where its load is picked up: cancel the order to '
+                                  'leave it there')
+    elif coming is not None and drop in coming.places:
+        why_not = f'a site change in progress affects {drop}: try again later'
+    else:
+        why_not = why_no_transport(replace(leg, drop=drop, alternates=()), view.site)
+    return why_not and destinations.rejection(order, why_not)
+
+
+def _why_unusable(order: OrderRecord, event: DestinationChanged, view: Availability,
+                  groups: PlaceGroups) -> str:
+    """Return why the robot of an order cannot deliver to the new destination."""
+    drop, robot = event.drop, order.robot
+    if not destinations.is_last_transport(order) or order.state in saga.SETTING_DOWN:
+        places = places_for(view.site, drop, OrderKind.MOVE) if event.is_group else (drop,)
+        return why_none(view.why_closed(robot, place) for place in places)
+    amended = replace(order, spec=destinations.with_destination(order.spec, drop), target='',
+                      place_groups=order.place_groups + (drop,) * event.is_group)
+    if event.is_group:
+        return groups.why_not_begin(amended, robot, {})
+    pick = None if order.state in saga.CARRYING else order.place('pick')
+    return view.why_no_drop(amended, drop) or view.why_closed(robot, drop, pick)

@@ -1,0 +1,143 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A new destination ends in one delivery, and the answer says where."""
+
+import pytest
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.types import Amendment, Cancellation, Confirmation, Drain
+from small_store import move, SITE, Store
+
+ORDER = move('o', 'B', 'A')
+
+
+@pytest.mark.parametrize('drop', ['C', 'far'])
+@pytest.mark.parametrize('state', [State.TO_PICK, State.PICKING, State.TO_DROP])
+def test_a_load_goes_to_its_new_place_or_group_and_a_repeat_changes_nothing(state, drop):
+    store = Store({**ORDER, 'alternates': ['dock']}).reach(state)
+    assert store.amend(drop, priority=7) == (True, f'order o now goes to {drop}')
+    assert store.amend(drop)[0] and store.order().priority == 7
+    assert store.finish() == ['C']
+    delivered = 'order o has already delivered its load to C'
+    assert (store.amend(drop), store.amend('B')) == ((True, delivered), (False, delivered))
+
+
+def test_a_loaded_robot_keeps_its_destination_if_the_new_one_is_unusable():
+    store = Store(ORDER, check_log=True).reach(State.PICKING)
+    for drop, why in (('D', 'D holds the load Q'), ('dok', "did you mean 'dock'"),
+                      ('p1', 'not for loads'), ('A', 'cancel the order')):
+        done, reason = store.amend(drop, priority=7)
+        assert not done and reason.startswith('order o still goes to B: ') and why in reason
+    assert store.amend('near') == (True, 'order o now goes to B')
+    assert store.finish() == ['B'] and store.order().priority == 100
+
+
+def test_a_rack_level_beyond_its_reach_takes_the_order_from_an_empty_robot_only():
+    site = {**SITE, 'places': {**SITE['places'], 'top': ['storage', 'n1', {'height_m': 3}],
+                               'C': ['storage', 'n1', {'height_m': 0}]},
+            'robots': {'low': {'names': 'r1', 'reach_m': 1}}}
+    keys = {'site': site, 'robots': {'r1': {'at': 'p1'}, 'r2': {'at': 'p2'}}}
+    done, reason = Store(ORDER, **keys).reach(State.TO_DROP).amend('top')
+    assert not done and 'reach' in reason
+    store = Store(ORDER, **keys).reach(State.TO_PICK)
+    assert store.order().robot == 'r1' and store.amend('top')[0]
+    assert store.finish() == ['top'] and store.order().robot == 'r2'
+
+
+def test_of_two_loads_that_are_sent_to_one_slot_at_once_only_one_goes_there():
+    store = Store(ORDER, move('q', 'dock', 'D', 'Q'),
+                  robots={'r1': {'at': 'A'}, 'r2': {'at': 'D'}}).reach(State.TO_DROP)
+    for order_id in 'oq':
+        store.fleet.replicas['c1'].operate(store.fleet.hosts['c1'].clock.at(store.fleet.now_s),
+                                           Amendment(order_id, drop='C'), order_id)
+    assert store.wait(0.2).answers[-2:] == [
+        (True, 'order o now goes to C'),
+        (False, 'order q still goes to dock: C is where order o sets its load down')]
+
+
+@pytest.mark.parametrize('steps', range(6))
+def test_an_assignment_in_the_same_log_entry_does_not_restore_the_old_destination(steps):
+    store = Store(move('o', 'D', 'A', alternates=['B']), events=[{'drain': 'r1'}])
+    store.reach(State.WAITING).command(Drain('r1', False))
+    assert store.wait(0.1 * steps).amend('C')[0]
+    assert store.reach(State.PICKING, State.TO_DROP).order().place('drop') == 'C'
+
+
+def test_a_robot_that_waits_for_a_person_leaves_and_needs_a_new_confirmation():
+    store = Store({**ORDER, 'confirm': {'at': 'drop'}}).reach(State.AT_DROP)
+    assert store.amend('C')[0]
+    assert not store.reach(State.AT_DROP).command(Confirmation('o', 1))[0]
+    assert store.command(Confirmation('o', 2))[0] and store.finish() == ['C']
+
+
+def test_in_a_sequence_the_last_transport_gets_the_new_destination():
+    store = Store({'order_id': 'o', 'kind': 'sequence', 'legs': [
+        {'kind': 'move', 'load_id': 'P', 'drop': 'B'},
+        {'kind': 'move', 'load_id': 'P', 'drop': 'C'}, {'kind': 'go', 'drop': 'p1'}]})
+    assert store.reach(State.TO_DROP).amend('A')[0]
+    assert store.reach(State.GOING).amend('C') == (
+        False, 'order o has already delivered its load to A')
+    assert store.finish() == ['B', 'A']
+
+
+def test_an_order_that_is_cancelled_or_moves_no_load_gets_no_new_destination():
+    store = Store(ORDER, {'order_id': 'go', 'kind': 'go', 'drop': 'p1', 'after': ['o']})
+    store.reach(State.PICKING).command(Cancellation('o'))
+    assert store.amend('C') == (False, OrderReason.ORDER_ENDING(order='o'))
+    assert store.command(Amendment('go', drop='C')) == (
+        False, OrderReason.NO_TRANSPORT(order='go'))
+    assert store.finish() == ['A']
+
+
+def test_a_scenario_file_changes_a_destination():
+    result = Store(ORDER, expect=[{'pallet': 'P', 'at': 'C'}],
+                   events=[{'at_s': 3, 'amend': {'order_id': 'o', 'drop': 'C'}}]).run.finish()
+    assert result.passed, result.summary()
+
+
+# Races
+
+def racing_store(fault, vda5050, seed):
+    keys = {'coordinators': 3} if 'leader' in fault else {}
+    if 'loss' in fault:
+        keys['network'] = {'loss_ratio': 0.2, 'delay_s_mean': 0.02, 'duplicate_ratio': 0.1}
+    return Store(ORDER, seed=seed, step_s=0.01, robots={'r1': {'at': 'A', 'vda5050': vda5050}},
+                 **keys)
+
+
+def race(store, at_s, fault, delay_s):
+    """Amend at a time, and inject a fault after a delay; return where the load went."""
+    fleet = store.fleet
+
+    def inject():
+        store.wait(delay_s)
+        if 'leader' in fault:
+            fleet.kill_replica(store.until(fleet.leader).fleet.leader())
+        if 'robot' in fault:
+            fleet.restart_robot('r1')
+    done, reason = store.wait(at_s).command(Amendment('o', drop='C'), inject)
+    place = OrderReason.read(reason).args['place']
+    assert place == ('C' if done else 'B') and store.finish() == [place], (at_s, reason)
+    assert store.order().state == State.DONE and store.amend('C')[0] == done
+    return place
+
+
+def sweep(fault, vda5050, offsets_s, delays_s, seed=1):
+    """Race at offsets from the time at which the undisturbed order begins its drop."""
+    drop_s = racing_store(fault, vda5050, seed).reach(State.DROPPING).fleet.now_s
+    return [race(racing_store(fault, vda5050, seed), drop_s + offset_s, fault, delay_s)
+            for offset_s in offsets_s for delay_s in delays_s]
+
+
+@pytest.mark.parametrize('fault, vda5050', [('leader loss', False), ('robot', False), ('', True)])
+def test_an_amendment_that_races_the_drop_ends_with_one_delivery(fault, vda5050):
+    assert set(sweep(fault, vda5050, (-0.3, -0.02, 0.0), (0.1,))) == {'B', 'C'}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('vda5050', [False, True])
+@pytest.mark.parametrize('fault', ['loss', 'leader', 'robot', 'leader robot loss'])
+def test_an_amendment_at_any_time_around_the_drop_ends_with_one_delivery(fault, vda5050):
+    offsets_s = (-1.0, -0.2, -0.1, -0.06, -0.04, -0.02, -0.01, 0.0, 0.5, 0.8)
+    delays_s = (0.0,) if fault == 'loss' else (0.01, 0.1)
+    assert set(sweep(fault, vda5050, offsets_s, delays_s, seed=2)) == {'B', 'C'}

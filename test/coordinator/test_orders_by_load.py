@@ -1,0 +1,64 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""An order that names only a load fetches it from where the ledger has it."""
+
+import pytest
+from robot_swarm_orch.coordinator.intake import why_not_located
+from robot_swarm_orch.coordinator.state.ledger import Ledger
+from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Cancellation, Order, OrderKind, OrderState, SlotWord, Stranding
+from small_store import move, SITE, Store
+
+
+def test_orders_for_one_load_run_as_they_were_submitted_whatever_their_priorities():
+    store = Store(move('z', 'B', priority=0), move('y', 'dock', 'B'), move('x', 'A', priority=200),
+                  move('o', 'far', priority=255), coordinator={'drop_wait_s': 2}, check_log=True)
+    assert store.finish() == ['B', 'dock', 'A', 'C']
+
+
+def test_a_load_that_only_an_earlier_order_knows_is_fetched_from_the_place_chosen_for_it():
+    store = Store(move('in', 'far', 'dock', 'N'), move('o', 'B', load_id='N'))
+    assert store.finish() == ['C', 'B']
+
+
+@pytest.mark.parametrize('command, drops', [
+    (Cancellation('first'), ['A', 'dock']), (Stranding('r1', 'C'), ['B', 'dock'])])
+def test_an_order_follows_a_load_whose_earlier_order_is_interrupted(command, drops):
+    store = Store(move('first', 'B', 'A'), move('o', 'dock', at_s=2, priority=255))
+    assert store.reach(State.WAITING).reach(State.TO_DROP, order_id='first').command(command)[0]
+    assert store.finish() == drops
+
+
+def test_a_robot_on_its_way_turns_to_where_a_person_has_reported_the_load():
+    store = Store(move('o', 'dock'), robots={'r1': {'at': 'p2'}}).reach(State.TO_PICK)
+    store.command(SlotWord('C', True, 'P'))
+    assert store.finish() == ['dock'] and store.order().place('pick') == 'C'
+
+
+def test_a_duplicate_fails_and_does_not_fetch_the_load_back():
+    store = Store(move('first', 'B'), move('again', 'B'), move('o', 'A'))
+    assert store.finish() == ['B', 'A']
+    again = store.order('again')
+    assert (again.state, again.reason) == (State.FAILED, 'the load P is already at B')
+
+
+def test_an_order_fails_if_its_load_stays_missing():
+    store = Store(move('o', 'B'), robots={'r1': {'at': 'p2'}}, coordinator={'drop_wait_s': 2})
+    store.reach(State.TO_PICK).command(SlotWord('A', False))
+    assert store.reach(State.FAILED).order().reason == 'the location of the load P is unknown'
+
+
+@pytest.mark.parametrize('load_id, words', [('X', "load 'X' is unknown"), ('Q', 'already at D')])
+def test_a_load_that_is_unknown_or_already_there_is_rejected(load_id, words):
+    store = Store(move('o', 'D', load_id=load_id))
+    status = store.until(lambda: store.fleet.statuses).fleet.statuses['o']
+    assert status.state == OrderState.REFUSED and words in status.reason
+
+
+def test_an_order_by_load_needs_the_open_ledger_and_a_place_that_the_site_still_has():
+    order, site = Order('o', '', OrderKind.MOVE, '', 'B', 'P'), load_site(SITE)
+    assert 'upgrade' in why_not_located(order, Ledger(), site, tuple)
+    ledger = Ledger(is_open=True)
+    ledger.move('P', 0, place='removed_dock')
+    assert 'is unknown' in why_not_located(order, ledger, site, lambda: [order])
