@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A new destination ends in one delivery, and the answer says where."""
 
+from lane_hall import lane_hall
 import pytest
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -42,6 +43,22 @@ def test_a_rack_level_beyond_its_reach_takes_the_order_from_an_empty_robot_only(
     store = Store(ORDER, **keys).reach(State.TO_PICK)
     assert store.order().robot == 'r1' and store.amend('top')[0]
     assert store.finish() == ['top'] and store.order().robot == 'r2'
+
+
+def test_a_robot_inside_a_deep_lane_is_sent_to_another_lane_but_not_behind_a_load():
+    store = Store(move('o', 'A'), site=lane_hall(), robots={'r1': {'at': 'park_3'}},
+                  pallets={'stock': {'B3': 'P', 'F2': 'Q'}}, check_log=True)
+    done, reason = store.reach(State.TO_DROP).amend('F3')
+    assert not done and 'F3 is behind Q at F2' in reason
+    inside = store.fleet.site.places['A2'].node
+    store.until(lambda: inside in store.fleet.replicas['c1'].state.keeper.owner)
+    assert store.amend('F')[0] and store.finish() == ['F1']
+
+
+def test_a_destination_cannot_change_while_a_coordinator_lacks_the_ledger():
+    store = Store(ORDER).reach(State.TO_DROP)
+    store.fleet.replicas['c1'].state.ledger.is_open = False
+    assert store.amend('C') == (False, 'upgrade all coordinators before you change a destination')
 
 
 def test_of_two_loads_that_are_sent_to_one_slot_at_once_only_one_goes_there():

@@ -2,10 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """An order that names only a load fetches it from where the ledger has it."""
 
+from datetime import datetime
+
+from lane_hall import LaneRun
 import pytest
 from robot_swarm_orch.coordinator.intake import why_not_located
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.sheets.orders import read_orders
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Cancellation, Order, OrderKind, OrderState, SlotWord, Stranding
 from small_store import move, SITE, Store
@@ -34,6 +38,26 @@ def test_a_robot_on_its_way_turns_to_where_a_person_has_reported_the_load():
     store = Store(move('o', 'dock'), robots={'r1': {'at': 'p2'}}).reach(State.TO_PICK)
     store.command(SlotWord('C', True, 'P'))
     assert store.finish() == ['dock'] and store.order().place('pick') == 'C'
+
+
+def test_orders_for_one_load_keep_their_turns_when_the_coordinator_restarts():
+    store = Store(move('z', 'B'), move('y', 'C'), move('o', 'A'), check_log=True,
+                  events=[{'at_s': 2, 'for_s': 1, 'kill': 'leader'}])
+    assert store.finish() == ['B', 'C', 'A']
+
+
+def test_an_order_for_a_buried_load_waits_for_the_order_that_names_the_one_in_front():
+    run = LaneRun([move('back', 'dock_1'), move('front', 'dock_1', load_id='Q')],
+                  {'A3': 'P', 'A2': 'Q'}, robots=1, coordinator={'drop_wait_s': 2})
+    assert run.passed().picks == [('Q', 'A2'), ('P', 'A3')]
+
+
+def test_a_spreadsheet_and_a_button_may_name_only_the_load_and_its_destination():
+    sheet = read_orders('wave.csv', datetime(2030, 1, 1), data=b'Load,To\nP,dock\n')
+    site = load_site({**SITE, 'buttons': {
+        'call': {'order': {'kind': 'move', 'load_id': 'P', 'drop': 'dock'}}}})
+    for order in (sheet.orders[0].order, site.buttons['call'].order):
+        assert (order.kind, order.pick, order.load_id) == (OrderKind.MOVE, '', 'P')
 
 
 def test_a_duplicate_fails_and_does_not_fetch_the_load_back():

@@ -96,6 +96,7 @@ def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
         watcher.until(lambda: watcher.ended('dds-2'), 'the order has ended')
 
 
+@pytest.mark.extended
 def test_a_load_is_fetched_by_its_id_and_redirected_just_before_its_drop(fleet, watcher):
     """The robot waits for a person at each destination, so the change is always in time."""
     def swarm(line):
