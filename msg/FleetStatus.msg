@@ -43,3 +43,4 @@ bool no_escape_routes               # during an alarm: true if the site defines 
 uint32[] obstructed                 # nodes taken up by robots that cannot drive (offline, stopped, paused, manual), sorted; routes avoid them
 uint32[] vehicle_lanes              # lanes that tracked vehicles occupy or are about to enter, as pairs of nodes; at most 128 lanes
 uint8[] vehicle_delays              # for each lane of vehicle_lanes, the delay that a route over it should expect, in either direction [s]
+uint32[] lane_dividers              # for each first-in-first-out deep lane, the edge that separates its entry side from its exit side, as a pair of nodes; no route crosses it

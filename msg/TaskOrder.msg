@@ -15,7 +15,7 @@ uint8 KIND_SEQUENCE=6               # execute `legs` in turn, all with one robot
 uint8 KIND_ACT=7                    # run a custom action at `drop`; OrderTerms names the action
 uint8 kind                          # one of KIND_*
 
-string pick                         # KIND_MOVE: station or storage place where the load is
+string pick                         # KIND_MOVE: station or storage place where the load is; empty: where the ledger has `load_id`
 string drop                         # destination place; empty with KIND_MOVE or KIND_GO: only queries the status of order_id
 string[] alternates                 # KIND_MOVE: alternative destinations if `drop` is blocked or occupied, best first
 string[] places                     # KIND_INSPECT: places to inspect
