@@ -49,6 +49,9 @@ FEATURES = {
     'docking': ({**FREE_LANE, 'site': DOCKS,
                  'orders': [{'kind': 'move', 'pick': 'bin', 'drop': 'dock'}]},
                 lambda agent: agent.docking.is_moving),
+    'loaded': ({**FREE_LANE, 'events': [{'at_s': 3, 'load': 'r001'}], 'duration_s': 6, 'site': {
+        **LANE, 'robots': {'truck': {'names': 'r*', 'loaded_brake_mps2': 0.5}}}},
+        lambda agent: agent.config.brake_mps2 == 0.5),
     'passing': ({**BLOCKED_LANE, 'site': {**LANE, 'passing': {'free_m': 3.0}}},
                 lambda agent: agent.situation.body and abs(agent.situation.body.pose.y_m) > 0.5),
     'plugin': ({**BLOCKED_LANE, 'robots': {'r001': {'at': 'park', 'path_follower': True}}},

@@ -27,12 +27,12 @@ def hall(**limits):
             'robots': {'truck': {'names': 'r*', **limits}}}
 
 
-def start(vda5050=False, **more):
+def start(driver=None, **more):
     run = Run(load_scenario({
         'site': hall(**LIMITS), 'step_s': 0.05, 'duration_s': 70, 'orders': [MOVE],
         'robot': {'speed_mps': 2, 'acceleration_mps2': 2, 'brake_mps2': 2},
-        'world': {'pick_s': 1, 'drop_s': 1}, 'robots': {'r1': {'at': 'A', 'vda5050': vda5050}},
-        **more}))
+        'world': {'pick_s': 1, 'drop_s': 1},
+        'robots': {'r1': {'at': 'A', **({driver: True} if driver else {})}}, **more}))
     run.fleet.judges.overshoot = OvershootChecker(run.fleet.site, 0.1)
     return run
 
@@ -50,10 +50,10 @@ def top_speeds(run):
     return top
 
 
-@pytest.mark.parametrize('vda5050', [False, True])
-def test_a_robot_is_slow_with_its_load_and_fast_again_after_the_drop(vda5050):
+@pytest.mark.parametrize('driver', [None, 'vda5050', 'path_follower'])
+def test_a_robot_is_slow_with_its_load_and_fast_again_after_the_drop(driver):
     back = {'order_id': 'back', 'kind': 'go', 'drop': 'A', 'after': ['o']}
-    assert top_speeds(start(vda5050, orders=[MOVE, back])) == pytest.approx([2, 1.2], abs=0.02)
+    assert top_speeds(start(driver, orders=[MOVE, back])) == pytest.approx([2, 1.2], abs=0.02)
 
 
 def test_a_robot_whose_load_state_is_unknown_drives_as_if_loaded(monkeypatch):
@@ -79,7 +79,8 @@ def test_a_loaded_robot_stays_inside_its_reservation_when_disturbed_at_speed(fau
     (LoadActions, 'is_empty', True, 'faster than its loaded_speed_mps')])
 def test_a_robot_that_ignores_its_load_is_caught(monkeypatch, owner, name, mutant, finding):
     monkeypatch.setattr(owner, name, mutant)
-    assert finding in ' '.join(start(owner is LoadActions).finish().violations)
+    run = start('vda5050' if owner is LoadActions else None)
+    assert finding in ' '.join(run.finish().violations)
 
 
 def test_the_leader_predicts_the_slower_trip_and_waits_for_the_longer_stop(monkeypatch):

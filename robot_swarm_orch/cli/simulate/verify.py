@@ -109,6 +109,11 @@ def add_verify(verbs) -> None:
     add('--operator', action='store_true',
         help='send random orders, commands, queries and site changes; implies --sites')
     add_ordinary_day(command, None, 'in every fifth seed of --sites and --combinations')
+    add('--storage', action='store_true', default=None,
+        help='with --combinations or --operator: racks, deep lanes, loaded speeds, orders by load '
+        'and amended destinations in every seed (default: in every fourth)')
+    add('--no-storage', action='store_false', dest='storage', default=None,
+        help='leave these out of every seed')
     add('--shrink-runs', type=int, default=_SHRINK_RUNS, metavar='N',
         help='with --operator: most runs to spend on shrinking each failed seed; 0: save it whole '
         '(default: %(default)s)')
@@ -142,7 +147,7 @@ def _verify_sites(options: argparse.Namespace) -> int:
         options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
         options.combinations, options.operator, options.shrink_runs, options.relays,
-        options.ordinary_day))
+        options.ordinary_day, options.storage))
 
 
 def _verify(options) -> int:
@@ -151,6 +156,8 @@ def _verify(options) -> int:
         raise ConfigError(f'--shrink-runs is {options.shrink_runs}: it must be 0 or more')
     if options.shrink_runs != _SHRINK_RUNS and not options.operator:
         raise ConfigError('--shrink-runs applies to the random operator: add --operator')
+    if options.storage and not (options.combinations or options.operator):
+        raise ConfigError('--storage applies to two modes: add --combinations or --operator')
     if options.sites or options.combinations or options.operator:
         return _verify_sites(options)
     if options.breakdowns:

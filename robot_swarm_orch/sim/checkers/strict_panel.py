@@ -62,7 +62,7 @@ class StrictJudges(Judges):
         self.snapshots = self.overshoot = self.stock = self.pallet_contact = None
         if (pallets := cluster.world.pallets) is not None:
             self.stock = StockChecker(pallets, lambda: cluster.now_s)
-            self._fleet_stock = FleetStock()
+            self.fleet_stock = FleetStock()
             self._pallet_work = PalletWork(cluster.world, pallets, self.stock,
                                            cluster.options.pallets.restocks)
             self.pallet_contact = PalletContactChecker(cluster.world, pallets, self._is_recorded,
@@ -125,7 +125,7 @@ class StrictJudges(Judges):
 
     def _check_stock(self, index, batch):
         update = None
-        for update in self._fleet_stock.updates(index, batch):
+        for update in self.fleet_stock.updates(index, batch):
             self._pallet_work.make_true(update)
             self._pallet_work.restock(update)
             self.stock.feed(update)

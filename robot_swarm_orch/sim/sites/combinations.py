@@ -25,6 +25,8 @@ from robot_swarm_orch.sim.sites.geometry import add_free_zone, site_document, SM
 from robot_swarm_orch.sim.sites.layout import Cell, Layout
 from robot_swarm_orch.sim.sites.lidar_faults import with_lidars
 from robot_swarm_orch.sim.sites.relay_faults import with_relays
+from robot_swarm_orch.sim.sites.storage import (
+    add_storage, describe_storage, draw_storage_work, ROOM, STORAGE)
 from robot_swarm_orch.sim.sites.workload import with_pallets
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
@@ -68,6 +70,7 @@ def generate_combination(seed: int, features: Sequence[str], keeps_out: bool = T
     """
     Return a scenario that uses some features; raise the last SiteError if no site is valid.
 
+    features: may include `storage`, which is not part of the array.
     keeps_out: VDA 5050 vehicles are kept out of free zones, and get no lidars.
     """
     family = 'floors' if 'lift' in features else Random(f'family {seed}').choice(
@@ -94,12 +97,14 @@ def _attempt(rng: Random, family: str, features: Collection[str],
     """Return a scenario, or None if its places do not fit or its lanes could deadlock."""
     kinds = [STATION] * 3 + [CHARGER] + [PARKING] * 2 + [STATION, PARKING] * (
         'site_change' in features)
-    layout = FAMILIES[family](rng, len(kinds))
-    if 'free_zone' in features and not add_entrances(rng, layout) or not add_places(
-            rng, layout, kinds):
+    layout = FAMILIES[family](rng, len(kinds) + ROOM * (STORAGE in features))
+    if 'free_zone' in features and not add_entrances(rng, layout):
+        return None
+    cells = add_storage(rng, layout) if STORAGE in features else None
+    if STORAGE in features and cells is None or not add_places(rng, layout, kinds):
         return None
     stations = [cell for cell, kind in layout.places.items() if kind == STATION]
-    resting = [cell for cell, kind in layout.places.items() if kind != STATION]
+    resting = [cell for cell, kind in layout.places.items() if kind in (CHARGER, PARKING)]
     # A site change adds a station and removes a parking place.
     added, removed = ([stations.pop()], [resting[-1]]) if 'site_change' in features else ([], [])
     if 'door' in features:
@@ -110,6 +115,8 @@ def _attempt(rng: Random, family: str, features: Collection[str],
     docked = rng.sample(stations, 2) if 'docking' in features else []
     whole = site_document(rng, layout, family, rng.uniform(2.0, 2.4))
     _add_rules(rng, whole, layout, features, stations, docked + added * bool(docked))
+    if cells:
+        describe_storage(rng, whole, cells, {**_AGILE, 'speed_mps': _SPEED_MPS})
     lasting = load_site(_without(whole, added + removed))
     names = [f'{SMALL}1', f'{_TRUCK}2', f'{_VEHICLE if "vda5050" in features else _TRUCK}3']
     starts = dict(zip(names, rng.sample(resting, len(names))))
@@ -124,7 +131,8 @@ def _attempt(rng: Random, family: str, features: Collection[str],
     if pads and keeps_out and 'vda5050' in features:
         whole['areas']['entrances'] = {'nodes': [cell.name for cell in layout.entrances],
                                        'only': [SMALL, _TRUCK]}
-    whole['place_groups'] = {'stations': named(stations)} if 'groups' in features else {}
+    whole.setdefault('place_groups', {}).update(
+        {'stations': named(stations)} if 'groups' in features else {})
     orders: List[Document] = []
     for name, start in starts.items():
         is_vehicle = name.startswith(_VEHICLE)
@@ -149,11 +157,16 @@ def _attempt(rng: Random, family: str, features: Collection[str],
         events.append({'at_s': round(rng.uniform(5.0, calm_s), 1), 'change_site': changed})
         orders.append({'order_id': 'new', 'at_s': round(calm_s + trip_s), 'kind': 'move',
                        'pick': named(added)[0], 'drop': rng.choice(named(stations))})
+    stock: Document = {}
+    if cells:
+        stored = draw_storage_work(rng, whole, named(stations), names[1:], trip_s)
+        orders, events = orders + stored.orders, events + stored.events
+        stock = {'pallets': {'stock': stored.stock}}
     work = draw_settings(rng, site, len(names), _SPEED_MPS, trip_s, orders, events)
     work['robot'].update(_AGILE)
     is_replicated = rng.random() < _REPLICATED_SHARE
     return {
-        **work, 'coordinator': PERIODS, 'coordinators': 3 if is_replicated else 1,
+        **work, **stock, 'coordinator': PERIODS, 'coordinators': 3 if is_replicated else 1,
         'step_s': 0.01 if is_replicated else 0.1,
         'site': first, 'authentication': 'authentication' in features,
         'confirm_every_s': 3 * ('confirmations' in features),

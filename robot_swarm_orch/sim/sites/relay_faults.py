@@ -38,7 +38,8 @@ def _meeting_in_zone(scenario: Document, waiting: str, coming: str) -> Document:
     robots = scenario['robots']
     return {**scenario, 'robots': {**robots, waiting: {**robots[waiting], 'at': 'bay'}},
             'orders': [{'order_id': 'meet', 'kind': 'go', 'robot': coming, 'drop': 'pad_1'},
-                       *({**order, 'after': ['meet']} for order in scenario['orders'])]}
+                       *({**order, 'after': ['meet', *order.get('after', ())]}
+                         for order in scenario['orders'])]}
 
 
 def _event(at_s: float, for_s: float, **action: object) -> Document:

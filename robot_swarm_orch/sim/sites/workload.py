@@ -82,11 +82,14 @@ def with_pallets(scenario: Document) -> Document:
     """Return a scenario with real pallets, in which about half the transports name their load."""
     seed = scenario['seed']
     rng, readers = Random(f'loads {seed}'), draw_readers(seed, scenario['robots'])
-    orders = [{**order, 'load_id': f'L-{order["order_id"]}'}
-              if order['kind'] == 'move' and rng.random() < 0.5 else order
+    lanes = scenario['site'].get('deep_lanes', ())
+    orders = [{**order, 'load_id': order.get('load_id', f'L-{order["order_id"]}')}
+              if order['kind'] == 'move' and order.get('pick') not in lanes
+              and rng.random() < 0.5 else order
               for order in scenario['orders']]
     return {**scenario, 'orders': orders,
-            'pallets': {'readers': {name: kind.value for name, kind in readers.items()}}}
+            'pallets': {**scenario.get('pallets', {}),
+                        'readers': {name: kind.value for name, kind in readers.items()}}}
 
 
 def draw_orders(rng: Random, site: Site, robots: Sequence[str], may_pin: bool) -> List[Document]:

@@ -22,6 +22,7 @@ from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.combinations import FEATURES, features_of, generate_combination
 from robot_swarm_orch.sim.sites.ordinary_day import with_ordinary_day
+from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.generated_trial import (
     LivenessCheckers, run_generated, SeedOutcome)
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
@@ -135,9 +136,10 @@ class CombinationCheckers(LivenessCheckers):
 
 
 def run_combination(seed: int, relays: bool = False,
-                    ordinary_day: Optional[float] = 0.0) -> SeedOutcome:
+                    ordinary_day: Optional[float] = 0.0,
+                    storage: Optional[bool] = False) -> SeedOutcome:
     """Generate and run the row of a seed; it fails if the product refuses it."""
-    features = features_of(seed, relays)
+    features = features_of(seed, relays) + (STORAGE,) * has_storage(seed, storage)
     try:
         return run_generated(with_ordinary_day(generate_combination(seed, features), ordinary_day),
                              checkers=CombinationCheckers)

@@ -17,6 +17,7 @@ from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, with_ordinary_day
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
+from robot_swarm_orch.sim.verification.storage_counts import StorageCounts
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.documents import Document
 
@@ -58,6 +59,7 @@ class LivenessCheckers(ScenarioCheckers):
         calm_s = max([event.until_s or event.at_s for event in script.events]
                      + [order.at_s for order in script.orders] + [world.day_ends_s])
         self.liveness = LivenessChecker(list(speeds_mps), limits, calm_s)
+        self.storage = StorageCounts(fleet, self)
         fleet.decision_clock = thread_time
         self.leader_step_s = self._decided_s = 0.0
 
@@ -101,7 +103,7 @@ def run_generated(generated: Generated, full_solo: bool = False,
         round(found.liveness.longest_share, 3),
         round(min(robot.battery_min for robot in result.robots), 3),
         round(1e3 * found.leader_step_s, 1), round(process_time() - started_s, 2),
-        covered=found.covered())
+        covered=found.covered(), storage=found.storage.result())
     if failure is None:
         return SeedOutcome(record)
     return SeedOutcome(record, failure.explanation, load_scenario(failure.replay).to_yaml())

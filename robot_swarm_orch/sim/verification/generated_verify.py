@@ -16,6 +16,7 @@ from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.sites.combinations import features_of
 from robot_swarm_orch.sim.sites.generator import family_of
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, rate_of
+from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
@@ -23,6 +24,7 @@ from robot_swarm_orch.sim.verification.random_operator.trial import (
     requests_table, run_operator_seed)
 from robot_swarm_orch.sim.verification.seed_records import (
     append_records, counts_table, read_records, SeedRecord, summary_table)
+from robot_swarm_orch.sim.verification.storage_counts import storage_table
 from robot_swarm_orch.sim.verification.verify import shared_out
 from robot_swarm_orch.util.atomic_files import write_whole
 
@@ -47,6 +49,7 @@ class SitesOptions:
     shrink_runs: int = 0
     relays: bool = False
     ordinary_day: Optional[float] = None  # None: in some seeds
+    storage: Optional[bool] = None        # likewise
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -60,9 +63,10 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = (partial(run_combination, relays=options.relays, ordinary_day=options.ordinary_day)
-           if options.combinations
-           else partial(run_operator_seed, shrink_runs=options.shrink_runs) if options.operator
+    run = (partial(run_combination, relays=options.relays, ordinary_day=options.ordinary_day,
+                   storage=options.storage) if options.combinations
+           else partial(run_operator_seed, shrink_runs=options.shrink_runs,
+                        storage=options.storage) if options.operator
            else partial(run_breakdown_seed, family=options.family) if options.breakdowns
            else partial(run_seed, family=options.family, full_solo=options.full_solo,
                         ordinary_day=options.ordinary_day))
@@ -85,6 +89,8 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
                 'guarantee,') * (not options.combinations and not options.operator)
     if options.combinations:
         show(*coverage_table(records), sep='\n')
+    for line in storage_table(records):
+        show(line)
     show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
          + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
@@ -103,7 +109,10 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
                  and (one.requests is not None) == options.operator
                  and (options.breakdowns or options.operator
                       or (DAY in one.features) == bool(rate_of(one.seed, options.ordinary_day)))
-                 and (set(one.features) - {DAY} == set(features_of(one.seed, options.relays))
+                 and (STORAGE in one.features) == ((options.combinations or options.operator)
+                                                   and has_storage(one.seed, options.storage))
+                 and (set(one.features) - {DAY, STORAGE}
+                      == set(features_of(one.seed, options.relays))
                       if options.combinations
                       else one.family == family_of(one.seed, options.family))
                  }.values())

@@ -23,6 +23,7 @@ class SeedRecord:
     in a run with breakdowns, which measures neither stall_share nor leader_step_ms; else empty.
     covered: the pairs of features that a run with combinations has used; else None.
     requests: what happened how often in a run of the random operator; else None.
+    storage: what robots did in racks and deep lanes; None if the site has none.
     """
 
     seed: int
@@ -43,6 +44,7 @@ class SeedRecord:
     counts: Dict[str, int] = field(default_factory=dict, hash=False)
     covered: Optional[List[str]] = field(default=None, hash=False)
     requests: Optional[Dict[str, int]] = field(default=None, hash=False)
+    storage: Optional[Dict[str, int]] = field(default=None, hash=False)
 
 
 def read_records(path: Path) -> List[SeedRecord]:

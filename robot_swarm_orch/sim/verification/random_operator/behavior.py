@@ -119,6 +119,9 @@ class RandomOperator:
                     self._act()
                 if self._rng.random() < 0.3:
                     self._move_pallet()
+                if self._fleet.site.deep_lanes and self._rng.random() < 0.12:
+                    self._plan({'send': {'amend': {
+                        'order_id': name, 'drop': self._orders.destination()}}})
         plan = self._client.answers.pop('recovery', None)
         for incident in plan.incidents if plan else ():
             if incident.robot == self._forgotten:
@@ -138,6 +141,8 @@ class RandomOperator:
         if self._happens(self._order_hz * (0.15 if is_full else 1.0)):
             self._plan({'submit': self._orders.draw() if rng.random() < 0.9
                         else values.several(self._orders.draw, 2)})
+        if self._fleet.site.deep_lanes and self._happens(0.1 if is_full else 1.5):
+            self._plan({'submit': self._orders.draw_by_load()})
         for robot in (values.robot(), self._forgotten):
             if robot and self._happens(0.15):
                 self._plan({'submit': self._orders.draw_for(robot)})

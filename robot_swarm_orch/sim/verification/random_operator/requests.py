@@ -61,6 +61,17 @@ class Orders:
             'kind': 'move', 'pick': slot, 'drop': self._values.name(self._values.site.stations),
             'load_id': self._rng.choice(('', *[self._values.state.slots.loads[slot]] * 3))})
 
+    def draw_by_load(self) -> Document:
+        """Return an order that names only a load, mostly a stored one, and its destination."""
+        values = self._values
+        return self._with_id({'kind': 'move', 'drop': self.destination(), 'load_id': values.name(
+            [values.load()], sorted(values.state.slots.loads.values()))})
+
+    def destination(self) -> str:
+        """Return where a load may go; half of the time a deep lane."""
+        return (self._values.name(self._values.site.deep_lanes) if self._rng.random() < 0.5
+                else self._end(OrderKind.MOVE, 'drop'))
+
     def _with_id(self, order: Document) -> Document:
         values = self._values
         self._earlier.append(order)

@@ -11,13 +11,13 @@ from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.features import add_features, add_places, CHARGER, PARKING, STATION
 from robot_swarm_orch.sim.sites.generator import ATTEMPTS_MAX, family_of, PERIODS
 from robot_swarm_orch.sim.sites.geometry import site_document, SMALL, SPACING_MIN_M
+from robot_swarm_orch.sim.sites.storage import add_storage, describe_storage, ROOM, STORAGE
 from robot_swarm_orch.util.documents import Document
 
-STORAGE = 'storage'
 LOADS = ('P', 'Q', 'R', 'S')
 TOOLS = ('fork', 'scan')
 
-_DURATION_S = 30
+_DURATION_S, _WITH_STORAGE_S = 30, 50
 _LONG_SHARE, _LONG_S = 0.03, 130  # long enough for stalls and for repetitions of orders
 # Far quicker than real robots, so that little CPU time goes into driving.
 _AGILE = {'speed_mps': 3.0, 'acceleration_mps2': 5.0, 'brake_mps2': 5.0, 'jerk_mps3': 50.0,
@@ -32,12 +32,12 @@ _COORDINATOR = {
     'queue_bound': (6, 12), 'schedule_robots_max': (0,), 'snapshot_entries': (10, 50)}
 
 
-def draw_setup(seed: int) -> Document:
-    """Return the scenario of a seed, as yet without events."""
+def draw_setup(seed: int, storage: bool = False) -> Document:
+    """Return the scenario of a seed, as yet without events; storage: with a rack and lanes."""
     for attempt in range(ATTEMPTS_MAX):
         rng = Random(f'operator setup {seed} {attempt}')
         robots = [f'{SMALL}1', 'r2', 'r3'][:rng.choice((1, 2, 2, 3, 3, 3, 3))]
-        site = _draw_site(rng, family_of(seed), robots)
+        site = _draw_site(rng, family_of(seed), robots, storage)
         if site is None:
             continue
         scenario = {'name': f'operator_{seed}', 'seed': seed, 'site': site,
@@ -52,23 +52,32 @@ def draw_setup(seed: int) -> Document:
 
 
 def _places(site: Document, *kinds: str) -> List[str]:
-    return [name for name, (kind, _) in site['places'].items() if kind in kinds]
+    return [name for name, (kind, *_) in site['places'].items() if kind in kinds]
 
 
 def _some(rng: Random, options: Document) -> Document:
     return {key: value for key, value in options.items() if rng.random() < _OPTIONAL_SHARE}
 
 
-def _draw_site(rng: Random, family: str, robots: List[str]) -> Optional[Document]:
-    kinds = ([STATION] * 2 + [STORAGE] * rng.randint(4, 5) + [CHARGER] * rng.choice((1, 1, 2))
+def _draw_site(rng: Random, family: str, robots: List[str],
+               has_lanes: bool) -> Optional[Document]:
+    kinds = ([STATION] * 2 + [STORAGE] * (1 if has_lanes else rng.randint(4, 5))
+             + [CHARGER] * rng.choice((1, 1, 2))
              + [PARKING] * (len(robots) - rng.randint(0, 1)))
-    layout = FAMILIES[family](rng, len(kinds) - 2)
+    layout = FAMILIES[family](rng, len(kinds) - 2 + ROOM * has_lanes)
     if not add_places(rng, layout, kinds):
         return None
     add_features(rng, layout)
+    cells = add_storage(rng, layout) if has_lanes else None
+    if has_lanes and cells is None:
+        return None
     site = {**site_document(rng, layout, family, SPACING_MIN_M), 'footprint_radius_m': 0.35}
+    if cells:
+        site['robots'] = {SMALL: {'names': f'{SMALL}*'}, **site.get('robots', {}),
+                          'truck': {'names': 'r*'}}
+        describe_storage(rng, site, cells, _AGILE)
     storage, stations = _places(site, STORAGE), _places(site, STATION)
-    site['place_groups'] = {'racks': f'{STORAGE}_*', **_some(rng, {
+    site['place_groups'] = site.get('place_groups', {}) | {'racks': f'{STORAGE}_*', **_some(rng, {
         'docks': stations, 'rest': _places(site, PARKING) or stations,
         'mixed': rng.sample(_places(site, STORAGE, STATION, PARKING), 3)})}
     site.setdefault('areas', {})['east'] = {
@@ -87,9 +96,14 @@ def _draw_site(rng: Random, family: str, robots: List[str]) -> Optional[Document
 
 def _draw_fleet(rng: Random, site: Document, robots: List[str]) -> Document:
     is_replicated = rng.random() < _REPLICATED_SHARE
-    duration_s = _LONG_S if rng.random() < _LONG_SHARE else _DURATION_S
-    full = rng.sample(_places(site, STORAGE), rng.randint(1, 3))
+    in_lanes = [place for lane in site.get('deep_lanes', {}).values() for place in lane['places']]
+    duration_s = (_LONG_S if rng.random() < _LONG_SHARE else _WITH_STORAGE_S if in_lanes
+                  else _DURATION_S)
+    full = rng.sample([place for place in _places(site, STORAGE) if place not in in_lanes],
+                      rng.randint(1, 3))
     starts = {name: {'at': slot} for name, slot in zip(robots[1:] or robots, full)}
+    if in_lanes:
+        full += rng.sample(in_lanes, len(LOADS) - len(full))
     return {
         'duration_s': _REPLICATED_S if is_replicated else duration_s,
         'coordinators': 3 if is_replicated else 1, 'step_s': 0.01 if is_replicated else 0.1,

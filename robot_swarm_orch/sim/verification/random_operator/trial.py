@@ -14,12 +14,14 @@ from robot_swarm_orch.sim.scenarios import load_scenario, Result, run_scenario, 
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_KEYS, Names, parse_event
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.generated_trial import SeedOutcome
 from robot_swarm_orch.sim.verification.random_operator.behavior import RandomOperator
 from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup, LOADS
 from robot_swarm_orch.sim.verification.random_operator.values import Values
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.sim.verification.shrinking import shrink
+from robot_swarm_orch.sim.verification.storage_counts import StorageCounts
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.sections import Section
 
@@ -36,11 +38,12 @@ class Recording(NamedTuple):
     result: Result
     features: Tuple[str, ...]
     counts: Dict[str, int]
+    storage: Optional[Dict[str, int]] = None
 
 
-def record(seed: int) -> Recording:
+def record(seed: int, storage: bool = False) -> Recording:
     """Let the operator of a seed work until the time is up or something fails."""
-    setup = draw_setup(seed)
+    setup = draw_setup(seed, storage)
     scenario = load_scenario(setup)
     run = Run(scenario)
     fleet, client = run.fleet, run.director.client
@@ -49,6 +52,7 @@ def record(seed: int) -> Recording:
         Values(Random(f'operator {seed}'), fleet, client.log.state, setup['site']), client)
     names = Names(Sites(scenario.site, ()), tuple(fleet.robots), tuple(fleet.hosts), {}, {})
     events: List[Document] = []
+    stored = StorageCounts(fleet, fleet.judges)
 
     def operate() -> bool:
         for event in operator.events():
@@ -62,18 +66,19 @@ def record(seed: int) -> Recording:
         words = event.text.split()
         counts[' '.join(words[:2 if words[0] in ('send', 'ask') else 1])
                + _REJECTED * bool(event.rejection)] += 1
-    return Recording({**setup, 'events': events}, result, operator.features, dict(counts))
+    return Recording({**setup, 'events': events}, result, operator.features + (STORAGE,) * storage,
+                     dict(counts), stored.result())
 
 
-def run_operator_seed(seed: int, shrink_runs: int) -> SeedOutcome:
+def run_operator_seed(seed: int, shrink_runs: int, storage: Optional[bool] = False) -> SeedOutcome:
     """Run a seed; shrink_runs: the most runs to spend on shrinking its scenario if it fails."""
     started_s = process_time()
-    scenario, result, features, counts = record(seed)
+    scenario, result, features, counts, stored = record(seed, has_storage(seed, storage))
     seed_record = SeedRecord(
         seed, result.scenario.site.name, features, len(result.robots), counts.get('submit', 0),
         True, False, next(iter(result.violations), ''), result.time_s, None, False, 0.0,
         round(min(robot.battery_min for robot in result.robots), 3), 0.0,
-        round(process_time() - started_s, 2), requests=counts)
+        round(process_time() - started_s, 2), requests=counts, storage=stored)
     if not result.violations:
         return SeedOutcome(seed_record)
     small = shrink(scenario, result.time_s, partial(_fails_at, kind_of(seed_record.failure)),
