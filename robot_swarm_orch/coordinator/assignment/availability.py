@@ -240,6 +240,8 @@ class Availability(RobotFacts):
                   sightings: bool = True) -> bool:
         """Return whether open lanes lead to a place; to find out why not takes much longer."""
         start = self.site.places[after].node if after else self.node(robot)
+        if start < 0:  # it has not reported to this leader, or is joining
+            return True
         lanes = self.lanes(robot, sightings, loaded=bool(after))
         return bool(lanes.usable_from(start)[self.site.places[place].node])
 
