@@ -4,7 +4,7 @@
 Finds robots that run into pallets in deep lanes, from the true positions of both.
 
 An empty robot may have its forks in the pallet that it was sent to, or that it has set down, but
-must not drive on beyond it. Every other overlap is a contact.
+only from the side on which it entered the lane. Every other overlap is a contact.
 """
 
 from typing import Callable, Collection, Dict, Iterator, Set, Tuple
@@ -29,7 +29,8 @@ class PalletContactChecker(Checker):
         self._world, self._pallets = world, pallets
         self._is_recorded, self._reserved = is_recorded, reserved
         self._goals: Set[Tuple[str, int]] = set()
-        self._came_from: Dict[_Pair, int] = {}  # for robots on a place, full or not: the node
+        self._on_place: Set[_Pair] = set()      # whether that is full or not
+        self._came_from: Dict[_Pair, int] = {}  # the node, until the robot has left the lane
         self._excused: Set[_Pair] = set()
         pallets.listeners.append(self._moved)
 
@@ -58,16 +59,16 @@ class PalletContactChecker(Checker):
                                     once=(robot, place))
 
     def _update_excuses(self, lane: DeepLane, place: str, by_hand: Collection[str]) -> None:
-        if self._pallets.at(place) is not None and not self._is_recorded(Spot(place)):
-            self._excuse(place)
-            return
         for robot in self._world.robots:
             pair = robot, place
-            if robot in by_hand:
-                self._excused.add(pair)
-            elif pair in self._excused and pair not in self._came_from and set(
-                    lane.nodes).isdisjoint(self._reserved(robot)):
-                self._excused.remove(pair)
+            if (pair in self._excused or pair in self._came_from) and (
+                    pair not in self._on_place
+                    and set(lane.nodes).isdisjoint(self._reserved(robot))):
+                self._excused.discard(pair)
+                self._came_from.pop(pair, None)
+        if self._pallets.at(place) is not None and not self._is_recorded(Spot(place)):
+            self._excuse(place)
+        self._excused.update((robot, place) for robot in by_hand)
 
     def _intruders(self, place: str, node: int) -> Iterator[str]:
         """Yield the robots that would touch a pallet on a place."""
@@ -75,16 +76,18 @@ class PalletContactChecker(Checker):
         center = complex(*site.xy[node])
         for robot, x_m, y_m in zip(world.robots, world.x.tolist(), world.y.tolist()):
             offset, pair = complex(x_m, y_m) - center, (robot, place)
-            if abs(offset) >= _TOUCH_M and pair not in self._came_from:
+            if abs(offset) >= _TOUCH_M and pair not in self._on_place:
                 continue
             ways = {other: complex(*site.xy[other]) - center for other in site.successors[node]}
             side = max(ways, key=lambda other: (offset / ways[other]).real * abs(ways[other]))
             if abs(offset) >= min(_TOUCH_M, 0.5 * abs(ways[side])):
-                if self._came_from.pop(pair, None) is not None:
+                if pair in self._on_place:
+                    self._on_place.remove(pair)
                     self._goals.discard((robot, node))
                 continue
-            if pair not in self._came_from and abs(offset) <= _BEYOND_M:  # it was put there
+            if pair not in self._on_place and abs(offset) <= _BEYOND_M:  # it was put there
                 self._excused.add(pair)
+            self._on_place.add(pair)
             is_beyond = self._came_from.setdefault(pair, side) != side and abs(offset) > _BEYOND_M
             if is_beyond or self._pallets.on(robot) or (robot, node) not in self._goals:
                 yield robot

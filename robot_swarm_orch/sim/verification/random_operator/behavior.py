@@ -120,7 +120,7 @@ class RandomOperator:
                 if self._rng.random() < 0.3:
                     self._move_pallet()
                 if self._fleet.site.deep_lanes and self._rng.random() < 0.12:
-                    self._plan({'send': {'amend': {
+                    self._plan({'send': {self._rng.choice(('amend', 'amend_destination')): {
                         'order_id': name, 'drop': self._orders.destination()}}})
         plan = self._client.answers.pop('recovery', None)
         for incident in plan.incidents if plan else ():

@@ -1,0 +1,38 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`swarm verify --storage`: its seeds really use racks and lanes, and find planted bugs."""
+
+import pytest
+from robot_swarm_orch.cli import main
+from robot_swarm_orch.edge.tick import publishing
+from robot_swarm_orch.sim.verification.combination_trial import run_combination
+from robot_swarm_orch.sim.verification.seed_records import read_records
+from robot_swarm_orch.site import Site
+
+PLAIN_ROW = 7
+
+
+def test_a_combination_moves_pallets_through_both_lanes_and_the_rack(tmp_path, capsys):
+    command = ['verify', '--combinations', '--storage', '--seeds', '1', '--first-seed',
+               str(PLAIN_ROW), '--workers', '1', '--results', str(tmp_path / 'results.jsonl'),
+               '--failures', str(tmp_path)]
+    assert main(command) == 0 and 'seeds with storage: 1' in capsys.readouterr().out
+    counts = read_records(tmp_path / 'results.jsonl')[0].storage
+    assert counts['lifo_pick'] + counts['fifo_pick'] == 3
+    assert counts['lifo_drop'] + counts['fifo_drop'] == 2
+    assert all(counts[key] for key in ('level', 'side', 'reach', 'by_load', 'loaded_speed'))
+    assert main(command) == 0 and '1 of 1 seeds are already' in capsys.readouterr().out
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize('owner, name, mutant, finding', [
+    (publishing, 'with_position', lambda site, place, parameters: parameters, 'miss'),
+    (Site, 'deep_lane_of', lambda *_: None, 'runs into')])
+def test_a_combination_finds_a_fleet_that_ignores_heights_or_lanes(
+        monkeypatch, owner, name, mutant, finding):
+    monkeypatch.setattr(owner, name, mutant)
+    assert finding in run_combination(PLAIN_ROW, storage=True).record.failure
+
+
+def test_storage_is_rejected_in_other_modes(capsys):
+    assert main(['verify', '--storage']) == 2 and '--operator' in capsys.readouterr().err
