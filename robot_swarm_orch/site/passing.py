@@ -45,6 +45,7 @@ def allows_passing(site: Site) -> bool:
 def is_off_limits(site: Site, node: int) -> bool:
     """Return whether robots must keep to their lanes around a node."""
     return (node in site.guards or any(node in zone.points for zone in site.free_zones)
+            or any(node in lane.nodes for lane in site.deep_lanes.values())
             or any(node in area.nodes for area in site.areas if area.name in site.passing.not_in))
 
 

@@ -76,6 +76,13 @@ def test_corridor_locks_a_pocket_only_on_the_side_that_is_used():
     assert pocket not in corridor_of(Roadmap(site), 'r', a, b, (0.0, 1.0)).nodes
 
 
+def test_a_rack_within_the_stated_width_is_not_free_floor():
+    site = load_site(aisle(racks=[[9.0, 1.2, 11.0, 1.3]]))
+    lane = WideLane(Roadmap(site), 'r', tuple(map(site.node_named, ('n8', 'n12'))), ROOM_M)
+    assert lane.fits(10.0 + 1j * np.array([-1.0, 0.0, 0.3, 0.4, 1.25])).tolist() == [
+        True, True, True, False, False]
+
+
 @pytest.mark.parametrize('keys, width_m', [
     ({'free_m': (2.0, 1.0), 'passing': {'free_m': 4}}, (2.0, 1.0)),
     ({'free_m': None, 'passing': {'free_m': 4}}, (4.0, 4.0)),

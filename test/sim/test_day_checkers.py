@@ -64,6 +64,13 @@ def test_a_body_stays_in_its_width_and_out_of_reach_of_other_lanes(keys, y_m, re
     assert [finding in text for text in checker.violations] == [True] * bool(finding)
 
 
+def test_a_rack_within_the_free_width_must_not_be_touched():
+    world = world_with_robot_at(12.0, -1.0, racks=[[10.0, -2.0, 14.0, -1.5]])
+    checker = ReservationChecker(world)
+    checker.feed(0.0, world.site, 0, frozenset(map(world.site.node_named, 'bc')))
+    assert 'touches a rack' in checker.violations[0]
+
+
 def test_a_pass_is_counted_once():
     world = world_with_robot_at(10.0, 0.0)
     checker, world.obstacles = ReservationChecker(world), (Obstacle(12.0, 0.0, 0.3, 'box'),)

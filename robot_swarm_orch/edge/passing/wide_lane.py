@@ -16,6 +16,7 @@ It also holds enough nodes to keep every other robot away:
 A polygon counts as its full circle, so it may have any yaw. Points are x + iy in the map frame.
 """
 
+from functools import cached_property
 from itertools import compress, pairwise
 from math import ceil, inf, pi
 from typing import AbstractSet, Container, Iterator, List, NamedTuple, Optional, Tuple
@@ -113,7 +114,18 @@ class WideLane:
         for zone in site.free_zones:
             depth_m = np.min([x * points.real + y * points.imag - c for x, y, c in zone.planes], 0)
             fits &= (off_m <= tolerance_m) | (depth_m <= -self.room_m - 0.5 * site.clearance_m)
+        for x0, y0, x1, y1 in self._racks:
+            nearest = points.real.clip(x0, x1) + 1j * points.imag.clip(y0, y1)
+            fits &= (off_m <= tolerance_m) | (abs(points - nearest) >= self.room_m - tolerance_m)
         return np.asarray(fits)
+
+    @cached_property
+    def _racks(self) -> np.ndarray:
+        """Return the racks within reach; a width that is stated for all lanes may include them."""
+        site, reach_m = self.roadmap.site, self.reach_m + self.room_m
+        xy = site.xy[list(self.nodes)]
+        return np.asarray(site.racks[((site.racks[:, :2] < xy.max(axis=0) + reach_m)
+                                      & (site.racks[:, 2:] > xy.min(axis=0) - reach_m)).all(1)])
 
     def is_clear(self, points: np.ndarray, held: AbstractSet[int],
                  tolerance_m: float = PLANNED_TOLERANCE_M) -> np.ndarray:

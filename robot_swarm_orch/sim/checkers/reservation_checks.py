@@ -8,6 +8,7 @@ It knows the site and the reserved nodes, and none of the code that plans a pass
 
 from cmath import rect
 from itertools import combinations
+from math import hypot, inf
 from typing import Dict, FrozenSet, Iterator, List, NamedTuple, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
@@ -72,6 +73,8 @@ class ReservationChecker(Checker):
                         and self._body(robot, center).gap_m(*ends) < room_m), None)
         if not (problem or is_on_lane or index.is_within_width(self._body(robot, center), own)):
             problem = 'it is beyond the free width of their lanes'
+        if not (problem or is_on_lane or site.has_polygons) and index.to_rack_m(center) < reach_m:
+            problem = 'it touches a rack'  # with polygons, `PolygonContactChecker` finds that
         if problem:
             self.report(time_s, f'{world.robots[robot]} at ({center.real:.2f}, {center.imag:.2f}) '
                         f'is outside its reserved nodes [{node_labels(site, sorted(reserved))}]: '
@@ -144,6 +147,12 @@ class _SiteIndex(Lanes):
             if off_segment_m(center, *self._ends(lane)) <= self.site.pose_error_m:
                 return True
         return False
+
+    def to_rack_m(self, point: complex) -> float:
+        """Return the distance to the nearest rack."""
+        return min((hypot(max(x0 - point.real, point.real - x1, 0.0),
+                          max(y0 - point.imag, point.imag - y1, 0.0))
+                    for x0, y0, x1, y1 in self.site.racks.tolist()), default=inf)
 
     def is_within_width(self, body: _Body, lanes: List[Lane]) -> bool:
         """Return whether a body is on floor that is stated to be free, or rounds a corner."""
