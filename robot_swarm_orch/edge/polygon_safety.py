@@ -54,6 +54,7 @@ class PolygonLimiter(Limiter):
         self._kind = kind = site.kind_of_robot(robot)
         self._yaws = site.body_yaws.get(kind.name, {}) if kind else {}
         self._error_rad = self._footprint.yaw_error_rad if self._footprint else inf
+        self.steer_max_rad = _STEERED_SHARE * self._error_rad
         self._polygon: Polygon = ()
         self._lead_rad, self._tolerance_m, self._node_m = 0.0, 0.0, inf
         self._envelope: Sequence[float] = ()
@@ -102,7 +103,8 @@ class PolygonLimiter(Limiter):
         config, yaw = self.config, body.pose.yaw_rad + self._lead_rad
         if self._node_m == inf and not self._is_in_envelope(situation, yaw):
             return Safety(0.0, Reason.POSE, True, 'the heading is outside the yaw envelope here')
-        speed = min(safety.speed_limit_mps, self._aligned_mps(situation, body, yaw))
+        aligned_mps = self._aligned_mps(situation, body, yaw)
+        speed, self.is_held_for_yaw = min(safety.speed_limit_mps, aligned_mps), aligned_mps == 0.0
         fastest = max(abs(body.motion.speed_mps), min(speed, abs(situation.wanted.speed_mps)))
         if self._is_blind or not self._node_m + stop_distance_m(
                 fastest, config.react_s + max(0.0, situation.odometry_age_s),
@@ -134,7 +136,7 @@ class PolygonLimiter(Limiter):
     def _room_rad(self, yaw: float, sign: float) -> float:
         """Return how far the body may turn to one side within the envelope."""
         offs = (sign * wrap_rad(one - yaw) for one in self._envelope)
-        return max((off + _STEERED_SHARE * self._error_rad for off in offs
+        return max((off + self.steer_max_rad for off in offs
                     if abs(off) <= MEASURED_SHARE * self._error_rad), default=0.0)
 
     def _rest_yaw_rad(self, yaw: float, rate: float, delay_s: float) -> float:

@@ -216,6 +216,8 @@ class Limiter:
     """Judges one robot's situation each tick."""
 
     loaded_mps = inf  # the speed limit for the load that the robot may be carrying
+    steer_max_rad = inf  # how far from its lane's direction the robot may aim
+    is_held_for_yaw = False  # it may only turn, until its yaw fits the lane ahead
 
     def __init__(self, config: RobotConfig):
         """Work by the limits in `config`."""

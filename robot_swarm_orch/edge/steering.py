@@ -6,6 +6,7 @@ from math import pi
 from typing import FrozenSet, Optional
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
 from robot_swarm_orch.edge.control.motion import Follower, Reckoner
 from robot_swarm_orch.edge.control.orientation import (
@@ -18,6 +19,8 @@ from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules, Lane
 from robot_swarm_orch.types import Motion, Odometry, Scan, STANDSTILL
+
+_TURN_ENDED_RADPS, _NEARLY_ALIGNED_RAD = 0.03, 0.25 * pi
 
 
 class Steering:
@@ -34,7 +37,7 @@ class Steering:
         self._robot, self._config, self._where = robot, config, where
         self._reckoner, self._limiter, self._uses_cmd_vel = reckoner, limiter, uses_cmd_vel
         self._heading = PlaceHeading(uses_cmd_vel)
-        self.gear = gear
+        self.gear, self._is_aligning = gear, False
         self.rules: Optional[DrivingRules] = None
         self.empty_only: FrozenSet[Lane] = frozenset()
 
@@ -104,9 +107,17 @@ class Steering:
             apply_rules(self.rules, base, track, self.is_back)
 
     def takes_over(self, body: Odometry, base: Base, track: Track, scan: Optional[Scan]) -> bool:
-        """Return whether our follower replaces a driver: to reverse, or to turn at a place."""
+        """Return whether our follower replaces a driver: to reverse, or to finish a turn."""
         return self._uses_cmd_vel and (self._turns_to_heading(base) or self.gear is not None and (
-            self.gear.must_change(body, base, track, scan) or self.gear.is_back))
+            self.gear.must_change(body, base, track, scan) or self.gear.is_back
+            or self._aligns(body, base)))
+
+    def _aligns(self, body: Odometry, base: Base) -> bool:
+        """Return whether a driver has ended its turn too early for a polygon to set off."""
+        self._is_aligning = self._limiter.is_held_for_yaw and base.ahead is not None and (
+            self._is_aligning or abs(body.motion.yaw_rate_radps) < _TURN_ENDED_RADPS
+            and abs(wrap_rad(base.ahead.yaw_rad - body.pose.yaw_rad)) < _NEARLY_ALIGNED_RAD)
+        return self._is_aligning
 
     def follow(self, follower: Follower, body: Odometry, base: Base, track: Track,
                scan: Optional[Scan]) -> Motion:
@@ -123,6 +134,7 @@ class Steering:
         if base.final_yaw_rad is not None:  # the follower knows only the end that leads
             base.final_yaw_rad = (base.final_yaw_rad + pi * self.is_back
                                   if self._turns_to_heading(base) else None)
+        base.steer_max_rad = self._limiter.steer_max_rad
         return follower.drive(body, base, limit_mps)
 
     def _turns_to_heading(self, base: Base) -> bool:

@@ -25,6 +25,8 @@ from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
 from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site, loading
@@ -279,3 +281,21 @@ def test_the_contact_checker_finds_robots_and_racks():
     checker.feed(1.0, world)
     assert {text.split(' at ')[0] for text in checker.violations} == {
         '1.00 s: FL_1 touches FL_2', '1.00 s: FL_2 touches the rack'}
+
+
+@pytest.mark.parametrize('has_plugin', [False, True])
+@pytest.mark.parametrize('yaw_rad, error_rad', [(1.0, 0.15), (-1.0, 0.15), (-1.0, 0.05)])
+def test_a_polygon_that_stands_beside_its_node_sets_off(has_plugin, yaw_rad, error_rad):
+    fleet = ScenarioFleet(load_scenario({
+        'site': {'nodes': {'a': [0, 0], 'b': [4, 0]}, 'edges': [['a', 'b']],
+                 'places': {'home': ['parking', 'a'], 'far': ['station', 'b']},
+                 'robots': {'truck': {'names': 'r*', 'footprint': rectangle(1.2, 0.8),
+                                      'yaw_error_rad': error_rad}}},
+        'robots': {'r1': {'at': 'home', 'path_follower': has_plugin}}, 'step_s': 0.1,
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, ScenarioCheckers)
+    fleet.world.put(0, Pose(0.0, 0.07, yaw_rad))
+    fleet.submit(fleet.script.orders[0].order)
+    while fleet.now_s < 25.0 and not fleet.finished_orders:
+        fleet.serve_client()
+        fleet.step()
+    assert fleet.world.x[0] > 3.9 and not fleet.judges.violations()

@@ -297,7 +297,7 @@ class Follower:
             rate = spot.bend_radpm * motion.speed_mps
             spot = Spot(*spot[:3], base.corner.bend_radpm(
                 spot.way_m + 0.5 * motion.speed_mps * self.config.tick_s))
-        return self._along(spot, state, room, base.slack_m, limit, rate)
+        return self._along(spot, state, room, base, limit, rate)
 
     def _turn_to(self, body: Odometry, yaw_rad: float) -> Motion:
         """Return the velocity that turns a standing robot on the spot to a yaw."""
@@ -322,7 +322,7 @@ class Follower:
         return DRIVEN_SHARE * min(corner.speed_mps(base.spot(now.x_m, now.y_m).way_m),
                                   corner.speed_mps(spot.way_m + soon_m))
 
-    def _along(self, spot, state, room, slack, limit, turning=0.0):
+    def _along(self, spot, state, room, base, limit, turning=0.0):
         """
         Return the velocity for driving along a way with `room` to the stop.
 
@@ -331,10 +331,11 @@ class Follower:
         config, pose = self.config, state.pose
         speed = state.motion.speed_mps
         back = -_STEER_RAD_PER_M / (1.0 + max(0.0, speed)) * spot.left_m
-        aim = spot.yaw_rad + max(-_STEER_MAX_RAD, min(_STEER_MAX_RAD, back))
+        most_rad = min(_STEER_MAX_RAD, base.steer_max_rad)
+        aim = spot.yaw_rad + max(-most_rad, min(most_rad, back))
         off_line = abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
         limit = min(limit, self._speed_for_heading(off_line))
-        target = self._next_speed(speed, limit, room, slack)
+        target = self._next_speed(speed, limit, room, base.slack_m)
         most = _DRIFT_M / (config.react_s * max(
             0.05, stop_distance_m(max(speed, target), config.react_s, config.brake_mps2)))
         rate = self._turn(wrap_rad(aim - pose.yaw_rad), state.motion.yaw_rate_radps - turning)

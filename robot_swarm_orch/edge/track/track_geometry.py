@@ -69,7 +69,7 @@ class Base:
     """
 
     __slots__ = ('node', 'edges', 'next_edge', 'turn_edge', 'straight_m', 'slack_m',
-                 'turn_yaw_rad', 'final_yaw_rad', 'approach_mps')
+                 'turn_yaw_rad', 'final_yaw_rad', 'approach_mps', 'steer_max_rad')
 
     corner: Any = None  # the first turn, if the robot drives it as a curve (`rounded_track.py`)
 
@@ -81,6 +81,7 @@ class Base:
         self.turn_yaw_rad: Optional[float] = None
         self.final_yaw_rad: Optional[float] = None
         self.approach_mps = inf  # the speed limit in front of an obstacle that is to be passed
+        self.steer_max_rad = inf  # how far from its lane's direction a polygon robot may aim
         count, self.straight_m = straight_section(tuple(edges))
         self.turn_edge = edges[count] if count < len(edges) else next_edge
 
