@@ -41,9 +41,10 @@ def checked(event: DestinationChanged, view: Availability,
 def _why_invalid(order: OrderRecord, drop: str, view: Availability) -> Optional[str]:
     """Return why an order could not have been submitted with a destination."""
     leg, coming = destinations.last_transport(order), view.state.versions.coming
-    if destinations.is_last_transport(order) and (order.robot or order.source):
-        leg = replace(leg, pick=order.place('pick') or leg.pick, load_id=order.load_of_leg)
-    if drop == leg.pick or destinations.is_last_transport(order) and drop == order.refuge:
+    has_begun = destinations.is_last_transport(order) and (order.robot or order.source)
+    if has_begun:
+        leg = replace(leg, load_id=order.load_of_leg)
+    if has_begun and drop in (order.place('pick'), order.refuge):
         why_not: Optional[str] = (f'{drop} is where its load is picked up: cancel the order to '
                                   'leave it there')
     elif coming is not None and drop in coming.places:

@@ -158,22 +158,6 @@ def test_clicks_on_the_map_fill_the_form_and_submit_nothing(page, served):
     assert order.deadline_s - datetime.now().timestamp() == pytest.approx(1800, abs=300)
 
 
-@pytest.mark.extended
-def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, served):
-    form = new_form(page, To='station_03', Load='P-9', Start='Appointment: arrive at …',
-                    Arrive_at='2036-01-01T09:00')
-    form.get_by_role('button', name='Create order').click()
-    expect(field(form, 'Load')).to_have_accessible_description(re.compile('is unknown'))
-    place(served, 'brings', pick='storage_02_1_03', load_id='P-9', not_before_s=1e9)
-    order_id = create(served, form).order_id
-    page.evaluate('(id) => { location.hash = `#/orders/${id}`; }', order_id)
-    page.get_by_role('button', name='Destination …').click()
-    page.get_by_label('New destination').fill('docks')
-    assert_usable(page)
-    page.get_by_role('button', name='Apply').click()
-    expect(page.locator('.order-detail dl')).to_contain_text('P-9 → docks')
-
-
 def test_errors_are_next_to_their_fields_whoever_finds_them(page, served):
     form = new_form(page, To='charger_001', Start='Appointment: arrive at …',
                     Arrive_at='2020-01-01T10:00')
@@ -325,3 +309,19 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
     expect(checks).to_have_text(['Already submitted', 'Submitted', 'Submitted'])
     assert [one.deadline_s for one in served.do(served.orders) if one.order_id == 'monday-2'] == [
         datetime(2036, 1, 1, tzinfo=timezone.utc).timestamp()]
+
+
+@pytest.mark.extended
+def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, served):
+    form = new_form(page, To='station_03', Load='P-9', Start='Appointment: arrive at …',
+                    Arrive_at='2036-01-01T09:00')
+    form.get_by_role('button', name='Create order').click()
+    expect(field(form, 'Load')).to_have_accessible_description(re.compile('is unknown'))
+    place(served, 'brings', pick='storage_02_1_03', load_id='P-9', not_before_s=1e9)
+    order_id = create(served, form).order_id
+    page.evaluate('(id) => { location.hash = `#/orders/${id}`; }', order_id)
+    page.get_by_role('button', name='Destination …').click()
+    page.get_by_label('New destination').fill('docks')
+    assert_usable(page)
+    page.get_by_role('button', name='Apply').click()
+    expect(page.locator('.order-detail dl')).to_contain_text('P-9 → docks')

@@ -74,7 +74,7 @@ export class Step {
     this.fields = {
       kind: new Field(isLeg ? 'Kind of step' : 'Kind of order',
         select(Object.entries(KINDS).filter(([kind]) => !isLeg || kind !== 'sequence'))),
-      pick: new Field('From', textInput({ placeholder: 'or enter only the load' }),
+      pick: new Field('From', textInput(),
         { parse: (text) => (text || !this.fields.load_id.input.value.trim() ? place(text) : '') }),
       drop: new Field('To', textInput(), { parse: (text) => {
         const name = place(text);
@@ -89,7 +89,8 @@ export class Step {
         if (text && !/^[A-Za-z_][\w.-]*$/.test(text)) throw new Invalid('Use letters, digits, _ . and - only.');
         return text || required('Enter the name of an action that a robot has.');
       } }),
-      load_id: new Field('Load (optional)', textInput({ maxLength: 128, placeholder: 'pallet 4711' })),
+      load_id: new Field('Load (optional)', textInput({ maxLength: 128, placeholder: 'pallet 4711' }),
+        { hint: 'For a load in stock, you can leave From empty.' }),
       confirm: new Field('Wait for a person to confirm', select(
         [['', 'No'], ['drop', 'At the destination'], ['pick', 'At the pickup'], ['both', 'At both places']])),
       'confirm/prompt': new Field('Message to the person', textInput({ maxLength: 90 })),
