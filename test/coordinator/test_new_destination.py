@@ -10,6 +10,8 @@ from robot_swarm_orch.types import Amendment, Cancellation, Confirmation, Drain
 from small_store import move, SITE, Store
 
 ORDER = move('o', 'B', 'A')
+RACK = {**SITE, 'places': {**SITE['places'], 'top': ['storage', 'n1', {'height_m': 3}],
+                           'C': ['storage', 'n1', {'height_m': 0}]}}
 
 
 @pytest.mark.parametrize('drop', ['C', 'far'])
@@ -34,9 +36,7 @@ def test_a_loaded_robot_keeps_its_destination_if_the_new_one_is_unusable():
 
 
 def test_a_rack_level_beyond_its_reach_takes_the_order_from_an_empty_robot_only():
-    site = {**SITE, 'places': {**SITE['places'], 'top': ['storage', 'n1', {'height_m': 3}],
-                               'C': ['storage', 'n1', {'height_m': 0}]},
-            'robots': {'low': {'names': 'r1', 'reach_m': 1}}}
+    site = {**RACK, 'robots': {'low': {'names': 'r1', 'reach_m': 1}}}
     keys = {'site': site, 'robots': {'r1': {'at': 'p1'}, 'r2': {'at': 'p2'}}}
     done, reason = Store(ORDER, **keys).reach(State.TO_DROP).amend('top')
     assert not done and 'reach' in reason
@@ -80,9 +80,11 @@ def test_an_assignment_in_the_same_log_entry_does_not_restore_the_old_destinatio
     assert store.reach(State.PICKING, State.TO_DROP).order().place('drop') == 'C'
 
 
-def test_a_robot_that_waits_for_a_person_leaves_and_needs_a_new_confirmation():
-    store = Store({**ORDER, 'confirm': {'at': 'drop'}}).reach(State.AT_DROP)
-    assert store.amend('C')[0]
+@pytest.mark.parametrize('vda5050', [False, True])
+def test_a_robot_that_waits_at_a_rack_takes_another_level_after_a_new_confirmation(vda5050):
+    store = Store(move('o', 'top', 'A', confirm={'at': 'drop'}), site=RACK, step_s=0.05,
+                  robots={'r1': {'at': 'A', 'vda5050': vda5050}})
+    assert store.reach(State.AT_DROP).amend('C')[0]
     assert not store.reach(State.AT_DROP).command(Confirmation('o', 1))[0]
     assert store.command(Confirmation('o', 2))[0] and store.finish() == ['C']
 
