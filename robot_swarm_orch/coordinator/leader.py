@@ -409,7 +409,7 @@ class Leader:
         self.reports.boots.clear()
         heirs = self.traffic.heirs
         heirs.are_named = self.has_group_id  # else some member could not read it
-        self.lane_access.update()
+        decided += self.lane_access.decide()
         rows = self.traffic.decide(now_s)
         if rows:
             decided.append(events.AuthorityChanged(rows, heirs.named, heirs.declining))

@@ -5,7 +5,7 @@
 from lane_hall import lane_hall, LaneRun
 import pytest
 from ring_hall import move
-from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.coordinator.state.slots import Slots
 from robot_swarm_orch.maps.report import hints
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import load_site
@@ -104,10 +104,20 @@ def test_a_robot_backs_out_of_a_fifo_lane_after_a_failover_during_its_drop(vda50
     run = LaneRun([store('P', 'F'), {'kind': 'go', 'drop': 'dock_3', 'after': ['store_P']}],
                   robots={'r1': {'at': 'dock_1', 'vda5050': vda5050}},
                   world={'pick_s': 1, 'drop_s': 8},
-                  events=[{'at_s': 16, 'for_s': 1, 'kill': 'c1'}])
-    run.run.finish(until=lambda: run.fleet.now_s > 15.5)
-    assert run.fleet.replicas['c1'].state.live['store_P'].state == State.DROPPING
-    assert run.run.finish().passed
+                  events=[{'at_s': 16, 'for_s': 1, 'kill': 'c1'}], check_log=True,
+                  expect=[{'order': 'store_P', 'state': 'dropping', 'from_s': 15, 'by_s': 16},
+                          {'state': 'done'}])
+    assert run.passed().drops == [('P', 'F3')]
+
+
+def test_a_robot_that_puts_a_load_back_leaves_by_the_exit_after_a_failover():
+    run = LaneRun([ship('P', 'F3'), {'kind': 'go', 'drop': 'park_2', 'at_s': 24}], {'F3': 'P'},
+                  {'r1': {'at': 'dock_3'}}, world={'pick_s': 8, 'drop_s': 1}, check_log=True,
+                  events=[{'at_s': 12, 'cancel': 'ship_P'},
+                          {'at_s': 13, 'for_s': 1, 'kill': 'c1'}]).passed()
+    assert run.drops == [('P', 'F3')]
+    restored = Slots.from_plain(run.fleet.replicas['c1'].state.slots.to_plain())
+    assert restored.ledger.exit_sides == {'F': 1}
 
 
 def test_a_stock_correction_walls_in_only_a_paused_robot_which_then_says_why():

@@ -287,6 +287,8 @@ _WORDS = {
     events.EnergyMeasured: lambda e: (
         f'new consumption estimates for {counted(len(e.robots), "robot")}; chargers without '
         f'current: {_named(e.failed_chargers) or "none"}'),
+    events.LanesDivided: lambda e: 'places that are reached from the exit: ' + _named(
+        [f'{count} of {lane}' for lane, count in e.exit_sides]),
     events.PauseSet: _pause_set,
     events.DrainSet: lambda e: (
         f'{e.robot} is {"drained" if e.is_drained else "no longer drained"}'),

@@ -6,7 +6,7 @@ Keeps robots away from the loads in deep lanes.
 A lane is an area for one robot, so no robot sets a load down behind another's back. A
 first-in-first-out lane has a *divider*: a closed edge that makes it two dead ends. The divider
 belongs just behind the next load to pick, but never moves past a robot. So drops come from the
-entry, picks from the exit, and a robot leaves the way it came.
+entry, picks from the exit, and a robot leaves the way it came, also under a new leader.
 
 In each dead end the first load and all nodes behind it are barred. The exceptions are the node
 that a robot is on, and the load that it is sent to pick.
@@ -14,8 +14,9 @@ that a robot is on, and the load that it is sent to pick.
 
 from typing import Dict, FrozenSet, List, Optional, Set, Tuple
 
+from robot_swarm_orch.coordinator.state.events import LanesDivided
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
-from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied, robot_in
+from robot_swarm_orch.coordinator.state.lane_stock import occupied, robot_in
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.routing.move_graph import Lane
 from robot_swarm_orch.site import Site
@@ -31,6 +32,7 @@ class LaneAccess:
         self._stock, self._stock_changes = state.ledger.stock, state.ledger.journal.count
         self._in_use = set(site.deep_lanes)
         self._splits: Dict[str, int] = {}  # lane -> number of places on its entry side
+        self._moved: Set[str] = set()      # lanes whose divider the log may lack
         self._barred_in: Dict[str, FrozenSet[int]] = {}
         self._barred: FrozenSet[int] = frozenset()
         self._barred_to: Dict[int, Tuple[FrozenSet[int], FrozenSet[int]]] = {}
@@ -68,6 +70,7 @@ class LaneAccess:
             edge = (lane.entry, *lane.nodes)[split], (*lane.nodes, lane.exit)[split]
             if edge != (before := self.dividers.get(lane.name, ())):
                 self.dividers[lane.name] = edge
+                self._moved.add(lane.name)
                 self.closed = self.closed.difference((before, before[::-1])) | {edge, edge[::-1]}
         return frozenset(lane.nodes[min(loads[0], split):max(loads[-1] + 1, split)] if loads
                          else ())
@@ -77,30 +80,21 @@ class LaneAccess:
         held = [index for index, node in enumerate(lane.nodes) if node in self._state.keeper.owner]
         if not held:
             return wanted
-        came_by_entry = (held[0] < self._splits[lane.name] if lane.name in self._splits
-                         else self._came_by_entry(lane, loads, held))
+        logged = len(lane.nodes) - self._state.ledger.exit_sides.get(lane.name, 0)
+        came_by_entry = held[0] < self._splits.get(lane.name, logged)
         return max(wanted, held[-1] + 1) if came_by_entry else min(wanted, held[0])
 
-    def _came_by_entry(self, lane: DeepLane, loads: List[int], held: List[int]) -> bool:
-        """Work out for a new leader on which side of a lane's loads its robot is."""
-        state, owner = self._state, self._state.keeper.owner
-        if others := [index for index in loads if index not in held]:
-            return others[-1] > held[-1]
-        for end in (lane.entry, lane.exit):
-            if owner.get(end) == owner[lane.nodes[held[0]]]:
-                return end == lane.entry
-        if not loads:
-            record = state.robots[robot_in(state, lane) or '']
-            return not any(record.order_id in state.slots.picks_at(one) for one in lane.places)
-        if (held[0] < loads[0]) != (held[-1] > loads[-1]):
-            return held[0] < loads[0]
-        place, record = lane.places[loads[0]], state.robots[robot_in(state, lane) or '']
-        load = state.ledger.loads.get(state.ledger.stock.get(place, ''))
-        if dropping_at(state, place):
-            return record.order_id not in state.slots.picks_at(place)
-        # It has set this load down, unless it came for a pick, which may have been cancelled.
-        return load is not None and (record.idle_ms == load.since_ms or (
-            record.idle_ms < load.since_ms and record.order_id not in state.slots.picks_at(place)))
+    def decide(self) -> List[LanesDivided]:
+        """Update; return the event that logs moved dividers with the grants that rely on them."""
+        self.update()
+        ledger = self._state.ledger
+        if not (self._moved and ledger.is_open):
+            return []
+        sides = ((name, len(self._site.deep_lanes[name].nodes) - self._splits[name])
+                 for name in sorted(self._moved))
+        rows = tuple(row for row in sides if row[1] != ledger.exit_sides.get(row[0], 0))
+        self._moved.clear()
+        return [LanesDivided(rows)] if rows else []
 
     def barred_to(self, number: int, at: int) -> FrozenSet[int]:
         """Return where a robot whose base ends at a node may not be, by its type or for loads."""

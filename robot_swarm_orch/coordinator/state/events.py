@@ -244,6 +244,13 @@ class OrderAmended:
     operator_id: str = ''
 
 
+@stored(121)
+class LanesDivided:
+    """For some first-in-first-out deep lanes, how many places are reached from the exit now."""
+
+    exit_sides: Tuple[Tuple[str, int], ...]
+
+
 @stored(119)
 class DestinationChanged:
     """

@@ -1,10 +1,12 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Reads from the fleet state where loads are in deep lanes. Nothing here is replicated."""
+"""What the fleet state knows of the loads and robots in deep lanes."""
 
 from typing import List, Optional
 
+from robot_swarm_orch.coordinator.state.events import LanesDivided
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
+from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.site.model import DeepLane
 
@@ -23,6 +25,17 @@ def occupied(state: BaseFleet, lane: DeepLane) -> List[int]:
     stock = state.ledger.stock
     return [index for index, place in enumerate(lane.places)
             if place in stock or dropping_at(state, place)]
+
+
+def divide(state: BaseFleet, event: LanesDivided, effects: Effects) -> str:
+    """Apply a LanesDivided; return why not, '' if done, as for every event."""
+    if not state.ledger.is_open:
+        return 'the load ledger is not open'
+    for lane, count in event.exit_sides:
+        state.ledger.exit_sides.pop(lane, None)
+        if count:
+            state.ledger.exit_sides[lane] = count
+    return ''
 
 
 def robot_in(state: BaseFleet, lane: DeepLane) -> Optional[str]:

@@ -115,6 +115,7 @@ class Ledger:
     loads: Dict[str, Load] = field(default_factory=dict)  # in the order of their last moves
     vacancies: Dict[str, Vacancy] = field(default_factory=dict)
     differences: Dict[str, Difference] = field(default_factory=dict)
+    exit_sides: Dict[str, int] = field(default_factory=dict)  # see `events.LanesDivided`
     named_by: Dict[str, Set[str]] = field(default_factory=dict)
     claimed_by: Dict[str, Set[str]] = field(default_factory=dict)
     unchecked: Set[str] = field(default_factory=set)
@@ -306,11 +307,13 @@ class Ledger:
     def to_plain(self) -> tuple:
         """Return what snapshots hold besides slots and stock, as plain values."""
         return (tuple(self.loads.items()), tuple(self.vacancies.items()),
-                tuple(self.differences.items()), self._reported)
+                tuple(self.differences.items()), self._reported,
+                *([tuple(sorted(self.exit_sides.items()))] if self.exit_sides else ()))
 
     def restore(self, plain: tuple) -> None:
         """Open the ledger with what `to_plain` returned; slots and stock must be set."""
-        loads, vacancies, differences, self._reported = plain
+        loads, vacancies, differences, self._reported = plain[:4]
+        self.exit_sides = dict(*plain[4:5])
         self.is_open, self.differences = True, dict(differences)
         self.loads = {load_id: Load(*load) for load_id, load in loads}
         self.vacancies = {slot: Vacancy(*vacancy) for slot, vacancy in vacancies}

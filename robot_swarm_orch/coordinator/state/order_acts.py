@@ -11,7 +11,7 @@ who may say what, and when.
 from dataclasses import replace
 
 from robot_swarm_orch.coordinator.state import (
-    derived_orders, earlier_rules, events, order_dependencies, saga, stock_commands)
+    derived_orders, earlier_rules, events, lane_stock, order_dependencies, saga, stock_commands)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
@@ -440,6 +440,7 @@ APPLY = {
     events.DeadlinesMissed: miss_deadlines,
     events.SlotsLaid: lay_slots,
     events.SlotSet: set_slot,
+    events.LanesDivided: lane_stock.divide,
     events.DifferenceResolved: stock_commands.resolve,
 }
 """The function that applies each of these events."""
