@@ -24,7 +24,7 @@ _COLUMNS = ('Order', 'From', 'To', 'Priority', 'Deadline', 'Pallet', 'Weight', '
 def build_report(options: OrdersOptions) -> Json:
     """Return the report of the measurement that was asked for."""
     if options.places:
-        return rack_allocation.measure(options.places, options.burst_robots, 180.0, options.seed)
+        return rack_allocation.measure(options.places, options.burst_robots, 60.0, options.seed)
     if options.growth:
         return state_growth.measure(options.growth, options.seed)
     with TemporaryDirectory(prefix='swarm-bench-orders-') as name:

@@ -38,7 +38,8 @@ def demands_of(site: Site) -> List[TypeDemand]:
         if not robots:
             return []
         barred = site.barred_to(robots[0])
-        storage, stations = (tuple(name for name in names if site.places[name].node not in barred)
+        storage, stations = (tuple(name for name in names if site.places[name].node not in barred
+                                   and site.can_reach(robots[0], name))
                              for names in (site.storage, site.stations))
         demand = TypeDemand(robots, storage or stations, stations)
         return [demand] if demand.trip_count else []

@@ -673,7 +673,7 @@ class Site:
             return self._place_each(robot_ids(count))
         chosen = []
         for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE):
-            free = self._start_nodes(kind)
+            free = self.start_nodes(kind)
             take = min(len(free), count - len(chosen))
             chosen += [free[index * len(free) // take] for index in range(take)]
         if len(chosen) < count:
@@ -681,13 +681,14 @@ class Site:
                             'add parking')
         return tuple(zip(robot_ids(count), chosen))
 
-    def _start_nodes(self, kind: PlaceKind) -> Tuple[int, ...]:
+    def start_nodes(self, kind: PlaceKind) -> Tuple[int, ...]:
+        """Return the nodes of one kind of place at which a simulated robot may start."""
         return self.nodes_of(name for name in self.names_of(kind) if not self.deep_lane_of(name))
 
     def _place_each(self, robots: Tuple[str, ...]) -> Tuple[Tuple[str, int], ...]:
         """Return (robot id, node) for robots that may not all be everywhere."""
         free = [node for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE)
-                for node in self._start_nodes(kind)]
+                for node in self.start_nodes(kind)]
         result = []
         for robot in robots:
             barred = self.barred_to(robot)

@@ -49,8 +49,8 @@ def describe_node(site: Site, node: Optional[int]) -> str:
         return 'a crossing'
     if site.place_at(node) or not site.places:
         return node_label(site, node)
-    near = min(site.places.values(), key=lambda place: dist(site.xy[place.node], site.xy[node]))
-    return f'the lane near {near.name}'
+    near = min(site.nodes_of(site.places), key=lambda other: dist(site.xy[other], site.xy[node]))
+    return f'the lane near {node_name(site, near)}'
 
 
 def node_labels(site: Optional[Site], nodes: Iterable[int]) -> str:

@@ -117,7 +117,8 @@ def _busiest_hour(times_s: Sequence[float]) -> Tuple[int, int]:
 
 def _open_to(site: Site, robot: str, places: Sequence[str]) -> Tuple[str, ...]:
     barred = site.barred_to(robot)
-    return tuple(name for name in places if site.places[name].node not in barred)
+    return tuple(name for name in places
+                 if site.places[name].node not in barred and site.can_reach(robot, name))
 
 
 def _place(site: Site, robot: str, file: str, item: Listed, name: str, rng: random.Random) -> str:

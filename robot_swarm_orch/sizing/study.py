@@ -9,7 +9,7 @@ from typing import List, Sequence
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.sheets.orders import Settings
-from robot_swarm_orch.site import load_site, Site, written_out
+from robot_swarm_orch.site import load_site, PlaceKind, Site, written_out
 from robot_swarm_orch.site.model import robot_ids
 from robot_swarm_orch.sizing.demand import Demand, demand_at_rate, demand_in_file
 from robot_swarm_orch.sizing.settings import SizingSettings
@@ -62,8 +62,9 @@ def make_study(drawing: Document, settings: SizingSettings, orders_file: str = '
     site, robot = load_site(drawing), robot_ids(1)[0]
     demand = (demand_in_file(site, robot, settings.rate, orders_file, reading) if orders_file
               else demand_at_rate(site, robot, settings.rate))
-    chargers, parking, storage = (len(usable(site, names))
-                                  for names in (site.chargers, site.parking, site.storage))
+    chargers, parking, storage = (
+        len(set(site.start_nodes(kind)) - site.barred_to(robot))
+        for kind in (PlaceKind.CHARGER, PlaceKind.PARKING, PlaceKind.STORAGE))
     check(chargers + parking > 0,
           f'site {site.name} has no place where this robot type can charge or park: add a charger')
     if factsheet_file and not settings.vda5050_share:

@@ -5,7 +5,7 @@
 import json
 
 import pytest
-from robot_swarm_orch.benchmarks.driving import allocation
+from robot_swarm_orch.benchmarks.driving import allocation, rack_allocation
 from robot_swarm_orch.benchmarks.driving.allocation import AllocationBenchOptions
 from robot_swarm_orch.cli import main
 
@@ -31,6 +31,14 @@ def test_it_reports_times_gaps_and_the_burst_and_all_bounds_hold(small):
     assert burst['assigned'] == 5
     assert burst['per_robot'] == {'min': 1, 'median': 1, 'max': 1}
     assert burst['each_robot_busy_s'] < 5.0
+
+
+def test_the_rack_case_times_a_fleet_that_works(monkeypatch):
+    for name, value in (('BURST', 40), ('RUNS', 3), ('quiet_collector', lambda: None)):
+        monkeypatch.setattr(rack_allocation, name, value)
+    report = rack_allocation.measure(600, 3, 2.0, 1)
+    assert report['places'] >= 600 and report['allocation_s']['count'] == 3
+    assert report['orders']['accepted'] == 40 and sum(report['orders'].values()) >= 43
 
 
 def test_people_read_a_table_and_a_bound_that_breaks_ends_with_an_exit_status(

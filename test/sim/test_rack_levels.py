@@ -86,3 +86,11 @@ def test_an_order_changes_robots_when_a_site_change_swaps_their_reach():
                                   'tall': {'names': 'tall', 'reach_m': 1}}}
     _, asked = run(BOTH, {'drop': 'top'}, events=[{'at_s': 5, 'change_site': swapped}])
     assert [one[:2] for one in asked] == [('short', 'desk'), ('short', 'top')]
+
+
+@pytest.mark.parametrize('full, height_m', [('top', 3.0), ('low', 2.0)])
+def test_a_live_change_moves_a_level_only_while_it_is_empty(full, height_m):
+    lower = {**SITE['places'], 'top': ['storage', 'bay', {'height_m': 2, 'side': 'left'}]}
+    _, asked = run({'tall': {'at': 'east'}}, {'pick': 'top', 'drop': 'desk', 'at_s': 10}, events=[
+        {'occupy': full}, {'at_s': 4, 'change_site': {**SITE, 'places': lower}}], duration_s=35)
+    assert asked[0][2]['height'] == height_m

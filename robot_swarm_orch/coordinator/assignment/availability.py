@@ -117,6 +117,7 @@ class Availability(RobotFacts):
         self.may_interrupt = False
         self.waits: Optional[Waits] = None
         self._has_types = bool(self.site.only or self.site.driving or self.site.has_reach_limits)
+        self._with_reach = {kind.name: kind for kind in self.site.robot_kinds if kind.reach_m}
         self._nodes: FrozenSet[int] = frozenset()  # closed by operators, doors and lifts
         self._shut: Lanes = frozenset()            # closed by operators and alarms
         self._alarms: FrozenSet[str] = frozenset()  # the areas that have one
@@ -170,8 +171,12 @@ class Availability(RobotFacts):
     @property
     def is_uniform(self) -> bool:
         """Return whether every robot can drive every lane, and reach every place."""
-        return not (self._has_types or self._nodes or self._shut or self._sighted
-                    or self._robot_at or self._alarms)
+        return not self._has_types and self._are_lanes_open
+
+    @property
+    def _are_lanes_open(self) -> bool:
+        return not (self.site.only or self.site.driving or self._nodes or self._shut
+                    or self._sighted or self._robot_at or self._alarms)
 
     def lanes(self, robot: Optional[str], sightings: bool = True, robots: bool = True,
               alarms: bool = True, loaded: bool = False) -> TypeLanes:
@@ -252,7 +257,7 @@ class Availability(RobotFacts):
 
         sightings: whether obstacles that robots have seen count. They may be gone at any moment.
         """
-        if self.is_uniform:
+        if self._are_lanes_open:
             return ''
         node, keeper = self.site.places[place].node, self.state.keeper
         if robot and node in self.site.barred_to(robot):
@@ -320,7 +325,9 @@ class Availability(RobotFacts):
 
     def why_out_of_reach(self, robot: Optional[str], place: str) -> Optional[str]:
         """Return that a place is too high or too low for a robot."""
-        if not (robot and self.site.has_reach_limits) or self.site.can_reach(robot, place):
+        kind = self._with_reach.get(self.kind(robot)) if robot and self._with_reach else None
+        if kind is None or place not in self.site.places or kind.reaches(
+                self.site.places[place].height_m):
             return None
         return OrderReason.PLACE_OUT_OF_REACH(place=place, robot=robot,
                                               height_m=self.site.places[place].height_m)
@@ -428,7 +435,7 @@ class Availability(RobotFacts):
         that nobody reaches keep their costs, so that their orders are offered and then held.
         """
         columns = [column for column, nodes in enumerate(goals) if nodes]
-        if self.is_uniform and not self._delays or not columns:
+        if self._are_lanes_open and not self._delays or not columns:
             return costs_s
         flat = np.array([node for nodes in goals for node in nodes])
         first = np.cumsum([0, *(len(goals[column]) for column in columns[:-1])])

@@ -12,7 +12,7 @@ A GO, PARK or ACT has the one step 'visit', whose place is chosen like that of a
 
 from collections import Counter
 from itertools import islice
-from typing import Dict, Iterable, List, Optional, Set, Tuple
+from typing import Dict, Iterable, Iterator, List, Optional, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.availability import Availability, why_none
@@ -55,7 +55,8 @@ class PlaceGroups:
         self._scarce_s: Dict[str, float] = {}            # group -> when it was all reserved
         self._index = -1                                 # of the state that the rest is for
         self._found: Dict[tuple, Tuple[str, ...]] = {}
-        self._promised: Promises = Counter()
+        self._searches: Dict[tuple, Tuple[List[str], Iterator[str]]] = {}
+        self._promises: Optional[Promises] = None
         self._nodes: Dict[object, Tuple[int, ...]] = {}
         self._indexes: Dict[Tuple[str, OrderKind], GroupIndex] = {}
         self._coming: object = None                      # the site change that they are for
@@ -65,21 +66,32 @@ class PlaceGroups:
         state = self._state
         self._index, self._found, self._nodes = state.index, {}, {}
         self._tried = {key: places for key, places in self._tried.items() if key in state.live}
-        self._promised = Counter(
-            key for order in map(state.live.__getitem__, state.engaged)
-            if order.place_groups and order.state not in saga.SETTING_DOWN
-            and order.robot not in self._view.out_of_service
-            for key in open_choices(order))
+        self._searches, self._promises = {}, None
+
+    def _promised(self, step: str, group: str) -> int:
+        """Return how many orders under way have yet to choose a place of a group."""
+        state = self._state
+        if self._promises is None:
+            self._promises = Counter(
+                key for order in map(state.live.__getitem__, state.engaged)
+                if order.place_groups and order.state not in saga.SETTING_DOWN
+                and order.robot not in self._view.out_of_service
+                for key in open_choices(order))
+        return self._promises[step, group]
 
     # Orders that wait for a robot
 
     def why_not_begin(self, order: OrderRecord, robot: Optional[str], promises: Promises) -> str:
         """Return why a place group has no place for an order; promises: of this decision."""
         for step, group in open_choices(order):
-            count = len(set(self._suitable(order, robot, step)) - set(_own(order)))
+            if self._index != self._state.index:
+                self.refresh()
             has_own_slot = step == 'pick' and self._loads.ledger.slot_of(order.present.load_id)
-            if count <= (0 if has_own_slot else
-                         self._promised[step, group] + promises.get((step, group), 0)):
+            taken = (0 if has_own_slot else
+                     self._promised(step, group) + promises.get((step, group), 0))
+            most = min(taken + 1, len(self._state.robots)) + 2  # two may be its own
+            count = len(set(self._suitable(order, robot, step, most)) - set(_own(order)))
+            if count <= taken:
                 return self._why_none(order, robot, step, count > 0)
         return ''
 
@@ -127,23 +139,24 @@ class PlaceGroups:
                 else self._why_claimed('visit', place))] or places
         return self._site.nodes_of(places)
 
-    def _suitable(self, order: OrderRecord, robot: Optional[str], step: str) -> Tuple[str, ...]:
-        """Return places that suit a step of a leg now: at most two more than there are robots."""
-        if self._index != self._state.index:
-            self.refresh()
+    def _suitable(self, order: OrderRecord, robot: Optional[str], step: str,
+                  most: int) -> List[str]:
+        """Return the first places that suit a step of a leg now."""
         leg = order.present
         lanes = self._view.deep_lanes
         asker = self._asker(order, step) if lanes.depends_on(order, step) else None
         key = robot, step, asker, group_pick(order, self._site) if step == 'pick' else (
             leg.drop, self._site.kind_of_load(order.load_of_leg), leg.kind, _robot_of(order))
-        if key not in self._found:
+        if key not in self._searches:
             index, mask = self._candidates(order, step, robot)
-            self._found[key] = tuple(islice((
+            self._searches[key] = [], (
                 place for place in index.each(mask)
                 if not (lanes.is_buried(place, step)
                         or self.why_unusable(order, robot, step, place)
-                        or self._why_claimed(step, place))), len(self._state.robots) + 2))
-        return self._found[key]
+                        or self._why_claimed(step, place)))
+        found, others = self._searches[key]
+        found.extend(islice(others, max(0, most - len(found))))
+        return found[:most]
 
     def _asker(self, order: OrderRecord, step: str) -> Optional[str]:
         """Return an order's id if answers hold for it alone, as those about deep lanes do."""

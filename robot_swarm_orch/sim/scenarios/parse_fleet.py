@@ -15,7 +15,7 @@ from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
 from robot_swarm_orch.sim.scenarios.parse_lidars import has_lidars, LIDAR_KEYS, lidars_of
 from robot_swarm_orch.sim.world import sized, WorldOptions
-from robot_swarm_orch.site import Site
+from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.util.sections import parameter_names, Section, shown
 from robot_swarm_orch.util.spelling import is_ros_name
@@ -137,8 +137,8 @@ def _start_nodes(sections: Dict[str, Section], site: Site) -> Dict[str, int]:
 
 
 def _free_nodes(site: Site, taken: Collection[int]) -> List[int]:
-    nodes = (site.places[name].node for name in (*site.parking, *site.chargers, *site.storage))
-    return [node for node in nodes if node not in taken]
+    return [node for kind in (PlaceKind.PARKING, PlaceKind.CHARGER, PlaceKind.STORAGE)
+            for node in site.start_nodes(kind) if node not in taken]
 
 
 def _robot(name: str, section: Section, node: int, site: Site,

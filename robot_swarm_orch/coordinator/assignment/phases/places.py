@@ -8,6 +8,7 @@ then takes an alternate or another place of its group, or is held (`order_places
 cannot be put back where it was goes to the nearest free slot.
 """
 
+from itertools import islice
 from typing import List, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
@@ -147,10 +148,11 @@ class Places(Phase):
         view, place = self.view, order.refuge
         if place and order.misses < MISSES and not view.why_no_drop(order, place):
             return []
-        free = [name for name in sorted(set(view.slots()) - {place, *chosen})
-                if not view.why_no_drop(order, name)]
-        free = [name for name in free if not view.site.deep_lane_of(name)] or free
-        return self._redirect(order, free, chosen, OrderReason.NEAREST_FREE())
+        taken = {place, *chosen, *self.state.slots.loads}
+        empty = view.soonest(order.robot, [name for name in view.slots() if name not in taken])
+        empty.sort(key=lambda name: view.site.deep_lane_of(name) is not None)
+        free = (name for name in empty if not view.why_no_drop(order, name))
+        return self._redirect(order, list(islice(free, 1)), chosen, OrderReason.NEAREST_FREE())
 
     def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],
                   reason: str) -> Proposals:
