@@ -10,16 +10,30 @@ import { matches } from './glob.js';
  *   footprint_radius_m: number, nodes: [number, number][], node_names: string[],
  *   streets: [number, number, 0 | 1][], places: Place[], racks: [number, number, number, number][],
  *   areas: Area[], aisles: Area[], floors?: Area[], footprints?: Footprint[], levels?: string[],
+ *   deep_lanes?: DeepLane[],
  *   free_zones: {zone: string, polygon: [number, number][]}[]}} Plan  as GET /site tells it
  * @typedef {{names: string[], radius_m: number, empty?: [number, number][],
  *   loaded?: [number, number][]}} Footprint  of the robots whose names match; only on sites with polygons
  * @typedef {{area: string, nodes: number[], robots_max?: number | null}} Area  a part with a name
  * @typedef {{nodes: string[], streets: [string, string][], words: string, title?: string, area?: Area}} Block
  *   what people blocked
- * @typedef {{place: string, kind: 'storage' | 'station' | 'charger' | 'parking', node: number}} Place
+ * @typedef {{place: string, kind: 'storage' | 'station' | 'charger' | 'parking', node: number,
+ *   height_m?: number, side?: string}} Place
+ * @typedef {{lane: string, access: string, places: string[]}} DeepLane  its places from the entry inwards
  */
 
 const TURN_COST_M = 4;  // a turn on the spot takes as long as so many metres
+
+/** @template T, K @param {Iterable<T>} items @param {(item: T) => K} keyOf @returns {Map<K, T[]>} */
+export function grouped(items, keyOf) {
+  const groups = new Map();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key).push(item);
+  }
+  return groups;
+}
 
 export class Floor {
   /** @param {Plan} plan */
@@ -38,8 +52,11 @@ export class Floor {
     /** @type {Map<string, Place>} */
     this.places = new Map(plan.places.map((place) => [place.place, place]));
     this.areas = new Map([...plan.aisles, ...plan.floors ?? [], ...plan.areas].map((area) => [area.area, area]));
-    /** @type {Map<number, Place>} */
-    this.placeAt = new Map(plan.places.map((place) => [place.node, place]));
+    /** The places at each node that has any. */
+    this.placesAt = grouped(plan.places, ({ node }) => node);
+    /** The first of them, which stands for the node. All are of one kind. */
+    this.placeAt = new Map([...this.placesAt].map(([node, [first]]) => [node, first]));
+    this.deepLaneOf = new Map(plan.deep_lanes?.flatMap((lane) => lane.places.map((place) => [place, lane])));
     /** @type {Map<string, number>} */
     this.nodeOf = new Map(plan.node_names.map((name, node) => [name, node]));
     /** @type {Map<string, Footprint | undefined>} */
@@ -74,6 +91,12 @@ export class Floor {
    * @param {number} node */
   nameOf(node) {
     return this.placeAt.get(node)?.place ?? this.plan.node_names[node] ?? `node ${node}`;
+  }
+
+  /** The name of a node, and how many other places it has. @param {number} node */
+  labelOf(node) {
+    const count = this.placesAt.get(node)?.length ?? 0;
+    return count > 1 ? `${this.nameOf(node)} +${count - 1}` : this.nameOf(node);
   }
 
   /** Where a node is, for an operator, who knows the places but not the nodes. @param {number} node */

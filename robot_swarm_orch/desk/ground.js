@@ -59,6 +59,9 @@ export class Ground {
     for (const one of this.plans) drawThemedPlan(pen, one, colors, camera.scale);
     for (const zone of plan.free_zones) shape(pen).polygon(zone.polygon).fill(colors.station, 0.12);
     pen.lineCap = 'round';
+    const deepLanes = (plan.deep_lanes ?? []).map(
+      ({ places }) => places.map((name) => floor.nodes[floor.find(name)] ?? [NaN, NaN]));
+    shape(pen).lines(deepLanes).stroke(colors.storage, 1.3 * symbolScale(this), { alpha: 0.2 });
     shape(pen).lanes(floor, plan.streets).stroke(colors.street, Math.max(0.12 * symbolScale(this), 1 / camera.scale));
     if (camera.scale > MARKS_FROM) this.drawMarks(pen);
     shape(pen).boxes(plan.racks, 0.15).fill(colors.rack).stroke(colors.rackEdge, 1 / camera.scale);
@@ -84,7 +87,8 @@ export class Ground {
   drawPlaces(pen) {
     const { floor, colors } = this;
     const unit = symbolScale(this);
-    const pointsOf = (/** @type {string} */ kind) => floor.plan.places.filter((place) => place.kind === kind).map(
+    const shown = [...floor.placeAt.values()];
+    const pointsOf = (/** @type {string} */ kind) => shown.filter((place) => place.kind === kind).map(
       ({ node }) => floor.nodes[node] ?? [NaN, NaN]);
     for (const [kind, half] of SIZES) {
       shape(pen).squares(pointsOf(kind), half * unit, 0.3 * half * unit)
@@ -103,15 +107,16 @@ export class Ground {
     const size = Math.max(fontSize(camera) - 2, Math.min(fontSize(camera) + 1, 0.75 * camera.scale));
     Object.assign(pen, { textAlign: 'center', textBaseline: 'top', fillStyle: colors.name, lineJoin: 'round',
       font: `500 ${size}px system-ui, sans-serif` });
-    const places = SIZES.flatMap(([kind, half]) => floor.plan.places.filter((place) => place.kind === kind).map(
+    const places = SIZES.flatMap(([kind, half]) => [...floor.placeAt.values()].filter((place) => place.kind === kind).map(
       ({ place: name, node }) => {
         const [x, y] = camera.toScreen(...floor.nodes[node] ?? [NaN, NaN]);
         return { name, kind, x, y, radius: half * scale };
       })).filter(({ x, y }) => x > 0 && x < width && y > 0 && y < height).reverse();
-    const areFew = floor.plan.places.length <= FEW_PLACES;
+    const areFew = floor.placeAt.size <= FEW_PLACES;
+    const textOf = (/** @type {string} */ name) => floor.labelOf(floor.find(name));
     const items = places.filter(({ kind }) => scale >= NAMES_FROM[kind] * fontSize(camera)
       || (areFew && kind !== 'parking')).map(
-      (place) => ({ ...place, radius: 0.75 * scale, width: pen.measureText(place.name).width + size / 2,
+      (place) => ({ ...place, radius: 0.75 * scale, width: pen.measureText(textOf(place.name)).width + size / 2,
         height: size }));
     const symbols = places.map(boxAround);
     [this.placeBoxes, this.nameBoxes] = [new BoxIndex(symbols), new BoxIndex()];
@@ -120,11 +125,11 @@ export class Ground {
     this.names = layOutLabels(items, { width, height, symbols, avoided: this.placeBoxes }, this.names, Infinity);
     for (const [name, { item, box }] of this.names) {
       if (!box) continue;
-      const [x, y] = [(box[0] + box[2]) / 2, box[1]];
+      const [x, y, text] = [(box[0] + box[2]) / 2, box[1], textOf(name)];
       this.nameBoxes.add(box);
       shape(pen).lines([leaderLine(item, box)]).stroke(colors.faint, 1);
-      if (this.plans.length) Object.assign(pen, { strokeStyle: colors.floor, lineWidth: 3 }).strokeText(name, x, y);
-      pen.fillText(name, x, y);
+      if (this.plans.length) Object.assign(pen, { strokeStyle: colors.floor, lineWidth: 3 }).strokeText(text, x, y);
+      pen.fillText(text, x, y);
     }
     pen.restore();
   }

@@ -63,8 +63,10 @@ const REMEDIES = {
     const place = floor.placeAt.get(node);
     const isBlocked = view?.blocked_nodes.includes(floor.plan.node_names[node])
       || floor.isClosed(node, view?.blocked_streets ?? []);
-    return place?.kind !== 'storage' || isBlocked ? opening(desk) : [
-      ['operator', `Mark ${place.place} empty`, () => acts.slot(place.place, false)]];
+    if (place?.kind !== 'storage' || isBlocked) return opening(desk);
+    return [floor.placesAt.get(node)?.length === 1
+      ? ['operator', `Mark ${place.place} empty`, () => acts.slot(place.place, false)]
+      : ['operator', 'Show the rack', () => desk.chooseByName(place.place)]];
   },
   no_robot: (desk) => [
     ...resuming(desk), ...(desk.view?.drained ?? []).map((name) => undraining(desk, name)), ...opening(desk),

@@ -1,6 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
+import { grouped } from './floor.js';
 import { symbolScale } from './ground.js';
 import { shape } from './shape.js';
 import { drawGaps } from './wifi.js';
@@ -34,6 +35,18 @@ function sign({ pen, camera, floor, colors }, [x, y]) {
   pen.fillRect(x - 0.65 * radius, y - 0.17 * radius, 1.3 * radius, 0.34 * radius);
 }
 
+/** A square at each node with loads, filled by the share of its places that are occupied.
+ * @param {Ground} ground @param {Iterable<string>} occupied */
+function drawLoads({ pen, floor, camera, colors }, occupied) {
+  const half = Math.max(0.4 * symbolScale({ camera, floor }), 2.5 / camera.scale);
+  const nodes = [...grouped(occupied, (name) => floor.find(name))].map(([node, names]) => ({
+    at: floor.nodes[node] ?? [NaN, NaN], share: names.length / (floor.placesAt.get(node)?.length ?? 1) }));
+  shape(pen).squares(nodes.filter(({ share }) => share < 1).map(({ at }) => at), half, 0.25 * half)
+    .fill(colors.floor).stroke(colors.load, 1 / camera.scale);
+  shape(pen).boxes(nodes.map(({ at: [x, y], share }) => [x - half, y - half, x + half, y + (2 * share - 1) * half]),
+    0.25 * half).fill(colors.load);
+}
+
 /** @param {Ground} ground @param {Overlay} overlay @param {number} ratio device pixels to one of the page */
 export function drawOverlay(ground, { blocks, paused, occupied, gaps }, ratio) {
   const { pen, floor, camera, colors } = ground;
@@ -44,9 +57,7 @@ export function drawOverlay(ground, { blocks, paused, occupied, gaps }, ratio) {
     lanes: block.streets.map(([a, b]) => /** @type {[number, number]} */ ([floor.find(a), floor.find(b)])),
   }));
   for (const { nodes, lanes } of closed) band(ground, nodes, nodes.length ? [] : lanes, colors.blocked);
-  const half = Math.max(0.4 * symbolScale(ground), 2.5 / camera.scale);
-  const loads = [...occupied?.keys() ?? []].map((name) => floor.nodes[floor.find(name)] ?? [NaN, NaN]);
-  shape(pen).squares(loads, half, 0.25 * half).fill(colors.load);
+  drawLoads(ground, occupied?.keys() ?? []);
   drawGaps(ground, gaps);
   for (const { nodes, lanes } of closed) {
     for (const [a, b] of lanes) sign(ground, floor.nodes[a].map((value, axis) => (value + floor.nodes[b][axis]) / 2));

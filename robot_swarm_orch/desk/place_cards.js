@@ -6,6 +6,7 @@ import { button, el } from './dom.js';
 import { paused } from './mending.js';
 import { openOrderForm } from './pages/order_form.js';
 import { whereabouts } from './stock.js';
+import { gridAround, gridView, positionOf } from './storage.js';
 import { clockTime } from './wording.js';
 
 /**
@@ -41,16 +42,18 @@ export function placeCard(desk, name) {
   const isStorage = place?.kind === 'storage';
   const occupied = isStorage && !past.isPast ? stock.occupied : null;
   const isClosed = floor.isClosed(node, view?.blocked_streets ?? []);
+  const grid = place && gridAround(floor, place);
   return [
     head(desk, place ? name : floor.describe(node, { isTitle: true })),
     facts([
-      ['Kind', place && PLACE_KINDS[place.kind]],
+      ['Kind', place && PLACE_KINDS[place.kind]], ['Position', place && positionOf(floor, place)],
       ['Holds', occupied && (linkTo(desk, occupied.get(name), 'load')
         ?? (occupied.has(name) ? 'a load without a name' : 'nothing'))],
       ['Robot here', linkTo(desk, at?.name, 'robot')],
       ['Access', isBlocked ? `Blocked${desk.closures.origin('close', nodeName)}` : isClosed && 'Closed'],
       ['Area', parts.length > 0 && el('span', {}, ...parts.flatMap(
         ({ area }, index) => [index > 0 && ', ', linkTo(desk, area, 'area')]))]]),
+    grid && gridView(desk, grid, occupied, (other) => other === name),
     commands(desk,
       takes && command('Move load to …', () => openOrderForm(desk, { kind: 'move', pick: name }),
         { className: 'main' }),

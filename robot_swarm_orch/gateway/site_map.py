@@ -26,8 +26,12 @@ def tell_site(site: Site) -> Document:
         'nodes': [[round(x, 3), round(y, 3)] for x, y in site.xy[:site.real_count].tolist()],
         'node_names': list(site.node_names[:site.real_count]),
         'streets': _streets(site, real),
-        'places': [{'place': place.name, 'kind': place.kind.name.lower(), 'node': place.node}
+        'places': [{'place': place.name, 'kind': place.kind.name.lower(), 'node': place.node,
+                    **({} if place.height_m is None else {'height_m': place.height_m}),
+                    **({} if place.side is None else {'side': place.side})}
                    for _, place in sorted(site.places.items())],
+        'deep_lanes': [{'lane': lane.name, 'access': 'fifo' if lane.is_fifo else 'lifo',
+                        'places': list(lane.places)} for lane in site.deep_lanes.values()],
         'racks': [[round(value, 3) for value in rack] for rack in site.racks.tolist()],
         'areas': [{'area': area.name, 'nodes': sorted(filter(site.is_point, area.nodes)),
                    'robots_max': area.robots_max or None} for area in site.areas],

@@ -5,6 +5,7 @@ import { addNode, freeName, join } from './changes.js';
 import { rounded } from './drawing.js';
 import { beside, distance, towards } from './geometry.js';
 import { layStreet, nodeNear, pointOf } from './laying.js';
+import { addBay, freePrefix, sideOf, twoDigits, yawOf } from './storage.js';
 
 /**
  * Whole blocks at once: rows of racks with their aisles, rows of stations, parking places along a street.
@@ -72,20 +73,26 @@ function layColumns(drawing, rect, { spacing, gap, isAcross }) {
   });
 }
 
-/** Racks in rows, with an aisle on each side, and storage places along the aisles.
- * @param {Drawing} drawing @param {Rack} rect @param {How} how */
+/** Racks in rows, with an aisle on each side, and storage places along the aisles: one at each node, or with
+ * several levels a bay towards each rack.
+ * @param {Drawing} drawing @param {Rack} rect @param {How & import('./storage.js').Levels} how */
 export function layRacks(drawing, rect, how) {
   const aisles = layColumns(drawing, rect, how);
   const [x0, y0, , y1] = turned(rect, how.isAcross);
   const margin = drawing.clearance / 2 + RACK_MARGIN_M;
-  for (const nodes of aisles) {
-    let aisle = 1;
-    const front = () => `storage_${String(aisle).padStart(2, '0')}_`;
-    while (drawing.places.has(`${front()}01`)) aisle += 1;
+  const taken = new Set([...drawing.places.values()].map(({ node }) => node));
+  for (const [aisle, nodes] of aisles.entries()) {
+    const front = freePrefix(drawing, 'storage_');
+    const yaw = yawOf(pointOf(drawing, nodes[0]), pointOf(drawing, nodes[1]));
+    const sides = [-1, 1].filter((step) => aisles[aisle + step] || aisles.length === 1).map(
+      (step) => sideOf(yaw, how.isAcross ? [0, step] : [step, 0]));
     // At the crossings with the lanes nobody stops; beside a lane that crosses the aisle neither.
-    const inner = nodes.slice(1, -1).filter((node) => drawing.streetsOf(node).length < 3 && !drawing.placeAt(node));
-    inner.forEach((node, index) => drawing.put(
-      'places', `${front()}${String(index + 1).padStart(2, '0')}`, { kind: 'storage', node }));
+    const inner = nodes.slice(1, -1).filter((node) => drawing.streetsOf(node).length < 3 && !taken.has(node));
+    inner.forEach((node, index) => {
+      const bay = `${front}_${twoDigits(index + 1)}`;
+      if (how.levels > 1) for (const side of sides) addBay(drawing, node, bay, side, how);
+      else drawing.put('places', bay, { kind: 'storage', node });
+    });
   }
   for (let index = 1; index < aisles.length; index += 1) {
     const rack = turned([x0 + (index - 1) * how.gap + margin, y0 + margin, x0 + index * how.gap - margin, y1 - margin],

@@ -7,8 +7,10 @@ import { sizeOf } from './choosing.js';
 import { docksOf, setDockKey } from './docks.js';
 import { listOf, rounded } from './drawing.js';
 import { escapeNames, setEscape } from './escape.js';
+import { checkbox, choose, field, number } from './fields.js';
 import { pointOf } from './laying.js';
 import { headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
+import { shownPlace, storageFields } from './storage_fields.js';
 
 /**
  * The card of what is chosen: its name, where it is, what it is for, and what can be done to it.
@@ -29,34 +31,6 @@ const DOCK_NUMBERS = [
   ['speed_mps', 'Speed [m/s]', '0.3', { min: 0.02, max: 1 }],
   ['attempts', 'Attempts', '3', { min: 1, max: 20, step: 1 }],
   ['timeout_s', 'Time limit [s]', '60', { min: 1, max: 3600 }]];
-
-/** A field whose value counts when it is left, or with Enter. @param {string} label @param {string | number} value
- * @param {(text: string) => void} act @param {Record<string, any>} [set] */
-function field(label, value, act, set = {}) {
-  return el('label', {}, label, el('input', {
-    value, name: label, autocomplete: 'off',
-    onchange: (/** @type {any} */ event) => act(event.target.value.trim()), ...set }));
-}
-
-/** @param {string} label @param {number} value @param {(number: number) => void} act
- * @param {Record<string, any>} [set] */
-function number(label, value, act, set = {}) {
-  return field(label, value, (text) => Number.isFinite(Number(text)) && text !== '' && act(Number(text)),
-    { type: 'number', step: 'any', ...set });
-}
-
-/** @param {string} label @param {string} now @param {string[][]} options @param {(value: string) => void} act */
-function choose(label, now, options, act) {
-  return selectField(label, options, {
-    name: label, value: now, onchange: (/** @type {any} */ event) => act(event.target.value) });
-}
-
-/** @param {string} label @param {boolean} checked @param {(checked: boolean) => void} act */
-function checkbox(label, checked, act) {
-  return el('label', { className: 'box' }, el('input', {
-    type: 'checkbox', name: label, checked, onchange: (/** @type {any} */ event) => act(event.target.checked) }),
-  ` ${label}`);
-}
 
 /** Fields for all robots, and again for each robot type. @param {Editor} editor
  * @param {(scope: string, suffix: string) => Node[]} fields */
@@ -152,12 +126,13 @@ function curveFields(editor, key, { a, b, curve, back }) {
 function nodeCard(editor, name) {
   const { drawing } = editor;
   const [x, y] = pointOf(drawing, name);
-  const place = drawing.placeAt(name);
-  const names = place ? [place[0], name] : [name];
+  const place = shownPlace(editor, name);
+  const names = place ? [...drawing.placesAt(name), name] : [name];
   const put = (/** @type {number} */ px, /** @type {number} */ py) => editor.change(
     (paper) => paper.put('nodes', name, { ...paper.nodes.get(name), x: rounded(px), y: rounded(py) }));
   const call = (/** @type {'nodes' | 'places'} */ part, /** @type {string} */ old) => (/** @type {string} */ text) => {
     if (part === 'nodes' && !drawing.nodes.has(text)) editor.choice.nodes.add(text);
+    if (part === 'places' && text && !drawing.places.has(text)) editor.place = text;
     editor.change((paper) => rename(paper, part, old, text));
   };
   return [
@@ -165,6 +140,7 @@ function nodeCard(editor, name) {
     selectField('Place kind', KINDS, { name: 'kind', value: place?.[1].kind ?? '',
       onchange: (/** @type {any} */ event) => editor.change((paper) => setPlace(paper, name, event.target.value)) }),
     place ? field('Place name', place[0], call('places', place[0])) : undefined,
+    ...(place ? storageFields(editor, ...place) : []),
     field('Node name', name, call('nodes', name)),
     pair(number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value))),

@@ -56,8 +56,7 @@ export function rename(drawing, part, old, name) {
     drawing.put('streets', key, undefined);
     drawing.addStreet({ ...street, a: now(street.a), b: now(street.b) });
   }
-  const place = drawing.placeAt(old);
-  if (place) drawing.put('places', place[0], { ...place[1], node: name });
+  drawing.update('places', drawing.placesAt(old), (place) => ({ ...place, node: name }));
   for (const [key, area] of drawing.areas) {
     if (area.nodes?.includes(old)) drawing.put('areas', key, { ...area, nodes: area.nodes.map(now) });
   }
@@ -66,11 +65,19 @@ export function rename(drawing, part, old, name) {
   return '';
 }
 
+/** @param {string} kind */
+export const takesLoads = (kind) => ['storage', 'station'].includes(kind);
+
 /** Make a node a place, or none. @param {Drawing} drawing @param {string} node @param {Kind | ''} kind
  * @param {string} [name] */
 export function setPlace(drawing, node, kind, name) {
   const known = drawing.placeAt(node);
-  if (known && (!kind || known[1].kind !== kind)) drawing.put('places', known[0], undefined);
+  const here = drawing.placesAt(node);
+  if (here.some((place) => drawing.places.get(place)?.level) && takesLoads(kind)) {
+    drawing.update('places', here, (place) => ({ ...place, kind }));
+    return;
+  }
+  if (known && known[1].kind !== kind) drawing.update('places', here, () => undefined);
   if (known && !kind) dropOrphanedRules(drawing);
   if (!kind || known?.[1].kind === kind) return;
   // Who called a place by a name of its own keeps it; a counted one is counted anew.
@@ -78,6 +85,7 @@ export function setPlace(drawing, node, kind, name) {
   const called = name ?? own ?? freeName(drawing.places, `${kind}_`, 2);
   drawing.put('places', called, { kind, node });
   if (known) renameInRules(drawing, 'places', known[0], called);
+  if (here.length > 1) dropOrphanedRules(drawing);
 }
 
 /** Take out what is chosen, and what means nothing without it. @param {Drawing} drawing @param {Choice} choice */
@@ -146,8 +154,8 @@ export function merge(drawing, name, into) {
     if (a !== b && street.curve) drawing.addStreet({ ...street, a, b });
     else if (a !== b && !drawing.streets.has(between(a, b))) join(drawing, a, b, street.both, street.speed);
   }
-  const place = drawing.placeAt(name);
-  if (place) drawing.put('places', place[0], drawing.placeAt(into) ? undefined : { ...place[1], node: into });
+  const isTaken = drawing.placeAt(into);
+  drawing.update('places', drawing.placesAt(name), (place) => (isTaken ? undefined : { ...place, node: into }));
   drawing.put('nodes', name, undefined);
   renameInRules(drawing, 'nodes', name, into);
   dropOrphanedRules(drawing);

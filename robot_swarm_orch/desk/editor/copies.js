@@ -4,7 +4,7 @@
 import { addNode, freeName, join } from './changes.js';
 import { shifted, shiftedPoints } from './curves.js';
 import { docksOf, setDockKey } from './docks.js';
-import { between, rounded } from './drawing.js';
+import { between, listOf, rounded } from './drawing.js';
 import { nodeNear, pointOf } from './laying.js';
 import { nothing } from './choosing.js';
 import { pasteRules, rulesOf } from './rules.js';
@@ -17,7 +17,7 @@ import { pasteRules, rulesOf } from './rules.js';
  * @typedef {{nodes: [string, number, number][], streets: import('./drawing.js').Street[],
  *   places: [string, import('./drawing.js').Place][], racks: import('./drawing.js').Rack[],
  *   areas: [string, import('./drawing.js').Area][], rules: import('./rules.js').Rules,
- *   docks: Map<string, import('./docks.js').Dock>}} Sheet  what was copied
+ *   docks: Map<string, import('./docks.js').Dock>, deepLanes: Record<string, any>}} Sheet  what was copied
  */
 
 /** @param {Drawing} drawing @param {Choice} choice @returns {Sheet} */
@@ -31,7 +31,7 @@ export function copied(drawing, choice) {
     places: [...drawing.places].filter(([, place]) => place.node && choice.nodes.has(place.node)),
     racks: [...drawing.racks].filter(([key]) => choice.racks.has(key)).map(([, rack]) => rack),
     areas: [...drawing.areas].filter(([name, { polygon }]) => polygon && choice.areas.has(name)),
-    rules: rulesOf(drawing), docks: docksOf(drawing) };
+    rules: rulesOf(drawing), docks: docksOf(drawing), deepLanes: drawing.mapping('deep_lanes') };
 }
 
 /** Names for copies of places: all get the same next number, the first in each name, so that an aisle stays one.
@@ -40,7 +40,7 @@ export function nextNames(drawing, names) {
   for (let more = 1; ; more += 1) {
     const found = names.map((name) => (/\d/.test(name) ? name.replace(/\d+/, (number) => String(
       Number(number) + more).padStart(number.length, '0')) : `${name}_${more + 1}`));
-    if (found.every((name) => !drawing.places.has(name))) return found;
+    if (found.every((name) => !drawing.isDestination(name))) return found;
   }
 }
 
@@ -68,10 +68,11 @@ export function paste(drawing, sheet, dx, dy) {
     made.streets.add(between(from, to));
   }
   const names = nextNames(drawing, sheet.places.map(([name]) => name));
-  sheet.places.forEach(([place, { kind, node }], index) => {
+  const taken = new Set([...drawing.places.values()].map(({ node }) => node));
+  sheet.places.forEach(([place, { kind, node, level }], index) => {
     const at = now.get(node) ?? '';
-    if (drawing.placeAt(at)) return;
-    drawing.put('places', names[index], { kind, node: at });
+    if (taken.has(at)) return;
+    drawing.put('places', names[index], { kind, node: at, level });
     copies.places.set(place, names[index]);
     const dock = sheet.docks.get(place);
     if (!dock) return;
@@ -79,6 +80,11 @@ export function paste(drawing, sheet, dx, dy) {
     // A dock's name identifies one physical dock, so the copy gets the default: the name of its place.
     setDockKey(drawing, names[index], 'name', undefined);
   });
+  for (const [name, lane] of Object.entries(sheet.deepLanes)) {
+    const places = listOf(lane?.places).map((place) => copies.places.get(place));
+    if (!places.length || !places.every(Boolean)) continue;
+    drawing.putEntry('deep_lanes', nextNames(drawing, [name])[0], { ...lane, places });
+  }
   for (const [x0, y0, x1, y1] of sheet.racks) {
     made.racks.add(drawing.addRack([rounded(x0 + dx), rounded(y0 + dy), rounded(x1 + dx), rounded(y1 + dy)]));
   }

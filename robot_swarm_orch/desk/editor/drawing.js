@@ -17,7 +17,8 @@ import { levelsOf, withKeepOut, withoutKeepOut } from './keep_out.js';
  *   from a to b, and back if both; speed: its limit [m/s]; back: the file has a row of its own for the way back, with
  *   that limit
  * @typedef {'storage' | 'station' | 'charger' | 'parking'} Kind
- * @typedef {{kind: Kind, node: string, was?: string} | {kind: Kind, node: '', spot: any[], was?: string}} Place
+ * @typedef {{height_m?: number, side?: string}} Level  where a place is in a rack
+ * @typedef {{kind: Kind, level?: Level, was?: string} & ({node: string} | {node: '', spot: any[]})} Place
  *   spot: of a place in a free zone, as the file has it
  * @typedef {[number, number, number, number]} Rack  left, bottom, right, top
  * @typedef {{polygon?: Point[], nodes?: string[], robots_max?: number, was?: string,
@@ -198,7 +199,7 @@ export class Drawing extends EventTarget {
     for (const [name, told] of Object.entries(site.places ?? {})) {
       const kind = /** @type {Kind} */ (String(told[0]).toLowerCase());
       parts.places.set(name, told.length === 4 ? { kind, node: '', spot: told, was: name }
-        : { kind, node: String(told[1]), was: name });
+        : { kind, node: String(told[1]), level: told[2] ?? undefined, was: name });
     }
     for (const rack of site.racks ?? []) this.addRack(rack);
     for (const [name, area] of Object.entries(site.areas ?? {})) {
@@ -256,7 +257,7 @@ export class Drawing extends EventTarget {
       nodes: Object.fromEntries([...nodes].map(([name, { x, y }]) => [name, [x, y]])),
       edges: [...streets.values()].flatMap((street) => this.rowsOf(street)),
       places: Object.fromEntries([...places].map(([name, place]) => [
-        name, 'spot' in place ? place.spot : [place.kind, place.node]])),
+        name, 'spot' in place ? place.spot : [place.kind, place.node, ...place.level ? [place.level] : []]])),
       racks: [...racks.values()],
       areas: Object.fromEntries([...areas].filter(([, area]) => !area.keepOut).map(
         ([name, area]) => [name, { ...area, was: undefined }])),
@@ -307,10 +308,21 @@ export class Drawing extends EventTarget {
     return street ? [street.a, street.b] : [];
   }
 
-  /** The place at a node, with its name. @param {string} node @returns {[string, Place] | undefined} */
+  /** The names of all places at a node, in alphabetical order. @param {string} node */
+  placesAt(node) {
+    return [...this.places].filter(([, place]) => place.node === node).map(([name]) => name).sort();
+  }
+
+  /** A place at a node, with its name. @param {string} node @returns {[string, Place] | undefined} */
   placeAt(node) {
     for (const entry of this.places) if (entry[1].node === node) return entry;
     return undefined;
+  }
+
+  /** Whether a place, a place group or a deep lane has a name. @param {string} name */
+  isDestination(name) {
+    return this.places.has(name)
+      || ['place_groups', 'deep_lanes'].some((key) => Object.hasOwn(this.mapping(key), name));
   }
 
   /** The keys of the streets of a node. @param {string} node */

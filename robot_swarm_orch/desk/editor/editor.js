@@ -62,6 +62,8 @@ export class Editor extends EventTarget {
     this.pressed = { at: /** @type {Point} */ ([0, 0]), isClick: true };
     this.words = '';
     this.version = 0;
+    /** Which of the places at the selected node the card shows. @type {string | null} */
+    this.place = null;
     const map = byId('map', HTMLCanvasElement);
     /** @type {Hand} */
     this.hand = new Hand(map, this);
@@ -196,7 +198,8 @@ export class Editor extends EventTarget {
       if (area) this.take('', only('areas', [area.key]));
     } else {
       this.version += 1;
-      note(TOOLS[this.tool].needsLane ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
+      const { needsLane, saysWhyNot } = TOOLS[this.tool];
+      note(saysWhyNot ? words : needsLane ? `${words}: draw next to a lane` : 'Drag from one point to another', true);
     }
   }
 

@@ -5,6 +5,7 @@ import { ask, button, byId, chooseFiles, download, el, field, note, pair } from 
 import { showRefusal } from '../link.js';
 import { applyFleet, fleetFields } from './fleet_fields.js';
 import { downloadMaps } from './map_files.js';
+import { applyTypes, typeFields } from './type_fields.js';
 
 /**
  * The site file: begun, opened and saved. With `swarm map edit` it is written where it lies, else downloaded.
@@ -84,13 +85,16 @@ export class SiteFile extends EventTarget {
 
   /** Change how large the hall and its robots are. */
   async resize(title = 'Site settings', yes = 'Apply') {
-    const given = await this.ask(title, yes, this.editor.drawing.hasBuilding);
-    if (given) this.measure(given);
+    const { drawing } = this.editor;
+    const given = await this.ask(title, yes, drawing.hasBuilding, [], typeFields(drawing));
+    if (!given) return;
+    applyTypes(drawing, given);
+    this.measure(given);
   }
 
   /** Ask how large the hall and its robots are. @param {string} title @param {string} yes
-   * @param {boolean} hasMap it gives the size @param {Node[]} [intro] */
-  ask(title, yes, hasMap, intro = []) {
+   * @param {boolean} hasMap it gives the size @param {Node[]} [intro] @param {Node[]} [more] further fields */
+  ask(title, yes, hasMap, intro = [], more = []) {
     const { drawing, hall } = this.editor;
     const { facts } = drawing.parts;
     const size = { type: 'number', min: 2, max: SIZE_MAX_M, step: 'any', required: true };
@@ -101,7 +105,7 @@ export class SiteFile extends EventTarget {
         title: 'letters a-z, digits and single underscores, starting with a letter' }),
       hasMap ? '' : pair(field('Width [m]', { name: 'width', value: hall[2] - hall[0], ...size }),
         field('Height [m]', { name: 'height', value: hall[3] - hall[1], ...size })),
-      ...fleetFields(drawing, hasMap)], yes);
+      ...fleetFields(drawing, hasMap), ...more], yes);
   }
 
   /** Give the hall and its robots their size. @param {Record<string, string>} given */

@@ -92,7 +92,7 @@ export function nodeAt(drawing, point) {
 
 /** Where a line from a to b crosses streets, between their ends. @param {Drawing} drawing @param {Point} from
  * @param {Point} to @param {number} length @returns {Stop[]} */
-function crossings(drawing, from, to, length) {
+export function crossings(drawing, from, to, length) {
   const [ux, uy] = [(to[0] - from[0]) / length, (to[1] - from[1]) / length];
   const found = [];
   for (const [street, [px, py], [qx, qy]] of piecesOf(drawing)) {

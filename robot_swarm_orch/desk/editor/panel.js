@@ -21,6 +21,10 @@ const OPTIONS = {
   aisle: ['Aisle spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
   station: ['Station spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
   pocket: ['Place spacing [m]', { type: 'number', min: 1, max: 100, step: 0.1 }],
+  depth: ['Place spacing [m]', { type: 'number', min: 0.5, max: 100, step: 0.1 }],
+  levels: ['Levels', { type: 'number', min: 1, max: 20, step: 1 }],
+  rackLevels: ['Levels', { type: 'number', min: 1, max: 20, step: 1 }],
+  levelHeight: ['Level spacing [m]', { type: 'number', min: 0.1, max: 10, step: 0.01 }],
   chargerEvery: ['Places per charger, 0: no chargers', { type: 'number', min: 0, max: 1000, step: 1 }],
   both: ['Two-way traffic', { type: 'checkbox' }],
   run: ['Lane direction', {

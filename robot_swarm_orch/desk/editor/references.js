@@ -6,8 +6,8 @@ import { isSame, listOf } from './drawing.js';
 import { escapeNames, setEscapeNames } from './escape.js';
 
 /**
- * Keeps place groups, assigned places, buttons, load types, devices and escape routes valid when what they name is
- * renamed or deleted. A renamed place keeps its memberships, also those that it had by a pattern such as `dock_*`.
+ * Keeps place groups, deep lanes, assigned places, buttons, load types, devices and escape routes valid when what they
+ * name is renamed or deleted. A renamed place keeps its memberships, also those by a pattern such as `dock_*`.
  * A fire panel whose area is deleted stays as it is: the check names it, and a person decides what it covers.
  *
  * @typedef {import('./drawing.js').Drawing} Drawing
@@ -15,7 +15,7 @@ import { escapeNames, setEscapeNames } from './escape.js';
  */
 
 /** What is removed as a whole once its places are gone: key in the file, and what it is called. */
-const REMOVABLE = { place_groups: 'place group', buttons: 'button', devices: 'device' };
+const REMOVABLE = { deep_lanes: 'deep lane', place_groups: 'place group', buttons: 'button', devices: 'device' };
 
 /** The patterns that select the same places after a change. @param {string[]} patterns @param {Names} names
  * @param {string[]} places those that patterns may select now */
@@ -46,13 +46,20 @@ function updatedOrder(order, names) {
   return result.order === null || result.legs?.includes(null) ? null : result;
 }
 
-/** @param {Drawing} drawing @param {Names} names of places */
-function updatePlaces(drawing, names) {
+/** @param {Drawing} drawing @param {Names} names of places or deep lanes */
+export function updatePlaces(drawing, names) {
   const places = [...drawing.places.keys()];
   const resting = places.filter((name) => ['charger', 'parking'].includes(drawing.places.get(name)?.kind ?? ''));
   const ends = new Map(names);  // orders also name groups
+  drawing.rewrite('deep_lanes', (name, lane) => {
+    const left = listOf(lane?.places).map((place) => names.get(place) ?? place).filter(Boolean);
+    if (isSame(left, listOf(lane?.places))) return [[name, lane]];
+    if (left.length < 2) ends.set(name, left[0] ?? '');
+    return left.length < 2 ? [] : [[name, { ...lane, places: left }]];
+  });
+  const changed = new Map(ends);
   drawing.rewrite('place_groups', (group, given) => {
-    const members = updated(listOf(given), names, places);
+    const members = updated(listOf(given), changed, places);
     if (isSame(members, listOf(given))) return [[group, given]];
     if (!members.length) ends.set(group, '');
     return members.length ? [[group, members]] : [];

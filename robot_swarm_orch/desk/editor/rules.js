@@ -70,17 +70,25 @@ function cut(entry, stays) {
     : pieces.filter((along) => along.length > 1).map((along) => ({ ...entry, along }));
 }
 
+/** A place and the others at its node, which have the same heading. @param {Drawing} drawing @param {string} place */
+function sharing(drawing, place) {
+  const node = drawing.places.get(place)?.node;
+  return node ? drawing.placesAt(node) : [place];
+}
+
 /** @param {Drawing} drawing @param {string} place @param {string} scope @returns {Entry | undefined} */
 export function headingOf(drawing, place, scope) {
+  const places = sharing(drawing, place);
   return entriesOf(drawing, 'headings').filter(
-    (entry) => isFor(entry, scope) && listOf(entry.places).includes(place)).at(-1);
+    (entry) => isFor(entry, scope) && listOf(entry.places).some((name) => places.includes(name))).at(-1);
 }
 
 /** @param {Drawing} drawing @param {string} place @param {string} scope
  * @param {{yaw_deg: number, tolerance_deg: number}} [heading] */
 export function setHeading(drawing, place, scope, heading) {
-  replace(drawing, 'headings', scope, (entry) => listOf(entry.places).includes(place),
-    (entry) => keeping(entry, 'places', (name) => name !== place), heading && { places: [place], ...heading });
+  const places = sharing(drawing, place);
+  replace(drawing, 'headings', scope, (entry) => listOf(entry.places).some((name) => places.includes(name)),
+    (entry) => keeping(entry, 'places', (name) => !places.includes(name)), heading && { places, ...heading });
 }
 
 /** @param {Drawing} drawing @param {'nodes' | 'areas'} key @param {string} name @param {string} scope */

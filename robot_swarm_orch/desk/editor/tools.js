@@ -10,6 +10,7 @@ import { setEscape } from './escape.js';
 import { cornersOf, distance, rectOf } from './geometry.js';
 import { layLoop, layStreet } from './laying.js';
 import { addPlace } from './places.js';
+import { layDeepLane, layRack } from './storage.js';
 
 /**
  * What can be drawn: by a line or a rectangle from one point to another. Each tool says in words what it does
@@ -20,19 +21,20 @@ import { addPlace } from './places.js';
  * @typedef {import('./drawing.js').Rack} Rack
  * @typedef {{spacing: number, aisle: number, station: number, pocket: number, both: boolean,
  *   run: '' | 'up' | 'across', clockwise: boolean, kind: import('./drawing.js').Kind, chargerEvery: number,
- *   place: import('./drawing.js').Kind, brush: number}} How
+ *   place: import('./drawing.js').Kind, brush: number, levels: number, rackLevels: number, levelHeight: number,
+ *   depth: number}} How
  *   what people chose; lengths [m]; run: how lanes do, '' from street to street
  * @typedef {keyof How} Option
  * @typedef {{name: string, letter: string, help: string, shape: 'line' | 'rect' | 'pose', options: Option[],
- *   isChained?: boolean, needsLane?: boolean, needsMap?: boolean, isExact?: boolean,
+ *   isChained?: boolean, needsLane?: boolean, needsMap?: boolean, isExact?: boolean, saysWhyNot?: boolean,
  *   lay: (drawing: Drawing, from: Point, to: Point, how: How) => string}} Tool
- *   lay: returns what it drew, in words; isExact: points do not snap
+ *   lay: returns what it drew, in words; isExact: points do not snap; saysWhyNot: or why it drew nothing
  */
 
 /** @type {How} */
 export const USUAL = {
   spacing: 2, aisle: 4, station: 4, pocket: 2, both: false, run: '', clockwise: false, kind: 'parking',
-  chargerEvery: 4, place: 'storage', brush: 0 };
+  chargerEvery: 4, place: 'storage', brush: 0, levels: 1, rackLevels: 3, levelHeight: 1.5, depth: 2 };
 
 /** The `lay` of a block of lanes; it counts the new places. @param {typeof layRacks} lay
  * @param {'aisle' | 'station'} gap the option for the distance of lanes @param {string} kind @param {string} word
@@ -42,7 +44,7 @@ function block(lay, gap, kind, word) {
     const count = () => [...drawing.places.values()].filter((place) => place.kind === kind).length;
     const [rect, before] = [rectOf([from, to]), count()];
     const isAcross = how.run ? how.run === 'across' : runsAcross(drawing, rect);
-    lay(drawing, rect, { spacing: how.spacing, gap: how[gap], isAcross });
+    lay(drawing, rect, { ...how, gap: how[gap], isAcross });
     return counted(count() - before, word);
   };
 }
@@ -114,9 +116,24 @@ export const TOOLS = {
     lay: block(layStations, 'station', 'station', 'station'),
   },
   racks: {
-    name: 'Racks', letter: 'r', shape: 'rect', options: ['aisle', 'run', 'spacing'], needsLane: true,
+    name: 'Racks', letter: 'r', shape: 'rect', options: ['aisle', 'run', 'spacing', 'levels', 'levelHeight'],
+    needsLane: true,
     help: 'Drag a rectangle between two lanes to add rows of racks, one-way aisles and storage places.',
     lay: block(layRacks, 'aisle', 'storage', 'storage place'),
+  },
+  rack: {
+    name: 'One rack', letter: 'n', shape: 'rect', options: ['rackLevels', 'levelHeight'], needsLane: true,
+    isExact: true,
+    help: 'Drag over a rack that stands beside a lane. Each node along it gets a storage place on every level.',
+    lay: (drawing, from, to, { rackLevels: levels, levelHeight }) => counted(
+      from[0] === to[0] || from[1] === to[1] ? 0
+        : levels * layRack(drawing, rectOf([from, to]), { levels, levelHeight }), 'storage place'),
+  },
+  deep: {
+    name: 'Deep lane', letter: 'd', shape: 'line', options: ['depth'], saysWhyNot: true,
+    help: 'Drag from a lane to the far end of a row of pallets on the floor: last in, first out. End on another lane '
+      + 'for first in, first out.',
+    lay: (drawing, from, to, how) => layDeepLane(drawing, from, to, how.depth),
   },
   pockets: {
     name: 'Parking', letter: 'p', shape: 'line', options: ['kind', 'chargerEvery', 'pocket'], needsLane: true,

@@ -4,6 +4,7 @@
 import { Floor } from '../floor.js';
 import { MapView } from '../map_view.js';
 import { beside, shape } from '../shape.js';
+import { listOf } from './drawing.js';
 import { escapeNames } from './escape.js';
 import { lineOf, pointOf } from './laying.js';
 import { marksOf } from './marks.js';
@@ -52,6 +53,8 @@ export function floorOf(drawing, hall) {
   return new Floor({
     name: '', hash: '', bounds: hall, footprint_radius_m: drawing.clearance / 2, nodes, node_names: names, places,
     streets, racks: [...drawing.racks.values()], areas: [], aisles: [],
+    deep_lanes: Object.entries(drawing.mapping('deep_lanes')).map(
+      ([lane, given]) => ({ lane, access: given?.access, places: listOf(given?.places) })),
     free_zones: zones.map(([zone, { polygon }]) => ({ zone, polygon })) });
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { ask, button, el, field, meant, note, pair, select, useStyle } from '../dom.js';
+import { choosePlace } from '../storage.js';
 import { Refused } from '../link.js';
 import { isUncertain, retrying, shortId, Submission } from '../order_ids.js';
 import {
@@ -128,8 +129,8 @@ class OrderForm {
     this.set(preset);
     const { floor } = this.desk;
     this.desk.showSide({ element: this.form, pickAt: (x, y, reach) => {
-      const found = floor.placeAt.get(floor.nearest(x, y, reach));
-      if (found) this.pick(found.place);
+      const node = floor.nearest(x, y, reach);
+      if (floor.placeAt.has(node)) choosePlace(this.desk, node, (place) => this.pick(place));
     } });
     // On a touch screen, focus in a text field would cover the map with the keyboard.
     const first = this.target && !this.target.input.value && matchMedia('(pointer: fine)').matches;

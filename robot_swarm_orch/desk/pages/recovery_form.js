@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 import { button, el, meant, refill } from '../dom.js';
+import { choosePlace } from '../storage.js';
 import { refusal } from '../link.js';
 import { Poll } from '../poll.js';
 
@@ -132,8 +133,13 @@ class RecoveryForm {
     if (question && !question.choice) question.element.querySelector(/** @type {'input'} */ ('[data-place]'))?.click();
     if (!question?.choice?.needs_place) return;
     const node = floor.nearest(x, y, 2 * reach, (one) => question.accepts(one));
-    if (node >= 0) question.input.value = floor.nameOf(node);
-    this.edited(node >= 0 ? '' : `Pick a ${question.subject === 'robot' ? 'lane' : 'storage place or station'}.`);
+    const fill = (/** @type {string} */ name) => {
+      question.input.value = name;
+      this.edited();
+    };
+    if (node < 0) this.edited(`Pick a ${question.subject === 'robot' ? 'lane' : 'storage place or station'}.`);
+    else if (question.subject === 'robot') fill(floor.nameOf(node));
+    else choosePlace(this.desk, node, fill);
   }
 
   edited(message = '') {

@@ -150,7 +150,8 @@ export class RobotPage {
     const { why } = this.known;
     const pause = pauseOf(desk, robot);
     const incident = desk.incidents.of(robot.name);
-    const goal = facts.goal === null || !facts.is_heard ? null : desk.floor.placeAt.get(facts.goal)?.place;
+    const goal = facts.goal === null || !facts.is_heard || !desk.floor.placeAt.has(facts.goal) ? null
+      : desk.floor.labelOf(facts.goal);
     /** @type {[string, Node | string | null | undefined | false][]} */
     const rows = [
       ['Out of service', isOutOfService(desk, robot) && (takenOut

@@ -3,14 +3,17 @@
 
 import { command } from '../card_parts.js';
 import { button, el, refill, select } from '../dom.js';
+import { positionOf } from '../storage.js';
 import { clockTime } from '../wording.js';
+import { StockGrids } from './stock_grids.js';
 import { Table } from './table.js';
 
 /**
  * Every storage place with its load, and the loads that are elsewhere.
  *
  * @typedef {import('../stock.js').Load} Load
- * @typedef {{place: string, area: string, state: string, name: string, load?: Load, isSlot: boolean}} Row
+ * @typedef {{place: string, area: string, state: string, name: string, load?: Load, isSlot: boolean,
+ *   position?: string}} Row
  */
 
 const LOADS_PERIOD_MS = 5000;
@@ -20,8 +23,11 @@ const STATES = { stands: 'Waiting', carried: 'On a robot', in_doubt: 'In doubt',
 /** @param {HTMLElement} root @param {import('../desk.js').Desk} desk */
 export function mount(root, desk) {
   const { acts, floor, link, stock } = desk;
+  const areas = new Map([...floor.placesAt.keys()].map((node) => [node, floor.aisleOf(node)?.area]));
   const slots = floor.plan.places.filter(({ kind }) => kind === 'storage').map(
-    ({ place, node }) => ({ place, area: floor.aisleOf(node)?.area ?? '' }));
+    (one) => ({ place: one.place, area: areas.get(one.node) ?? '', position: positionOf(floor, one) }));
+  const grids = new StockGrids(desk);
+  const hasGrids = grids.grids.length > 0;
   /** @type {Map<string, Load>} */
   let loads = new Map();
   let [readAt, drawnFor] = [-Infinity, -1];
@@ -41,6 +47,7 @@ export function mount(root, desk) {
       { title: 'Load', value: (row) => row.name, cell: ({ name }) => onMap(name, () => desk.choose({ load: name })) },
       { title: 'State', value: (row) => row.state, cell: (row) => el('span', {
         className: 'pill', 'data-state': isOdd(row) || (row.state === 'Empty' ? null : 'active') }, row.state) },
+      ...hasGrids ? [{ title: 'Position', value: (/** @type {Row} */ row) => row.position }] : [],
       { title: 'Aisle', value: (row) => row.area, isMinor: true },
       { title: 'Since', value: (row) => row.load?.since, text: () => '', isMinor: true,
         cell: ({ load }) => (load?.since ? clockTime(load.since) : '') },
@@ -51,15 +58,27 @@ export function mount(root, desk) {
           : command('Mark empty …', () => acts.vacate(place, stock.occupied?.get(place) ?? ''))) },
     ],
   });
-  root.append(el('div', { className: 'page-head' }, el('h2', {}, 'Stock')), tiles, table.element);
+  const views = [{ text: 'Racks and lanes', view: grids.element }, { text: 'List', view: table.element }].map(
+    ({ text, view }) => ({ view, tab: button(text, () => open(view), { hidden: !hasGrids }) }));
+  const body = el('div');
+  root.append(el('div', { className: 'page-head' }, el('h2', {}, 'Stock'), ...views.map(({ tab }) => tab)),
+    tiles, body);
+  open(hasGrids ? grids.element : table.element);
+
+  /** @param {HTMLElement} chosen */
+  function open(chosen) {
+    for (const { view, tab } of views) tab.setAttribute('aria-pressed', String(view === chosen));
+    body.replaceChildren(chosen);
+  }
 
   function draw() {
+    grids.draw();
     const { occupied } = stock;
     /** @type {Row[]} */
-    const stored = slots.map(({ place, area }) => {
+    const stored = slots.map(({ place, area, position }) => {
       const name = occupied?.get(place) ?? '';
       const state = !occupied ? 'Unknown' : occupied.has(place) ? 'Occupied' : 'Empty';
-      return { place, area, name, state, load: loads.get(name), isSlot: true };
+      return { place, area, position, name, state, load: loads.get(name), isSlot: true };
     });
     const named = new Set([...occupied?.values() ?? [], ...slots.map(({ place }) => place)]);
     /** @type {Row[]} */
