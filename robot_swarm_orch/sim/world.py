@@ -377,7 +377,8 @@ class World:
             display.show_loads(
                 self.time_s, np.column_stack([self.x, self.y, self.yaw]), self._masses_kg,
                 {robot: transfer for robot in sorted(self._working)
-                 if (transfer := self._payloads[robot].transfer())})
+                 if (transfer := self._payloads[robot].transfer())},
+                self.pallets.stock if self.pallets else None)
 
     def show_doors(self, doors: Doors) -> None:
         """Let Gazebo display how far doors and lifts are open."""

@@ -3,7 +3,7 @@
 """What stands still: streets with their direction, places with their names, and the grid map."""
 
 from math import ceil
-from typing import List
+from typing import Dict, List
 
 import numpy as np
 from robot_swarm_orch.config import check
@@ -60,12 +60,18 @@ def _mark(start, end):
 def _places(site: Site, kind: PlaceKind) -> List[Shape]:
     """Return the places of a kind as dots, and their names as texts."""
     width_m, color, _ = PLACES[kind]
-    points = tuple((*site.xy[site.places[name].node].tolist(), PLACE_Z_M)
-                   for name in site.names_of(kind))
+    points = tuple((*site.xy[node].tolist(), PLACE_Z_M) for node in _labels(site, kind))
     if not points:
         return []
     return [line(kind.name.lower(), 0, Kind.DOTS, width_m, color, points),
             *place_names(site, kind)]
+
+
+def _labels(site: Site, kind: PlaceKind) -> Dict[int, str]:
+    """Return a text for each node with places of a kind: the first, and how many others."""
+    at_nodes = (site.places_at(site.places[name].node) for name in site.names_of(kind))
+    return {first.node: f'{first.name}+{len(others)}' if others else first.name
+            for first, *others in at_nodes}
 
 
 def name_gap_m(site: Site, kind: PlaceKind) -> float:
@@ -83,7 +89,7 @@ def place_names(site: Site, kind: PlaceKind) -> List[Shape]:
     usual_m, gap_m = PLACES[kind][2], name_gap_m(site, kind)
     overview = Overview(site.bounds)
     ink: Color = (*INK[:3], 0.8)
-    places = [(name, *site.xy[site.places[name].node].tolist()) for name in site.names_of(kind)]
+    places = [(name, *site.xy[node].tolist()) for node, name in _labels(site, kind).items()]
 
     def beside(number: int, height_m: float, side: int, row: int = 0) -> Shape:
         name, x, y = places[number]

@@ -6,18 +6,19 @@ Keeps Gazebo's picture up to date: status lights, loads, obstacles and doors.
 None of this acts on the fleet's robots. A load aboard is a visual of its robot, which costs the
 server nothing. A load on its way to or from a shelf must be a model, and each model slows the
 server. So only a few are moved, in front of the window's camera; others appear aboard when the
-pick ends. Without a window there are no such models, and no door leaves.
+pick ends. Without a window there are no such models, no stored loads and no door leaves.
 """
 
 from itertools import count
 from math import cos, dist, pi, sin
-from typing import Callable, Dict, List, Mapping, Sequence, Tuple
+from typing import Callable, Dict, Iterable, List, Mapping, Optional, Sequence, Set, Tuple
 
 import numpy as np
 
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.shown import Thing, Transfer
+from robot_swarm_orch.sim.gazebo.stored_loads import StoredLoads
 from robot_swarm_orch.sim.gazebo.visuals.assets import temporary_assets
 from robot_swarm_orch.sim.gazebo.visuals.equipment import DOOR_HEIGHT_M, load_spot
 from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
@@ -81,9 +82,12 @@ class Display:
         self._placed: Dict[str, Placement] = {}  # every model that was added
         self._things: Dict[Tuple[int, str, float], str] = {}
         self._moving: Dict[int, str] = {}  # the load that each robot is picking or dropping
-        self._shelves: Dict[int, Sequence[float]] = {}  # where that load starts or ends
         self._dropped: Dict[str, float] = {}  # until when each stays
         self._spare = list(reversed(self._load_sizes_m))
+        self._stored = StoredLoads(self._engine, self._layout,
+                                   max(self._load_sizes_m.values(), default=1.0))
+        self._transfers: Mapping[int, Transfer] = {}  # of the last frame
+        self._filled: Set[str] = set()  # places where robots have left a load
         self.next_frame_s = 0.0
 
     def show_lights(self, states: np.ndarray) -> None:
@@ -93,12 +97,18 @@ class Display:
         self._lights = states
 
     def show_loads(self, time_s: float, poses: np.ndarray, masses_kg: Sequence[float],
-                   transfers: Mapping[int, Transfer]) -> None:
-        """Show the loads aboard robots at poses (n, 3), and those being picked or dropped."""
+                   transfers: Mapping[int, Transfer],
+                   stock: Optional[Iterable[str]] = None) -> None:
+        """
+        Show the loads aboard robots at poses (n, 3), in storage, and on their way between.
+
+        stock: the occupied places, if pallets are simulated.
+        """
         self.next_frame_s = time_s + _FRAME_S - 1e-9
         moves: Dict[str, Placement] = {}
         for robot in [robot for robot in self._moving if robot not in transfers]:
-            self._dropped[self._moving.pop(robot)] = time_s + _STAYS_S * (not masses_kg[robot])
+            stays = not masses_kg[robot] and self._transfers[robot].place not in self._stored.poses
+            self._dropped[self._moving.pop(robot)] = time_s + _STAYS_S * stays
         for name in [name for name, until_s in self._dropped.items() if until_s <= time_s]:
             del self._dropped[name]
             self._spare.append(name)
@@ -112,12 +122,26 @@ class Display:
                           placement)
             moves[name] = placement
         self._move(moves)
+        self._follow_transfers(masses_kg, transfers)
+        if self._stored.poses and self._engine.camera() is not None:
+            self._stored.show(set(self._filled if stock is None else stock).difference(
+                transfers[robot].place for robot in self._moving))
         for robot, mass_kg in enumerate(masses_kg):
             aboard = bool(mass_kg) and robot not in self._moving
             if aboard != self._aboard.get(robot, False):
                 self._aboard[robot] = aboard
                 for part, color in LOAD_COLORS.items():
                     self._paint(robot, part, (*color, float(aboard)))
+
+    def _follow_transfers(self, masses_kg: Sequence[float],
+                          transfers: Mapping[int, Transfer]) -> None:
+        """Note the places that completed picks have emptied, and completed drops have filled."""
+        for robot, (place, is_pick, _) in self._transfers.items():
+            if is_pick and masses_kg[robot]:
+                self._filled.discard(place)
+            elif not is_pick and not masses_kg[robot]:
+                self._filled.add(place)
+        self._transfers = transfers
 
     def _begin_moves(self, poses: np.ndarray, transfers: Mapping[int, Transfer]) -> None:
         """Give the unused load models to the visible transfers that have none."""
@@ -131,8 +155,6 @@ class Display:
             if self._dropped.pop(name, None) is None:
                 self._spare.remove(name)
             self._moving[robot] = name
-            x, y, _ = poses[robot].tolist()
-            self._shelves[robot] = load_spot(self._layout, transfers[robot].place, (x, y))
 
     def _visible(self, poses: np.ndarray, robots: List[int]) -> List[int]:
         """Return those of some robots that the window shows, the nearest first."""
@@ -149,7 +171,9 @@ class Display:
         deck = x + ahead * cos(yaw), y + ahead * sin(yaw), z
         # The load rests at both ends, so that the last frame shows it there.
         share = min(max(1.25 * transfer.share - 0.125, 0.0), 1.0)
-        x, y, z = load_path(self._shelves[robot], deck, share if transfer.is_pick else 1.0 - share)
+        stored = self._stored.poses.get(transfer.place)
+        shelf = stored[:3] if stored else load_spot(self._layout, transfer.place, (x, y))
+        x, y, z = load_path(shelf, deck, share if transfer.is_pick else 1.0 - share)
         return x, y, z, 0.0, yaw
 
     def show_obstacles(self, obstacles: Mapping[int, Thing]) -> None:

@@ -30,8 +30,9 @@ from robot_swarm_orch.sim.gazebo.visuals.equipment import equipment
 from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
 from robot_swarm_orch.sim.gazebo.visuals.markings import lane_markings, place_markings
 from robot_swarm_orch.sim.gazebo.visuals.mesh import frame, Mesh
-from robot_swarm_orch.sim.gazebo.visuals.racks import rack, RACK_HEIGHT_M
+from robot_swarm_orch.sim.gazebo.visuals.racks import rack, RACK_HEIGHT_M, TRANSFER_Z_M
 from robot_swarm_orch.sim.gazebo.visuals.robots import appearance_of, RobotVisuals
+from robot_swarm_orch.sim.gazebo.visuals.storage import bays_of, shelves
 from robot_swarm_orch.sim.gazebo.visuals.window import LIGHT, opening_camera, window
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
@@ -146,23 +147,28 @@ def _scenery(site: Site, assets: Assets, has_outer_walls: bool, has_equipment: b
         sdf.collision('floor_body', plane, sdf.pose((x, y, 0.0)),
                       sdf.surface(TOUCHES_FLOOR | _TOUCHES_TYRES)),
         visuals(False, floor=building(site, has_outer_walls), lanes=lane_markings(layout))])
-    return floor + _racks(site, assets) + sdf.static_model('places', [
+    return floor + _racks(site, assets, not has_equipment) + sdf.static_model('places', [
         visuals(False, marks=place_markings(layout)),
         visuals(True, equipment=equipment(layout)) if has_equipment else ''])
 
 
-def _racks(site: Site, assets: Assets) -> str:
+def _racks(site: Site, assets: Assets, has_lidars: bool) -> str:
     """Return all racks as one model; '' if there are none."""
     meshes: Dict[Tuple[float, float, int], str] = {}
-    parts = []
+    parts, with_levels = [], {bay.rack for bay in bays_of(site)}
+    # A rendered lidar needs a closed base to see what the computed one sees.
+    if levels := shelves(site, TRANSFER_Z_M if has_lidars else 0.02):
+        parts.append(sdf.visual('levels', assets.mesh('levels', levels)))
     for number, (x0, y0, x1, y1) in enumerate(site.racks.tolist()):
         x, y, size = 0.5 * (x0 + x1), 0.5 * (y0 + y1), (x1 - x0, y1 - y0)
+        parts.append(_block(f'rack{number}', (x, y, 0.0, *size)))
+        if number in with_levels:
+            continue
         key = round(max(size), 2), round(min(size), 2), number % _RACK_VARIANTS
         if key not in meshes:
             meshes[key] = assets.mesh('rack', rack(*key))
         yaw = (0.0 if size[0] >= size[1] else 0.5 * pi) + pi * (number % 2)
-        parts += [_block(f'rack{number}', (x, y, 0.0, *size)),
-                  sdf.visual(f'rack{number}', meshes[key], sdf.pose((x, y, 0.0), yaw))]
+        parts.append(sdf.visual(f'rack{number}', meshes[key], sdf.pose((x, y, 0.0), yaw)))
     return sdf.static_model('racks', parts)
 
 

@@ -41,8 +41,8 @@ def lane_markings(layout: Layout) -> Mesh:
 def place_markings(layout: Layout) -> Mesh:
     """Return a mark for each place, in the color that its kind has in RViz."""
     mesh, marks = Mesh(), {kind: _mark(kind, layout.scale) for kind in PlaceKind}
-    for name, place in layout.site.places.items():
-        x, y, yaw = layout.pose_of(name)
+    for place in {one.node: one for one in layout.site.places.values()}.values():
+        x, y, yaw = layout.pose_of(place.name)
         mesh.add(marks[place.kind], frame(x, y, 0.0, yaw))
     return mesh
 
