@@ -107,7 +107,8 @@ export class Ground {
     const size = Math.max(fontSize(camera) - 2, Math.min(fontSize(camera) + 1, 0.75 * camera.scale));
     Object.assign(pen, { textAlign: 'center', textBaseline: 'top', fillStyle: colors.name, lineJoin: 'round',
       font: `500 ${size}px system-ui, sans-serif` });
-    const places = SIZES.flatMap(([kind, half]) => [...floor.placeAt.values()].filter((place) => place.kind === kind).map(
+    const shown = [...floor.placeAt.values()];
+    const places = SIZES.flatMap(([kind, half]) => shown.filter((place) => place.kind === kind).map(
       ({ place: name, node }) => {
         const [x, y] = camera.toScreen(...floor.nodes[node] ?? [NaN, NaN]);
         return { name, kind, x, y, radius: half * scale };
