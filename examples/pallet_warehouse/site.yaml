@@ -8,6 +8,7 @@ robots:
     description: forklift  # its footprint is 1.5 m by 0.7 m
     loaded_footprint: [[0.8, 0.4], [0.8, -0.4], [-0.8, -0.4], [-0.8, 0.4]]
     reach_m: 3
+    loaded_speed_mps: 0.9
   pallet_truck: {names: 'agv*', reach_m: 0}  # floor places only
 nodes: {
   # A one-way loop, with stations, chargers and parking outside it.

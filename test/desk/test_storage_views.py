@@ -45,6 +45,8 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
         hand.pull((20, 0), (24, 10))
         expect(page.locator('#note')).to_have_text('16 storage places')
         assert page.evaluate('editor.drawing.done.length') == 5
+        hand.saved()
+        assert '# measured' in path.read_text()
 
         hand.take('Select')
         hand.click(14, -6)
@@ -59,6 +61,7 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
         hand.press('Settings …')
         page.get_by_text('Robot type truck').click()
         enter(page, 'Highest reach [m]', '6')
+        page.evaluate("document.getElementById('note').textContent = ''")  # of the first save
         site = hand.saved()
     bay = site.places_at(site.node_names.index('bay'))
     assert {(place.side, place.height_m) for place in bay} == {
@@ -67,7 +70,7 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
     assert {site.places[name].side for name in site.storage if 'storage' in name} == {'left'}
     assert site.deep_lanes['bulk'].places == ('lane_02_01', 'lane_02_02', 'back')
     assert site.deep_lanes['lane_01'].is_fifo and not site.deep_lanes['bulk'].is_fifo
-    assert 'reach_m: 6}  # measured' in path.read_text()
+    assert site.robot_kinds[0].reach_m == (0, 6)
     assert page.complaints == []
 
 

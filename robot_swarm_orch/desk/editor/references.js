@@ -132,7 +132,9 @@ export function dropDeletedReferences(drawing) {
 export function removedReferences(drawing) {
   return Object.entries(REMOVABLE).flatMap(([key, words]) => {
     const first = drawing.step.find((change) => change.part === 'facts' && change.key === key);
-    return Object.keys(first?.before ?? {}).filter((name) => !Object.hasOwn(drawing.mapping(key), name)).map(
-      (name) => `${words} ${name}`);
+    const now = drawing.mapping(key);
+    // A renamed entry is still there, under another key.
+    return Object.entries(first?.before ?? {}).filter(([name, entry]) => !Object.hasOwn(now, name)
+      && !Object.values(now).includes(entry)).map(([name]) => `${words} ${name}`);
   });
 }

@@ -34,6 +34,7 @@ function addLevel(editor, name, place) {
   if (level?.height_m === undefined) drawing.put('places', name, { ...place, level: { height_m: 0, ...level } });
   editor.place = freeName(drawing.places, name.match(/^(.*[_-][LR]?)\d$/)?.[1] ?? `${name}_`);
   drawing.put('places', editor.place, { kind, node, level: { ...level, height_m: rounded(top + how.levelHeight) } });
+  drawing.putEntry('docking', editor.place, drawing.mapping('docking')[name]);
 }
 
 /** Delete one of several places at a node, which keeps its headings. @param {Drawing} drawing @param {string} name */
