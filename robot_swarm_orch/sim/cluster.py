@@ -100,8 +100,10 @@ class ClusterOptions:
         check(self.step_s in (STEP_S, COARSE_STEP_S, COARSEST_STEP_S),
               f'step_s is {self.step_s:g}: it must be {STEP_S}, {COARSE_STEP_S} or '
               f'{COARSEST_STEP_S}')
-        check(self.step_s == STEP_S or len(self.coordinator.voters) == 1,
-              f'step_s {self.step_s} is too coarse for Raft: use {STEP_S}, or one coordinator')
+        check(self.step_s <= max(STEP_S, self.coordinator.tick_s)
+              or len(self.coordinator.voters) == 1,
+              f'step_s {self.step_s} is too coarse for Raft: use {STEP_S}, one coordinator, '
+              f'or coordinators with a tick_s of {self.step_s}')
 
 
 class Cluster:
