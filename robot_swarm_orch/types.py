@@ -583,7 +583,8 @@ class FleetView:
     leader publishes none. alarms: (what was raised, by whom) for each part of `alarm`.
     no_escape_routes: there is an alarm, and the site defines no escape routes. obstructed: nodes
     taken up by robots that cannot drive. vehicle_lanes, vehicle_delays: lanes with tracked manual
-    vehicles, and the expected delay on each [s].
+    vehicles, and the expected delay on each [s]. lane_dividers: the edge of each FIFO deep lane
+    that no route crosses, in either direction.
     """
 
     term: int
@@ -614,6 +615,12 @@ class FleetView:
     obstructed: Nodes = ()
     vehicle_lanes: Tuple[Tuple[int, int], ...] = ()
     vehicle_delays: bytes = b''
+    lane_dividers: Tuple[Tuple[int, int], ...] = ()
+
+    @property
+    def closed_edges(self) -> Tuple[Tuple[int, int], ...]:
+        """Return the edges that no route may take: the blocked ones, and the dividers."""
+        return *self.blocked_edges, *self.lane_dividers, *((b, a) for a, b in self.lane_dividers)
 
 
 @dataclass

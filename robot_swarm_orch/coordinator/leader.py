@@ -579,9 +579,7 @@ class Leader:
     def _full_view(self, now_s):
         """Renew the delays by tracked vehicles; return the status with all that routes need."""
         delays = self._parts.floor.vehicle_delays = self._parts.vehicles.delays(now_s, self._site)
-        view = self.view()
-        view = replace(view, blocked_edges=(*view.blocked_edges, *sorted(self.lane_access.closed)))
-        return replace(view, street_loads=self.traffic.loads.word(now_s),
+        return replace(self.view(), street_loads=self.traffic.loads.word(now_s),
                        vehicle_lanes=tuple(delays), vehicle_delays=bytes(delays.values()))
 
     def _status_of(self, order, now=False):

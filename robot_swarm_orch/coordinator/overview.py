@@ -8,6 +8,7 @@ from typing import Callable, FrozenSet, List, Optional, Protocol, Set, Tuple
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
+from robot_swarm_orch.coordinator.right_of_way.lane_access import LaneAccess
 from robot_swarm_orch.coordinator.right_of_way.traffic import Traffic
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
@@ -33,6 +34,7 @@ class _Leader(Protocol):
     reports: ReportBook
     devices: Devices
     traffic: Traffic
+    lane_access: LaneAccess
     ros_time: Callable[[], float]
 
 
@@ -58,6 +60,7 @@ def view_of(leader: _Leader, site: Site, queue_bound: int) -> FleetView:
         no_escape_routes=bool(state.alarms) and not site.escape,
         in_escape_routes=in_escape_routes(state, site),
         obstructed=tuple(sorted(leader.traffic.obstructions.nodes)),
+        lane_dividers=tuple(sorted(leader.lane_access.dividers.values())),
         ways=leader.traffic.ways.of([keeper.numbers[name] for name in robots]))
 
 

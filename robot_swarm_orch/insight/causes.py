@@ -174,7 +174,7 @@ def _has_route(subject: Subject, without: Sequence[Tuple[int, int]] = ()) -> Opt
             subject.node):
         return None
     rules, barred = site.driving_of(report.robot, report.carrying), site.barred_to(report.robot)
-    closed = rules.closed.union(view.blocked_edges, without)
+    closed = rules.closed.union(view.closed_edges, without)
     return report.goal in breadth_first([subject.node], lambda node: (
         after for after in site.successors[node]
         if after not in barred and (node, after) not in closed))

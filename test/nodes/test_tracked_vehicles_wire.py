@@ -45,3 +45,9 @@ def test_the_fleet_status_has_one_delay_for_each_lane():
     assert WIRE.read_view(WIRE.write_view(view)) == view
     with pytest.raises(WireError, match='vehicle_lanes'):
         WIRE.read_view(WIRE.write_view(replace(view, vehicle_delays=b'')))
+
+
+def test_a_status_carries_the_dividers_of_thousands_of_deep_lanes():
+    view = FleetView(1, 'c1', 1, 1, ('c1',), (), (), (), 0, 0, 0,
+                     lane_dividers=tuple((node, node + 1) for node in range(5000)))
+    assert WIRE.read_view(WIRE.write_view(view)) == view

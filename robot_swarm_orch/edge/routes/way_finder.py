@@ -65,14 +65,15 @@ class WayFinder:
 
     def hear(self, view: FleetView, now_s: float = -inf) -> None:
         """Take in what the leader says is blocked; with a time also where others drive."""
+        edges = view.closed_edges
         self._is_closing |= not (self._blocked.issuperset(view.blocked)
-                                 and self._told_edges == view.blocked_edges)
+                                 and self._told_edges == edges)
         self._blocked = frozenset(view.blocked)
         obstructed = frozenset(view.obstructed)
         self._is_outdated |= obstructed != self._obstructed
         self._obstructed = obstructed
         self._navigator.hear(now_s, view)
-        self._told_edges = view.blocked_edges
+        self._told_edges = edges
         self._note_edges()
 
     def set_bound(self, is_bound: bool) -> None:

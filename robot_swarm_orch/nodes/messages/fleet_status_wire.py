@@ -51,6 +51,7 @@ class ViewWire:
         alarms=Columns({'alarm_texts': each(CUT_TEXT, LIST_MAX),
                         'alarm_sources': each(CUT_TEXT, LIST_MAX)}),
         obstructed=NODES,
+        lane_dividers=_LANES._replace(read=lambda wire, *where: wire._edges(*where, 2 * LIST_MAX)),
         ways=Part(Ways, {
             'nodes': Rule(_read_way_nodes, lambda nodes: array('I', nodes), 'way_nodes'),
             'counts': _BYTES._replace(name='way_counts'),

@@ -40,8 +40,8 @@ class OperationWire:
                    f'{self._node_limit} nodes')
         return tuple(nodes)
 
-    def _edges(self, msg, field, flat):
-        nodes = self._nodes(msg, field, flat)
+    def _edges(self, msg, field, flat, most=NODES_MAX):
+        nodes = self._nodes(msg, field, flat, most)
         if len(nodes) % 2:
             refuse(msg, field, f'{len(nodes)} nodes; expected pairs')
         return tuple(zip(nodes[::2], nodes[1::2]))
