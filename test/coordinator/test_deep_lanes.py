@@ -67,8 +67,12 @@ def test_a_drop_does_not_wait_for_a_deeper_one_that_depends_on_it():
              store('Q', 'A3', after=['out'])], robots=1).passed()
 
 
-def test_two_lanes_exchange_their_loads():
-    run = LaneRun([ship('P', 'A3', 'B'), ship('Q', 'B3', 'A')], {'A3': 'P', 'B3': 'Q'}).passed()
+@pytest.mark.extended(only='by_id')
+@pytest.mark.parametrize('orders', [[ship('P', 'A3', 'B'), ship('Q', 'B3', 'A')],
+                                    [move('a', 'A', 'B'), move('b', 'B', 'A')]],
+                         ids=['by_id', 'any_load'])
+def test_two_lanes_exchange_their_loads(orders):
+    run = LaneRun(orders, {'A3': 'P', 'B3': 'Q'}).passed()
     assert run.fleet.world.pallets.stock == {'A3': 'Q', 'B3': 'P'}
 
 
@@ -128,6 +132,15 @@ def test_a_stock_correction_walls_in_only_a_paused_robot_which_then_says_why():
         {'robot': 'r1', 'why_contains': 'a load in that deep lane is in the way'},
         {'robot': 'r1', 'at': 'A3', 'from_s': 23}]).passed()
     assert 'A2' not in run.fleet.replicas['c1'].state.ledger.stock
+
+
+def test_a_lane_is_filled_in_order_after_the_recovery_of_a_robot_that_died_in_it():
+    run = LaneRun([store('P', 'A'), store('Q', 'A', at_s=5)],
+                  robots={'r1': {'at': 'dock_1'}, 'r2': {'at': 'park_2'}}, events=[
+        {'at_s': 6, 'kill': 'r1'}, {'at_s': 20, 'strand': {'robot': 'r1', 'place': 'rack_1'}},
+        {'at_s': 21, 'clear': 'r1'}], expect=[
+        {'order': 'store_Q', 'why_contains': 'r1'}, {'state': 'done'}]).passed()
+    assert sorted(run.fleet.world.pallets.stock) == ['A2', 'A3']
 
 
 def test_the_map_check_points_out_undeclared_lanes():
