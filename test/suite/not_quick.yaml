@@ -46,7 +46,7 @@ are longer simulations and searches, or start more fleets over DDS:
   sheets: [import_over_dds]
   sim: [cluster, curved_site, generated_sites, live_changes_of_rules, mixed_robots, order_kinds,
     planted_bugs, random_operator, scenario_operator, site_changes_with_offline_robots,
-    loaded_limits, pallet_warehouse, storage_seeds, vehicles_in_scenarios]
+    loaded_limits, pallet_warehouse, storage_seeds, vehicles_in_scenarios, rack_levels]
   site: [versions]
   stops: [stop_histories, stops_over_dds]
   suite: [suite_rules]

@@ -13,7 +13,7 @@ made yet they are as the crow flies. Who may do what, and has the battery for it
 
 from collections import Counter
 from functools import cache
-from itertools import islice
+from itertools import groupby, islice
 from math import hypot, isnan, nan
 from typing import NamedTuple, Tuple
 
@@ -300,10 +300,10 @@ def allowed(robots, lanes, times_s, *, costs_s=None):
                 result[np.ix_(may_not, columns)] = np.inf
     tails_s = np.array([lane.tail_s for lane in lanes])
     steps_s = np.minimum(tails_s, [lane.step_s for lane in lanes])
-    for row, robot in enumerate(robots):
-        if not isnan(robot.range_s):
-            needs_s = costs_s[row] + (steps_s if robot.is_full else tails_s)
-            result[row, needs_s > robot.range_s] = np.inf
+    ranges_s = np.array([robot.range_s for robot in robots])[:, None]
+    if not np.isnan(ranges_s).all():
+        is_full = np.array([robot.is_full for robot in robots])[:, None]
+        result[costs_s + np.where(is_full, steps_s, tails_s) > ranges_s] = np.inf
     return result
 
 
@@ -312,9 +312,8 @@ def _pairs(lane_of, order_ids, times_s):
     at_work = np.flatnonzero(lane_of >= 0)
     by_lane = at_work[np.lexsort((times_s[at_work, lane_of[at_work]], lane_of[at_work]))]
     result = []
-    for rows in np.split(by_lane, np.flatnonzero(np.diff(lane_of[by_lane])) + 1):
-        if len(rows):
-            result += zip(rows.tolist(), order_ids(int(lane_of[rows[0]]), len(rows)))
+    for lane, (*rows,) in groupby(by_lane.tolist(), lane_of.item):
+        result += zip(rows, order_ids(lane, len(rows)))
     return sorted(result)
 
 

@@ -265,6 +265,8 @@ class Queues:
     def order_ids(self, lane, count):
         """Return the ids of the `count` most urgent orders of a lane."""
         start = self.first[lane]
+        if count == 1 and self.first[lane + 1] == start + 1:  # usual where there are many places
+            return [self._ids[self._rows[start]]]
         least_s = self.bonus_s[start + count - 1]
         end = start + np.searchsorted(-self.bonus_s[start:self.first[lane + 1]], -least_s, 'right')
         rows = self._rows[start:end].tolist()
