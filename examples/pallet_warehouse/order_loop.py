@@ -5,10 +5,21 @@
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count, cycle
 from pathlib import Path
+import signal
 import subprocess
+import sys
 
 from robot_swarm_orch.api import Client, new_order
 import yaml
+
+
+def command(*arguments):
+    """Run a `swarm` command; repeat it if it fails, as it can while the fleet starts."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit())  # so that the command ends too
+    if all(subprocess.call(['swarm', *arguments, '--site', 'pallets', '--timeout', '90'])
+           for _ in range(5)):
+        sys.exit(f'swarm {arguments[0]} failed five times, so no orders are submitted')
+    signal.signal(signal.SIGTERM, signal.SIG_DFL)
 
 
 def repeat(fleet, flows, numbers):
@@ -25,8 +36,9 @@ def main():
     """Keep one order open for the bulk lane, and one for the rack and the staging lane."""
     shift = yaml.safe_load(Path(__file__).with_name('shift.yaml').read_text())
     stock = [f'{place}={load}' for place, load in shift['pallets']['stock'].items()]
-    subprocess.run(['swarm', 'occupy', *stock, '--site', 'pallets', '--timeout', '120'],
-                   check=True)
+    command('occupy', *stock)
+    if 'agv1' in sys.argv:
+        command('enrol', 'agv1', 'park_3')
     flows, numbers = [flow for flow in shift['orders'] if 'every_s' in flow], count(100)
     bulk = [flow for flow in flows if flow['order_id'].startswith('bulk')]
     with Client('ros://pallets') as fleet, ThreadPoolExecutor() as pool:

@@ -15,10 +15,10 @@ if command -v mosquitto >/dev/null; then
         -p vehicles_file:="$here/vehicles.yaml" -p broker_port:="$port" &
     python3 -m robot_swarm_orch.nodes.vda5050.virtual_fleet "$here/vehicles.yaml" \
         --site "$here/site.yaml" --broker-port "$port" --at agv1=park_3 &
-    swarm enrol agv1 park_3 --site-file "$here/site.yaml" --site pallets --timeout 120 &
+    vehicle=agv1
 else
     echo 'Only the forklifts will run: install mosquitto for the VDA 5050 pallet truck.'
 fi
-python3 "$here/order_loop.py" &
+python3 "$here/order_loop.py" "${vehicle:-}" &
 swarm demo --site-file "$here/site.yaml" --robots 2 --real-time --backlog 0 --faults none \
-    --duration 3600 --domain "$ROS_DOMAIN_ID" "$@"
+    --coordinators 1 --duration 3600 --domain "$ROS_DOMAIN_ID" "$@"

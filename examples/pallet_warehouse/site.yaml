@@ -1,7 +1,7 @@
 # Racks with three levels, deep lanes, two forklifts and a VDA 5050 pallet truck.
 # docs/how_to/storage.md shows how to run it.
 name: pallets
-footprint_radius_m: 0.6  # of robots without a polygon
+footprint_radius_m: 0.75  # of robots without a polygon
 robots:
   forklift:
     names: [r001, r002]
