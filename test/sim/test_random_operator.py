@@ -38,7 +38,9 @@ def drawn(action, seeds):
     fleet, client = run.fleet, run.director.client
     for seed in range(seeds):
         fleet.now_s = 0.0
-        operator = RandomOperator(Values(Random(seed), fleet, client.log.state, SITE), client)
+        values = Values(Random(seed), fleet, client.log.state, SITE)
+        values.unused = ()  # as with storage
+        operator = RandomOperator(values, client)
         for step in range(450):
             fleet.now_s = step * PERIOD_S
             found += [event[action] for event in operator.events() if action in event]

@@ -50,7 +50,8 @@ class RandomOperator:
         self._values, self._fleet, self._client = values, values.fleet, client
         self._orders = Orders(values)
         self._actions: Dict[str, Callable[[], None]] = {
-            **{name: partial(self._send, one) for name, one in DESCRIPTORS.items()},
+            **{name: partial(self._send, one) for name, one in DESCRIPTORS.items()
+               if name not in values.unused},
             **self._faults(), 'move_pallet': self._move_pallet}
         self._moves_pallets = rng.random() < 0.3  # which excuses errors, so most runs do not
         self._weights = [rng.choice(_WEIGHTS) * _EMPHASIS.get(name, 1) for name in self._actions]

@@ -145,8 +145,8 @@ def draw_arguments(values: Values, descriptor: Descriptor) -> Document:
     """Return the arguments of a command; of its optional targets, a message carries only one."""
     target = values.rng.choice((*descriptor.targets[:1] * 3, *descriptor.targets, None))
     return {one.name: values.argument(descriptor, one) for one in descriptor.arguments
-            if not descriptor.is_optional(one)
-            or (one is target if one in descriptor.targets else values.rng.random() < 0.5)}
+            if not descriptor.is_optional(one) or one.name not in values.unused
+            and (one is target if one in descriptor.targets else values.rng.random() < 0.5)}
 
 
 def draw_answers(values: Values, incident: Incident) -> Document:

@@ -39,7 +39,8 @@ class Values:
 
     focus: the robot that the operator is looking at; its name, order, load and places are
     preferred. step: if set, its order and that place of the order are always chosen.
-    order_ids: those that were submitted.
+    order_ids: those that were submitted. unused: the commands and arguments that only seeds with
+    storage draw.
     """
 
     def __init__(self, rng: Random, fleet: ScenarioFleet, state: FleetState, site_file: Document):
@@ -48,6 +49,7 @@ class Values:
         self.focus: Optional[str] = None
         self.step: Optional[str] = None
         self.order_ids: List[str] = []
+        self.unused = () if fleet.site.deep_lanes else ('amend_destination', 'drop')
         self._mistake_share = rng.choice((0.0, 0.02, 0.1))
         self._by_kind: Dict[Kind, Callable[[], Json]] = {
             Kind.ROBOT: self.robot, Kind.ORDER: self.order_id, Kind.PLACE: self.place,
