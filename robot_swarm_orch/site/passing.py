@@ -64,7 +64,8 @@ def passing_width_for_m(site: Site, robot: str, a: int, b: int) -> Tuple[float, 
 
 
 def may_steer_on(site: Site, robot: str, a: int, b: int) -> bool:
-    """Return whether a lane may be part of a pass, which obeys neither doors nor yaw rules."""
+    """Return whether a lane may be part of a pass, which ignores doors, loads and yaw rules."""
     rules = site.driving_of(robot)
     return (site.is_street(a, b) and a not in site.guards and b not in site.guards
+            and not (site.deep_lane_at(a) or site.deep_lane_at(b))
             and rules.may_turn(a) and rules.may_turn(b) and not rules.offset_rad(a, b))

@@ -81,8 +81,10 @@ class LaneAccess:
         if not held:
             return wanted
         logged = len(lane.nodes) - self._state.ledger.exit_sides.get(lane.name, 0)
-        came_by_entry = held[0] < self._splits.get(lane.name, logged)
-        return max(wanted, held[-1] + 1) if came_by_entry else min(wanted, held[0])
+        split = self._splits.get(lane.name, logged)
+        if held[0] < split <= held[-1]:  # it is driving around, from one end to the other
+            return split
+        return max(wanted, held[-1] + 1) if held[0] < split else min(wanted, held[0])
 
     def decide(self) -> List[LanesDivided]:
         """Update; return the event that logs moved dividers with the grants that rely on them."""
