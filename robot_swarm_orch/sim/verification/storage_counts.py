@@ -35,7 +35,7 @@ class StorageCounts:
         self._fleet, self._checkers = fleet, checkers
         self._counts, self._buried = Counter[str](), set[str]()
         self._amended: Dict[str, Tuple[str, bool]] = {}  # order -> its drop; was it loaded?
-        if fleet.site.deep_lanes:
+        if fleet.site.deep_lanes and fleet.world.pallets is not None:
             fleet.world.pallets.listeners.append(self._moved)
             checkers.followers.append(self._committed)
 
@@ -43,18 +43,20 @@ class StorageCounts:
         """Return a count for each key of COUNTED; None if the site has no deep lanes."""
         if not self._fleet.site.deep_lanes:
             return None
+        speeds = self._checkers.loaded_speed
         return {**dict.fromkeys(COUNTED, 0), **self._counts, 'buried': len(self._buried),
-                'loaded_speed': len(self._checkers.loaded_speed.at_limit)}
+                'loaded_speed': len(speeds.at_limit) if speeds else 0}
 
     @property
     def _orders(self) -> Dict[str, OrderRecord]:
         return dict(self._checkers.fleet_stock.state.live)
 
     def _committed(self, entry: Entry) -> None:
-        orders = self._orders
+        orders, pallets = self._orders, self._fleet.world.pallets
+        assert pallets is not None
         for event in unpack(entry.data).events if entry.kind == NORMAL else ():
             if isinstance(event, DestinationChanged) and event.order_id in orders:
-                carried = self._fleet.world.pallets.on(orders[event.order_id].robot)
+                carried = pallets.on(orders[event.order_id].robot)
                 self._amended[event.order_id] = event.drop, carried is not None
         self._buried.update(name for name, order in orders.items() if OrderReason.read(
             order.reason).part(OrderReason.BURIED, OrderReason.BURIED_UNTIL))
