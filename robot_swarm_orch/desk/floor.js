@@ -217,6 +217,7 @@ export class Floor {
         let step = Math.hypot(nx - x, ny - y);
         if (past !== undefined && bends(this.nodes[past], [x, y], [nx, ny])) step += TURN_COST_M;
         if (place && next !== to && place.kind !== 'storage') step += 30;
+        if (place && this.deepLaneOf.has(place.place)) step += 1000;  // no robot drives through one
         const total = (cost.get(node) ?? 0) + step;
         if (total < (cost.get(next) ?? Infinity)) {
           cost.set(next, total);
