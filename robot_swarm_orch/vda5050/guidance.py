@@ -35,6 +35,7 @@ class Guidance:
         self._options = options
         self._heading_for: Optional[Hashable] = None  # the lane or leg that the agent wants driven
         self._stopped_on: Optional[Hashable] = None
+        self._lane: Optional[Tuple[int, int]] = None
         self._unreachable_s = inf
         self._recalled: Optional[str] = None  # the id of that order
 
@@ -78,6 +79,10 @@ class Guidance:
     def update(self, lane: Optional[Tuple[int, int]]) -> None:
         """Judge the last state; lane: the one that the agent wants driven next."""
         state, now_s = self._tracker.state, self._tracker.now_s
+        before, self._lane = self._lane, lane or self._lane
+        if lane and before and before == self._stopped_on and (
+                lane[0] == before[1] and lane[1] != before[0]):
+            self._stopped_on = None  # it has reached that lane's end, so the next one is to blame
         self._heading_for = lane if self.corridor is None else self.corridor.end
         if self._released.is_waiting:  # it has driven all of its base instead
             self._recalled = None

@@ -94,6 +94,12 @@ def test_a_stopped_vehicle_reports_the_obstacle_and_takes_the_detour(x_m):
     assert trip.furthest_y_m > 4.5 and trip.cancels == 1
 
 
+def test_a_vehicle_that_is_stopped_just_before_a_node_keeps_reporting_the_obstacle():
+    trip = Trip(hall(0), forklift(5.44))
+    trip.until(16)
+    assert trip.reports() and trip.fleet.robots['r1'].agent.safety.reason.name == 'SCAN'
+
+
 def test_a_vehicle_keeps_its_order_while_waiting_is_faster_and_clears_its_report():
     trip = Trip(hall(20), forklift(until_s=16))
     assert trip.until(16, trip.reports)
