@@ -111,6 +111,7 @@ def _of_places(changes: Changes) -> List[str]:
         if before.node == after.node:
             return (f'{name} gets another height' if before.height_m != after.height_m else
                     f'{name} gets another side' if before.side != after.side else
+                    f'{name} (robots face another way)' if before.side else
                     f'{name} with its deep lane')
         return f'{name} to {changes.new.node_names[after.node]}'
     return [*_line('removed places', (name for name in changes.places if name not in new)),

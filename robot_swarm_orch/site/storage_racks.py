@@ -47,7 +47,7 @@ def facing_rad(site: Site, node: int) -> Optional[float]:
             yaws += rules.yaws_at(node) or [
                 rules.yaw_rad(before, node) for before in predecessors(site).get(node, ())
                 if before not in barred and rules.is_open(before, node)]
-    is_fixed = yaws and all(angle_between(yaw, yaws[0]) <= _SAME_WAY_RAD for yaw in yaws)
+    is_fixed = yaws and not any(swaps_sides(yaw, yaws[0]) for yaw in yaws)
     return yaws[0] if is_fixed else None
 
 
@@ -61,12 +61,24 @@ def predecessors(site: Site) -> Dict[int, List[int]]:
     return found
 
 
+def side_yaws_rad(site: Site) -> Dict[str, Optional[float]]:
+    """Return `facing_rad` for each place with a side."""
+    sided = [name for name, place in site.places.items() if place.side]
+    yaws_rad = {node: facing_rad(site, node) for node in site.nodes_of(sided)}
+    return {name: yaws_rad[site.places[name].node] for name in sided}
+
+
+def swaps_sides(yaw_rad: Optional[float], other_rad: Optional[float]) -> bool:
+    """Return whether robots with two yaws have different shelves on their left."""
+    return (yaw_rad is not None and other_rad is not None
+            and angle_between(yaw_rad, other_rad) > _SAME_WAY_RAD)
+
+
 def check_sides(site: Site) -> None:
     """Raise SiteError for places whose side depends on where a robot comes from."""
-    sided = {place.node: place.name for place in site.places.values() if place.side}
-    unclear = [node for node in sided if facing_rad(site, node) is None]
+    unclear = [name for name, yaw_rad in side_yaws_rad(site).items() if yaw_rad is None]
     if unclear:
-        raise SiteError(f'left and right are ambiguous at {some(map(sided.get, unclear))}, '
+        raise SiteError(f'left and right are ambiguous at {some(unclear)}, '
                         'because robots can face more than one way there: give these places a '
-                        'heading under `headings`, or make the aisle one-way',
-                        {site.node_names[node] for node in unclear})
+                        'heading for all robots under `headings`, or make the aisle one-way',
+                        {site.node_names[node] for node in site.nodes_of(unclear)})

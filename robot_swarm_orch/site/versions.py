@@ -22,7 +22,7 @@ So each version is a site by itself in one of three shapes (`Ways`).
 
 from dataclasses import dataclass, replace
 from enum import Enum
-from functools import lru_cache
+from functools import cached_property, lru_cache
 from typing import Dict, FrozenSet, Iterable, List, Mapping, Optional, Set, Tuple
 
 import numpy as np
@@ -31,6 +31,7 @@ from robot_swarm_orch.site.free_zones import FreeZone
 from robot_swarm_orch.site.loading import bits_of, site_in, unpacked
 from robot_swarm_orch.site.model import by_node, Place, Site
 from robot_swarm_orch.site.renewal import is_beyond_earlier_releases, keeps_yaws, kept_nodes
+from robot_swarm_orch.site.storage_racks import side_yaws_rad, swaps_sides
 from robot_swarm_orch.site.streets import segments_of, topology_of
 from robot_swarm_orch.util.codec import register
 
@@ -127,7 +128,7 @@ def shared_ways(now: Drawing, coming: Drawing) -> Set[Street]:
 def changed_places(now: Drawing, coming: Drawing) -> Tuple[str, ...]:
     """Return the sorted names of the places that a change removes or alters."""
     old, new = _numbered(now), _numbered(coming)
-    return tuple(sorted(name for name in old.plain.places if old.place(name) != new.place(name)))
+    return tuple(sorted(name for name in old.plain.places if not old.keeps(name, new)))
 
 
 def shows(drawing: Drawing, site: Site) -> bool:
@@ -167,8 +168,16 @@ class _Numbered:
         """Return pairs of nodes of `plain` under their ids."""
         return {(self.ids[a], self.ids[b]) for a, b in pairs}
 
-    def place(self, name: str) -> Optional[tuple]:
-        """Return all that must stay the same for a place to be used during a change."""
+    def keeps(self, place: str, new: '_Numbered') -> bool:
+        """Return whether a place is the same in another version, so that it stays in use."""
+        return self._place(place) == new._place(place) and not swaps_sides(
+            self._side_yaws_rad.get(place), new._side_yaws_rad.get(place))
+
+    @cached_property
+    def _side_yaws_rad(self) -> Dict[str, Optional[float]]:
+        return side_yaws_rad(self.plain)
+
+    def _place(self, name: str) -> Optional[tuple]:
         place, lane = self.plain.places.get(name), self.plain.deep_lane_of(name)
         return None if place is None else (place.kind, self.ids[place.node], place.height_m,
                                            place.side, lane and lane.renumbered(self.ids))
@@ -301,7 +310,7 @@ class _Merged:
         """Return the places: all, or those that are the same in both versions."""
         return {name: replace(place, node=drawn.ids[place.node])
                 for name, place in drawn.plain.places.items()
-                if ways is Ways.NEW or drawn.place(name) == self._new.place(name)}
+                if ways is Ways.NEW or drawn.keeps(name, self._new)}
 
     def _geometry(self, arcs: List[Street]
                   ) -> Tuple[Dict[Street, float], dict, Dict[Street, Dict[int, float]]]:

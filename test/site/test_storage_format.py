@@ -68,6 +68,8 @@ def test_the_levels_of_a_rack_share_one_docking_space():
     ('places', {'x': ['storage', 'r', {'side': 'up'}]}, 'left or right'),
     ('places', {'x': ['storage', 'a', {'side': 'left'}]}, 'ambiguous at x'),
     ('places', {'x': ['storage', 'l1', {'height_m': 1}]}, 'cannot stack'),
+    ('headings', [{'places': ['low'], 'yaw_deg': 0}, {'places': ['top'], 'yaw_deg': 180}],
+     'low and top share the node r, but have different headings'),
     ('robots', {'x': {'names': 'x', 'reach_m': [2, 1]}}, 'lowest, highest'),
     ('nodes', {'l2': [5.2, 4.5], 'l3': [9, 6]}, 'too close to the load at L2'),
     ('deep_lanes', {'L': ['L1']}, 'must be like'),
@@ -90,6 +92,8 @@ def test_an_impossible_rack_or_lane_is_refused_with_its_cause(key, part, cause):
 @pytest.mark.parametrize('parts, places, words', [
     ({'places': {'top': ['storage', 'r', {'height_m': 4, 'side': 'left'}]}}, ('top',), 'height'),
     ({'deep_lanes': {'F': {'places': ['F2', 'F1'], 'access': 'fifo'}}}, ('F1', 'F2'), 'deep lane'),
+    ({'headings': [{'places': ['low'], 'yaw_deg': 90}]}, ('low', 'top'), 'robots face another'),
+    ({'headings': [{'places': ['low'], 'yaw_deg': -85}]}, (), ''),
     ({'nodes': {'l3': [14, 0]}}, ('L1', 'L2', 'L3'), 'deep lane')])
 def test_places_of_a_changing_rack_or_lane_are_not_used_during_the_change(parts, places, words):
     assert load_site(hall(**parts)).hash != load_site(HALL).hash

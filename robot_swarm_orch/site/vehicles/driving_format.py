@@ -9,7 +9,8 @@ from typing import Collection, Dict, Iterator, List, Mapping, NamedTuple, Option
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site.format import check_keys, number_in, number_or_nan, part, some
 from robot_swarm_orch.site.model import Area, Curve, Place
-from robot_swarm_orch.site.vehicles.driving_rules import BACKWARDS_MPS, Heading, Lane, OFFSETS_RAD
+from robot_swarm_orch.site.vehicles.driving_rules import (
+    angle_between, BACKWARDS_MPS, Heading, Lane, OFFSETS_RAD)
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
@@ -112,12 +113,15 @@ def declared_in(drawing: Mapping[str, Json], layout: Layout) -> Dict[str, Declar
              for name, item in part(drawing, 'robots', dict).items()}
     everybody = {**types, '': Declared()}
     number = {name: node for node, name in enumerate(layout.names)}
+    by_place: Dict[Tuple[str, bool], Dict[Place, Heading]] = {}  # by type, and whether it is named
     for key in DRIVING_FORM:
         for index, item in enumerate(part(drawing, key, list), 1):
             entry = _Entry(key, index, item)
             for kind in entry.names('only', types, 'robot types') or everybody:
                 if key == 'headings':
-                    everybody[kind].headings.update(_headings(entry, layout))
+                    found = _headings(entry, layout)
+                    by_place.setdefault((kind, bool(item.get('only'))), {}).update(found)
+                    everybody[kind].headings.update({one.node: found[one] for one in found})
                 elif key == 'orientations':
                     everybody[kind].offsets.update(_offsets(entry, layout, number))
                 elif key == 'empty_only':
@@ -125,7 +129,19 @@ def declared_in(drawing: Mapping[str, Json], layout: Layout) -> Dict[str, Declar
                     everybody[kind].empty_only.update(lanes, (lane[::-1] for lane in lanes))
                 else:
                     everybody[kind].no_turn.update(_no_turn(entry, layout, number))
+    for headings in by_place.values():
+        _check_one_per_node(headings, layout)
     return everybody
+
+
+def _check_one_per_node(headings: Mapping[Place, Heading], layout: Layout) -> None:
+    first: Dict[int, Place] = {}
+    for place, heading in headings.items():
+        other, node = first.setdefault(place.node, place), layout.names[place.node]
+        if angle_between(heading.yaw_rad, headings[other].yaw_rad) > 1e-6:
+            raise SiteError(f'places {other.name} and {place.name} share the node {node}, but '
+                            'have different headings: give them the same heading and a side each, '
+                            'or a node each', {node})
 
 
 def _with_speeds(name: str, item: Mapping[str, Json]) -> Declared:
@@ -140,12 +156,12 @@ def _with_speeds(name: str, item: Mapping[str, Json]) -> Declared:
     return Declared(speed_mps('backwards_mps', BACKWARDS_MPS), speed_mps('sideways_mps', 0.0))
 
 
-def _headings(entry: _Entry, layout: Layout) -> Dict[int, Heading]:
+def _headings(entry: _Entry, layout: Layout) -> Dict[Place, Heading]:
     entry.require('places')
     entry.require('yaw_deg')
     heading = Heading(entry.angle_rad('yaw_deg', nan, -360.0, 360.0),
                       entry.angle_rad('tolerance_deg', _TOLERANCE_DEG, 1.0, 180.0))
-    return {layout.places[name].node: heading
+    return {layout.places[name]: heading
             for name in entry.names('places', layout.places, 'places outside free zones', layout)}
 
 
