@@ -10,8 +10,8 @@ import { el, field, pair } from '../dom.js';
  */
 
 /** Label and least value of each field, in the order of `valuesOf`. @type {[string, number][]} */
-const FIELDS = [['Lowest reach [m]', 0], ['Highest reach [m]', 0], ['Loaded speed [m/s]', 0.01],
-  ['Loaded braking [m/s²]', 0.01]];
+const FIELDS = [['Lowest reach [m]', 0], ['Highest reach [m]', 0], ['Loaded speed [m/s]', 0.05],
+  ['Loaded braking [m/s²]', 0.05]];
 
 /** @param {Record<string, any> | null} type */
 function valuesOf(type) {

@@ -39,7 +39,6 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard, OwnObstacles
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.vehicles.loaded_limits import NO_LIMITS
 from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import Counters, Odometry, Reason, Safety, STANDSTILL
 
@@ -70,8 +69,6 @@ def is_empty(inputs: Inputs) -> bool:
 
 class AgentState:
     """The parts of one robot's agent, on which the driving modes and the shared steps work."""
-
-    loaded_limits = NO_LIMITS  # for recordings of earlier releases
 
     def __init__(self, robot: str, site: Site, config: RobotConfig, boot_id: int,
                  journal: Journal, planner: Planner, peers: PeerTable, rng: Random,
