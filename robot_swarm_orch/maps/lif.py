@@ -327,9 +327,10 @@ def _yaws_rad(drawing: Drawing) -> Dict[str, Set[float]]:
     found: Dict[str, Set[float]] = {}
     for a, b in drawing.streets:
         (x0, y0), (x1, y1) = drawing.line(a, b)[-2:]
-        found.setdefault(b, set()).update(drawing.at(b).headings.values() or [
-            nan if set(drawing.on((a, b)).drives.values()) - {'forwards'}
-            else atan2(y1 - y0, x1 - x0)])
+        lane_rad = (nan if set(drawing.on((a, b)).drives.values()) - {'forwards'}
+                    else atan2(y1 - y0, x1 - x0))
+        found.setdefault(b, set()).update(drawing.at(b).headings.get(name, lane_rad)
+                                          for name in drawing.on((a, b)).types or (EVERY_TYPE,))
     return found
 
 

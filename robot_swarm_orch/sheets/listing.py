@@ -58,6 +58,7 @@ class Listing:
         self._header = words.header_of(self._table, path, needed)
         self._path, self._words, self._numbers, self._lists = path, words, numbers, lists
         self.head_row, self.columns = self._header.row, self._header.columns
+        self.unused = self._header.unused
         self.problems: List[Problem] = []
         self.wrong_fields: Dict[int, Set[str]] = {}  # by row
         self._idle: List[int] = []

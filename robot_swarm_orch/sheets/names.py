@@ -73,18 +73,25 @@ STOCK = Vocabulary({
 }, {'place': _NUMBERS | {'storage', 'position', 'name'}, 'load': _NUMBERS}, 'Place, Load')
 """What stands at storage places."""
 
-PLACES = Vocabulary({
+_PLACE_NAMES = {
     'name': 'name place location bin slot bezeichnung platz lagerplatz stellplatz nom emplacement '
             'nombre ubicacion nome ubicazione naam locatie plaats nazwa miejsce local',
     'kind': 'kind type placetype art typ platzart genre tipo soort rodzaj',
     'x': 'x',
     'y': 'y',
     'node': 'node knoten noeud nodo knooppunt wezel',
-    'heading': 'heading yaw theta orientation ausrichtung orientacion orientamento',
+    'heading': 'heading yaw theta orientation ausrichtung orientacion orientamento'}
+_PLACE_IDLE = {'name': _NUMBERS | {'place', 'platz'}, 'x': _METRES, 'y': _METRES,
+               'node': _NUMBERS | {'name'},
+               'heading': frozenset('in deg degrees grad rad radians'.split())}
+
+PLACES = Vocabulary(_PLACE_NAMES, _PLACE_IDLE, 'Name, Kind, X, Y, Node')
+"""Places of a site."""
+
+RACK_PLACES = Vocabulary({
+    **_PLACE_NAMES,
     'level': 'level racklevel shelflevel tier ebene regalebene niveau nivel livello poziom',
     'height': 'height liftheight hohe hoehe hubhohe hauteur altura altezza hoogte wysokosc',
     'side': 'side seite cote lado lato zijde strona',
-}, {'name': _NUMBERS | {'place', 'platz'}, 'x': _METRES, 'y': _METRES,
-    'node': _NUMBERS | {'name'}, 'level': _NUMBERS | _METRES, 'height': _METRES,
-    'heading': frozenset('in deg degrees grad rad radians'.split())}, 'Name, Kind, X, Y, Node')
-"""Places of a site."""
+}, {**_PLACE_IDLE, 'level': _NUMBERS | _METRES, 'height': _METRES}, 'Name, Kind, X, Y, Height')
+"""Places in racks. Only on request: in other tables, a height is often the room in a slot."""

@@ -13,7 +13,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.listing import Listing, Problem
-from robot_swarm_orch.sheets.names import PLACES
+from robot_swarm_orch.sheets.names import PLACES, RACK_PLACES
 from robot_swarm_orch.sheets.shelves import Levels, ShelfCells
 from robot_swarm_orch.sheets.writing import Cell
 from robot_swarm_orch.site import Place, PlaceKind, Site
@@ -84,7 +84,7 @@ class NewPlaces(NamedTuple):
 def read_place_rows(path: str, sheet: str = '', encoding: str = '',
                     levels: Levels = None) -> PlaceTable:
     """Return the places of a table by their coordinates; raises ConfigError for another table."""
-    listing = _open(path, sheet, encoding)
+    listing = _open(path, sheet, encoding, levels)
     listing.need(*_AXES)
     reader, rows = _Cells(listing, levels), []
     for row, cells in listing.rows():
@@ -107,7 +107,7 @@ def read_places(path: str, site: Site, within_m: Optional[float], sheet: str = '
     within_m: farther from its node a place may not lie; with None it stays at its coordinates, and
     is listed as `without_node` if there is none. sheet, encoding: see `read_table`.
     """
-    listing = _open(path, sheet, encoding)
+    listing = _open(path, sheet, encoding, levels)
     cell_reader = _Cells(listing, levels)
     reader = _Reader(listing, cell_reader, site, within_m)
     found = [one for row, cells in listing.rows() for one in [reader.placed(row, cells)] if one]
@@ -120,8 +120,9 @@ def read_places(path: str, site: Site, within_m: Optional[float], sheet: str = '
                      tuple(reader.without_node))
 
 
-def _open(path: str, sheet: str, encoding: str) -> Listing:
-    listing = Listing(path, PLACES, ('name', 'kind'), frozenset(_NUMBERS), sheet, encoding)
+def _open(path: str, sheet: str, encoding: str, levels: Levels) -> Listing:
+    listing = Listing(path, PLACES if levels is None else RACK_PLACES, ('name', 'kind'),
+                      frozenset(_NUMBERS), sheet, encoding)
     if 'node' not in listing.columns:
         listing.need(*_AXES)
     for axis in _AXES:

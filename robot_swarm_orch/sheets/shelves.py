@@ -7,11 +7,12 @@ from typing import Dict, List, Mapping, Optional
 from robot_swarm_orch.sheets import values
 from robot_swarm_orch.sheets.cells import Number, plain
 from robot_swarm_orch.sheets.listing import Listing
+from robot_swarm_orch.sheets.names import RACK_PLACES
 from robot_swarm_orch.site.format import HEIGHT_MAX_M, number_or_nan
 from robot_swarm_orch.site.model import Shelf
 
 Levels = Optional[Mapping[str, float]]
-"""The height of each rack level [m], if the user has given them."""
+"""The height of each rack level [m], as far as given. None: these columns are not used."""
 
 _SIDES = {word: side for side, words in (
     ('left', 'left l links gauche izquierda sinistra lewa esquerda'),
@@ -46,6 +47,9 @@ class ShelfCells:
         is_metric = level and {'m', 'meters', 'metres'} & set(plain(level.name).split())
         self._height = 'level' if is_metric and 'height' not in listing.columns else 'height'
         self.remarks: List[str] = []
+        if any(map(RACK_PLACES.field_of, listing.unused)):
+            self.remarks.append('if the table describes racks, add --rack-columns, or give the '
+                                f'heights of its levels, as in {_EXAMPLE}')
         if level and not levels and self._height not in listing.columns:
             self.remarks.append(f'not used: {level.name!r}; if these are rack levels, give their '
                                 f'heights, as in {_EXAMPLE}')

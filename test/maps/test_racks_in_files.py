@@ -6,7 +6,11 @@ import json
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.maps.roadmap.draft import Draft
+from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.model import Shelf
 
 LOOP = {'name': 'loop', 'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0], 'd': [8, 8], 'e': [0, 8]},
         'edges': [[a, b, 'oneway'] for a, b in zip('abcde', 'bcdea')],
@@ -56,11 +60,40 @@ def test_the_stations_of_another_lif_tool_get_their_sides_from_positions(swarm_m
     assert shelves() == SHELVES
 
 
+def test_lif_stations_get_no_sides_where_only_some_types_have_a_heading(swarm_map, tmp_path):
+    (tmp_path / 'two.yaml').write_text(json.dumps({
+        **LOOP, 'edges': [row[:2] for row in LOOP['edges']],
+        'robots': {'fork': {'names': 'f*'}, 'jack': {'names': 'j*'}},
+        'headings': [{'places': ['dock'], 'yaw_deg': 0, 'only': ['fork']}]}))
+    swarm_map('export two.yaml --out two.json')
+    lif = json.loads((tmp_path / 'two.json').read_text())
+    lif['layouts'][0]['stations'] = [
+        {'stationId': f'S{y}', 'interactionNodeIds': ['d'], 'stationPosition': {'x': 8, 'y': y}}
+        for y in (7, 9)]
+    (tmp_path / 'two.json').write_text(json.dumps(lif))
+    assert 'S9 is omitted: S7 is at node d' in swarm_map('import two.json --out out.yaml')
+
+
+@pytest.mark.parametrize('columns, cells', [
+    ('Height,Side', '1.8,L'), ('Level (m)', '4'), ('Height [mm],Side,Level', '1800,odd,#REF!')])
+def test_rack_columns_are_not_used_unless_asked_for(swarm_map, tmp_path, columns, cells):
+    (tmp_path / 't.csv').write_text(f'Name,Kind,Node,{columns}\nL0,rack,b,{cells}\n')
+    text = swarm_map('places loop.yaml --add t.csv --out out.yaml')
+    assert shelves() == {'L0': (None, None)} and 'add --rack-columns' in text
+
+
+def test_a_table_for_generated_lanes_keeps_the_sides_and_cannot_split_a_rack():
+    rows = [PlacePose('L1', 'storage', 4, 0, shelf=Shelf(2.0)), PlacePose('R1', 'storage', 6, 0)]
+    assert Draft(RACK, rows[:1]).shelves['L1'] == (2.0, 'left')
+    with pytest.raises(SiteError, match='L1 shares the node b'):
+        Draft(RACK, rows)
+
+
 @pytest.mark.parametrize('form', ['csv', 'xlsx'])
 def test_a_written_table_brings_its_racks_to_another_site(swarm_map, form):
     swarm_map(f'places rack.yaml --out t.{form}')
     assert 'unchanged: 4' in swarm_map(f'places rack.yaml --add t.{form}')
-    swarm_map(f'places loop.yaml --add t.{form} --out out.yaml')
+    swarm_map(f'places loop.yaml --add t.{form} --rack-columns --out out.yaml')
     assert shelves() == SHELVES
 
 
@@ -88,7 +121,7 @@ def test_generated_lanes_lead_to_one_node_for_all_levels(swarm_map, tmp_path):
     ('Side', 'A', 'neither left nor right'), ('Level (m)', 'top', 'not a number')])
 def test_a_doubtful_height_or_side_is_refused(swarm_map, tmp_path, column, cell, cause):
     (tmp_path / 't.csv').write_text(f'Name,Kind,Node,{column}\nL0,rack,b,{cell}\n')
-    assert cause in swarm_map('places loop.yaml --add t.csv', 1)
+    assert cause in swarm_map('places loop.yaml --add t.csv --rack-columns', 1)
 
 
 def test_map_check_names_the_places_that_no_robot_type_reaches(swarm_map, tmp_path):

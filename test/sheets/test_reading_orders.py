@@ -8,7 +8,7 @@ import pytest
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.names import ORDERS, PLACES, STOCK
+from robot_swarm_orch.sheets.names import ORDERS, PLACES, RACK_PLACES, STOCK
 from robot_swarm_orch.sheets.orders import read_orders, Settings
 
 NOW = datetime(2026, 12, 21, 6, 0)
@@ -224,7 +224,7 @@ def test_a_name_is_known_only_where_it_means_one_thing(name, field):
     assert ORDERS.field_of(name) == field
 
 
-@pytest.mark.parametrize('vocabulary', [ORDERS, STOCK, PLACES])
+@pytest.mark.parametrize('vocabulary', [ORDERS, STOCK, PLACES, RACK_PLACES])
 def test_no_word_names_two_columns(vocabulary):
     words = [word for names in vocabulary.names.values() for word in names.split()]
     assert len(words) == len(set(words))

@@ -7,6 +7,7 @@ from pathlib import Path
 import sys
 from typing import Dict, List, Sequence, Tuple
 
+from robot_swarm_orch.cli.sites.map_generation import levels_in
 from robot_swarm_orch.cli.tables import lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.maps.building import read_building
@@ -31,7 +32,7 @@ def add_places(options: argparse.Namespace, found: Found, site: Site) -> int:
         raise ConfigError(f'--add writes a site file: --out {options.out} must end in .yaml')
     within_m = options.within or (site.clearance_m if options.snap else None)
     new = read_places(options.add, site, within_m, options.sheet, options.encoding,
-                      options.level_heights)
+                      levels_in(options))
     mapping = _with_places(found.mapping, new.places)
     if new.without_node:
         mapping, new = _inserted(options, mapping, new)

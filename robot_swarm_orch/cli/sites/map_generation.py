@@ -18,7 +18,7 @@ from robot_swarm_orch.maps.importer import empty_site, Found, ImportOptions, NAV
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.sheets.places import read_place_rows
-from robot_swarm_orch.sheets.shelves import read_levels
+from robot_swarm_orch.sheets.shelves import Levels, read_levels
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.building import building_of
 from robot_swarm_orch.site.editing import edited_text
@@ -44,10 +44,18 @@ def add_generation(command: argparse.ArgumentParser) -> None:
 def add_place_reading(command: argparse.ArgumentParser) -> None:
     """Add the options that say how to read a table of places."""
     add_reading(command.add_argument)
+    command.add_argument('--rack-columns', action='store_true',
+                         help="use the table's columns height and side: where robots pick and "
+                         'drop in a rack')
     command.add_argument('--level-heights', metavar='LEVEL=M,...',
                          type=argument_type(read_levels, '{text!r}: {error}'),
                          help="height in meters of each rack level in the table's level column, "
-                         'such as 1=0,2=1.5')
+                         'such as 1=0,2=1.5; implies --rack-columns')
+
+
+def levels_in(options: argparse.Namespace) -> Levels:
+    """Return what those options say about racks."""
+    return options.level_heights or ({} if options.rack_columns else None)
 
 
 def generated(options: argparse.Namespace, reading: ImportOptions) -> Found:
@@ -83,7 +91,7 @@ def _site_so_far(path: Path, reading: ImportOptions) -> Document:
 
 
 def _places(options: argparse.Namespace) -> List[PlacePose]:
-    table = read_place_rows(options.places, options.sheet, options.encoding, options.level_heights)
+    table = read_place_rows(options.places, options.sheet, options.encoding, levels_in(options))
     notes = notes_of(table.remarks, table.problems)
     if table.problems:
         raise ConfigError('\n'.join([f'{options.places}: correct these rows', *notes]))

@@ -8,7 +8,7 @@ their lanes give way to walls, keep-out areas and new places.
 """
 
 from copy import deepcopy
-from math import isfinite
+from math import dist, isfinite
 import re
 from typing import Collection, Dict, Iterator, List, Mapping, Optional, Sequence, Set
 
@@ -66,6 +66,10 @@ class Draft:
             self._put(place)
         for name, point in self.nodes.items():
             need(all(map(isfinite, point)), f'{name} is at {point}: give its position in meters')
+        for name, point in {one.name: (one.x_m, one.y_m) for one in places}.items():
+            node = self.places[name][1]
+            need(dist(point, self.nodes[node]) <= _TOLERANCE_M, f'{name} shares the node {node} '
+                 'with a place that the table puts elsewhere: give them the same x and y')
 
     def with_lanes(self) -> Set[str]:
         """Return the nodes that have a lane."""
@@ -137,8 +141,9 @@ class Draft:
             while node in self.nodes:
                 node += '_'
         self._racks.setdefault(at, []).append(place.name)
-        if place.shelf != Shelf() or place.name not in self.shelves:
-            self.shelves[place.name] = place.shelf
+        known, (height_m, side) = self.shelves.get(place.name, Shelf()), place.shelf
+        self.shelves[place.name] = Shelf(known.height_m if height_m is None else height_m,
+                                         side or known.side)
         self.nodes[node] = at
         known_deg = self.yaws_deg()[node] if place.name in self.places else None
         self.places[place.name] = [kind_of(place.name, place.kind).name.lower(), node]
