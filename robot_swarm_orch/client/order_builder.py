@@ -4,6 +4,7 @@
 
 from typing import Any, Optional
 import uuid
+import warnings
 
 from robot_swarm_orch.domain.orders import Order, OrderKind
 
@@ -19,6 +20,9 @@ def new_order(*, pick: str = '', drop: str = '', order_id: str = '', load_id: st
     if kind is None:
         kind = infer_kind(pick, fields.get('places'), fields.get('legs'),
                           'work' in fields and fields['work'].action)
+        if kind == OrderKind.GO and load_id:
+            warnings.warn(f'without a pick, the robot only drives to {drop}: to move the load '
+                          f'{load_id} there, pass kind=OrderKind.MOVE', stacklevel=2)
     for name, value in fields.items():
         if isinstance(value, list):
             fields[name] = tuple(value)

@@ -14,6 +14,8 @@ from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
 from robot_swarm_orch.coordinator.intake import why_no_transport
 from robot_swarm_orch.coordinator.state import destinations, saga
 from robot_swarm_orch.coordinator.state.events import DestinationChanged
+from robot_swarm_orch.coordinator.state.ledger import Ledger
+from robot_swarm_orch.coordinator.state.load_rules import means_next_load
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.site.workflow.place_groups import places_for
@@ -44,7 +46,8 @@ def _why_invalid(order: OrderRecord, drop: str, view: Availability) -> Optional[
     has_begun = destinations.is_last_transport(order) and (order.robot or order.source)
     if has_begun:
         leg = replace(leg, load_id=order.load_of_leg)
-    if has_begun and drop in (order.place('pick'), order.refuge):
+    if (has_begun or _is_next_to_fetch(order, view.state.ledger)) and drop in (
+            order.place('pick'), order.refuge):
         why_not: Optional[str] = (f'{drop} is where its load is picked up: cancel the order to '
                                   'leave it there')
     elif coming is not None and drop in coming.places:
@@ -52,6 +55,13 @@ def _why_invalid(order: OrderRecord, drop: str, view: Availability) -> Optional[
     else:
         why_not = why_no_transport(replace(leg, drop=drop, alternates=()), view.site)
     return why_not and destinations.rejection(order, why_not)
+
+
+def _is_next_to_fetch(order: OrderRecord, ledger: Ledger) -> bool:
+    """Return whether the last transport of an order by load will find it where it is now."""
+    return (order.follows_load and destinations.is_last_transport(order)
+            and len(ledger.named_by[order.load]) == 1 and order.load not in ledger.claimed_by
+            and not means_next_load(order, None))
 
 
 def _why_unusable(order: OrderRecord, event: DestinationChanged, view: Availability,

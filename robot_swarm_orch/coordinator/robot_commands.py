@@ -110,7 +110,8 @@ class RobotCommands:
             if kind == CommandKind.CANCEL:  # it adds nothing, so a paused robot gets it too
                 order = None
             elif self._is_paused(name) or not self._may_try(now_s, name, order) or (
-                    kind in _HANDOVERS and self._handovers.waits_for(now_s, place)):
+                    kind in _HANDOVERS and (self._handovers.waits_for(now_s, place)
+                                            or not self._parts.site.can_reach(name, place))):
                 continue
             elif order and order.state == saga.State.AT_DROP and self._is_out_of_turn(order):
                 continue

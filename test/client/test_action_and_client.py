@@ -26,9 +26,10 @@ from rclpy.action import ActionClient  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.action import ExecuteOrder  # noqa: E402
 from robot_swarm_orch.api import (  # noqa: E402
-    AsyncClient, Client, Confirm, new_order, OrderIdReused, OrderNotFound, OrderState, Rejected,
-    Unavailable, wait_in, WaitTimeout, Work)
+    AsyncClient, Client, Confirm, new_order, OrderIdReused, OrderKind, OrderNotFound, OrderState,
+    Rejected, Unavailable, wait_in, WaitTimeout, Work)
 from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders  # noqa: E402
+from robot_swarm_orch.msg import TaskOrder  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 
 pytestmark = pytest.mark.dds
@@ -148,6 +149,8 @@ def test_a_short_goal_is_executed_and_a_resent_one_attaches(fleet, caller):
         assert caller.run(order_id=order_id, **more).result.status.seq == done.result.status.seq
     for fields, words in (({'order_id': order_id, 'drop': 'shelf'}, '[id-reused]'),
                           ({'drop': 'dsk'}, '[invalid drop]'), ({}, 'needs a drop'),
+                          ({'order': TaskOrder(kind=TaskOrder.KIND_MOVE), 'load_id': 'lost',
+                            'drop': 'desk'}, "the load 'lost' is unknown"),
                           ({'order_id': 'a b', 'drop': 'desk'}, 'not a valid id'),
                           ({'order_id': 'nobody'}, 'there is no order')):
         refused = caller.run(**fields)
@@ -177,6 +180,21 @@ def test_the_client_submits_waits_cancels_and_names_errors(fleet, over):
         assert client.wait(order.order_id, PATIENCE_S).state == OrderState.CANCELLED
         own = (event.state for event in events if event.order_id == order.order_id)
         assert (next(own), next(own)) == (OrderState.ACCEPTED, OrderState.CANCELLED)
+
+
+@BOTH
+def test_an_order_by_load_is_the_same_order_after_its_destination_has_changed(fleet, over):
+    first = replace(held(f'first-{over}'), kind=OrderKind.MOVE, pick='shelf', load_id=over)
+    order = replace(first, order_id=f'by-load-{over}', pick='')
+    url = f'{fleet.url}/orders/{order.order_id}'
+    with connect(fleet, over) as client, httpx.Client(timeout=PATIENCE_S, trust_env=False) as http:
+        client.submit(first)
+        client.submit(order)
+        assert 'now goes to shelf' in http.patch(url, json={'drop': 'shelf'}).text
+        assert client.submit(order).state == OrderState.ACCEPTED
+        assert http.get(url).json()['status']['drop'] == 'shelf'
+        for one in (order, first):
+            client.cancel(one.order_id)
 
 
 @BOTH

@@ -30,6 +30,11 @@ def test_the_gateway_reads_every_field_of_an_order_as_it_was_given():
     assert given.value('o', 't', 'c') == order
 
 
+def test_a_load_without_a_pick_or_a_kind_stays_a_go_order_and_gives_a_warning():
+    with pytest.warns(UserWarning, match='kind=OrderKind.MOVE'):
+        assert new_order(load_id='P', drop='dock').kind == OrderKind.GO
+
+
 def line(index, *order_ids):
     return LogLine(index, 0, 0.0, 1, 'Placed', '', json=json.dumps({'orders': [
         {'order_id': name, 'state': 'ACCEPTED', 'robot': '', 'reason': ''}

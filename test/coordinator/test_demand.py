@@ -73,6 +73,14 @@ def test_who_waits_near_a_load_already_leaves_the_others_to_the_rest(hall):
     assert goals == {'r0': hall.site.places[WEST].node, 'r1': east}
 
 
+def test_orders_by_load_count_for_the_places_where_their_loads_were(hall):
+    orders = loads(*[''] * ENOUGH)
+    for turn, order in enumerate(orders, 1):
+        order.turn, order.origin = turn, EAST
+    goals = foreseen(orders, *idle_at(hall, WEST, 1), hall.site, hall.travel)
+    assert goals == {'r0': hall.site.places[EAST].node}
+
+
 def test_there_may_be_more_robots_than_loads_known(hall):
     robots, records = idle_at(hall, WEST, ENOUGH + 5)
     goals = foreseen(loads(*[EAST] * ENOUGH), robots, records, hall.site, hall.travel)

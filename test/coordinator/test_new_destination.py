@@ -108,6 +108,14 @@ def test_an_order_that_is_cancelled_or_moves_no_load_gets_no_new_destination():
     assert store.finish() == ['A']
 
 
+def test_a_waiting_order_by_load_is_sent_to_where_its_load_is_only_if_another_moves_it():
+    store = Store(move('o', 'B'), events=[{'drain': 'r1'}]).reach(State.WAITING)
+    done, reason = store.amend('A')
+    assert not done and reason.startswith('order o still goes to B: ')
+    store = Store(move('first', 'C'), move('o', 'B')).reach(State.WAITING)
+    assert store.amend('A')[0] and store.finish() == ['C', 'A']
+
+
 def test_a_scenario_file_changes_a_destination():
     result = Store(ORDER, expect=[{'pallet': 'P', 'at': 'C'}],
                    events=[{'at_s': 3, 'amend': {'order_id': 'o', 'drop': 'C'}}]).run.finish()

@@ -6,9 +6,11 @@ from datetime import datetime
 
 from lane_hall import LaneRun
 import pytest
+from robot_swarm_orch.coordinator.event_log.hourly_aggregation import Places, station_of
 from robot_swarm_orch.coordinator.intake import why_not_located
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.saga import State
+from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.sheets.orders import read_orders
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Cancellation, Order, OrderKind, OrderState, SlotWord, Stranding
@@ -86,3 +88,21 @@ def test_an_order_by_load_needs_the_open_ledger_and_a_place_that_the_site_still_
     ledger = Ledger(is_open=True)
     ledger.move('P', 0, place='removed_dock')
     assert 'is unknown' in why_not_located(order, ledger, site, lambda: [order])
+
+
+def test_a_missing_load_that_turns_up_is_still_picked_with_the_parameters_of_its_order():
+    store = Store(move('o', 'B', at_s=3, pick_parameters={'clamp': 2}),
+                  events=[{'at_s': 2.5, 'move_pallet': {'from': 'A', 'to': 'C'}}])
+    leader = store.fleet.replicas['c1']
+    store.until(lambda: leader.state.ledger.differences)
+    answer = PlanRecovery('difference_1', load_is='moved', load_at='C')
+    assert store.command(answer.confirmed(leader.plan_recovery(answer).confirmation, 'ann'))[0]
+    order = store.reach(State.PICKING).order()
+    assert order.said_of(leader.state.robots['r1'].open) == ('', (('clamp', 2),))
+    assert store.finish() == ['B']
+
+
+def test_reports_count_an_order_by_load_for_the_station_where_it_has_picked():
+    store = Store(move('out', 'dock'), move('o', 'B'))
+    store.finish()
+    assert station_of(store.order(), Places(frozenset('ABCD'))) == 'dock'

@@ -106,7 +106,7 @@ def measure(places: int, robots: int, duration_s: float, seed: int) -> Document:
     fleet = Cluster(site, robots, seed, ClusterOptions(
         orders=False, scans=False, robot=RobotConfig(scan_required=False), step_s=0.05,
         coordinator=CoordinatorConfig(voters=('c1',), queue_bound=2 * BURST)), leader=leader,
-        observe=lambda name, took_s: name == 'allocation_s' and rounds_s.append(took_s))
+        observe=lambda name, took_s: rounds_s.append(took_s) if name == 'allocation_s' else None)
     fleet.run(4.0)
     for slot in orders.stock:  # the only replica, so the log need not carry these
         fleet.replicas['c1'].state.slots.put(slot, f'at_{slot}')

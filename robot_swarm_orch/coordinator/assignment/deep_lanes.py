@@ -59,15 +59,16 @@ class DeepLanes:
     def why_no_pick(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which loads are in front of the one at a place."""
         lane = self._site.deep_lane_of(place)
-        return lane and self._why_buried(order, lane, place, lane.is_fifo)
+        return self._why_buried(order, lane, place, lane.is_fifo) if lane else None
 
     def why_no_visit(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which load keeps a robot from driving to a place without handling one there."""
         lane = self._site.deep_lane_of(place)
-        if lane and place in self._state.ledger.stock:
+        if lane is None:
+            return None
+        if place in self._state.ledger.stock:
             return str(self._state.slots.why_taken(place))
-        return lane and self._why_buried(order, lane, place, False) and self.why_no_pick(
-            order, place)
+        return self._why_buried(order, lane, place, False) and self.why_no_pick(order, place)
 
     def why_no_drop(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which loads are in front of a place, or which order needs one behind it."""
@@ -242,7 +243,7 @@ class DeepLanes:
     def _can_run(self, order: OrderRecord, waiter: OrderRecord) -> bool:
         live, found = self._state.live, [order.order_id]
         for one in map(live.__getitem__, found):
-            if one is waiter or one.is_paused:
+            if one.order_id == waiter.order_id or one.is_paused:
                 return False
             awaited = self._awaited(one)
             if one.held_ms and not any(part.code in WILL_PASS or 'order' in part.args

@@ -31,7 +31,8 @@ def foreseen(latest: Iterable[OrderRecord], idle: Sequence[Candidate],
     one robot each, so that all ways together are short: where half of the loads come from, half of
     the robots are to wait. Who has a parking place counts as if it were there.
     """
-    picks = [site.places[order.pick].node for order in latest if order.pick in site.places]
+    names = (order.origin if order.follows_load else order.pick for order in latest)
+    picks = [site.places[name].node for name in names if name in site.places]
     if len(picks) < ENOUGH or not idle:
         return {}
     goals = picks[-len(idle):]

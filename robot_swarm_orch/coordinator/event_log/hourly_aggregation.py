@@ -290,7 +290,9 @@ def station_of(order: Union[OrderRecord, events.OrderPlaced], places: Places) ->
     """Return the place that an order counts for: no storage, where it ends before it begins."""
     last = legs_of(order)[-1]
     drop = getattr(order, 'target', '') or last.drop
-    return next((name for name in (drop, last.pick) if name not in places.storage), '')
+    pick = last.pick or (order.origin if isinstance(order, OrderRecord) and order.follows_load
+                         else '')
+    return next((name for name in (drop, pick) if name not in places.storage), '')
 
 
 def _quarters(begin_ms: int, end_ms: int, ros_time_ms: int) -> Iterator[Tuple[int, int]]:

@@ -153,6 +153,8 @@ def resolve(state: BaseFleet, event: events.DifferenceResolved, effects: Effects
         order.why = (OrderReason.LOAD_ELSEWHERE if event.place else OrderReason.LOAD_NOT_FOUND)(
             load=difference.expected, other=event.place, place=difference.place)
         state.move(order, Event.GAVE_UP, effects, order.why)
+    elif order.follows_load:  # a `source` would skip the parameters and confirmation of its pick
+        order.attempts = 0
     else:
         order.source, order.found_load, order.attempts = event.place, difference.expected, 0
         state.index_order(order)

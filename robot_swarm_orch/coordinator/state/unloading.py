@@ -11,12 +11,13 @@ that same place, with the way there and the pick told as done. These are the eve
 so every release folds them alike.
 """
 
-from typing import Callable
+from typing import Callable, Optional
 
 from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.coordinator.state.lane_stock import occupied
 from robot_swarm_orch.domain.operator_commands import Unloading
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
@@ -47,7 +48,19 @@ def why_not_unload(act: Unloading, state: FleetState, reports: ReportBook, site:
         return bar(who=robot, count=1)
     if not report.carrying:
         return f'{robot} reports no load'
-    return why_no_load_place(act.place, site) or state.slots.why_taken(act.place)
+    return (why_no_load_place(act.place, site) or state.slots.why_taken(act.place)
+            or _why_inaccessible(robot, act.place, state, site) or '')
+
+
+def _why_inaccessible(robot: str, place: str, state: FleetState, site: Site) -> Optional[str]:
+    """Return that a place is beyond a robot's reach, or behind loads from each end of its lane."""
+    if not site.can_reach(robot, place):
+        return OrderReason.PLACE_OUT_OF_REACH(place=place, robot=robot,
+                                              height_m=site.places[place].height_m)
+    if (lane := site.deep_lane_of(place)) and (loads := occupied(state, lane)):
+        if loads[0] < lane.places.index(place) < (loads[-1] if lane.is_fifo else len(lane.places)):
+            return f'{place} is behind a load in the deep lane {lane.name}'
+    return None
 
 
 def unload(act: Unloading, state: FleetState, command: Callable) -> tuple:
