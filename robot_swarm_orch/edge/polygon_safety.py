@@ -68,6 +68,10 @@ class PolygonLimiter(Limiter):
         """Return whether the robot was last seen at a node where it may turn."""
         return self._node_m < inf
 
+    def allows_yaw(self, a: int, b: int, yaw_rad: float) -> bool:
+        """Return whether the body may have a yaw on the lane between two nodes."""
+        return self._fits(self._yaws.get((min(a, b), max(a, b)), ()), yaw_rad, MEASURED_SHARE)
+
     def locate(self, where: RoadmapPosition, held: Sequence[int], seen: Optional[Odometry],
                true_yaw_rad: float, is_empty: bool) -> None:
         """
@@ -153,8 +157,7 @@ class PolygonLimiter(Limiter):
         config, room_m = self.config, 0.0
         rests = self._rest_yaw_rad(yaw, body.motion.yaw_rate_radps, config.actuation_delay_s)
         for number, edge in enumerate(filter(None, s.base.edges if s.base else ())):
-            yaws = self._yaws.get((min(edge.a, edge.b), max(edge.a, edge.b)), ())
-            if not all(self._fits(yaws, one, MEASURED_SHARE) for one in (yaw, rests)):
+            if not all(self.allows_yaw(edge.a, edge.b, one) for one in (yaw, rests)):
                 return stoppable_speed_mps(room_m, config.react_s, config.brake_mps2)
             room_m += edge.length_m
             if number == 0 and s.base:

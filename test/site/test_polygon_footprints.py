@@ -24,6 +24,7 @@ from robot_swarm_orch.gateway.site_map import tell_site
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
+from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.invariants import ScenarioCheckers
@@ -283,6 +284,15 @@ def test_the_contact_checker_finds_robots_and_racks():
         '1.00 s: FL_1 touches FL_2', '1.00 s: FL_2 touches the rack'}
 
 
+def _x_after_order(fleet, until_s):
+    fleet.submit(fleet.script.orders[0].order)
+    while fleet.now_s < until_s and not fleet.finished_orders:
+        fleet.serve_client()
+        fleet.step()
+    assert not fleet.judges.violations()
+    return fleet.world.x[0]
+
+
 @pytest.mark.parametrize('has_plugin', [False, True])
 @pytest.mark.parametrize('yaw_rad, error_rad', [(1.0, 0.15), (-1.0, 0.15), (-1.0, 0.05)])
 def test_a_polygon_that_stands_beside_its_node_sets_off(has_plugin, yaw_rad, error_rad):
@@ -294,8 +304,17 @@ def test_a_polygon_that_stands_beside_its_node_sets_off(has_plugin, yaw_rad, err
         'robots': {'r1': {'at': 'home', 'path_follower': has_plugin}}, 'step_s': 0.1,
         'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, ScenarioCheckers)
     fleet.world.put(0, Pose(0.0, 0.07, yaw_rad))
-    fleet.submit(fleet.script.orders[0].order)
-    while fleet.now_s < 25.0 and not fleet.finished_orders:
-        fleet.serve_client()
-        fleet.step()
-    assert fleet.world.x[0] > 3.9 and not fleet.judges.violations()
+    assert _x_after_order(fleet, 25.0) > 3.9
+
+
+def test_a_polygon_reverses_all_the_way_out_of_an_obstructed_one_way_lane():
+    nodes = {**{f'n{x}': [x, 0] for x in range(0, 13, 2)}, 'up': [2, 4], 'on': [12, 4]}
+    fleet = ScenarioFleet(load_scenario({
+        'site': {'nodes': nodes, 'places': {'home': ['parking', 'n0'], 'far': ['station', 'n12']},
+                 'edges': [['n0', 'n2'], ['n2', 'up'], ['up', 'on'], ['on', 'n12'],
+                           *([f'n{x}', f'n{x + 2}', 'oneway'] for x in range(2, 12, 2))],
+                 'robots': {'truck': {'names': 'r*', 'footprint': rectangle(1.2, 0.8)}}},
+        'robots': {'r1': {'at': 'home'}}, 'step_s': 0.1, 'lidar': True,
+        'orders': [{'kind': 'go', 'drop': 'far'}]}), 1, ScenarioCheckers)
+    fleet.world.obstacles = (Obstacle(6.3, 0.0, 0.3, 'box'),)
+    assert _x_after_order(fleet, 90.0) > 11.9

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Chooses the leading end of a robot with a polygon footprint, which cannot turn on a lane."""
 
+from math import pi
+
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.motion import Reckoner
 from robot_swarm_orch.edge.control.orientation import PrescribedDirection
@@ -24,3 +26,9 @@ class PolygonDirection(PrescribedDirection):
         is_on_it = base.ahead is not None and (base.ahead.a, base.ahead.b) == (edge.a, edge.b)
         return (is_on_it and not self._polygons.is_at_turning_node
                 or super()._keeps_yaw(edge, base, may_turn_first))
+
+    def _is_backwards(self, edge: Edge) -> bool:
+        """Return whether the back leads; against a one-way lane only one yaw has room."""
+        forwards, backwards = (self._polygons.allows_yaw(edge.a, edge.b, edge.yaw_rad + offset_rad)
+                               for offset_rad in (0.0, pi))
+        return backwards if forwards != backwards else super()._is_backwards(edge)
