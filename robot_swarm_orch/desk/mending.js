@@ -64,6 +64,9 @@ const REMEDIES = {
     const isBlocked = view?.blocked_nodes.includes(floor.plan.node_names[node])
       || floor.isClosed(node, view?.blocked_streets ?? []);
     if (place?.kind !== 'storage' || isBlocked) return opening(desk);
+    if (floor.deepLaneOf.has(place.place)) {
+      return [['operator', 'Show the lane', () => desk.chooseByName(place.place)]];
+    }
     return [floor.placesAt.get(node)?.length === 1
       ? ['operator', `Mark ${place.place} empty`, () => acts.slot(place.place, false)]
       : ['operator', 'Show the rack', () => desk.chooseByName(place.place)]];

@@ -34,6 +34,8 @@ def test_the_editor_draws_racks_and_lanes_in_one_step_each_and_edits_them(page, 
     path.write_text(LOOP)
     with Hand(page, path) as hand:
         expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
+        hand.draw('One rack', (12, 1.2), (18, 2.2),
+                  'Draw the rack beside free nodes of a lane, one per bay')
         hand.draw('One rack', (3, 1.2), (7, 2.2), '6 storage places')
         hand.draw('One rack', (3, -1.2), (5, -2.2), '3 storage places')
         hand.draw('Deep lane', (10, 10), (10, -4),
@@ -124,4 +126,14 @@ def test_a_load_is_shown_at_its_level_and_each_level_can_be_picked_on_the_map(pa
         expect(rows.first.locator('b')).to_have_text(['empty', 'PAL-7', 'empty', 'empty'])
         page.get_by_role('button', name='List').click()
         expect(rows.filter(has_text='C3')).to_contain_text('bulk_c, depth 3 of 3')
+
+        # Marking a buried load's place empty is no remedy: robots would drive into the load.
+        page.evaluate("""async () => {
+          for (const place of ['D3', 'D2']) await desk.acts.slot(place, true, `at_${place}`);
+          await desk.acts.act('', '/orders', {
+            order_id: 'buried', kind: 'move', load_id: 'at_D3', drop: 'shipping' });
+          location.hash = '#/orders/buried';
+        }""")
+        page.get_by_role('button', name='Show the lane').click()
+        expect(page.locator('#card')).to_contain_text('at_D2')
         assert page.complaints == []

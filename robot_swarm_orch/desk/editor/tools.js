@@ -122,12 +122,14 @@ export const TOOLS = {
     lay: block(layRacks, 'aisle', 'storage', 'storage place'),
   },
   rack: {
-    name: 'One rack', letter: 'n', shape: 'rect', options: ['rackLevels', 'levelHeight'], needsLane: true,
+    name: 'One rack', letter: 'n', shape: 'rect', options: ['rackLevels', 'levelHeight'], saysWhyNot: true,
     isExact: true,
     help: 'Drag over a rack that stands beside a lane. Each node along it gets a storage place on every level.',
-    lay: (drawing, from, to, { rackLevels: levels, levelHeight }) => counted(
-      from[0] === to[0] || from[1] === to[1] ? 0
-        : levels * layRack(drawing, rectOf([from, to]), { levels, levelHeight }), 'storage place'),
+    lay: (drawing, from, to, { rackLevels: levels, levelHeight }) => {
+      if (from[0] === to[0] || from[1] === to[1]) return 'Drag from one corner of the rack to the opposite one';
+      const bays = layRack(drawing, rectOf([from, to]), { levels, levelHeight });
+      return bays ? counted(levels * bays, 'storage place') : 'Draw the rack beside free nodes of a lane, one per bay';
+    },
   },
   deep: {
     name: 'Deep lane', letter: 'd', shape: 'line', options: ['depth'], saysWhyNot: true,
