@@ -3,6 +3,7 @@
 """What `swarm map check` says of a site that may be driven: facts, and hints for traffic."""
 
 from collections import Counter
+from functools import partial
 from itertools import takewhile
 from typing import List, NamedTuple, Tuple
 
@@ -113,6 +114,15 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     if bare:
         found.append(f'{counted(len(bare), "dead end")} without a place (such as {bare[0]}): '
                      'fine for a passing bay; otherwise add the missing place or lane')
+    return found + deep_lane_hints(site)
+
+
+def deep_lane_hints(site: Site) -> List[str]:
+    """Return hints about storage places that seem to be missing from `deep_lanes`."""
+    found = [f'robots drive over {site.places_at(end)[0].name} to reach the deep lane '
+             f'{lane.name}, whatever it holds. If its load stands on the node, add it to the lane'
+             for lane in site.deep_lanes.values() for end in (lane.entry, lane.exit)
+             if end is not None and _is_floor_storage(site, end)]
     if rows := _undeclared_lanes(site):
         found.append(f'{counted(len(rows), "dead end")} with storage places behind each other: '
                      'robots drive over the front ones, whatever they hold. If the loads stand on '
@@ -121,12 +131,16 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     return found
 
 
+def _is_floor_storage(site: Site, node: int) -> bool:
+    """Return whether a node has one storage place, in neither a rack nor a deep lane."""
+    places = site.places_at(node)
+    return (len(places) == 1 and places[0].kind == PlaceKind.STORAGE
+            and not (places[0].side or places[0].height_m or site.deep_lane_at(node)))
+
+
 def _undeclared_lanes(site):
     """Return the places, from the entry inwards, of dead ends that look like deep lanes."""
-    def is_on_floor(node):
-        place = site.place_at(node)
-        return (len(site.places_at(node)) == 1 and place.kind == PlaceKind.STORAGE
-                and not (place.side or place.height_m or site.deep_lane_at(node)))
+    is_on_floor = partial(_is_floor_storage, site)
     rows = ([site.place_at(node).name for node in takewhile(is_on_floor, nodes[:0:-1])][::-1]
             for nodes in sorted(set(SingleLanes(site).dead_ends.values())))
     return [row for row in rows if len(row) > 1]

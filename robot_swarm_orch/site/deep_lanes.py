@@ -77,8 +77,10 @@ def _lane(name: str, places: Tuple[str, ...], access: str, site: Site) -> DeepLa
         count, rule = (
             (1, 'the first place needs exactly one entry; list the places from the entry inwards')
             if index == 0 else (0, 'a lane cannot branch') if node != nodes[-1] else
-            (1, 'a fifo lane needs exactly one exit there') if access.lower() == 'fifo' else
-            (0, 'a lifo lane must be a dead end; with an exit, use `access: fifo`'))
+            (1, 'a fifo lane needs exactly one exit there; a dead end is `access: lifo`')
+            if access.lower() == 'fifo' else
+            (0, 'a lifo lane must be a dead end: list all of its places, or use `access: fifo` '
+                'if that is its exit'))
         if len(others) != count:
             joined = some(sorted(names[other] for other in others)) if others else 'no other node'
             raise SiteError(f'{places[index]} is joined to {joined}, but {rule}', {names[node]})

@@ -119,6 +119,9 @@ def split_places(places, zones):
             at_nodes[name] = place
             continue
         kind, zone, x, y = place
+        if isinstance(x, dict):
+            raise SiteError(f'place {name}: put its height and side into one pair of braces, '
+                            'like [storage, n4, {height_m: 1.5, side: left}]')
         if as_name(zone) not in known:
             raise SiteError(f'place {name} is in the unknown free zone {zone!r}'
                             + did_you_mean(as_name(zone), known))

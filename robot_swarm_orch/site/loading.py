@@ -176,6 +176,9 @@ def _build(drawing, site_id) -> Site:
     """Check a drawing and make the site."""
     if 'image' in drawing and 'resolution' in drawing:
         raise SiteError('this is an occupancy map: make a site from it with `swarm map edit`')
+    if 'site' in drawing and ('orders' in drawing or 'events' in drawing):
+        raise SiteError('this is a scenario: run it with `swarm simulate`, or give its `site` as '
+                        'a file of its own')
     unknown = [key for key in drawing if key not in _KEYS]
     if unknown:
         raise SiteError(f'unknown keys in the site: {some(unknown)}'

@@ -7,6 +7,7 @@ import json
 from math import pi
 
 import pytest
+from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.changes import changes_between, in_words
@@ -54,6 +55,17 @@ def test_a_deep_lane_knows_its_ends_and_is_a_place_group():
     assert site.place_groups['floor'] == ('F1', 'F2', *site.place_groups['L'])
 
 
+def test_a_failed_scenario_points_out_a_place_that_is_missing_from_its_lane(tmp_path, capsys):
+    path = tmp_path / 'scenario.yaml'
+    path.write_text(json.dumps({
+        'site': hall(deep_lanes={'L': {'places': ['L2', 'L3']}}), 'robots': {'r1': {'at': 'S'}},
+        'duration_s': 1, 'orders': [{'order_id': 'a', 'kind': 'move', 'pick': 'S', 'drop': 'L'}]}))
+    assert main(['simulate', str(path)]) == 1
+    assert 'hint: robots drive over L1 to reach the deep lane L' in capsys.readouterr().err
+    with pytest.raises(SiteError, match='this is a scenario'):
+        load_site(path)
+
+
 def test_the_levels_of_a_rack_share_one_docking_space():
     site = load_site(hall(docking=dict.fromkeys(('low', 'top'), {'distance_m': 1})))
     assert len(site.docks_at(site.node_named('r'))) == 2
@@ -65,6 +77,7 @@ def test_the_levels_of_a_rack_share_one_docking_space():
     ('places', {'x': ['charger', 'a', {'height_m': 1}]}, 'x is a charger place'),
     ('places', {'x': ['storage', 'r', {'height_m': 1500}]}, 'from 0 to 50'),
     ('places', {'x': ['storage', 'r', {'height': 1}]}, 'height_m'),
+    ('places', {'x': ['storage', 'r', {'height_m': 1}, {'side': 'left'}]}, 'one pair of braces'),
     ('places', {'x': ['storage', 'r', {'side': 'up'}]}, 'left or right'),
     ('places', {'x': ['storage', 'a', {'side': 'left'}]}, 'ambiguous at x'),
     ('places', {'x': ['storage', 'l1', {'height_m': 1}]}, 'cannot stack'),

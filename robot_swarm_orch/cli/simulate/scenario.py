@@ -58,6 +58,7 @@ def _a_picture(text: str) -> Path:
 
 def _simulate(options: argparse.Namespace) -> int:
     with simulator_imports():
+        from robot_swarm_orch.maps.report import deep_lane_hints
         from robot_swarm_orch.sim.scenarios import draw_result, load_scenario
         from robot_swarm_orch.sim.scenarios.comparison import with_allocator
     scenario = load_scenario(options.scenario)
@@ -73,6 +74,9 @@ def _simulate(options: argparse.Namespace) -> int:
         print(f'scenario written to {options.save}', file=sys.stderr)
     result = _run(scenario, options.full)
     print(json.dumps(result.to_dict(), indent=2) if options.json else result.summary(), flush=True)
+    if not result.passed and not options.json:
+        for hint in deep_lane_hints(scenario.site):
+            print(f'hint: {hint}', file=sys.stderr)
     if options.picture:
         draw_result(result, options.picture)
         print(f'picture written to {options.picture}', file=sys.stderr)

@@ -42,7 +42,7 @@ def run_demo(options: DemoOptions, make_client: Callable, network=None) -> int:
         with reserved_domain(options.domain):
             demo = Demo(options, make_client, network=network)
             if options.gateway_port:
-                print(f'{url(options.gateway_port)}  web UI, available while the demo runs',
+                print(f'{url(options.gateway_port)}  web UI, available after startup',
                       flush=True)
             print(f'{options.robots} robots on {demo.site.name} for {options.duration_s:g} s, ROS '
                   f'domain {options.domain}; logs in {demo.folder / "run" / "logs"}', flush=True)
