@@ -1742,6 +1742,7 @@ types:
   - uint32[] obstructed
   - uint32[] vehicle_lanes
   - uint8[] vehicle_delays
+  - uint32[] lane_dividers
   robot_swarm_orch/msg/FloorNews:
   - std_msgs/Header header
   - string site_id
@@ -2424,6 +2425,7 @@ types:
   - uint8 PAUSE_SCHEDULE=31
   - uint8 RESUME_SCHEDULE=32
   - uint8 RETIRE=34
+  - uint8 AMEND_DESTINATION=35
   - uint8 verb
   - string robot_id
   - uint32 node
