@@ -9,7 +9,7 @@ belongs just behind the next load to pick, but never moves past a robot. So drop
 entry, picks from the exit, and a robot leaves the way it came, also under a new leader.
 
 In each dead end the first load and all nodes behind it are barred. The exceptions are the node
-that a robot is on, and the load that it is sent to pick.
+that a robot is on, and the load that it is sent to pick, unless it is behind a load.
 """
 
 from typing import Dict, FrozenSet, List, Optional, Set, Tuple
@@ -103,13 +103,23 @@ class LaneAccess:
         state, name = self._state, self._state.keeper.names[number]
         order = state.live.get(state.robots[name].order_id)
         pick = (self._site.places.get(order.place('pick'))
-                if order and order.state == State.TO_PICK else None)
+                if order and order.state == State.TO_PICK and not self._is_walled_in(at) else None)
         exempt = self._barred.intersection((at, pick.node) if pick else (at,))
         if number not in self._barred_to or self._barred_to[number][0] != exempt:
             barred = self._barred - exempt if exempt else self._barred
             by_type = self._site.barred_to(name)
             self._barred_to[number] = exempt, barred | by_type if by_type else barred
         return self._barred_to[number][1]
+
+    def _is_walled_in(self, node: int) -> bool:
+        """Return whether a load is between a node and its way out; people can cause that."""
+        lane = self._site.deep_lane_at(node)
+        if lane is None:
+            return False
+        index = lane.nodes.index(node)
+        on_entry_side = index < self._splits.get(lane.name, len(lane.nodes))
+        return not self._barred.isdisjoint(
+            lane.nodes[:index] if on_entry_side else lane.nodes[index + 1:])
 
     def robot_behind(self, place: str) -> Optional[str]:
         """Return the robot that would be walled in by a new load at a place, or run into it."""
