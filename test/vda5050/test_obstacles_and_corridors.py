@@ -100,6 +100,11 @@ def test_a_vehicle_that_is_stopped_just_before_a_node_keeps_reporting_the_obstac
     assert trip.reports() and trip.fleet.robots['r1'].agent.safety.reason.name == 'SCAN'
 
 
+def test_a_polygon_vehicle_that_cannot_turn_in_its_lane_waits_and_drives_on():
+    trip = Trip(hall(robots={'truck': {'names': 'r*', 'footprint': TRUCK}}), forklift(until_s=40))
+    trip.arrives_by(55)
+
+
 def test_a_vehicle_keeps_its_order_while_waiting_is_faster_and_clears_its_report():
     trip = Trip(hall(20), forklift(until_s=16))
     assert trip.until(16, trip.reports)

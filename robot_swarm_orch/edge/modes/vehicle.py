@@ -8,6 +8,7 @@ change needs, then cancels the order, and acts only when the vehicle has confirm
 """
 
 from itertools import pairwise
+from math import cos
 from typing import FrozenSet, Optional
 
 from robot_swarm_orch.config import STILL_MPS
@@ -16,6 +17,7 @@ from robot_swarm_orch.edge.control.self_guided import SelfGuided
 from robot_swarm_orch.edge.modes.lane import position
 from robot_swarm_orch.edge.modes.plugin import PluginMode
 from robot_swarm_orch.edge.passing.corridor import CorridorPlan, plan_corridor
+from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.reservation.reserved_nodes import PassingRequest
 from robot_swarm_orch.edge.tick.passing import usable_nodes
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
@@ -66,7 +68,7 @@ class VehicleMode(PluginMode):
         track, _, estimate = position(agent, tick)
         vehicle, way = vehicle_of(agent), agent.way
         way.set_bound(vehicle.vehicle_status.has_order)
-        way.obstacles.may_turn_back = agent.corridor.plan is None
+        way.obstacles.may_turn_back = agent.corridor.plan is None and _can_go_back(agent, estimate)
         super().plan(agent, tick)
         behind, view = way.obstacles.behind, tick.inputs.view
         if behind and usable_nodes(agent).issuperset(behind):
@@ -107,6 +109,16 @@ class VehicleMode(PluginMode):
         motion = super().drive(agent, tick)
         report_obstruction(agent)
         return motion
+
+
+def _can_go_back(agent: AgentState, estimate: Odometry) -> bool:
+    """Return whether the way back needs no turn for which a polygon has no room in its lane."""
+    lane, yaw_rad = agent.way.obstacles.stopped_on, estimate.pose.yaw_rad
+    limiter = agent.body.limiter
+    if (lane is None or agent.site.polygon_of(agent.robot) is None
+            or isinstance(limiter, PolygonLimiter) and limiter.is_at_turning_node):
+        return True
+    return cos(agent.site.driving_of(agent.robot).yaw_rad(lane[1], lane[0], yaw_rad) - yaw_rad) > 0
 
 
 def _still_applies(agent: AgentState, plan: CorridorPlan) -> bool:
