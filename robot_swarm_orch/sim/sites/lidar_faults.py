@@ -25,9 +25,11 @@ def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
     suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m]
     events = [{**event, 'change_site': {**event['change_site'], 'racks': racks}}
               if 'change_site' in event else event for event in scenario['events']]
-    fleet = dict(scenario['robots'])
+    fleet, site = dict(scenario['robots']), load_site(scenario['site'])
     for robot in robots:
         profile = rng.choice(suitable)
+        while PROFILES[profile].view_deg < 270.0 and site.polygon_of(robot):
+            profile = rng.choice(suitable)  # two of those leave a blind spot beside a polygon
         view_deg = PROFILES[profile].view_deg
         positions = (['center'] if view_deg == 360.0 else ['front_left', 'rear_right']
                      if view_deg >= 270.0 else ['center', 'rear'])
