@@ -105,22 +105,22 @@ def test_a_load_is_fetched_by_its_id_and_redirected_just_before_its_drop(fleet, 
 
     def until_it_waits_at(place):
         watcher.until(lambda: any(status.reason.endswith(f' at {place}')
-                                  for status in watcher.statuses.get('dds-4', ())),
+                                  for status in watcher.statuses.get('by-id', ())),
                       f'the robot waits at {place}')
     assert swarm('occupy shelf --load P7')[0] == 0
-    assert swarm('order desk --fetch P7 --id dds-4 --confirm drop --no-follow')[0] == 0
+    assert swarm('order desk --fetch P7 --id by-id --confirm drop --no-follow')[0] == 0
     with fleet.fast_forward():
         until_it_waits_at('desk')
-    assert swarm('amend dds-4 --drop belt') == (0, 'order dds-4 now goes to belt')
+    assert swarm('amend by-id --drop belt') == (0, 'order by-id now goes to belt')
     with fleet.fast_forward():
         until_it_waits_at('belt')
-    assert swarm('confirm dds-4 --wait 2')[0] == 0
-    watcher.until(lambda: watcher.ended('dds-4'), 'the order has ended')
-    assert swarm('amend dds-4 --drop desk') == (
-        1, 'order dds-4 has already delivered its load to belt')
-    wait_for_drop(fleet, watcher, 'dds-4')
+    assert swarm('confirm by-id --wait 2')[0] == 0
+    watcher.until(lambda: watcher.ended('by-id'), 'the order has ended')
+    assert swarm('amend by-id --drop desk') == (
+        1, 'order by-id has already delivered its load to belt')
+    wait_for_drop(fleet, watcher, 'by-id')
     assert [line['place'] for line in fleet.events()
-            if line['event'] == 'drop' and line['order'] == 'dds-4'] == ['belt']
+            if line['event'] == 'drop' and line['order'] == 'by-id'] == ['belt']
 
 
 def test_an_act_on_a_robot_that_is_heard_is_refused_with_the_reason(watcher):
