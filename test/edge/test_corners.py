@@ -65,6 +65,16 @@ def path(legs):
                      np.cumsum([0.5 * pi * turn for _, turn in legs]))
 
 
+def test_a_robot_that_stopped_at_the_edge_of_its_lane_keeps_the_node_that_it_needs_to_creep_back():
+    site = load_site({'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [2, 2]},
+                      'edges': [['a', 'b'], ['b', 'c']]})
+    track = RoundTrack(Roadmap(site), CONFIG, (0, 1, 2))
+    assert track.just_left(1.8, 0.0) == []
+    held = frozenset((*track.just_left(1.8, 0.089), 1, 2))
+    assert track.inside(held, 1.8, 0.1, 0.09, 0.0)
+    assert not track.inside(held - {0}, 1.8, 0.1, 0.09, 0.0)
+
+
 def test_a_corner_is_driven_round_without_a_stop():
     turns = Drive(corner_site(), range(7)).run()
     drive = Drive(corner_site(), range(7), track=RoundTrack)

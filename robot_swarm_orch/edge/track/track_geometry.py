@@ -34,6 +34,7 @@ _STANDS_M = 0.001
 _BEYOND_JUNCTION = 4
 # A robot with a wide tolerance finds its way back from this far beyond it, as others do [m].
 _BEYOND_M = 0.2
+_MARGINAL_SHARE = 0.7  # of the position error; beyond it, noise can put a robot beside its lane
 
 Run = Tuple[Tuple[Edge, ...], Optional[Edge]]
 
@@ -246,13 +247,19 @@ class Track:
         return () if edge is None else edge.touched(edge.along_m(x_m, y_m))
 
     def just_left(self, x_m: float, y_m: float) -> List[int]:
-        """Return the nodes whose release point is so close behind that pose noise may undo it."""
+        """
+        Return the nodes that the body has left, but that pose noise may make it need again.
+
+        Their release point is close behind, or the body is about to count as beside its lane.
+        """
         edge = self.first
         if edge is None:
             return []
         along_m = edge.along_m(x_m, y_m)
+        is_marginal = abs(edge.left_m(x_m, y_m)) > _MARGINAL_SHARE * self.config.position_error_m
+        behind_m = STRAY_M if is_marginal else self.config.arrive_m
         return [node for node, release_m in edge.release_m
-                if 0.0 <= along_m - release_m < self.config.arrive_m]
+                if 0.0 <= along_m - release_m < behind_m]
 
     def is_near_fork(self, x_m: float, y_m: float) -> bool:
         """
