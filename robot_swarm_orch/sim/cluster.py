@@ -584,7 +584,7 @@ class Cluster:
             return
         alive = [robot for robot in map(self.robots.__getitem__, names)
                  if robot.agent is not None and self.now_s >= robot.frozen_until_s
-                 and not robot.skips_tick()]
+                 and robot not in self._suspended and not robot.skips_tick()]
         if self.seconds:
             alive += [self.seconds[name] for name in names if name in self.seconds]
         scans = repeat(None)

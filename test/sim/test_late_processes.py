@@ -249,3 +249,12 @@ def test_no_robot_leaves_its_reservation_in_a_long_run():
         if done_s >= wanted_s:
             break
     assert set(delays) == set(TickPoint)
+
+
+def test_a_delay_below_the_resolution_of_the_clock_starts_no_second_tick():
+    cluster = fleet(LANE, 1, 1, orders=False, step_s=0.1)
+    cluster.run(1.0)
+    (robot,), delays_s = cluster.robots.values(), iter((0.05, 1e-20))
+    robot.delays = lambda point: next(delays_s, 0.0)
+    cluster.run(1.0)
+    assert robot.suspended is None and not cluster.judges.violations()
