@@ -177,8 +177,8 @@ def _build(drawing, site_id) -> Site:
     if 'image' in drawing and 'resolution' in drawing:
         raise SiteError('this is an occupancy map: make a site from it with `swarm map edit`')
     if 'site' in drawing and ('orders' in drawing or 'events' in drawing):
-        raise SiteError('this is a scenario: run it with `swarm simulate`, or give its `site` as '
-                        'a file of its own')
+        raise SiteError('this is a scenario: run it with `swarm simulate FILE`, or give its '
+                        '`site` as a file of its own')
     unknown = [key for key in drawing if key not in _KEYS]
     if unknown:
         raise SiteError(f'unknown keys in the site: {some(unknown)}'
