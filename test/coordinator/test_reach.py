@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Who can get where while ways are closed, and that nobody is sent to stand before a barrier."""
 
+from functools import lru_cache
+
 from coordinator_rig import Group, move, ring_site
 from hypothesis import given, strategies as st
 import pytest
@@ -17,6 +19,11 @@ nodes = st.integers(0, SITE.real_count - 1)
 
 def walk(start, closed, ways):
     """Return all nodes that a robot comes to from one, step by step."""
+    return _walk(start, closed, frozenset(ways))
+
+
+@lru_cache(maxsize=SITE.real_count)
+def _walk(start, closed, ways):
     reached, front = {start}, [start]
     while front:
         a = front.pop()

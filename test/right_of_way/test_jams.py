@@ -103,7 +103,7 @@ def test_everybody_gets_where_they_go(path, network, scheduled):
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize('seed', range(2))
+@pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.slow)])
 def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
     rng = random.Random(seed)
 

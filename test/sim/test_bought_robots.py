@@ -41,8 +41,8 @@ def mend(fleet, name, faults):
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, 2, *(pytest.param(seed, marks=pytest.mark.slow)
-                                          for seed in range(3, 13))])
+@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
+                                       for seed in range(2, 13))])
 def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
     """While vehicles do wrong, safety is asked; afterwards that all work again."""
     rng = random.Random(seed)

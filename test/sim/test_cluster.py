@@ -138,7 +138,7 @@ def test_one_seed_replays_everything():
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, 2])
+@pytest.mark.parametrize('seed', [1, pytest.param(2, marks=pytest.mark.slow)])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
     cluster = Cluster(SITE, 1, seed, ClusterOptions(
         backlog=1, coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
