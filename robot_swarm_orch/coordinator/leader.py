@@ -36,6 +36,7 @@ from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
 from robot_swarm_orch.coordinator.questions import Questions
+from robot_swarm_orch.coordinator.recovery.lane_guard import LaneGuard
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
@@ -118,7 +119,7 @@ class Leader:
         self._clearing = ObstacleClearing(parts.floor, term)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
                                  self.questions, self.commanding.to_place, self._is_coming,
-                                 self._why_not_occupy)
+                                 self._lane_guard)
         self.buttons = Buttons(parts, state, term, self.submit, self.operate)
         self._timeouts = ConfirmationTimeouts(state)
         self._take_over()
@@ -469,13 +470,9 @@ class Leader:
         return bool(self._site.deep_lanes) and self._containment.call(
             'deep lanes', False, self.availability.is_out_of_turn, order)
 
-    def _why_not_occupy(self, place):
-        """Return which working robot a new load at a place would wall in, or None."""
-        robot = self.lane_access.robot_behind(place)
-        if robot is None or self._is_paused(robot) or self.availability.has_failed(robot):
-            return None
-        return (f'{robot} is in the deep lane, and a load at {place} would block it. Wait until '
-                f'it has left, or pause {robot} first if the load is there already')
+    def _lane_guard(self):
+        return LaneGuard(self._site, self.state, self.lane_access, lambda robot: (
+            self._is_paused(robot) or self.availability.has_failed(robot)))
 
     def housekeeping(self, now_ms):
         """Return events that keep the state small and compared."""

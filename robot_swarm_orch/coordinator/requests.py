@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.order_group_commands import (
     Answer, GroupCommands, OF_GROUPS, sum_up)
 from robot_swarm_orch.coordinator.questions import Questions
+from robot_swarm_orch.coordinator.recovery.lane_guard import LaneGuard
 from robot_swarm_orch.coordinator.recovery.planner import plan_recovery
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
@@ -26,7 +27,7 @@ from robot_swarm_orch.coordinator.state.alarms import widened
 from robot_swarm_orch.coordinator.state.earlier_rules import affected_orders
 from robot_swarm_orch.coordinator.state.events import (
     AlarmRaised, CommandSent, DependenciesRepaired, DestinationChanged, EARLIER_RULES,
-    LedgerOpened, LoadStranded, SlotSet)
+    LedgerOpened, LoadStranded)
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.operating import event_of, events_of, why_unknown
 from robot_swarm_orch.coordinator.state.order_acts import lost_by_earlier_rules
@@ -57,7 +58,7 @@ class Requests:
                  changing: SiteChanges,
                  panels: FirePanels, questions: Questions, command: Callable[..., CommandSent],
                  is_coming: Callable[[str], bool],
-                 why_not_occupy: Callable[[str], Optional[str]] = lambda place: None):
+                 lane_guard: Optional[Callable[[], LaneGuard]] = None):
         """
         Have none yet.
 
@@ -71,7 +72,7 @@ class Requests:
         self._parts, self._state, self._reports = parts, state, reports
         self._changing, self._panels, self._questions = changing, panels, questions
         self._command, self._is_coming = command, is_coming
-        self._why_not_occupy = why_not_occupy
+        self._lane_guard = lane_guard
         self._acts: List[Tuple[object, object]] = []           # (event, request id) to be proposed
         self._unloadings: List[Tuple[Unloading, object]] = []  # (act, request id)
         self._recoveries: List[Tuple[Recovery, object]] = []
@@ -131,12 +132,12 @@ class Requests:
         elif isinstance(act, Retirement) and not self._state.ledger.is_open:
             # The ledger opens once all members run a release that can read both.
             why_not = 'upgrade all coordinators before you retire a robot'
-        elif isinstance(event, SlotSet) and event.is_occupied:
-            why_not = why_not or self._why_not_occupy(event.place) or ''
         elif isinstance(event, DestinationChanged) and not self._state.ledger.is_open:
             why_not = 'upgrade all coordinators before you change a destination'
         elif isinstance(event, LoadStranded) and self.earlier_members:
             event, why_not = replace(event, rules=EARLIER_RULES), self._why_upgrade_first(event)
+        if not why_not and self._lane_guard:
+            why_not = self._lane_guard().why_not(event) or ''
         if not why_not and isinstance(act, Clearance):
             why_not = self._reports.why_not_clear(now_s, act.robot)
         if not why_not and why_unknown(event, self._state, self._is_coming):
@@ -225,8 +226,11 @@ class Requests:
 
     def plan(self, now_s: float, asked: PlanRecovery) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
         """Return the plan of a recovery and its commands, by the state as it is now."""
-        return plan_recovery(asked, self._state, self._reports, self._parts.site,
-                             self._parts.reach, now_s)
+        plan, commands = plan_recovery(asked, self._state, self._reports, self._parts.site,
+                                       self._parts.reach, now_s)
+        if self._lane_guard:
+            plan = self._lane_guard().checked(asked, plan, commands)
+        return plan, () if plan.problem else commands
 
     def _take_recovery(self, now_s: float) -> None:
         """Plan one recovery again and put it first, so that it meets the state that it saw."""

@@ -6,6 +6,7 @@ from lane_hall import lane_hall, LaneRun
 import pytest
 from ring_hall import move
 from robot_swarm_orch.coordinator.state.slots import Slots
+from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.maps.report import hints
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import load_site
@@ -154,3 +155,39 @@ def test_the_progress_guarantee_does_not_count_on_deep_lanes():
     assert check_progress(load_site(lane_hall()), 5).holds
     assert check_progress(load_site(plain), 21).holds
     assert not check_progress(load_site(lane_hall()), 21).holds
+
+
+def test_a_robot_that_is_loaded_by_hand_on_its_way_to_a_lane_gives_its_order_back():
+    run = LaneRun([ship('R', 'A3')], {'A3': 'R'}, {'r1': {'at': 'park_1'}, 'r2': {'at': 'park_3'}},
+                  events=[{'at_s': 2, 'load': 'r1'}]).passed()
+    assert [robot for *_, robot in run.result.orders[0].history if robot][0] == 'r1'
+    assert run.result.orders[0].robot == 'r2'
+
+
+def dropping_at_a3(duration_s, *events):
+    run = LaneRun([store('P', 'A')], robots={'r1': {'at': 'dock_1'}}, duration_s=duration_s,
+                  world={'pick_s': 1, 'drop_s': 8}, coordinator={'robot_silent_s': 3},
+                  events=list(events))
+    return run.run.finish(full=True), run.fleet.replicas['c1']
+
+
+def test_a_load_is_not_stranded_in_front_of_a_working_robot():
+    result, leader = dropping_at_a3(12, {'at_s': 11, 'strand': {'robot': 'r1', 'place': 'A1'}})
+    assert 'would block it' in result.events[0].rejection and not leader.state.ledger.stock
+
+
+def test_a_recovery_puts_no_robot_behind_a_load_and_warns_of_a_load_in_front_of_one():
+    _, leader = dropping_at_a3(20, {'at_s': 11, 'kill': 'r1'})
+
+    def plan(robot_is, robot_at, load_at):
+        found = leader.plan_recovery(PlanRecovery('r1', robot_is, robot_at, 'moved', load_at))
+        return found.problem, any('blocks r1' in one for one in found.warnings)
+    assert 'A2 is behind a load' in plan('moved', 'A2', 'A1')[0]
+    assert plan('unmoved', '', 'A1') == ('', True)
+    assert plan('moved', 'A1', 'A2') == plan('removed', '', 'A1') == ('', False)
+
+
+def test_a_robot_leaves_a_fifo_lane_by_the_exit_if_a_load_is_put_at_the_entry():
+    LaneRun([{'kind': 'go', 'drop': 'dock_1', 'at_s': 3}], robots={'r1': {'at': 'F2'}},
+            coordinator={'park_after_s': 20}, duration_s=40,
+            events=[{'at_s': 0, 'for_s': 2, 'pause': 'r1'}, {'at_s': 1, 'occupy': 'F1'}]).passed()

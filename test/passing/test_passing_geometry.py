@@ -13,7 +13,7 @@ from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.passing import NO_WIDTH, passing_width_m
+from robot_swarm_orch.site.passing import may_steer_on, NO_WIDTH, passing_width_m
 
 RADIUS_M, ROOM_M = 0.75, 0.85
 
@@ -115,3 +115,17 @@ def test_wrong_width_of_a_lane_is_explained(options, message):
     ({'passing': False}, 'passing: false'), ({'free_m': None, 'passing': True}, 'no lane states')])
 def test_map_check_says_where_robots_can_pass(keys, words):
     assert words in report.passing(load_site(aisle(**keys)))
+
+
+@pytest.mark.parametrize('is_deep', [False, True])
+def test_a_pass_keeps_out_of_a_deep_lane_beside_it(is_deep):
+    site = load_site({
+        'nodes': {'a': [0, 0], 'b': [6, 0], 'c': [12, 0], 'x': [6, 2], 'y': [6, 4]},
+        'edges': [*map(list, ('ab', 'bc', 'bx', 'xy'))], 'passing': {'free_m': 3.5},
+        'places': {'X': ['storage', 'x'], 'Y': ['storage', 'y']},
+        'deep_lanes': {'lane': {'places': ['X', 'Y']}} if is_deep else {}})
+    a, b, c, x = map(site.node_named, 'abcx')
+    lane = WideLane(Roadmap(site), 'r', (a, b, c), ROOM_M)
+    assert lane.is_clear(np.array([6 + 1.5j, 6 - 1.5j]), lane.reservable()).tolist() == [
+        not is_deep, True]
+    assert may_steer_on(site, 'r', b, x) != is_deep

@@ -61,6 +61,14 @@ class DeepLanes:
         lane = self._site.deep_lane_of(place)
         return self._why_buried(order, lane, place, lane.is_fifo) if lane else None
 
+    def why_not_approach(self, order: OrderRecord) -> Optional[str]:
+        """Return that somebody has loaded a robot on its way to a pick, so loads would collide."""
+        place, report = order.place('pick'), self._view.report(order.robot)
+        if (self._site.deep_lane_of(place) and report and report.carrying
+                and report.goal == self._site.places[place].node):
+            return OrderReason.STRAY_LOAD(who=order.robot, count=1)
+        return None
+
     def why_no_visit(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which load keeps a robot from driving to a place without handling one there."""
         lane = self._site.deep_lane_of(place)

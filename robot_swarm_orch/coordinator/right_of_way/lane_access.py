@@ -6,10 +6,11 @@ Keeps robots away from the loads in deep lanes.
 A lane is an area for one robot, so no robot sets a load down behind another's back. A
 first-in-first-out lane has a *divider*: a closed edge that makes it two dead ends. The divider
 belongs just behind the next load to pick, but never moves past a robot. So drops come from the
-entry, picks from the exit, and a robot leaves the way it came, also under a new leader.
+entry, picks from the exit, and a robot leaves the way it came, also under a new leader. Only
+a robot whose way back people have blocked with a load leaves by the other end.
 
 In each dead end the first load and all nodes behind it are barred. The exceptions are the node
-that a robot is on, and the load that it is sent to pick, unless it is behind a load.
+that a robot is on, and the load that it is sent to pick, if it is empty and not behind a load.
 """
 
 from typing import Dict, FrozenSet, List, Optional, Set, Tuple
@@ -78,7 +79,7 @@ class LaneAccess:
     def _split(self, lane: DeepLane, loads: List[int]) -> int:
         wanted = loads[-1] if loads else len(lane.nodes)
         held = [index for index, node in enumerate(lane.nodes) if node in self._state.keeper.owner]
-        if not held:
+        if not held or loads and (loads[-1] < held[0] or held[-1] < loads[0]):
             return wanted
         logged = len(lane.nodes) - self._state.ledger.exit_sides.get(lane.name, 0)
         split = self._splits.get(lane.name, logged)
@@ -98,12 +99,13 @@ class LaneAccess:
         self._moved.clear()
         return [LanesDivided(rows)] if rows else []
 
-    def barred_to(self, number: int, at: int) -> FrozenSet[int]:
+    def barred_to(self, number: int, at: int, is_loaded: bool = False) -> FrozenSet[int]:
         """Return where a robot whose base ends at a node may not be, by its type or for loads."""
         state, name = self._state, self._state.keeper.names[number]
         order = state.live.get(state.robots[name].order_id)
         pick = (self._site.places.get(order.place('pick'))
-                if order and order.state == State.TO_PICK and not self._is_walled_in(at) else None)
+                if order and order.state == State.TO_PICK
+                and not (is_loaded or self._is_walled_in(at)) else None)
         exempt = self._barred.intersection((at, pick.node) if pick else (at,))
         if number not in self._barred_to or self._barred_to[number][0] != exempt:
             barred = self._barred - exempt if exempt else self._barred
@@ -121,12 +123,20 @@ class LaneAccess:
         return not self._barred.isdisjoint(
             lane.nodes[:index] if on_entry_side else lane.nodes[index + 1:])
 
-    def robot_behind(self, place: str) -> Optional[str]:
-        """Return the robot that would be walled in by a new load at a place, or run into it."""
+    def robot_behind(self, place: str, carrier: Optional[str] = None) -> Optional[str]:
+        """
+        Return the robot that would be walled in by a new load at a place, or run into it.
+
+        carrier: the robot that the load is taken from. It can back out from under the load.
+        """
         state, lane = self._state, self._site.deep_lane_of(place)
         if lane is None or place in state.ledger.stock:
             return None
         self.update()
         index, split = lane.places.index(place), self._splits.get(lane.name, len(lane.nodes))
         nodes = lane.nodes[index:split] if index < split else lane.nodes[split:index + 1]
-        return None if state.keeper.owner.keys().isdisjoint(nodes) else robot_in(state, lane)
+        robot, keeper = robot_in(state, lane), state.keeper
+        if robot is None or keeper.owner.keys().isdisjoint(nodes):
+            return None
+        is_there = set(keeper.owned[keeper.numbers[robot]]) == {lane.nodes[index]}
+        return None if robot == carrier and is_there else robot

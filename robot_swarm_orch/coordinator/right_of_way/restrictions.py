@@ -56,7 +56,9 @@ class Restrictions:
         if self._lane_access is None:
             return self._site.barred_to(self._keeper.names[number])
         request = self._requests.get(number)
-        return self._lane_access.barred_to(number, -1 if request is None else request.end)
+        if request is None:
+            return self._lane_access.barred_to(number, -1)
+        return self._lane_access.barred_to(number, request.end, request.report.carrying)
 
     @property
     def dividers(self) -> FrozenSet[Tuple[int, int]]:

@@ -27,6 +27,12 @@ def occupied(state: BaseFleet, lane: DeepLane) -> List[int]:
             if place in stock or dropping_at(state, place)]
 
 
+def is_enclosed(lane: DeepLane, node: int, loads: List[int]) -> bool:
+    """Return whether loads at some positions, in ascending order, cut a node off from each end."""
+    return bool(loads) and loads[0] < lane.nodes.index(node) < (
+        loads[-1] if lane.is_fifo else len(lane.nodes))
+
+
 def divide(state: BaseFleet, event: LanesDivided, effects: Effects) -> str:
     """Apply a LanesDivided; return why not, '' if done, as for every event."""
     if not state.ledger.is_open:

@@ -17,7 +17,7 @@ from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
-from robot_swarm_orch.coordinator.state.lane_stock import occupied
+from robot_swarm_orch.coordinator.state.lane_stock import is_enclosed, occupied
 from robot_swarm_orch.domain.operator_commands import Unloading
 from robot_swarm_orch.domain.order_reasons import Bar, OrderReason
 from robot_swarm_orch.domain.orders import OrderSpec
@@ -57,9 +57,9 @@ def _why_inaccessible(robot: str, place: str, state: FleetState, site: Site) -> 
     if not site.can_reach(robot, place):
         return OrderReason.PLACE_OUT_OF_REACH(place=place, robot=robot,
                                               height_m=site.places[place].height_m)
-    if (lane := site.deep_lane_of(place)) and (loads := occupied(state, lane)):
-        if loads[0] < lane.places.index(place) < (loads[-1] if lane.is_fifo else len(lane.places)):
-            return f'{place} is behind a load in the deep lane {lane.name}'
+    lane = site.deep_lane_of(place)
+    if lane and is_enclosed(lane, site.places[place].node, occupied(state, lane)):
+        return f'{place} is behind a load in the deep lane {lane.name}'
     return None
 
 

@@ -38,7 +38,8 @@ class Places(Phase):
         if order.state in (State.TO_DROP, State.AT_DROP):
             return self._drop_place(order, claims.places)
         if order.state in (State.TO_PICK, State.AT_PICK) and (
-                why_not := self.view.why_out_of_reach(order.robot, order.place('pick'))):
+                why_not := self.view.why_out_of_reach(order.robot, order.place('pick'))
+                or self.view.deep_lanes.why_not_approach(order)):
             return [events.OrderReleased(order.order_id, order.robot, why_not)]
         if order.state == State.TO_PICK:
             return self._first_place(order, 'pick', claims.places)
