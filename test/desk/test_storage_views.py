@@ -137,3 +137,19 @@ def test_a_load_is_shown_at_its_level_and_each_level_can_be_picked_on_the_map(pa
         page.get_by_role('button', name='Show the lane').click()
         expect(page.locator('#card')).to_contain_text('at_D2')
         assert page.complaints == []
+
+
+def test_places_keep_their_rack_when_the_direction_of_their_aisle_changes(page, tmp_path):
+    path = tmp_path / 'loop.yaml'
+    path.write_text(LOOP.replace('[a, b], [b, c]', '[a, b, oneway], [b, c, oneway]').replace(
+        'places: {', 'places: {shelf: [storage, b, {height_m: 1, side: left}], '))
+    with Hand(page, path) as hand:
+        expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
+        hand.take('Select')
+        hand.pull((-1, 2), (7, -2))
+        hand.press('Reverse')
+        hand.saved()
+        assert load_site(path).places['shelf'].side == 'right'
+        hand.press('Two-way')
+        hand.saved()
+        assert 'side: right' in path.read_text() and 'yaw_deg: 180' in path.read_text()

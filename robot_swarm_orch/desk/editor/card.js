@@ -10,6 +10,7 @@ import { escapeNames, setEscape } from './escape.js';
 import { checkbox, choose, field, number } from './fields.js';
 import { pointOf } from './laying.js';
 import { headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
+import { keepingSides } from './storage.js';
 import { shownPlace, storageFields } from './storage_fields.js';
 
 /**
@@ -186,7 +187,7 @@ function rackCard(editor, key) {
 /** @param {Editor} editor */
 function streetButtons(editor) {
   const way = (/** @type {'turn' | 'both' | 'oneway'} */ how) => () => editor.change(
-    (paper) => direct(paper, editor.choice.streets, how));
+    (paper) => keepingSides(paper, editor.choice.streets, () => direct(paper, editor.choice.streets, how)));
   return [button('Reverse', way('turn')), button('One-way', way('oneway')), button('Two-way', way('both'))];
 }
 

@@ -54,6 +54,25 @@ function facing(drawing, node, along) {
     : { yaw: along, needsHeading: true };
 }
 
+/** Change the directions of lanes, so that the sides of their places still point at the same racks.
+ * @param {Drawing} drawing @param {Iterable<string>} keys of the lanes @param {() => void} change */
+export function keepingSides(drawing, keys, change) {
+  const sided = (/** @type {string} */ node) => drawing.placesAt(node).filter(
+    (name) => drawing.places.get(name)?.level?.side);
+  const bays = [...new Set([...keys].flatMap((key) => drawing.endsOf(key)))].filter((node) => sided(node).length)
+    .map((node) => ({ node, ...facing(drawing, node, 0) })).filter((bay) => !bay.needsHeading);
+  change();
+  for (const { node, yaw } of bays) {
+    const now = facing(drawing, node, yaw);
+    if (now.needsHeading) {
+      setHeading(drawing, drawing.placesAt(node)[0], '', { yaw_deg: rounded(yaw * 180 / Math.PI), tolerance_deg: 5 });
+    } else if (now.yaw !== yaw) {
+      drawing.update('places', sided(node), (place) => (
+        { ...place, level: { ...place.level, side: place.level?.side === 'left' ? 'right' : 'left' } }));
+    }
+  }
+}
+
 /** Add a rack, with a bay at each free node of the lanes along its two long sides.
  * @param {Drawing} drawing @param {import('./drawing.js').Rack} rect @param {Levels} how
  * @returns {number} how many bays it has; without any, nothing is added */
