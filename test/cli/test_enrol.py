@@ -39,3 +39,19 @@ def test_a_robot_beside_its_node_is_told_where_that_is(enrol):
     assert '0.80 m from b at (6.00, 0.00)' in said and 'may now drive' not in said
     with pytest.raises(ConfigError, match=r'0\.80 m from b at \(6\.00, 0\.00\)'):
         enrol('', 5.2)
+
+
+def test_a_site_file_is_compared_once_a_starting_fleet_has_logged_its_site(tmp_path):
+    path, view = tmp_path / 'lane.yaml', SimpleNamespace(site_hash=0)
+    path.write_text('{nodes: {a: [0, 0], b: [6, 0]}, edges: [[a, b]]}')
+    hashes = [0, load_site(path).hash]
+
+    def wait(_, holds):
+        view.site_hash = hashes.pop(0)
+        return holds()
+    client = SimpleNamespace(site_id='lane', view=lambda _: view, wait=wait,
+                             port=SimpleNamespace(last_view=lambda: view))
+    options = SimpleNamespace(site_file=str(path), timeout=1.0)
+    with pytest.raises(coordinator_verbs.NoAnswer, match='still starting'):
+        coordinator_verbs.site_of_fleet(client, options)
+    assert coordinator_verbs.site_of_fleet(client, options).hash == view.site_hash

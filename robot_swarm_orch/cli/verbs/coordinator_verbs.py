@@ -130,6 +130,11 @@ def site_of_fleet(client, options) -> Optional[Site]:
     was named and is another one.
     """
     site_hash = client.view(options.timeout).site_hash
+    if not site_hash:  # a new fleet has not logged its site yet
+        if not client.wait(options.timeout, lambda: client.port.last_view().site_hash != 0):
+            raise NoAnswer(f'fleet {client.site_id} is still starting after {options.timeout:g} '
+                           's: try again, or increase --timeout')
+        site_hash = client.port.last_view().site_hash
     if options.site_file and known_site(options.site_file).hash != site_hash:
         raise ConfigError(f'{options.site_file} is not the site file that fleet {client.site_id} '
                           'uses')
