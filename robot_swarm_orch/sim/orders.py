@@ -78,9 +78,12 @@ def short_trips(site, robots: int) -> Tuple[Tuple[str, str], ...]:
     Each takes a load from the storage place that a robot reaches first to the next one behind it,
     and no place appears twice. The quickest comes first.
     """
-    storage = {site.places[name].node: name for name in site.storage}
-    trips = []
-    for _, start in site.place_robots(robots):
+    trips, by_type = [], {}
+    for robot, start in site.place_robots(robots):
+        if (kind := site.kind_of_robot(robot)) not in by_type:
+            by_type[kind] = {site.places[name].node: name for name in site.storage
+                             if site.can_reach(robot, name)}
+        storage = by_type[kind]
         pick, there = _first_reached(site, start, storage)
         drop, beyond = _first_reached(site, pick, storage)
         if drop is not None:

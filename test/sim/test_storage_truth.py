@@ -7,18 +7,20 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.checkers.pallet_contact_checks import PalletContactChecker
 from robot_swarm_orch.sim.hardware.pallets import Mover, PalletOptions, Spot
+from robot_swarm_orch.sim.orders import short_trips
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import LoadAction, LoadRequest, Pose
 
-SITE = load_site({
+DRAWN = {
     'name': 'store', 'nodes': {name: [2 * x, 0] for x, name in enumerate('raxyz', -1)},
     'edges': [*map(list, ('ra', 'ax', 'xy', 'yz'))],
     'places': {'low': ['storage', 'r', {'height_m': 1.5, 'side': 'left'}],
                'top': ['storage', 'r', {'height_m': 3, 'side': 'left'}],
                **{name.upper(): ['storage', name] for name in 'xyz'}},
     'deep_lanes': {'lane': {'places': ['X', 'Y', 'Z']}},
-    'robots': {'truck': {'names': 'r*', 'reach_m': 2}}})
+    'robots': {'truck': {'names': 'r*', 'reach_m': 2}}}
+SITE = load_site(DRAWN)
 
 
 def store():
@@ -42,6 +44,7 @@ def test_a_pick_in_a_rack_needs_its_height_its_side_and_the_reach(place, paramet
 
 @pytest.mark.parametrize('goal, to_m, is_loaded, is_recorded, touches', [
     ('X', 2, True, True, False), ('Y', 4, False, True, False), ('Y', 4, True, True, True),
+    ('X', 3, False, True, True),  # only the outlines meet
     ('X', 4, False, True, True), ('Y', 6, False, True, True), ('Z', 6, True, False, False)])
 def test_only_the_forks_of_an_empty_robot_may_enter_a_known_pallet(
         goal, to_m, is_loaded, is_recorded, touches):
@@ -54,3 +57,35 @@ def test_only_the_forks_of_an_empty_robot_may_enter_a_known_pallet(
         world.put(0, Pose(x_m, 0.0, 0.0))
         checker.feed()
     assert checker.violations == ['0.00 s: r1 runs into P at Y'] * touches
+
+
+@pytest.mark.parametrize('yaw_rad, touches', [(0.0, True), (0.5 * np.pi, False)])
+def test_a_polygon_touches_a_pallet_with_its_outline(yaw_rad, touches):
+    site = load_site({**DRAWN, 'robots': {'truck': {
+        'names': 'r*', 'footprint': [[0.8, 0.2], [0.8, -0.2], [-0.3, -0.2], [-0.3, 0.2]]}}})
+    world = World(site, [('r1', 0)], RobotConfig(), 0, pallets=PalletOptions({'Y': 'P'}))
+    checker = PalletContactChecker(world, world.pallets, lambda _: True, lambda _: ())
+    world.put(0, Pose(2.65, 0.0, yaw_rad))
+    checker.feed()
+    assert bool(checker.violations) == touches
+
+
+@pytest.mark.parametrize('has_left', [False, True])
+def test_the_side_of_a_robot_counts_anew_once_it_has_been_outside_the_lane(has_left):
+    world, node = store(), SITE.places['X'].node
+    pallet = world.pallets.labeled('P')
+    world.pallets.move(pallet, Spot('r1', True), Mover.ROBOT)
+    checker = PalletContactChecker(world, world.pallets, lambda _: True, lambda _: (node,))
+    for way in (0, 4), (0, 0) if has_left else (4, 4), (4, 2), (2, 4):
+        checker.sent('r1', node)
+        if way[0] == 2:
+            world.pallets.move(pallet, Spot('X'), Mover.ROBOT)
+        for x_m in np.linspace(*way, 30):
+            world.put(0, Pose(x_m, 0.0, 0.0))
+            checker.feed()
+    assert bool(checker.violations) != has_left
+
+
+def test_the_first_short_trips_are_within_reach():
+    site = load_site({**DRAWN, 'places': {**DRAWN['places'], 'park': ['parking', 'a']}})
+    assert short_trips(site, 1) == (('low', 'X'),)
