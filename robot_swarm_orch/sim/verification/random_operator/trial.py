@@ -3,6 +3,7 @@
 """Runs the random operator for one seed, and shrinks the recorded scenario if it fails."""
 
 from collections import Counter
+from dataclasses import replace
 from functools import partial
 from random import Random
 import re
@@ -10,6 +11,7 @@ import sys
 from time import process_time
 from typing import Dict, List, NamedTuple, Optional, Sequence, Tuple
 
+from robot_swarm_orch.sim.checkers.liveness_checks import STALL
 from robot_swarm_orch.sim.scenarios import load_scenario, Result, run_scenario, Scenario
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_KEYS, Names, parse_event
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
@@ -18,6 +20,7 @@ from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.generated_trial import SeedOutcome
 from robot_swarm_orch.sim.verification.random_operator.behavior import RandomOperator
 from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup, LOADS
+from robot_swarm_orch.sim.verification.random_operator.stall_check import Ending, ENDING_MAX_S
 from robot_swarm_orch.sim.verification.random_operator.values import Values
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.sim.verification.shrinking import shrink
@@ -41,10 +44,11 @@ class Recording(NamedTuple):
     storage: Optional[Dict[str, int]] = None
 
 
-def record(seed: int, storage: bool = False) -> Recording:
-    """Let the operator of a seed work until the time is up or something fails."""
+def record(seed: int, storage: bool = False, checks_stalls: bool = False) -> Recording:
+    """Let the operator of a seed work until the time is up, then the fleet if `checks_stalls`."""
     setup = draw_setup(seed, storage)
-    scenario = load_scenario(setup)
+    work_s = setup['duration_s']
+    scenario = load_scenario({**setup, 'duration_s': work_s + ENDING_MAX_S * checks_stalls})
     run = Run(scenario)
     fleet, client = run.fleet, run.director.client
     assert client is not None
@@ -53,14 +57,18 @@ def record(seed: int, storage: bool = False) -> Recording:
     names = Names(Sites(scenario.site, ()), tuple(fleet.robots), tuple(fleet.hosts), {}, {})
     events: List[Document] = []
     stored = StorageCounts(fleet, fleet.judges)
+    ending = Ending(fleet, work_s)
 
     def operate() -> bool:
-        for event in operator.events():
+        for event in (operator if round(fleet.now_s, 1) <= work_s else ending).events():
             events.append(event)
             run.director.add(parse_event(Section(event, 'event', EVENT_KEYS), names,
                                          scenario.duration_s))
-        return False
+        return ending.is_over
     result = run.finish(until=operate)
+    if checks_stalls:
+        setup['duration_s'] = max(work_s, round(result.time_s) + 1)
+        result = replace(result, violations=result.violations or ending.findings())
     counts = Counter(f'order {status.state.name}' for status in fleet.statuses.values())
     for event in result.events:
         words = event.text.split()
@@ -73,7 +81,7 @@ def record(seed: int, storage: bool = False) -> Recording:
 def run_operator_seed(seed: int, shrink_runs: int, storage: Optional[bool] = False) -> SeedOutcome:
     """Run a seed; shrink_runs: the most runs to spend on shrinking its scenario if it fails."""
     started_s = process_time()
-    scenario, result, features, counts, stored = record(seed, has_storage(seed, storage))
+    scenario, result, features, counts, stored = record(seed, has_storage(seed, storage), True)
     seed_record = SeedRecord(
         seed, result.scenario.site.name, features, len(result.robots), counts.get('submit', 0),
         True, False, next(iter(result.violations), ''), result.time_s, None, False, 0.0,
@@ -81,6 +89,8 @@ def run_operator_seed(seed: int, shrink_runs: int, storage: Optional[bool] = Fal
         round(process_time() - started_s, 2), requests=counts, storage=stored)
     if not result.violations:
         return SeedOutcome(seed_record)
+    if STALL in seed_record.failure:  # without the events that clean up, any run would stall
+        return SeedOutcome(seed_record, seed_record.failure, load_scenario(scenario).to_yaml())
     small = shrink(scenario, result.time_s, partial(_fails_at, kind_of(seed_record.failure)),
                    shrink_runs, partial(_show_progress, seed, shrink_runs))
     return SeedOutcome(
