@@ -101,9 +101,12 @@ def _may_wait(chain: List[str], now_s: float, leader: Replica) -> bool:
         if bars != {Bar.BUSY}:
             return not bars
         others = list(leader.state.busy())
-    elif any(part.code.severity is not INFO and part.code not in _NO_EXCUSES
-             for part in reason.parts()):
+    elif reason.part(OrderReason.PLACE_NAMED) or any(  # these fail after `drop_wait_s`
+            part.code.severity is not INFO and part.code not in _NO_EXCUSES
+            for part in reason.parts()):
         return True
+    elif reason.part(OrderReason.GROUP_RESERVED):
+        others = list(leader.state.busy())
     else:
         others = [part.args['order'] for part in reason.parts() if part.args.get('order') in live]
     return any(one not in chain and _may_wait([*chain, one], now_s, leader) for one in others)
