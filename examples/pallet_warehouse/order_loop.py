@@ -24,12 +24,13 @@ def command(*arguments):
 
 def repeat(fleet, flows, numbers):
     """Submit the order of each flow in turn; a pallet that arrives gets the next number."""
-    for flow in cycle(flows):
+    for turn, flow in enumerate(cycle(flows), 1):
         load_id = f'PAL-{next(numbers)}' if flow['pick'] == 'receiving' else ''
-        order = new_order(pick=flow['pick'], drop=flow['drop'], load_id=load_id)
+        order = new_order(pick=flow['pick'], drop=flow['drop'], load_id=load_id,
+                          order_id=f'{flow["order_id"]}-{turn}')
         fleet.submit(order)
         status = fleet.wait(order.order_id)
-        print(flow['order_id'], status.state.name, 'by', status.robot, flush=True)
+        print(order.order_id, status.state.name, 'by', status.robot, flush=True)
 
 
 def main():

@@ -64,8 +64,11 @@ class Progress:
         worst, late = seen.worst('decision_s'), seen.late_ticks()
         speed = '' if simulation is None else (
             'PAUSED  ' if simulation.paused else f'{simulation.real_time_factor:.2f}x  ')
+        # Other programs may have added orders and robots.
+        done = max(len(evidence.desk.done_s), seen.view.orders_done if seen.view else 0)
+        robots = max(robots, len(seen.reports))
         return (f'{now_s - evidence.start_s:6.1f}/{evidence.timeline.duration_s:.0f} s  '
-                f'{speed}orders done {len(evidence.desk.done_s)}  moving {seen.moving()}/{robots} '
+                f'{speed}orders done {done}  moving {seen.moving()}/{robots} '
                 f' {leader}  '
                 + (f'slowest decision {1000 * worst:.1f} ms' if worst else 'no decision yet')
                 + (f'  late ticks {100 * late:.1f} %' if late is not None else ''))
