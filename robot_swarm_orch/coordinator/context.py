@@ -15,6 +15,8 @@ from robot_swarm_orch.errors import OtherSite
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.routing.reachability import Reachability
+from robot_swarm_orch.routing.schedule.planner import warm_up as warm_up_planner
+from robot_swarm_orch.routing.schedule.runner import InlinePlanner, PlanRunner
 from robot_swarm_orch.routing.schedule.timed_moves import suits, TimedMoves
 from robot_swarm_orch.routing.vehicle_tracks import VehicleTracks
 from robot_swarm_orch.site import Site
@@ -31,7 +33,7 @@ class Context:
     __slots__ = ('config', 'site', 'robot', 'rng', 'travel', 'reach', 'placement', 'observe',
                  'perf', 'parking', 'count', 'ros_time', 'clock', 'workshop', 'floor', '_given',
                  '_shape', '_number', '_jobs', 'units', 'planner', 'show_life', 'plugins',
-                 'timed_moves', 'containment', 'vehicles')
+                 'timed_moves', 'containment', 'vehicles', 'plan_runner')
 
     def __init__(self, config: CoordinatorConfig, site: Site, robot: RobotConfig, rng: Random,
                  planner: Optional[Planner], placement: Iterable[Tuple[str, int]],
@@ -39,7 +41,7 @@ class Context:
                  perf: Optional[Callable[[], float]], count: Optional[Callable[[str], None]],
                  ros_time: Optional[Callable[[], float]], clock: Optional[Callable[[], float]],
                  workshop: Optional[BackgroundJobs], show_life: Callable[[], None] = lambda: None,
-                 plugins: Optional[Host] = None):
+                 plugins: Optional[Host] = None, plan_runner: Optional[PlanRunner] = None):
         """Fill in what was left out; see Replica."""
         self.config, self.robot, self.rng = config, robot, rng
         self._given = site
@@ -49,6 +51,7 @@ class Context:
         self._jobs: Set[Tuple[Drawing, Ways]] = set()  # the sites that are being worked out
         warm_up()
         self.plugins, self.containment = plugins, Containment()
+        self.plan_runner = plan_runner or InlinePlanner()
         self.placement = tuple(placement)
         self.observe = observe or (lambda name, value_s: None)
         self.perf = perf or (lambda: 0.0)
@@ -63,9 +66,10 @@ class Context:
     def _worked_out(self, site: Site, planner: Optional[Planner] = None) -> Worked:
         planner = planner or Planner(site, self.robot)
         travel = TravelTimes(planner)
-        return site, travel, Reachability(site), Units(site), planner, (
-            TimedMoves(site, self.robot) if self.config.schedule_robots_max and suits(site)
-            else None)
+        moves = None
+        if self.config.schedule_robots_max and suits(site):
+            warm_up_planner(moves := TimedMoves(site, self.robot))
+        return site, travel, Reachability(site), Units(site), planner, moves
 
     def _use(self, worked: Worked) -> None:
         self.site, self.travel, self.reach, self.units, self.planner, self.timed_moves = worked

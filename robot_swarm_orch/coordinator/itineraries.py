@@ -12,7 +12,7 @@ from robot_swarm_orch.coordinator.right_of_way.robot_errands import Itinerary
 from robot_swarm_orch.coordinator.right_of_way.scheduling import SCHEDULE, Scheduling
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.routing.schedule.errands import Stop
-from robot_swarm_orch.routing.schedule.schedule import Delay, Schedule
+from robot_swarm_orch.routing.schedule.estimates import Delay, Estimates
 
 _T = TypeVar('_T')
 
@@ -50,12 +50,12 @@ class ExpectedWaits:
 
     def announce(self, robot: str, order: OrderRecord) -> None:
         """Count on an order that a robot is about to begin."""
-        self._ask(Schedule.announce, robot, stops_of(self._view, order))
+        self._ask(Estimates.announce, robot, stops_of(self._view, order))
         self._delays.clear()
 
     def is_in_the_way(self, robot: str) -> bool:
         """Return whether a robot without an order has to make way for another."""
-        return bool(self._ask(Schedule.is_in_the_way, robot))
+        return bool(self._ask(Estimates.is_in_the_way, robot))
 
     def delay_to(self, robot: str, node: int) -> Delay:
         """Return how traffic would hold up an idle robot that set out for a node now."""
@@ -63,7 +63,7 @@ class ExpectedWaits:
 
     def arrives_in_s(self, robot: str, node: int) -> float:
         """Return how long a robot is scheduled to take to a node; -inf if it is not."""
-        arrival_s = self._ask(Schedule.arrival_s, robot, node)
+        arrival_s = self._ask(Estimates.arrival_s, robot, node)
         return -inf if arrival_s is None else arrival_s - self._view.now_s
 
     def _delay(self, robot: str, stops: Tuple[Stop, ...]) -> Delay:
@@ -72,12 +72,12 @@ class ExpectedWaits:
             self._fresh_until_s, self._engaged = view.now_s + _FRESH_S, view.state.engaged.copy()
             self._delays.clear()
         if key not in self._delays:
-            self._delays[key] = self._ask(Schedule.expected_delay, robot, stops) or Delay()
+            self._delays[key] = self._ask(Estimates.expected_delay, robot, stops) or Delay()
         return self._delays[key]
 
     def _ask(self, method: Callable[..., _T], robot: str, *arguments: object) -> Optional[_T]:
-        """Call a method of the schedule that leads a robot; its failure costs no order."""
+        """Ask for an estimate if the schedule leads a robot; a failure costs no order."""
         number = self._view.state.keeper.numbers[robot]
-        schedule = self._scheduling.schedule_of(number)
-        return None if schedule is None else self._view.parts.containment.run(
-            SCHEDULE, self._scheduling.reset, method, schedule, number, *arguments)
+        estimates = self._scheduling.estimates_for(number)
+        return None if estimates is None else self._view.parts.containment.run(
+            SCHEDULE, self._scheduling.reset, method, estimates, number, *arguments)

@@ -130,7 +130,8 @@ class Leader:
             parts.timed_moves,
             lambda number: itinerary_of(self.availability, self.dispatch.fleet.charging.plan,
                                         number),
-            parts.config.schedule_robots_max, parts.show_life)
+            parts.config.schedule_robots_max, parts.plan_runner, lambda: bool(self.state.alarms),
+            parts.show_life)
         self.lane_access = LaneAccess(parts.site, self.state)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,

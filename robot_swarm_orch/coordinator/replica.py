@@ -80,7 +80,7 @@ class Replica:
     needs, as in virtual time. group_id: random number, the id of a group that this one founds or
     names (raft/members.py); 0: it gives none. workshop: where sites are worked out; None: at once,
     which holds consensus up. lifeline: for `show_life`; None where work takes no time. plugins:
-    PluginHost for those that `config` names.
+    PluginHost for those that `config` names. plan_runner: runs the traffic planner; None: inline.
 
     `speakers` is set by the shell while the group has no id: the other coordinators whose release
     knows of ids. Exceptions of policy code are contained once it sets `containment.on_failure`.
@@ -99,12 +99,12 @@ class Replica:
                  send_early: Optional[Callable[[object], None]] = None, leader=Leader,
                  notes=None, clock: Optional[Callable[[], float]] = None, group_id: int = 0,
                  workshop: Optional[BackgroundJobs] = None, lifeline: Optional[Lifeline] = None,
-                 plugins=None):
+                 plugins=None, plan_runner=None):
         """Load what the store holds; nothing is sent before the first poll."""
         self.config = config
         self.store = store
         self._parts = Context(config, site, robot, rng, planner, placement, observe, perf, count,
-                              ros_time, clock, workshop, self.show_life, plugins)
+                              ros_time, clock, workshop, self.show_life, plugins, plan_runner)
         self.containment = self._parts.containment
         self._disk = DiskWatch()
         self._answers = []

@@ -57,7 +57,7 @@ class MoveGraph:
         """Return the moves that start at a node. From a doorway or a cabin they lead out of it."""
         moves = self._moves.get(node)
         if moves is None:
-            moves = self._moves[node] = tuple(map(self._move_along, self._paths_from(node)))
+            moves = self._moves[node] = tuple(map(self.move_along, self._paths_from(node)))
         return moves
 
     def _paths_from(self, start: int) -> Iterator[Nodes]:
@@ -74,7 +74,8 @@ class MoveGraph:
                 seen.update(following)
                 paths += [(*path, node) for node in following]
 
-    def _move_along(self, path: Nodes) -> Move:
+    def move_along(self, path: Nodes) -> Move:
+        """Return the move that drives a path in one go."""
         site, start, lanes = self.site, path[0], list(zip(path, path[1:]))
         locks = frozenset(node for lane in lanes for node in site.lock_set(*lane)) - {start}
         areas = {area for node in locks for area in self.areas_at(node)}

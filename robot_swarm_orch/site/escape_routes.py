@@ -21,6 +21,9 @@ from robot_swarm_orch.site.named_areas import part_named, part_names
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import as_name, did_you_mean
 
+CROSSING_NODES = 4
+"""A robot passes so many nodes of an escape route in one go, if its route leads out after them."""
+
 _FORM = '{keep_clear: [node, place or area, ...], refuges: [place, ...]}; both keys are optional'
 _PANEL_FORM = '{kind: alarm} or {kind: alarm, silent: trouble}, with an optional area'
 _KINDS = {PlaceKind.PARKING: 'parking place', PlaceKind.CHARGER: 'charger'}

@@ -25,7 +25,7 @@ from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.operator_commands import Cancellation
 from robot_swarm_orch.domain.recovery import PlanRecovery
-from robot_swarm_orch.routing.schedule.schedule import Schedule
+from robot_swarm_orch.routing.schedule.estimates import Estimates
 from robot_swarm_orch.types import Reason
 
 
@@ -99,7 +99,7 @@ def test_an_order_that_raises_is_set_aside_says_why_and_can_be_cancelled(monkeyp
 
 @pytest.mark.parametrize('owner, name', [
     *((phase, 'propose') for phase in PHASES.values()), (Matching, 'match'),
-    (Scheduling, 'advance'), (Scheduling, 'refusal'), (Schedule, 'expected_delay'),
+    (Scheduling, 'advance'), (Scheduling, 'refusal'), (Estimates, 'expected_delay'),
     (Advisor, 'advise'), (StallMonitor, 'step'), (Eligibility, 'who_could'),
     (leader, 'view_of')])
 def test_orders_finish_while_a_whole_part_keeps_failing(monkeypatch, owner, name):

@@ -111,7 +111,7 @@ def test_robots_follow_each_other_sooner_on_a_split_lane(tmp_path):
 
 
 def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, capsys):
-    path = graph(tmp_path, [point(0, 0, 0), point(1, 2000, 0), line(2, 0, 1), line(3, 1, 0)])
+    path = graph(tmp_path, [point(0, 0, 0), point(1, 8000, 0), line(2, 0, 1), line(3, 1, 0)])
     assert main(['map', 'import', str(path), '--lane-length', '3', '--out',
                  str(tmp_path / 'site.yaml')]) == 0
     assert 'gets no traffic schedule' in ''.join(capsys.readouterr())

@@ -2,13 +2,16 @@
 # SPDX-License-Identifier: Apache-2.0
 """Whole fleets under the leader's schedule, and what happens when it has to end."""
 
-from itertools import permutations
+from collections import Counter
+from itertools import count, permutations
 
 import pytest
 from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
+from robot_swarm_orch.coordinator.right_of_way.plan_requests import PlanRequests
 from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.edge.routes.advice import Advice
+from robot_swarm_orch.routing.schedule.runner import InlinePlanner
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.verification.generated_trial import run_seed
 
@@ -74,17 +77,23 @@ def test_a_fleet_between_three_dead_ends_is_a_fifth_faster_than_without_a_schedu
 
 
 @pytest.mark.parametrize('first, second', [('east', 'west'), ('west', 'east')])
-def test_the_order_with_the_higher_priority_does_not_step_aside(first, second):
+def test_the_order_with_the_higher_priority_does_not_step_aside(first, second, monkeypatch):
     orders = [{**order, 'priority': 250 if order['order_id'] == first else 50}
               for order in SWAP['orders']]
+    granted, moves = PlanRequests.granted, Counter()
+
+    def counted(self, robot):
+        moves[orders[robot]['order_id']] += 1
+        return granted(self, robot)
+    monkeypatch.setattr(PlanRequests, 'granted', counted)
     times_s = ended_s(run(**{**SWAP, 'orders': orders}))
-    assert times_s[first] < times_s[second] - 5.0
+    assert moves == {first: 6, second: 8} and times_s[first] < 31.0 < times_s[second]
 
 
 def test_a_robot_on_its_way_to_charge_waits_for_an_order_in_a_single_lane():
     # Letting the order wait would cost it less than the other robot loses.
     site = {'nodes': {**{f'n{i}': [5 * i, 0] for i in range(7)}, 'w': [0, 3], 'c': [0, -3],
-                      'e': [30, 3], 'p': [30, -3], 'far': [-15, 0]},
+                      'e': [30, 3], 'p': [30, -3], 'far': [-11, 0]},
             'edges': [*([f'n{i}', f'n{i + 1}'] for i in range(6)), ['n0', 'w'], ['n0', 'c'],
                       ['n6', 'e'], ['n6', 'p'], ['n0', 'far']],
             'places': {'w': ['station', 'w'], 'e': ['station', 'e'], 'c': ['charger', 'c'],
@@ -138,6 +147,67 @@ def test_the_schedule_goes_on_around_a_paused_robot(solver_plans, in_force):
         events=[{'at_s': 2, 'pause': 'r003'}], expect=[{'state': 'done'},
                                                        {'robot': 'r003', 'at': 'side'}])
     assert in_force[-1][0] < 8 and in_force[-1][1] and not solver_plans
+
+
+@pytest.mark.parametrize('event', [{'pause': 'r003'}, {'kill': 'r003'}, {'block': 's2'}])
+def test_a_robot_that_cannot_go_on_leaves_the_others_their_schedule(event, solver_plans, in_force):
+    site = {**CORRIDOR, 'places': {**CORRIDOR['places'], 'south': ['station', 's3']},
+            'nodes': {**CORRIDOR['nodes'], **{f's{i}': [5, -9 - 9 * i] for i in range(4)}},
+            'edges': [*CORRIDOR['edges'], ['n1', 's0'], ['s0', 's1'], ['s1', 's2'], ['s2', 's3']]}
+    result = run_scenario(load_scenario({
+        'site': site, 'duration_s': 45, 'step_s': 0.05, 'events': [{'at_s': 3, **event}],
+        'robots': {**SWAP['robots'], 'r003': {'at': 's0'}},
+        'orders': [*SWAP['orders'], {'kind': 'go', 'drop': 'south', 'robot': 'r003'}]}))
+    assert ended_s(result)['east'] and ended_s(result)['west']
+    assert not solver_plans and [state for _, state in in_force] == [False, True]
+
+
+YARD = {'free_zones': {'yard': {'polygon': [[-12, -5], [-0.9, -5], [-0.9, 5], [-12, 5]],
+                                'doors': ['n0']}},
+        'places': {'w': ['station', 'yard', -9, 2], 'w2': ['station', 'yard', -9, -2],
+                   'e': ['station', 'n6']}}
+
+
+@pytest.mark.parametrize('rule', [YARD, {'escape': {'keep_clear': ['n1', 'n2']}}],
+                         ids=['free_zone', 'escape_route'])
+def test_robots_keep_their_schedule_through_a_site_rule(rule, solver_plans, in_force):
+    run({**CORRIDOR, **rule}, **SWAP)
+    assert not solver_plans and [state for _, state in in_force] == [False, True]
+
+
+def test_a_robot_that_is_cut_off_in_an_escape_route_drives_out_of_it():
+    site = {'nodes': {f'n{i}': [3 * i, 0] for i in range(13)},
+            'edges': [[f'n{i}', f'n{i + 1}'] for i in range(12)],
+            'places': {'p': ['parking', 'n0'], 'e': ['station', 'n12']},
+            'escape': {'keep_clear': [f'n{i}' for i in range(2, 9)]},
+            'areas': {'east': {'nodes': ['n11', 'n12']}}}
+    result = run_scenario(load_scenario({
+        'site': site, 'duration_s': 35, 'step_s': 0.05,
+        'robots': {'r001': {'at': 'n1'}, 'r002': {'at': 'p'}},
+        'events': [{'at_s': 4, 'pause': 'east'}],
+        'orders': [{'kind': 'go', 'drop': 'e', 'robot': 'r001'}]}))
+    assert result.robots[0].near in ('n9', 'n10')
+
+
+def slow_down_planner(monkeypatch, answers):
+    """Let the planner answer only in the traffic decisions for whose number `answers` is true."""
+    take, decisions = InlinePlanner.take, count()
+    monkeypatch.setattr(InlinePlanner, 'is_ready', lambda self, _: self._plan is None)
+    monkeypatch.setattr(InlinePlanner, 'take',
+                        lambda self: take(self) if answers(next(decisions)) else None)
+
+
+def test_plans_that_come_late_still_lead_the_fleet(monkeypatch, solver_plans, in_force):
+    slow_down_planner(monkeypatch, lambda decision: decision % 7 == 0)
+    assert run(**SWAP).driven_m == pytest.approx(66.0, abs=1.0)
+    assert not solver_plans and [state for _, state in in_force] == [False, True]
+
+
+@pytest.mark.parametrize('every', [40, 10_000])
+def test_robots_drive_by_the_rules_while_the_planner_is_too_slow(every, monkeypatch, in_force):
+    slow_down_planner(monkeypatch, lambda decision: decision < 10 or decision % every == 0)
+    run(**SWAP)
+    assert [state for _, state in in_force] == [False, True, False]
 
 
 def test_a_charging_robot_is_not_moved_to_make_a_passing_bay_of_its_charger():

@@ -27,7 +27,7 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import (
     BY_ALARM, BY_DEEP_LANE, NEEDS_RECOVERY, OrderReason)
 from robot_swarm_orch.routing.open_lanes import OpenLanes
-from robot_swarm_orch.routing.schedule.schedule import Delay
+from robot_swarm_orch.routing.schedule.estimates import Delay
 from robot_swarm_orch.site.escape_routes import alarm_nodes
 from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Nodes

@@ -25,7 +25,7 @@ from robot_swarm_orch.coordinator.state.legs import leg_count
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.routing.schedule.errands import Stop
-from robot_swarm_orch.routing.schedule.schedule import Delay
+from robot_swarm_orch.routing.schedule.estimates import Delay
 from robot_swarm_orch.types import OrderKind
 
 _Passage = Dict[Tuple[int, int], Tuple[float, float]]

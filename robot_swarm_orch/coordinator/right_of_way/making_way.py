@@ -49,7 +49,8 @@ class MakingWay:
         self._graph, self._requests, self._units = graph, requests, units
         self._claims, self._waits, self._restrictions = claims, waits, restrictions
         self._situation, self._scheduling = situation, scheduling
-        self._watch = ProgressWatch(requests, waits, situation.waits_with_reason)
+        self._watch = ProgressWatch(requests, waits, lambda robot: (
+            situation.waits_with_reason(robot) or scheduling.awaits_route(robot)))
         self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit,
                                situation.obstructions.barred_to, restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
@@ -82,8 +83,9 @@ class MakingWay:
         scheduling = self._scheduling
         if not (scheduling.is_possible and (knows_all or scheduling.is_in_force)):
             return
-        if not knows_all or self.resolution.must_go_on or (
-                now_s >= self._due_s and self._watch.stalled(now_s, self._move_s, True)):
+        if not knows_all or self.resolution.must_go_on or now_s >= self._due_s and any(
+                self._situation.can_drive(now_s, robot) and not scheduling.closure(robot)
+                for robot in self._watch.stalled(now_s, self._move_s, True)):
             scheduling.suspend(now_s)
         scheduling.advance(now_s)
         if scheduling.is_in_force:

@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Describes each robot to the schedule: where its base ends, when it gets there, and its stops."""
 
-from functools import partial
 from itertools import pairwise
 from math import atan2, hypot
-from typing import Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple
+from typing import (
+    AbstractSet, Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Sequence, Tuple)
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.coordinator.right_of_way.next_units import AT_NODE_M
@@ -14,9 +14,10 @@ from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.domain.kinematics import speeding_up_s
 from robot_swarm_orch.domain.orders import NORMAL_PRIORITY
+from robot_swarm_orch.routing.move_graph import Lane
 from robot_swarm_orch.routing.planning import stop_cost_s, turn_time_s
-from robot_swarm_orch.routing.schedule.errands import Errand, Stop
-from robot_swarm_orch.routing.schedule.timed_moves import OpenMoves, TimedMove, TimedMoves
+from robot_swarm_orch.routing.schedule.errands import Errand, Floor, Stop
+from robot_swarm_orch.routing.schedule.timed_moves import TimedMove, TimedMoves
 from robot_swarm_orch.site import PlaceKind
 from robot_swarm_orch.types import Pose, Report
 
@@ -57,12 +58,14 @@ class Base:
 
     node: where its base ends. behind: the nodes before that which it may still be on or between.
     moves: those that lead to `node`, as far as known. driven_s: when it last had a goal.
+    nodes: all that it has reserved, is being granted, or is the next holder of.
     """
 
     def __init__(self, now_s: float, node: int, behind: Sequence[int]):
         """Begin on a node."""
         self.node, self.behind = node, [one for one in behind if one != node]
         self.moves: List[TimedMove] = []
+        self.nodes: AbstractSet[int] = frozenset()
         self.driven_s = now_s
 
     def extend(self, move: TimedMove) -> None:
@@ -77,13 +80,6 @@ class Base:
             request.goal < 0 and now_s - request.worked_s < _NEXT_COMMAND_S)
 
 
-def _within(errand: Errand, moves: OpenMoves) -> Tuple[Stop, ...]:
-    """Return the stops of an errand up to the first to which some moves do not lead."""
-    nodes = errand.node, *(stop.node for stop in errand.stops)
-    return errand.stops[:next((index for index, leg in enumerate(pairwise(nodes))
-                               if not moves.leads(*leg)), None)]
-
-
 class RobotErrands:
     """Reads errands off the reports, as they change."""
 
@@ -96,34 +92,32 @@ class RobotErrands:
         self._xy: List[List[float]] = moves.site.xy.tolist()
 
     def of(self, now_s: float, bases: Mapping[int, Base]) -> Dict[int, Errand]:
-        """Return the errands of some robots; the nodes of all others are closed to them."""
-        situation, limits = self._situation, self._restrictions
-        closed: FrozenSet[int] = frozenset(situation.closed_nodes()).union(
-            node for node, robot in situation.keeper.owner.items() if robot not in bases)
-        shut, people = frozenset(situation.keeper.shut_edges), situation.people(now_s)
+        """Return the errands of some robots."""
+        shut = frozenset(self._situation.keeper.shut_edges)
+        errands = {robot: self._errand(now_s, self._requests[robot], base, shut)
+                   for robot, base in bases.items()}
+        # A robot that follows closely arrives no earlier than the one ahead has left.
+        left_s = {node: at_s for one in errands.values() for node, at_s in one.leaving.items()}
+        return {robot: one._replace(ready_s=max(one.ready_s, left_s[one.node]))
+                if one.node in left_s else one for robot, one in errands.items()}
+
+    def floor(self, now_s: float, bases: Mapping[int, Base]) -> Floor:
+        """Return what is in the way of some robots; the nodes of all others are closed to them."""
+        situation = self._situation
+        closed = frozenset(situation.closed_nodes()).union(*(
+            nodes for robot, nodes in enumerate(situation.keeper.owned) if robot not in bases))
         board, site = situation.obstacles, situation.site
+        delays = board.delays(now_s, site)
         # A robot that waits at an obstacle is late by that wait, so others must not pay it again.
-        waiting = {node for robot in bases if situation.obstacle_wait_s(robot) is not None
+        waiting = {node for robot in (bases if delays else ())
+                   if situation.obstacle_wait_s(robot) is not None
                    for node in self._requests[robot].report.held}
-        delays = frozenset((lane, delay_s) for lane, delay_s in board.delays(now_s, site).items()
-                           if waiting.isdisjoint(lane))
-        lasting, reported = board.closed(now_s, site), board.barred(now_s, site)
-        errands = {}
-        for robot, base in bases.items():
-            open_to = partial(self._moves.open_to, situation.obstructions.barred_to(robot), closed)
-            lanes = shut | limits.closed_to(robot)
-            errand = self._errand(now_s, self._requests[robot], base, people,
-                                  open_to(lanes, delays))
-            # As in `edge/routes/detours.py`: without a free route, a robot waits out of the way.
-            if lasting and not (
-                    errand.stops and _within(errand, open_to(lanes | reported)) == errand.stops):
-                errand = errand._replace(open_moves=open_to(lanes | lasting, delays))
-                errand = errand._replace(stops=_within(errand, errand.open_moves))
-            errands[robot] = errand
-        return errands
+        return Floor(closed,
+                     frozenset(one for one in delays.items() if waiting.isdisjoint(one[0])),
+                     board.barred(now_s, site), board.closed(now_s, site), situation.people(now_s))
 
     def _errand(self, now_s: float, request: ReservationRequest, base: Base,
-                people: Mapping[int, float], open_moves: OpenMoves) -> Errand:
+                shut: FrozenSet[Lane]) -> Errand:
         order_stops, pace, is_charge_short = self._itinerary(request.number)
         idle = _SHORT_OF_CHARGE if is_charge_short else _WITHOUT_ORDER
         arrives_s, yaw_rad, is_there = self._arrival(now_s, request, base, pace)
@@ -131,11 +125,13 @@ class RobotErrands:
         stay_s, stops = self._stops(now_s, request, base, order_stops)
         is_detained, has_order = base.is_detained(now_s, request), bool(stops and order_stops)
         leaves_anyway = has_order or is_detained and request.goal < 0
+        closed = self._restrictions.closed_to(request.number)
         return Errand(
-            self._moves, open_moves, base.node, ready_s=arrives_s + stay_s,
-            turns=self._moves.turns(base.node, yaw_rad, not (is_there or is_detained)),
-            leaving=self._leaving(now_s, request.number, base.node, arrives_s, pace), pace=pace,
-            weight=self._weight(now_s, request, has_order, idle), penalties_s=people,
+            base.node, arrives_s + stay_s, yaw_rad, not (is_there or is_detained),
+            leaving=self._leaving(now_s, base, arrives_s, pace), pace=pace,
+            weight=self._weight(now_s, request, has_order, idle),
+            barred=self._situation.obstructions.barred_to(request.number),
+            closed_lanes=shut | closed if shut else closed,
             aside=_AFTER_ORDER if leaves_anyway else self._aside(
                 stops[-1].node if stops else base.node) / idle).with_stops(stops)
 
@@ -157,7 +153,7 @@ class RobotErrands:
             for lane, (a, b) in enumerate(pairwise(move.path))
             if (a, b) not in self._moves.site.rides)
         left_s = self._left_s(report, moves[index], lane, pace) + sum(
-            self._moves.rolling[before.number][move.number] + move.drive_s
+            self._moves.turn_s(before.last_yaw_rad, move, True) + move.drive_s
             for before, move in pairwise(moves[index:]))
         return now_s + pace * left_s, moves[-1].last_yaw_rad, False
 
@@ -195,14 +191,14 @@ class RobotErrands:
             return max(0.5 * _NEXT_COMMAND_S, now_s - base.driven_s), stops
         return 0.0, stops
 
-    def _leaving(self, now_s: float, robot: int, end: int, arrives_s: float,
+    def _leaving(self, now_s: float, base: Base, arrives_s: float,
                  pace: float) -> Dict[int, float]:
         """Return when a robot will have released each of its nodes but the last."""
-        site, (x_m, y_m) = self._moves.site, self._xy[end]
+        site, (x_m, y_m) = self._moves.site, self._xy[base.node]
         slowness = pace / self._moves.robot.speed_mps
         return {node: max(now_s, arrives_s - (node not in site.guards) * slowness * max(
             0.0, hypot(self._xy[node][0] - x_m, self._xy[node][1] - y_m) - site.clearance_m))
-            for node in self._situation.allotted(robot) if node != end}
+            for node in base.nodes if node != base.node}
 
     def _weight(self, now_s: float, request: ReservationRequest, has_order: bool,
                 idle: float) -> float:

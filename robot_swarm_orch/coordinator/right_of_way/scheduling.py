@@ -3,25 +3,29 @@
 """
 Runs the schedule for the leader: keeps it up to date, and grants nodes in its order.
 
-The schedule is *in force* from when every robot has a route in it. Robots are then sent these
-routes as advice. It ends when a robot finds no route, cannot drive or stalls; robots then plan for
-themselves under the other traffic rules, until a complete schedule has been found again.
-A robot that waits at an obstacle is only late; one that backs out suspends the schedule.
+The schedule is *in force* from when nearly every robot has a route in it. Robots are then sent
+these routes as advice. One that waits at an obstacle is only late. One that cannot drive, or backs
+out of a lane, leaves the schedule, and the others are planned around it. The schedule ends if
+robots stall or find no route, if the planner does not answer, and while an alarm clears escape
+routes. Robots then plan for themselves under the other traffic rules.
 Nothing is replicated: a new leader starts from the robots' bases.
 """
 
-from itertools import islice
-from math import inf
-from random import Random
-from typing import Callable, Collection, Counter, Dict, Iterator, Mapping, NamedTuple, Optional
+from itertools import islice, pairwise
+from math import dist, inf, isfinite
+from typing import (
+    Callable, Collection, Dict, Iterator, List, Mapping, NamedTuple, Optional, Sequence, Tuple)
 
+from robot_swarm_orch.coordinator.right_of_way.plan_requests import PlanRequests
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import (
     Obstacle, ReservationRequest)
 from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.coordinator.right_of_way.robot_errands import Base, Itinerary, RobotErrands
 from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.routing.joint_plan import ROUTE_MOVES
-from robot_swarm_orch.routing.schedule.schedule import Schedule
+from robot_swarm_orch.routing.schedule.estimates import Estimates
+from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
+from robot_swarm_orch.routing.schedule.runner import PlanRunner
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMove, TimedMoves
 from robot_swarm_orch.types import Nodes, Reason
 
@@ -31,11 +35,11 @@ SCHEDULE = 'the traffic schedule'
 _PERIOD_S, _PERIOD_MAX_S = 0.2, 1.6
 """Routes are planned again after the first time; it doubles while nothing improves [s]."""
 
-_ATTEMPTS, _STATES = 4, 400
-"""Limits of the planning in one traffic decision; heartbeats are sent between its searches."""
-
 _PATIENCE_S = 2.0
-"""The schedule ends when a robot has had no route, or could not drive, for this long [s]."""
+"""How long to wait for a plan, for missing routes, and for a robot that cannot drive [s]."""
+
+_LOST_SHARE, _LOST_S = 0.08, 15.0
+"""This share of a fleet may be without a route for longer, since the others gain more [s]."""
 
 _RESUME_S = 0.5
 """A schedule that was suspended is sought again after this long [s]."""
@@ -53,6 +57,8 @@ class ScheduleInputs(NamedTuple):
     moves: TimedMoves
     itinerary: Callable[[int], Itinerary]
     robots_max: int
+    runner: PlanRunner
+    has_alarm: Callable[[], bool]
     show_life: Callable[[], None] = lambda: None
 
 
@@ -66,18 +72,21 @@ class Scheduling:
         self._inputs, self._requests, self._situation = inputs, requests, situation
         self._errands = inputs and RobotErrands(inputs.moves, requests, situation, restrictions,
                                                 inputs.itinerary)
+        self._restrictions = restrictions
         self._lifts = [device for device in situation.site.devices if device.is_lift]
         self.is_possible = inputs is not None
         self.reset()
 
     def reset(self) -> None:
         """Forget the schedule, and all that was worked out for it."""
-        inputs = self._inputs
-        self._schedule = Schedule(Random(0), inputs.show_life) if inputs else Schedule(Random(0))
+        if inputs := self._inputs:
+            open_moves = OpenMoves(inputs.moves)
+            self._plans = PlanRequests(open_moves, inputs.runner)
+            self._estimates = Estimates(open_moves, inputs.show_life)
         self._bases: Dict[int, Base] = {}
         self._planned_for: object = None
-        self._now_s = self._due_s = self._resumes_s = -inf
-        self._period_s = _PERIOD_S
+        self._now_s = self._asked_s = self._resumes_s = -inf
+        self._period_s, self._has_strayed, self._is_urgent = _PERIOD_S, False, False
         self._trouble_s: Dict[int, float] = {}  # robot -> since when it has no route
         self._able_s: Dict[int, float] = {}     # robot -> when it last could drive or worked
         self._backing_s: Dict[int, float] = {}  # robot -> until when it may be backing out
@@ -86,44 +95,78 @@ class Scheduling:
     def suspend(self, now_s: float) -> None:
         """End the schedule, and find no other for a while."""
         self.is_in_force, self._resumes_s = False, now_s + _RESUME_S
-        self._bases.clear()
+        self._plans.cancel()
+        self._keep_only(())
+
+    def _keep_only(self, robots: Collection[int]) -> None:
+        for robot in self._bases.keys() - robots:
+            del self._bases[robot]
+            self._plans.drop(robot)
 
     def advance(self, now_s: float) -> None:
-        """Take in the newest reports and grants, and plan; called before anything is granted."""
-        if self._inputs is None or self._errands is None or now_s < self._resumes_s:
+        """Take in the newest reports and plan; called before anything is granted."""
+        if self._inputs is None or now_s < self._resumes_s:
             return
         self._now_s = now_s
-        robots = [robot for robot, request in self._requests.items()
-                  if request.end >= 0 and not request.is_immobile]
-        if not 1 < len(robots) <= self._inputs.robots_max or [
-                robot for robot in robots if not self._is_able(now_s, robot)]:
+        in_service = [robot for robot, request in self._requests.items()
+                      if request.end >= 0 and not request.is_immobile]
+        is_wanted = 1 < len(in_service) <= self._inputs.robots_max and not (
+            self._situation.site.escape and self._inputs.has_alarm())
+        robots = self._able_of(now_s, in_service) if is_wanted else []
+        if not robots:
             self.suspend(now_s)
             return
-        strayed = [robot for robot in robots if self._follow(now_s, robot)]
-        goals = {robot: self._requests[robot].goal for robot in robots}
-        situation = self._situation
-        closures = (len(situation.keeper.shut_nodes), situation.closed_lanes(now_s),
-                    situation.obstacles.delays(now_s, situation.site))
-        if strayed or (goals, closures) != self._planned_for:
-            self._bases = {robot: self._bases[robot] for robot in robots}
-            self._planned_for, self.has_news = (goals, closures), True
+        self._keep_only(robots)
+        for robot in robots:
+            self._follow(now_s, robot)
+        if self._plans.receive():
+            self._judge(now_s)
+        elif now_s - self._plans.wanted_s >= _PATIENCE_S:
+            self.is_in_force = False
+
+    def ask_for_plan(self, now_s: float, rows: Sequence[Tuple[int, int, Nodes, Nodes]]) -> None:
+        """Take in the grants of a decision, and begin the next plan if that is due."""
+        if self._errands is None or self._now_s != now_s or not self._bases:
+            return
+        for robot, _, _, grant in rows:
+            if grant and robot in self._bases:
+                self._follow(now_s, robot, grant)
+        goals = {robot: self._requests[robot].goal for robot in self._bases}
+        floor = self._errands.floor(now_s, self._bases)
+        state = goals, floor, frozenset(self._situation.keeper.shut_edges)
+        if self._has_strayed or state != self._planned_for:
+            self._planned_for, self._has_strayed, self.has_news = state, False, True
             if self.is_in_force:
-                self._due_s, self._period_s = now_s, _PERIOD_S
-        if now_s >= self._due_s:
-            self._schedule.update(self._errands.of(now_s, self._bases))
-            self._plan(now_s)
+                self._is_urgent, self._period_s = True, _PERIOD_S
+        is_due = self._is_urgent or now_s + 1e-3 >= self._asked_s + self._period_s
+        if is_due and self._plans.may_ask(now_s):
+            self._asked_s, self._is_urgent = now_s, False
+            if self._plans.ask(self._errands.of(now_s, self._bases), floor):
+                self._judge(now_s)
+
+    def _able_of(self, now_s: float, robots: Sequence[int]) -> List[int]:
+        """Return the robots that can follow a schedule; none if one needs the rules to get out."""
+        keeper, requests = self._situation.keeper, self._requests
+        backing = [robot for robot in robots if self._backs_out(now_s, requests[robot])]
+        if any(requests[robot].obstacle for robot in backing):
+            return []
+        able = [robot for robot in robots if robot not in backing and self._is_able(now_s, robot)]
+        while behind := {heir for node, (heir, _) in keeper.heirs.items()
+                         if keeper.owner.get(node) not in able and heir in able}:
+            able = [robot for robot in able if robot not in behind]
+        return able
 
     def _is_able(self, now_s: float, robot: int) -> bool:
         """Return whether a robot works or follows routes, or did so a moment ago."""
         request = self._requests[robot]
-        if self._backs_out(now_s, request):
-            return False
         has_just_joined = robot not in self._able_s and request.report.safety == Reason.LEASE
         if (has_just_joined or request.is_at_work or request.report.safety == Reason.PAYLOAD
                 or self._situation.can_drive(now_s, robot)
                 or self._situation.obstacle_wait_s(robot) is not None):
             self._able_s[robot] = now_s
+        pose = request.report.pose
         return (now_s - self._able_s.get(robot, -inf) < _PATIENCE_S
+                and isfinite(pose.x_m + pose.y_m + pose.yaw_rad + request.report.speed_mps)
                 and self._situation.site.is_point(request.end))
 
     def _backs_out(self, now_s: float, request: ReservationRequest) -> bool:
@@ -137,19 +180,22 @@ class Scheduling:
             self._backing_s.pop(request.number, None)
         return now_s < self._backing_s.get(request.number, -inf)
 
-    def _follow(self, now_s: float, robot: int) -> bool:
-        """Extend a robot's base by what it was granted; return whether it has left its route."""
-        owned, request = self._situation.allotted(robot), self._requests[robot]
-        base, rests_at = self._bases.get(robot), self._situation.rests_at(robot)
-        while base is not None and (move := next(self._run(robot), None)) and move.locks <= owned:
-            base.extend(self._schedule.pop(robot).move)
-        end = self._situation.position(robot)
-        has_strayed = base is None or base.node != end and (
-            not self.is_in_force or rests_at is not None or base.node not in owned)
-        if base is None or has_strayed:
+    def _follow(self, now_s: float, robot: int, granted: Nodes = ()) -> None:
+        """Extend a robot's base by what it was granted; drop its route if it has left that."""
+        situation, request = self._situation, self._requests[robot]
+        owned = situation.allotted(robot).union(granted, situation.keeper.awaited.get(robot, ()))
+        base = self._bases.get(robot)
+        rests_at = situation.rests_at(robot) if owned.isdisjoint(request.report.wanted) else None
+        if base is not None:
+            base.nodes = owned
+            while (move := next(self._run(robot), None)) and move.locks <= owned:
+                base.extend(self._plans.granted(robot))
+        end = request.end if rests_at is None else rests_at
+        if base is None or base.node != end and (
+                not self.is_in_force or rests_at is not None or base.node not in owned):
             base = self._bases[robot] = Base(now_s, end, request.report.held)
-            while self._schedule.steps.get(robot):
-                self._schedule.pop(robot)
+            base.nodes, self._has_strayed = owned, True
+            self._plans.drop(robot)
         if rests_at is not None and base.behind:
             base.behind, base.moves, self.has_news = [], [], True
         while base.moves and base.moves[0].end not in owned:
@@ -158,29 +204,54 @@ class Scheduling:
             del base.behind[0]
         if request.goal >= 0:
             base.driven_s = now_s
-        return has_strayed
 
-    def _plan(self, now_s: float) -> None:
-        """Improve the routes, and decide whether they are in force."""
-        schedule, guards = self._schedule, self._situation.site.guards
-        awaited = self._situation.keeper.awaited
-        if schedule.improve(_ATTEMPTS, _STATES):
-            self._period_s, self.has_news = _PERIOD_S, True
-        else:
-            self._period_s = min(2.0 * self._period_s, _PERIOD_MAX_S)
-        self._trouble_s = {robot: self._trouble_s.get(robot, now_s) for robot in (
-            *schedule.without_route(),
-            *(robot for robot, base in self._bases.items()
-              if base.node in guards or awaited.get(robot)))}
-        if not self._trouble_s:
-            self.is_in_force = True
-        elif any(now_s - since_s >= _PATIENCE_S and not self._requests[robot].is_at_work
-                 or schedule.is_cut_off(robot)
-                 for robot, since_s in self._trouble_s.items()):
+    def _judge(self, now_s: float) -> None:
+        """Decide whether a new plan is in force, and when the next is due."""
+        plan = self._plans.plan
+        self._estimates.update(self._plans.snapshot, plan)
+        self.has_news = True
+        self._period_s = _PERIOD_S if plan.has_improved else min(2.0 * self._period_s,
+                                                                 _PERIOD_MAX_S)
+        self._trouble_s = {robot: self._trouble_s.get(robot, now_s) for robot in self._bases
+                           if self._lacks_route(robot)}
+        waits_s = [now_s - since_s for robot, since_s in self._trouble_s.items()
+                   if not self._requests[robot].is_at_work]
+        spared = int(_LOST_SHARE * len(self._bases))
+        if (now_s - self._asked_s >= _PATIENCE_S
+                or sum(wait_s >= _PATIENCE_S for wait_s in waits_s) > spared
+                or max(waits_s, default=0.0) >= _LOST_S
+                or len(plan.cut_off.keys() & self._trouble_s) > spared):
             self.is_in_force = False
-        else:
+            return
+        self.is_in_force |= len(self._trouble_s) <= spared
+        if self._trouble_s:
             self._period_s = 0.5 * _PERIOD_S
-        self._due_s = now_s + self._period_s - 1e-3
+
+    def _lacks_route(self, robot: int) -> bool:
+        """Return whether a robot needs a route that the plan does not have."""
+        plan, site = self._plans.plan, self._situation.site
+        request, node = self._requests[robot], self._bases[robot].node
+        if robot in plan.without_route or node in site.guards:
+            return True
+        if self._plans.schedule.route(robot) or request.goal in (-1, node):
+            return False
+        return node in site.escape or (robot in plan.cut_off and not self.closure(robot)
+                                       and request.count < len(request.report.wanted))
+
+    def awaits_route(self, robot: int) -> bool:
+        """Return whether a robot stands because the planner is still looking for its route."""
+        return self.is_in_force and robot in self._trouble_s
+
+    def closure(self, robot: int) -> Optional[Obstacle]:
+        """Return what people have closed or paused, if that cuts a robot off from its goal."""
+        keeper, site = self._situation.keeper, self._situation.site
+        for lane in pairwise(self._plans.plan.cut_off.get(robot, ())):
+            for node in (lane[1], *site.lock_set(*lane)):
+                if lane in keeper.shut_edges or node in keeper.shut_nodes:
+                    return Obstacle(node, 'shut')
+                if self._restrictions.is_in_paused_area((node,)):
+                    return Obstacle(node, 'paused')
+        return None
 
     def _run(self, robot: int) -> Iterator[TimedMove]:
         """
@@ -193,34 +264,35 @@ class Scheduling:
         if base.is_detained(self._now_s, request):
             return
         passed = {*base.behind, base.node}
-        owned = self._situation.allotted(robot)
-        locked: Counter[int] = Counter()
-        for move, _ in self._schedule.steps.get(robot, ())[:ROUTE_MOVES]:
-            if not passed.isdisjoint(move.path[1:]) or any(
-                    self._schedule.queue(one)[locked[one]] != robot
-                    for one in move.resources if locked[one] or one in owned):
+        schedule, locked = self._plans.schedule, dict.fromkeys(base.nodes, 0)
+        for move in islice(schedule.route(robot), ROUTE_MOVES):
+            if not passed.isdisjoint(move.path[1:]):
                 return
+            for one in move.resources:
+                if one in locked and schedule.queue(one)[locked[one]] != robot:
+                    return
+                locked[one] = locked.get(one, 0) + 1
             yield move
             if move.end == request.goal:
                 return
             passed.update(move.path)
-            locked.update(move.resources)
 
     def leads(self, robot: int) -> bool:
         """Return whether a robot is granted nodes by the schedule; not one that cannot drive."""
         return self.is_in_force and robot in self._bases
 
-    def schedule_of(self, robot: int) -> Optional[Schedule]:
-        """Return the schedule that leads a robot, for estimates."""
-        return self._schedule if self.leads(robot) else None
+    def estimates_for(self, robot: int) -> Optional[Estimates]:
+        """Return the estimates of the plan that leads a robot."""
+        is_planned = self.leads(robot) and robot in self._plans.snapshot.errands
+        return self._estimates if is_planned else None
 
     def lift_calls(self) -> Dict[int, float]:
         """Return the node at which each lift is entered next, and when that robot sets out [s]."""
         calls: Dict[int, float] = {}
         for lift in self._lifts if self.is_in_force else ():
-            for robot in self._schedule.queue(lift.levels[0][1])[:1]:
+            for robot in self._plans.schedule.queue(lift.levels[0][1])[:1]:
                 calls.update(islice((
-                    (node, depart_s) for move, depart_s in self._schedule.steps[robot]
+                    (node, depart_s) for move, depart_s in self._plans.schedule.timed_route(robot)
                     for node in move.path if node in lift.nodes), 1))
         return calls
 
@@ -233,12 +305,22 @@ class Scheduling:
         """Return why a robot may not reserve some nodes now; first: the one that it wants next."""
         move = next(self._run(robot), None)
         if move is None:
-            return Obstacle(first, 'turn')
+            return self.closure(robot) or Obstacle(first, 'turn')
+        if not self._plans.knows_goal(robot, self._requests[robot].goal):
+            return Obstacle(first, 'turn')  # the move was chosen for another goal
         for resource, _ in move.holds:
-            if (other := self._schedule.queue(resource)[0]) != robot:
+            if (other := self._plans.schedule.queue(resource)[0]) != robot:
                 return Obstacle(move.path[1], 'turn', other)
-        wanted = set(nodes).difference(self._situation.allotted(robot))
+        wanted = set(nodes).difference(self._bases[robot].nodes)
         return None if nodes and wanted <= move.locks else Obstacle(first, 'turn')
+
+    def may_follow(self, robot: int, nodes: Nodes) -> bool:
+        """Return whether a move is one node that its owner passes; a long wait is declined."""
+        site, owner = self._situation.site, self._situation.keeper.owner.get(nodes[0], -1)
+        if not (len(nodes) == 1 and self.leads(robot) and self.leads(owner)):
+            return False
+        pose = self._requests[owner].report.pose
+        return dist((pose.x_m, pose.y_m), site.xy[nodes[0]].tolist()) < site.clearance_m
 
     def routes(self) -> Dict[int, Nodes]:
         """Return the route of each robot that drives or is to, from the end of its base."""

@@ -41,9 +41,9 @@ Safety is the keeper's business; a wrong decision here only costs time. The poli
 12. *Single lanes.* A robot does not enter one against oncoming traffic (`oncoming.py`).
 13. *Obstructions.* A robot is given no node from which robots that cannot drive would cut it off
     from its goal, and is not pushed into a trap (`obstructions.py`).
-14. *Schedule.* A small fleet on two-way lanes is given single moves in the order of a schedule
+14. *Schedule.* A fleet on two-way lanes is given single moves in the order of a schedule
     (`scheduling.py`). While that is in force, it takes the place of rules 1, 3, 4, 11 and 12, and
-    its routes keep rule 13.
+    its routes keep rule 13. Robots still move up behind one that is leaving.
 15. *Passing.* A robot that is to pass an obstacle is given its route up to the end of the pass,
     and then the nodes beside it (`passing_grants.py`).
 16. *Deep lanes.* A robot is given no node with a load on it, except to pick it (`lane_access.py`).
@@ -198,6 +198,7 @@ class Traffic:
             self._drop_plans()
             return self._rows(now_s)  # by the rules alone, whose exceptions are not contained
         rows = run(planner, self._drop_plans, self._rows, now_s) or ()
+        run(SCHEDULE, self.scheduling.reset, self.scheduling.ask_for_plan, now_s, rows)
         run(planner, self._drop_plans, self._making_way.step, now_s, not self.waits.is_new)
         return rows
 
@@ -285,7 +286,7 @@ class Traffic:
                 self._give(wish.number, wish.next_unit)
                 self._survey.go_on(wish)
                 held_back = self._held_back(wish)
-            elif (wish.obstacle.kind not in ('held', 'promised') or self.scheduling.is_in_force
+            elif (wish.obstacle.kind not in ('held', 'promised')
                   or wish.obstacle.node in self.obstructions.nodes or not self._follow(wish)):
                 break
             if self.scheduling.is_in_force:
@@ -316,6 +317,8 @@ class Traffic:
         authority to leave it. Returns whether it became heir of the first of these.
         """
         number, unit = wish.number, wish.next_unit
+        if self.scheduling.is_in_force and not self.scheduling.may_follow(number, unit):
+            return False
         free = 0
         while self._claims.is_free_for(number, unit[free]):
             free += 1
@@ -325,7 +328,7 @@ class Traffic:
             return False  # nobody waits in a doorway
         kept = self._claims.not_to_follow_onto(number, unit[free:])
         self._claims.wait_for(kept)  # their holders may be let on before the next robot's turn
-        if kept or self._hindrances.would_ring(wish):
+        if kept or not self.scheduling.is_in_force and self._hindrances.would_ring(wish):
             return False
         if free:
             self._give(number, unit[:free])

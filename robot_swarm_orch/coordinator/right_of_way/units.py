@@ -9,11 +9,9 @@ find out which of them are steps of the route and which are only locked beside i
 
 import numpy as np
 from robot_swarm_orch.routing.single_lanes import SingleLanes
+from robot_swarm_orch.site.escape_routes import CROSSING_NODES
 from robot_swarm_orch.site.lock_sets import BESIDE_MAX
 from robot_swarm_orch.util.graphs import breadth_first
-
-_CROSSING = 4
-"""Nodes of an escape route that a robot passes in one go, if its way leads out behind them."""
 
 
 class Units:
@@ -93,7 +91,7 @@ class Units:
                     return index + 1, node, length_m
                 first = first or (index + 1, node, length_m)
             inside += node in self._escape
-            if first and inside > _CROSSING:
+            if first and inside > CROSSING_NODES:
                 break
         if first is None and length_m and self._has_extras:
             stop = self._stop_for(goal, begin, wanted, start)

@@ -9,55 +9,60 @@ the schedule: one that came early could take the last place and then wait for on
 """
 
 from math import inf
-from typing import Dict, FrozenSet, Iterable, Iterator, List, NamedTuple, Sequence, Tuple
+from typing import Dict, FrozenSet, List, NamedTuple, Sequence, Tuple
 
+import numpy as np
+from robot_swarm_orch.routing.schedule.errands import Holds, RESOURCE
 from robot_swarm_orch.site import Site
-
-Hold = Tuple[int, float, float]
-"""A resource, and from when until when a robot has it reserved [s]."""
 
 _Span = Tuple[float, float]
 
 
 class AreaLimit(NamedTuple):
-    """An area with a limit; `gate` is a resource that a robot holds at the moment it enters."""
+    """
+    An area with a limit; `gate` is a resource that a robot holds at the moment it enters.
+
+    is_inside: for each resource, whether it is one of `nodes`.
+    """
 
     gate: int
     nodes: FrozenSet[int]
     robots_max: int
+    is_inside: np.ndarray
 
-    def stays(self, holds: Iterable[Hold]) -> List[_Span]:
-        """Return from when until when a robot with these holds is in the area [s]."""
-        spans: List[_Span] = []
-        for since_s, until_s in sorted(hold[1:] for hold in holds if hold[0] in self.nodes):
+    def stays(self, holds: Holds) -> Dict[int, List[_Span]]:
+        """Return from when until when each robot is in the area [s]."""
+        stays: Dict[int, List[_Span]] = {}
+        inside = holds[self.is_inside[holds[:, RESOURCE].astype(int)]].tolist()
+        for robot, _, since_s, until_s in sorted(inside, key=lambda hold: hold[2]):
+            spans = stays.setdefault(int(robot), [])
             if spans and since_s <= spans[-1][1]:
                 spans[-1] = spans[-1][0], max(spans[-1][1], until_s)
             else:
                 spans.append((since_s, until_s))
-        return spans
+        return stays
 
-    def whole(self, spans: Iterable[_Span]) -> Iterator[Hold]:
-        """Yield holds on all nodes of the area."""
-        return ((node, *span) for span in spans for node in self.nodes)
+    def whole(self, robot: int, spans: Sequence[_Span]) -> Holds:
+        """Return holds on all nodes of the area."""
+        return np.array([(robot, node, *span) for span in spans for node in self.nodes],
+                        dtype=float).reshape(-1, 4)
 
-    def while_full(self, robots: Iterable[Sequence[Hold]]) -> Iterator[Hold]:
-        """Yield holds on all nodes for the times at which some robots fill the area."""
-        inside, since_s = 0, -inf
-        for at_s, change in sorted(one for holds in robots for span in self.stays(holds)
+    def while_full(self, holds: Holds) -> Holds:
+        """Return holds on all nodes for the times at which some robots fill the area."""
+        inside, since_s, full = 0, -inf, []
+        for at_s, change in sorted(one for spans in self.stays(holds).values() for span in spans
                                    for one in zip(span, (1, -1))):
             if inside == self.robots_max and change < 0:
-                yield from self.whole([(since_s, at_s)])
+                full.append((since_s, at_s))
             inside += change
             if inside == self.robots_max and change > 0:
                 since_s = at_s
-
-    def has_room_s(self, robot: int, left_s: Dict[int, float]) -> float:
-        """Return from when a robot may enter, given when those before it will have left [s]."""
-        others_s = sorted(at_s for other, at_s in left_s.items() if other != robot)
-        return others_s[-self.robots_max] if len(others_s) >= self.robots_max else -inf
+        return self.whole(-1, full)
 
 
 def limits_of(site: Site) -> List[AreaLimit]:
     """Return the limits of a site; their gates are numbered after the nodes."""
-    return [AreaLimit(site.node_count + index, frozenset(area.nodes), area.robots_max)
+    resources = np.arange(site.node_count + len(site.areas))
+    return [AreaLimit(site.node_count + index, frozenset(area.nodes), area.robots_max,
+                      np.isin(resources, list(area.nodes)))
             for index, area in enumerate(site.areas) if area.robots_max]

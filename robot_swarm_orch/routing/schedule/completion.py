@@ -7,46 +7,49 @@ That happens on tight sites, where robots have to make way several times. The de
 such moves. They begin where all present routes end, so they conflict with none.
 """
 
-from typing import Dict, List, Mapping, Optional, Sequence
+from typing import List, Optional, Tuple
 
+import numpy as np
 from robot_swarm_orch.routing.deadlock_solver import Moves, Problem, solve, Work
-from robot_swarm_orch.routing.schedule.errands import Errand, Step, Walk
+from robot_swarm_orch.routing.schedule.errands import DEPART, Steps
+from robot_swarm_orch.routing.schedule.fleet import Fleet
 
 _WORK_MAX = 3000
 """Units of solver work for each stop, about ten milliseconds."""
 
 
-def completed(errands: Mapping[int, Errand], routes: Mapping[int, Sequence[Step]],
-              first: int) -> Optional[Dict[int, List[Step]]]:
+def completed(fleet: Fleet, steps: Steps, first: int) -> Optional[Steps]:
     """
-    Return the routes, extended so that one robot reaches its stops; None if that takes too long.
+    Return the steps, extended so that one robot reaches its stops; None if that takes too long.
 
-    The times of the added steps give only their order.
+    The times of the new steps give only their order.
     """
-    moves, walk = errands[first].moves, Walk(errands[first])
-    for step in routes[first]:
-        walk.take(step.move)
-    extended = {robot: list(steps) for robot, steps in routes.items()}
-    robot_at = {steps[-1].move.end if steps else errands[robot].node: robot
-                for robot, steps in routes.items()}
-    if len(robot_at) < len(routes):  # one moves up behind another, or was pushed there by hand
+    moves, access = fleet.moves, dict(enumerate(fleet.access))
+    at = {robot: errand.node for robot, errand in enumerate(fleet.errands)}
+    goals = [stop.node for stop in reversed(fleet.errands[first].stops)]
+    order: List[Tuple[int, int, float]] = []
+
+    def take(robot: int, number: int) -> None:
+        order.append((robot, number, float(len(order))))
+        at[robot] = moves.all[number].end
+        if robot == first and goals[-1:] == [at[robot]]:
+            goals.pop()
+    for robot, number in steps[:, :DEPART].astype(int).tolist():
+        take(robot, number)
+    robot_at = {node: robot for robot, node in at.items()}
+    if len(robot_at) < len(at):  # one moves up behind another, or was pushed there by hand
         return None
-    at_s = max((steps[-1].depart_s for steps in routes.values() if steps), default=0.0)
-    while walk.stops:
+    while goals:
         found = _within_limit(solve(moves.graph, Problem(
-            {robot: node for node, robot in robot_at.items()}, first, walk.stops[0].node,
-            barred={robot: one.open_moves.barred for robot, one in errands.items()},
-            closed_nodes=errands[first].open_moves.closed_nodes,
-            closed_to={robot: one.open_moves.closed_lanes for robot, one in errands.items()})))
+            dict(at), first, goals[-1], closed_nodes=access[first].closed_nodes,
+            barred={robot: one.barred for robot, one in access.items()},
+            closed_to={robot: one.closed_lanes for robot, one in access.items()})))
         if not found:
             return None
-        for move in (moves.along[one.path] for one in found):
-            robot = robot_at[move.end] = robot_at.pop(move.start)
-            at_s += 1.0
-            extended[robot].append(Step(move, at_s))
-            if robot == first:
-                walk.take(move)
-    return extended
+        for move in found:
+            robot_at[move.end] = robot_at.pop(move.start)
+            take(robot_at[move.end], moves.along[move.path].number)
+    return np.array(order)
 
 
 def _within_limit(work: Work[Optional[Moves]]) -> Optional[Moves]:

@@ -1,32 +1,45 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The moves of a site with their durations, and how long each keeps its nodes reserved."""
+"""
+The moves of a site with their durations, and how long each keeps its nodes reserved.
 
-from heapq import heapify, heappop, heappush
+This is all that the planner knows of a site. Doors, lifts, areas, free zones and escape routes
+decide here which moves exist, what they reserve, and where a route may end.
+"""
+
+from functools import cached_property
+from itertools import pairwise
 from math import atan2, inf
-from typing import Dict, FrozenSet, List, NamedTuple, Tuple
+from typing import Dict, FrozenSet, Iterator, List, NamedTuple, Sequence, Tuple
 
+import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.move_graph import Lane, Move, MoveGraph
-from robot_swarm_orch.routing.planning import stop_cost_s, turn_cost_s, turn_time_s
-from robot_swarm_orch.routing.schedule.area_limits import AreaLimit, limits_of
+from robot_swarm_orch.routing.planning import (
+    stop_cost_s, turn_cost_s, turn_costs_s, turn_time_s, turn_times_s)
+from robot_swarm_orch.routing.schedule.area_limits import limits_of
+from robot_swarm_orch.routing.schedule.kernel import MoveArrays
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.escape_routes import CROSSING_NODES
 from robot_swarm_orch.types import Nodes
-from robot_swarm_orch.util.bounded_dict import BoundedDict
 
 _GRANT_S = 0.3
 """From the release of a node until the next robot has its grant [s]."""
 
+_FOLLOW_S = 0.1
+"""A robot that follows closely sets out at least this long after its next node is clear [s]."""
+
 _DRIVING_SHARE = 0.15
 """Driving costs this much more than waiting, so that a robot that is early stands still."""
 
-LANES_MAX = 1000
-"""Sites with more directed lanes get no schedule, which bounds the time of a decision."""
+LANES_MAX = 5000
+"""Sites with more directed lanes get no schedule, which bounds the time of a plan."""
 
 _TINY_SITE_LANES = 20
 """With no more through lanes than this, robots meet mostly at dead ends, whose lanes count too."""
 
-_TABLES, _VIEWS = 256, 16
+_IN_ESCAPE_S = 1000.0
+"""The cost of a move that ends in an escape route which the robot could cross in one go [s]."""
 
 
 def suits(site: Site) -> bool:
@@ -39,8 +52,7 @@ def why_unsuited(site: Site) -> str:
     lanes = [(a, b) for a, following in enumerate(site.successors) for b in following]
     if len(lanes) > LANES_MAX:
         return f'the site has {len(lanes):,} directed lanes, more than {LANES_MAX:,}'
-    if site.free_zones or site.escape:
-        return f'the site has {"free zones" if site.free_zones else "escape routes"}'
+    lanes = [lane for lane in lanes if site.free_zone_on(*lane) is None]
     stubs = frozenset(site.stubs)
     through = [(a, b) for a, b in lanes if a not in stubs and b not in stubs]
     counted = through if len(through) > _TINY_SITE_LANES else lanes
@@ -56,7 +68,7 @@ class TimedMove(NamedTuple):
     areas that it enters. passes_s: when it reaches each node of `path` after the first. holds:
     when each resource is released; `end` not before it is reached. clear_s: when `start` is
     released. penalty_s: its cost beyond its time, unless `end` is a stop. areas: those that it
-    touches, and when it has left each; inf if it ends there.
+    touches by index, and when it has left each; inf if it ends there.
     """
 
     number: int
@@ -72,22 +84,15 @@ class TimedMove(NamedTuple):
     penalty_s: float
     first_yaw_rad: float
     last_yaw_rad: float
-    areas: Tuple[Tuple[AreaLimit, float], ...]
-
-
-Turns = Dict[int, float]
-"""The moves from one node by number, each with the time lost before it by turning [s]."""
-
-Delays = FrozenSet[Tuple[Lane, float]]
-"""Lanes with an obstacle, each with the expected wait [s]."""
+    areas: Tuple[Tuple[int, float], ...]
 
 
 class TimedMoves:
     """
-    All moves of a site.
+    All moves of a site, numbered by their start.
 
-    rolling, after_stop: for each move, the Turns into the next one without and with a stop.
     lead_s: a robot needs its nodes this long before it departs, or it has to brake.
+    may_rest: for each node, whether a robot may stay there only to make way.
     """
 
     def __init__(self, site: Site, robot: RobotConfig):
@@ -95,41 +100,80 @@ class TimedMoves:
         self.site, self.robot, self._stop_s = site, robot, stop_cost_s(robot)
         self.lead_s = _GRANT_S + robot.react_s + robot.brake_distance_m / robot.speed_mps
         self.areas = limits_of(site)
-        graph = self.graph = MoveGraph(site, robot.speed_mps)
-        self.all = [self._timed(number, move) for number, move in enumerate(
-            move for node in site.points for move in graph.moves_from(node))]
+        self.resource_count = site.node_count + len(site.areas)
+        self.graph = MoveGraph(site, robot.speed_mps)
+        self.all = [self._timed(number, *move) for number, move in enumerate(
+            move for node in site.points for move in self._moves_from(node))]
         self.along = {move.path: move for move in self.all}
-        self._from: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
-        self.into: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
-        self.over: Dict[Lane, List[int]] = {}  # the numbers of the moves that drive a lane
+        self.out_of: Dict[int, List[TimedMove]] = {node: [] for node in site.points}
+        # The numbers of the moves that end on a node, lock it, or drive a lane.
+        self.into: Dict[int, List[int]] = {}
+        self.locking: Dict[int, List[int]] = {}
+        self.over: Dict[Lane, List[int]] = {}
         for move in self.all:
-            for lane in zip(move.path, move.path[1:]):
+            self.out_of[move.start].append(move)
+            self.into.setdefault(move.end, []).append(move.number)
+            for node in move.locks:
+                self.locking.setdefault(node, []).append(move.number)
+            for lane in pairwise(move.path):
                 self.over.setdefault(lane, []).append(move.number)
-            self._from[move.start].append(move)
-            self.into[move.end].append(move)
-        self.rolling = [self.turns(move.end, move.last_yaw_rad, True) for move in self.all]
-        self.after_stop = [self.turns(move.end, move.last_yaw_rad, False) for move in self.all]
-        self._views: BoundedDict[object, OpenMoves] = BoundedDict(_VIEWS)
+        self.may_rest = np.ones(self.resource_count, dtype=bool)
+        self.may_rest[list(site.escape.union(*(zone.doors for zone in site.free_zones)))] = False
+        self.arrays = self._arrays()
 
-    def turns(self, node: int, yaw_rad: float, is_rolling: bool) -> Turns:
-        """Return the moves of a robot that arrives at a node with a heading."""
-        return {move.number: self._turn_s(move.first_yaw_rad - yaw_rad, is_rolling)
-                for move in self._from[node]}
+    def turn_s(self, yaw_rad: float, move: TimedMove, is_rolling: bool) -> float:
+        """Return the time that a robot loses before a move if it arrives with a heading."""
+        return self._turn_s(move.first_yaw_rad - yaw_rad, is_rolling)
 
-    def open_to(self, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
-                closed_lanes: FrozenSet[Lane], delays: Delays = frozenset()) -> 'OpenMoves':
-        """Return the moves that enter no `barred` node, and lock or drive nothing closed."""
-        key = barred, closed_nodes, closed_lanes, delays
-        if key not in self._views:
-            self._views[key] = OpenMoves(self, *key)
-        self._views.move_to_end(key)
-        return self._views[key]
+    @cached_property
+    def turns(self) -> Tuple[np.ndarray, np.ndarray]:
+        """Return the move before and the move after each turn."""
+        pairs = np.array([(move.number, after.number) for move in self.all
+                          for after in self.out_of[move.end]], dtype=np.int32).reshape(-1, 2)
+        return pairs[:, 0], pairs[:, 1]
+
+    def _arrays(self) -> MoveArrays:
+        def column(name: str, kind: type = float) -> np.ndarray:
+            return np.array([getattr(move, name) for move in self.all], dtype=kind)
+        before, after = self.turns
+        angles = column('first_yaw_rad')[after] - column('last_yaw_rad')[before]
+        return MoveArrays(
+            np.array(list(map(self._lead_s, self.all))), column('start', int), column('end', int),
+            column('drive_s'), column('clear_s'), column('penalty_s'),
+            np.searchsorted(column('start', int), np.arange(self.resource_count + 1)),
+            np.searchsorted(before, np.arange(len(self.all))), turn_costs_s(angles, self.robot),
+            turn_times_s(angles, self.robot) + self._stop_s,
+            *_packed([move.holds for move in self.all]),
+            *_packed([move.areas for move in self.all]),
+            np.array([area.robots_max for area in self.areas], dtype=int))
+
+    def _lead_s(self, move: TimedMove) -> float:
+        """Return `lead_s`, less the time for which a robot can follow another towards the end."""
+        site, robot = self.site, self.robot
+        if not (robot.follow_closely and len(move.path) == 2 and site.may_move_up(*move.path)):
+            return self.lead_s
+        return max(_FOLLOW_S, self.lead_s - max(
+            0.0, move.drive_s - site.clearance_m / robot.speed_mps))
+
+    def _moves_from(self, start: int) -> Iterator[Tuple[Move, float]]:
+        """Yield the moves from a node with their extra costs; one move crosses an escape route."""
+        escape = self.site.escape
+        for first in self.graph.moves_from(start):
+            moves, seen = [first], set(first.path)
+            for move in moves:  # grows while it is traversed
+                goes_on = (start not in escape and move.end in escape
+                           and len(move.path) - 1 <= CROSSING_NODES)
+                yield move, _IN_ESCAPE_S * goes_on
+                for after in self.graph.moves_from(move.end) if goes_on else ():
+                    if seen.isdisjoint(after.path[1:]):
+                        seen.add(after.end)
+                        moves.append(self.graph.move_along(move.path + after.path[1:]))
 
     def _turn_s(self, angle_rad: float, is_rolling: bool) -> float:
         return (turn_cost_s(angle_rad, self.robot) if is_rolling
                 else turn_time_s(angle_rad, self.robot) + self._stop_s)
 
-    def _timed(self, number: int, move: Move) -> TimedMove:
+    def _timed(self, number: int, move: Move, extra_s: float) -> TimedMove:
         site, at_s, is_rolling = self.site, 0.0, True
         yaws: List[float] = []
         passes_s = []
@@ -152,62 +196,23 @@ class TimedMoves:
             at_s += site.edge_length_m(a, b) / speed_mps
             passes_s.append(at_s)
         released_s[move.end] = at_s
-        penalty_s = _DRIVING_SHARE * at_s + (
+        penalty_s = extra_s + _DRIVING_SHARE * at_s + (
             site.pass_cost_s.item(move.end) if site.place_at(move.end) else 0.0)
         held_s = {node: released_s.get(node, at_s) for node in sorted({move.start, *move.locks})}
-        areas = tuple((area, inf if move.end in inside else max(map(held_s.__getitem__, inside)))
-                      for area in self.areas if (inside := area.nodes.intersection(held_s)))
+        areas = tuple((index, inf if move.end in inside else max(map(held_s.__getitem__, inside)))
+                      for index, area in enumerate(self.areas)
+                      if (inside := area.nodes.intersection(held_s)))
         holds = {**{node: held_s[node] for node in sorted(move.locks)},
-                 **{area.gate: 0.0 for area, _ in areas if move.start not in area.nodes}}
+                 **{self.areas[index].gate: 0.0 for index, _ in areas
+                    if move.start not in self.areas[index].nodes}}
         return TimedMove(number, move.start, move.end, move.path, move.locks, frozenset(holds),
                          at_s, tuple(passes_s), tuple(holds.items()), held_s[move.start],
                          penalty_s, yaws[0], yaws[-1], areas)
 
 
-class OpenMoves:
-    """The moves that one robot may make, and what they cost without traffic."""
-
-    def __init__(self, moves: TimedMoves, barred: FrozenSet[int], closed_nodes: FrozenSet[int],
-                 closed_lanes: FrozenSet[Lane], delays: Delays = frozenset()):
-        """Find the open moves; see `TimedMoves.open_to`."""
-        self._moves, self.barred = moves, barred
-        self.closed_nodes, self.closed_lanes = closed_nodes, closed_lanes
-        self.is_open = [
-            barred.isdisjoint(move.path[1:]) and closed_nodes.isdisjoint(move.locks)
-            and closed_lanes.isdisjoint(zip(move.path, move.path[1:])) for move in moves.all]
-        self.waits_s = [0.0] * len(moves.all)  # for obstacles, before each move
-        for lane, delay_s in sorted(delays):
-            for number in moves.over.get(lane, ()):
-                self.waits_s[number] += delay_s
-        self._tables: BoundedDict[int, List[float]] = BoundedDict(_TABLES)
-
-    def costs_to(self, goal: int) -> List[float]:
-        """Return for each move the cost from its departure to a goal [s]; inf without a route."""
-        if goal not in self._tables:
-            self._tables[goal] = self._search(goal)
-        self._tables.move_to_end(goal)
-        return self._tables[goal]
-
-    def leads(self, start: int, goal: int) -> bool:
-        """Return whether there is a route from one node to another."""
-        costs_s = self.costs_to(goal)
-        return start == goal or any(costs_s[number] < inf
-                                    for number in self._moves.turns(start, 0.0, False))
-
-    def _search(self, goal: int) -> List[float]:
-        moves, is_open = self._moves, self.is_open
-        costs_s = [inf] * len(moves.all)
-        heap = [(move.drive_s, move.number)  # a goal may be of another version of the site
-                for move in moves.into.get(goal, ()) if is_open[move.number]]
-        heapify(heap)
-        while heap:
-            cost_s, number = heappop(heap)
-            if costs_s[number] < inf:
-                continue
-            costs_s[number] = cost_s
-            cost_s += self.waits_s[number]
-            for before in moves.into[moves.all[number].start]:
-                if is_open[before.number] and costs_s[before.number] == inf:
-                    heappush(heap, (before.drive_s + before.penalty_s + cost_s
-                                    + moves.rolling[before.number][number], before.number))
-        return costs_s
+def _packed(
+        rows: Sequence[Sequence[Tuple[int, float]]]) -> Tuple[np.ndarray, np.ndarray, np.ndarray]:
+    """Return where each row of pairs begins, all their first values, and all their second."""
+    return (np.cumsum([0, *map(len, rows)]),
+            np.array([pair[0] for row in rows for pair in row], dtype=int),
+            np.array([pair[1] for row in rows for pair in row], dtype=float))
