@@ -41,6 +41,7 @@ from robot_swarm_orch.nodes.coordinator.load_service import LoadService
 from robot_swarm_orch.nodes.coordinator.obstacle_cache import ObstacleCache
 from robot_swarm_orch.nodes.coordinator.obstacle_service import ObstacleService
 from robot_swarm_orch.nodes.coordinator.order_topics import OrderTopics
+from robot_swarm_orch.nodes.coordinator.planner_process import PlannerProcess
 from robot_swarm_orch.nodes.coordinator.reading_desk import ReadingDesk
 from robot_swarm_orch.nodes.coordinator.report_service import ReportService
 from robot_swarm_orch.nodes.coordinator.robot_topics import (  # noqa: F401 - released names
@@ -117,6 +118,9 @@ class CoordinatorNode(Host):
         self._plugins = PluginHost(config, lambda text: self.event_log.event(
             'plugin_failed', WARNING, reason=text))
         self.resources.callback(self._plugins.close)
+        plan_runner = PlannerProcess(lambda text: self.event_log.event(
+            'planner_failed', WARNING, reason=text))
+        self.resources.callback(plan_runner.close)
         folder = run_folder(options.data_dir, self.run)
         self._store = FileStore(folder, f'{self.site_id}/{config.cluster_id}/{config.node_id}')
         self.resources.callback(self._store.close)
@@ -139,7 +143,7 @@ class CoordinatorNode(Host):
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
                 group_id=FOUNDED | (2 + secrets.randbits(60)), workshop=workshop(),
                 lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen),
-                plugins=self._plugins)
+                plugins=self._plugins, plan_runner=plan_runner)
         self._replica = self._kept.opened(self.site, make)
         self._errors = InternalErrors(self, config.node_id, self._replica.containment)
         self._contained = self._replica.containment.call

@@ -13,6 +13,7 @@ Numba keeps its files beside the source, or below the user's cache folder where 
 Without any place to write, each process compiles anew. A process pays some 110 MiB of memory for
 it, once; one that cannot afford that is started with NUMBA_DISABLE_JIT=1, as Numba's own switch
 is called, and does not even import it. Bring-up and launch files do so (`bringup.LEAN`).
+The process of the traffic planner always uses it.
 """
 
 import os

@@ -36,7 +36,8 @@ are longer simulations and searches, or start more fleets over DDS:
     containment_over_dds, edge_beside_others, fleet_bytes, frames, inputs_that_fail,
     insight_over_dds, interrupted_start, lidars_over_dds, lifts_over_dds, model_rollout_over_dds,
     offload_over_dds, operations_over_dds, report_glance, running, rviz_over_dds, shift_leader,
-    passing_over_dds, simulation_time_over_dds, site_over_dds, unknown_robot]
+    passing_over_dds, planner_over_dds, planner_process, simulation_time_over_dds, site_over_dds,
+    unknown_robot]
   package: [cpp_consumer]
   passing: [passing_fleet, passing_limits]
   right_of_way: [authority_invariant, authority_mutants, authority_of_heirs*, blocked_ways, jams,
