@@ -25,6 +25,7 @@ from robot_swarm_orch.coordinator.back_pressure import BackPressure
 from robot_swarm_orch.coordinator.buttons import Buttons
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
 from robot_swarm_orch.coordinator.containment import WorkingOn
+from robot_swarm_orch.coordinator.deep_lane_guard import DeepLaneGuard
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.grant_sending import GrantSending
 from robot_swarm_orch.coordinator.intake import (
@@ -36,7 +37,6 @@ from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
 from robot_swarm_orch.coordinator.questions import Questions
-from robot_swarm_orch.coordinator.recovery.lane_guard import LaneGuard
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
@@ -472,7 +472,7 @@ class Leader:
             'deep lanes', False, self.availability.is_out_of_turn, order)
 
     def _lane_guard(self):
-        return LaneGuard(self._site, self.state, self.lane_access, lambda robot: (
+        return DeepLaneGuard(self._site, self.state, self.lane_access, lambda robot: (
             self._is_paused(robot) or self.availability.has_failed(robot)))
 
     def housekeeping(self, now_ms):

@@ -13,12 +13,12 @@ from dataclasses import replace
 from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.context import Context
+from robot_swarm_orch.coordinator.deep_lane_guard import DeepLaneGuard
 from robot_swarm_orch.coordinator.event_log.wording import rejection_text
 from robot_swarm_orch.coordinator.fire_panels import FirePanels
 from robot_swarm_orch.coordinator.order_group_commands import (
     Answer, GroupCommands, OF_GROUPS, sum_up)
 from robot_swarm_orch.coordinator.questions import Questions
-from robot_swarm_orch.coordinator.recovery.lane_guard import LaneGuard
 from robot_swarm_orch.coordinator.recovery.planner import plan_recovery
 from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.coordinator.reports import ReportBook
@@ -58,7 +58,7 @@ class Requests:
                  changing: SiteChanges,
                  panels: FirePanels, questions: Questions, command: Callable[..., CommandSent],
                  is_coming: Callable[[str], bool],
-                 lane_guard: Optional[Callable[[], LaneGuard]] = None):
+                 lane_guard: Optional[Callable[[], DeepLaneGuard]] = None):
         """
         Have none yet.
 

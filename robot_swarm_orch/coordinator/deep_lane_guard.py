@@ -19,7 +19,7 @@ from robot_swarm_orch.domain.recovery import PlanRecovery, RecoveryPlan
 from robot_swarm_orch.site import Site
 
 
-class LaneGuard:
+class DeepLaneGuard:
     """Answers by the state as it is now."""
 
     def __init__(self, site: Site, state: BaseFleet, access: LaneAccess,
