@@ -98,6 +98,8 @@ class Eligibility:
     def _why_not(self, name: str, lane: Lane) -> Optional[Code]:
         bar = (self._why_never(name, lane) or self.why_not_idle(name)
                or self.why_no_order(name))
+        if bar is Bar.NO_ROUTE and self._lacks_only_reach(name):
+            return Bar.OUT_OF_REACH
         if bar is not None:
             return bar
         robot = self.for_orders(self.candidate(name))
@@ -105,6 +107,12 @@ class Eligibility:
         if bar is None and not robot.lasts(self.to_goal_s(name, lane), lane):
             bar = Bar.CHARGING if name in self._charging.plan.busy else Bar.LOW_BATTERY
         return bar
+
+    def _lacks_only_reach(self, name: str) -> bool:
+        """Return whether a robot can drive everywhere, so that only a height can bar a place."""
+        view = self._view
+        return view.site.has_reach_limits and view.node(name) >= 0 and bool(
+            view.lanes(name).usable_from(view.node(name))[list(view.site.points)].all())
 
     def _why_no_route(self, name: str, lane: Lane) -> Optional[Code]:
         view, goals = self._view, list(lane.goals(self._pick_nodes))

@@ -88,6 +88,9 @@ def why_not_settle(state: BaseFleet, order: OrderRecord) -> Optional[str]:
     if order.state not in (State.DROP_IN_DOUBT, State.SET_DOWN_IN_DOUBT):
         return None
     place = order.place('drop' if order.state == State.DROP_IN_DOUBT else 'set_down')
+    if not place:
+        return (f'order {order.order_id} had no drop place, so {order.load} was not delivered. '
+                'Record where the load is with `swarm recover`')
     why_not = state.ledger.why_full(place, order.load)
     return why_not and (f'{why_not}, so {order.load} cannot be there. Correct the stock first, '
                         'or record where the load is with `swarm recover`')
