@@ -195,10 +195,21 @@ class Problem:
             self._without_penalties(goals, costs_s, reach)
         if not all(isnan(robot.range_s) for robot in robots):
             costs_s = travel.for_battery(costs_s)
+            if reach is not None:
+                self._use_direct_routes(goals, costs_s, reach)
         self.able_s = allowed(robots, lanes, self.times_s, costs_s=costs_s)
         self.able_s[is_apart] = np.inf
         self.free_in_s = np.array([robot.free_in_s for robot in robots])
         self.idle_count = int((self.free_in_s == 0.0).sum())
+
+    def _use_direct_routes(self, goals, costs_s, reach):
+        """Leave out the penalties for which a full battery would never last for an order."""
+        tails_s = np.array([min(lane.tail_s, lane.step_s) for lane in self.lanes])
+        for row, robot in enumerate(self.robots):
+            for column in np.flatnonzero((tails_s < robot.range_s) & (
+                    costs_s[row] + tails_s > robot.range_s)).tolist() if robot.is_full else ():
+                costs_s[row, column] = min(costs_s[row, column],
+                                           reach.way_s(robot.name, robot.node, *goals[column]))
 
     def _without_penalties(self, goals, costs_s, reach):
         """Scale travel times and bids to the quickest routes, which a schedule takes."""
