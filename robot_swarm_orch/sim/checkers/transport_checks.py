@@ -5,7 +5,7 @@
 from dataclasses import dataclass, replace
 from itertools import count, takewhile
 import re
-from typing import Callable, Dict, Mapping, Optional, Set, Tuple
+from typing import Callable, Collection, Dict, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.action_parameters import Parameters
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD
@@ -49,8 +49,13 @@ class TransportChecker(Checker):
     Orders with place groups are not followed.
     """
 
-    def __init__(self, orders: Mapping[str, Order]):
-        """Follow the transports in `orders`, a mapping that grows as clients submit them."""
+    def __init__(self, orders: Mapping[str, Order], excused: Collection[str] = ()):
+        """
+        Follow the transports in `orders`, a mapping that grows as clients submit them.
+
+        excused: the orders that people have interfered with, which the stock checker follows.
+        """
+        self._excused = excused
         self.stranded: Set[str] = set()  # orders whose load a person took off the robot
         self.rescued: Set[str] = set()   # original orders for which a rescue has picked
         self._orders = orders
@@ -157,6 +162,8 @@ class TransportChecker(Checker):
             self._report(happening, f'with the parameters {dict(given)}, not {dict(ordered)}')
 
     def _report(self, happening: Happening, text: str) -> None:
+        if original_of(happening.order) in map(original_of, self._excused):
+            return
         verb = 'picks' if happening.kind == 'pick' else 'drops'
         self.report(happening.time_s, f'{happening.robot} {verb} for {happening.order} at '
                     f'{happening.place}, {text}')
