@@ -69,6 +69,12 @@ def test_an_order_that_fails_with_a_rescued_one_is_found(steps, found):
     assert checker.violations == ['p has failed with o, whose loads were rescued'] * found
 
 
+@pytest.mark.parametrize('excused, findings', [('o', 0), ('other', 1)])
+def test_a_pick_after_a_false_statement_is_left_to_the_stock_checker(excused, findings):
+    checker = transported((*STRANDED, ('pick', 'o.r1', 'A')), TransportChecker(ORDERS, {excused}))
+    assert len(checker.violations) == findings
+
+
 def test_each_leg_of_a_sequence_may_be_picked_once():
     transport, judge = transported((STRANDED[0], ('drop', 'o', 'B', HEIGHT))), OrderJudge()
     judge.feed(Happening(1.0, 'pick_started', 'a', 'o', 'A'))

@@ -12,7 +12,7 @@ from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.lidar_checks import BlindDrivingChecker
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
-from robot_swarm_orch.sim.checkers.transport_checks import original_of
+from robot_swarm_orch.sim.checkers.transport_checks import original_of, TransportChecker
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Event
@@ -28,8 +28,9 @@ class ScenarioCheckers(VehicleCheckers):
         """Judge a fleet that has not started yet."""
         super().__init__(fleet)
         orders = [timed.order for timed in fleet.script.orders]
-        self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups,
-                                     self.stock.excuses.orders if self.stock else ())
+        excused = self.stock.excuses.orders if self.stock else ()
+        self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups, excused)
+        self.transport = TransportChecker({}, excused)
         self.ack = _SubmissionChecker({order.order_id for order in orders})
         if fleet.script.check_log or any(map(_changes_destination, fleet.script.events)):
             self.snapshots = SnapshotChecker()
