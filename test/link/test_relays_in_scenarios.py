@@ -38,7 +38,8 @@ HALL = {
     'expect': [{'order': 'a', 'state': 'done'}], 'duration_s': 40}
 FAR_ROBOT = {**HALL, 'events': [{'at_s': 10, 'stop': 'r2'}], 'expect': [
     *HALL['expect'], {'order': 'b', 'state': 'assigned', 'by_s': 12}], 'orders': [
-    *HALL['orders'], {'order_id': 'b', 'kind': 'go', 'drop': 'pad_2', 'robot': 'r2', 'at_s': 6}]}
+    *HALL['orders'], {'order_id': 'b', 'kind': 'go', 'drop': 'pad_2', 'robot': 'r2', 'at_s': 6}],
+    'coordinator': {'schedule_robots_max': 0}}  # a schedule grants the spot only near the zone
 
 
 def stops_only_for_robots_that_use_the_relay(monkeypatch):
