@@ -34,12 +34,12 @@ HALL = {
                    'pad_1': ['storage', 'square', 0, 16.5], 'pad_2': ['storage', 'square', 6.5, 9],
                    'pad_3': ['storage', 'square', 6.5, 16]}},
     'robots': {'r1': {'at': 'park_1'}, 'r2': {'at': 'park_2'}}, 'relays': 2, 'step_s': 0.1,
+    'coordinator': {'schedule_robots_max': 0},  # a schedule grants a spot only near the zone
     'orders': [{'order_id': 'a', 'kind': 'go', 'drop': 'pad_1', 'robot': 'r1'}],
     'expect': [{'order': 'a', 'state': 'done'}], 'duration_s': 40}
 FAR_ROBOT = {**HALL, 'events': [{'at_s': 10, 'stop': 'r2'}], 'expect': [
     *HALL['expect'], {'order': 'b', 'state': 'assigned', 'by_s': 12}], 'orders': [
-    *HALL['orders'], {'order_id': 'b', 'kind': 'go', 'drop': 'pad_2', 'robot': 'r2', 'at_s': 6}],
-    'coordinator': {'schedule_robots_max': 0}}  # a schedule grants the spot only near the zone
+    *HALL['orders'], {'order_id': 'b', 'kind': 'go', 'drop': 'pad_2', 'robot': 'r2', 'at_s': 6}]}
 
 
 def stops_only_for_robots_that_use_the_relay(monkeypatch):
