@@ -310,6 +310,7 @@ class OrderReason(Bar):
     LOAD_UNSUITABLE = Code(ERROR, '{place} holds a {kind}, which {drop} does not accept')
     NEAREST_FREE = Code(INFO, 'the nearest free place')
     NO_CHARGER = Code(INFO, 'no charger is free')
+    CHARGERS_REMOVED = Code(ERROR, 'the last charger was removed from the site')
     CHARGER_IN_USE = Code(INFO, '{place} is in use')
     CHARGER_NEEDED = Code(INFO, '{place} is needed by robots with low batteries')
     CHARGER_DEAD = Code(ERROR, '{place} gives no current')

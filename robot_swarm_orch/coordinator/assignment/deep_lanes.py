@@ -17,6 +17,7 @@ from typing import Callable, Dict, Iterable, Iterator, List, Optional, Sequence,
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied, robot_in
+from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason, WILL_PASS
@@ -231,10 +232,18 @@ class DeepLanes:
                 others += (one for one in planned[group] if not state.live[one].named_load)
         others += (one for one in state.engaged if not state.live[one].place('pick')
                    and place in self.groups.get(state.live[one].place_group('pick'), ()))
+        others = [one for one in others if not self._needs_it_gone(state.live[one], place)]
         # A loaded robot cannot count on an order that may need this very robot.
         return dropping_at(state, place) or next((
             one.order_id for one in self._able(others, order)
             if one.robot or order.state not in saga.CARRYING), None)
+
+    def _needs_it_gone(self, order: OrderRecord, place: str) -> bool:
+        """Return whether an order picks another load at a place, or first drops behind it."""
+        lane, pick = self._site.deep_lane_of(place), order.place('pick')
+        if pick == place:
+            return not order.robot and bool(why_absent(self._state.ledger, order, place))
+        return bool(lane and order.legs and pick and order.place('drop') in _behind(lane, place))
 
     def _picks_of(self, place: str) -> Sequence[str]:
         """Return the open orders that name the load at a place, or that place as their pick."""

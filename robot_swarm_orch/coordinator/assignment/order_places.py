@@ -113,6 +113,8 @@ class OrderPlaces:
         held = events.OrderHeld(order.order_id, reason)
         if reason.part(OrderReason.LOAD_IS_THERE):  # it must not fetch the load back later
             return [events.OrderGivenUp(order.order_id, why_not)]
+        if order.leg_kind == OrderKind.CHARGE and not view.site.chargers:  # after a site change
+            return [events.OrderGivenUp(order.order_id, OrderReason.CHARGERS_REMOVED())]
         if not order.held_ms:
             return [held]
         if not reason.part(*WILL_PASS) and order.leg_kind != OrderKind.CHARGE:
