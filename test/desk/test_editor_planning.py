@@ -77,7 +77,8 @@ def test_a_fleet_is_sized_for_a_file_and_the_result_is_kept(page, hand, tmp_path
     fill(page, label=MARKUP)
     hand.press('Start')
     expect(panel.get_by_role('progressbar')).to_be_visible()
-    expect(page.locator('#recommended')).to_have_text('1 robot, 1 charger')
+    # The sizing runs at a lower priority than the other tests.
+    expect(page.locator('#recommended')).to_have_text('1 robot, 1 charger', timeout=400_000)
     expect(panel).to_contain_text('The site has 0 chargers: add 1.')
     hand.open()
     hand.press('Results …')

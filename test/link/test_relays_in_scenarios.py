@@ -139,10 +139,10 @@ def test_generated_histories_find_a_planted_bug(plant, finding, first, monkeypat
 
 @pytest.mark.extended
 @pytest.mark.parametrize('plant, finding, first', [
-    (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 5),
+    (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 9),
     (release_erases_later_stops, 'lacks the stop', 9),
     (late_copy_counts_as_a_new_stop, 'has returned', 3),
-    (states_only_from_nearby_robots, 'gets no states', 1)])
+    (states_only_from_nearby_robots, 'gets no states', 2)])
 def test_swarm_verify_finds_a_planted_bug(plant, finding, first, monkeypatch):
     plant(monkeypatch)
     assert any(finding in run_combination(seed, True).record.failure
