@@ -124,7 +124,8 @@ class MqttClient:
         """Send what waits, and leave."""
         self._client.stopping.set()
         self._client.disconnect()
-        self._client.loop_stop()
+        with suppress(AttributeError):  # paho raises it if its thread ends just then
+            self._client.loop_stop()
         self.is_there = False
 
     # -- by the library's thread ----------------------------------------------------------------

@@ -226,7 +226,8 @@ class Mqtt(Broker):
         """End it, and the listener."""
         super().close()
         if self._listener is not None:
-            self._listener.loop_stop()
+            with suppress(AttributeError):  # paho raises it if its thread ends just then
+                self._listener.loop_stop()
 
 
 class Amqp(Broker):
