@@ -136,8 +136,8 @@ def test_a_robot_that_is_killed_in_a_zone_is_kept_clear_of_and_joins_there_again
 def test_a_robot_in_a_door_stays_there_until_all_in_the_zone_know_of_it():
     """The one inside hears nothing, so nobody can tell whether it minds the newcomer."""
     cluster = fleet(2, seed=2, at=('pad_4',))
-    Desk(cluster, [Order(f'o{number}', f'o{number}', OrderKind.GO, '', f'pad_{number}', robot=robot)
-                   for number, robot in ((2, 'r002'), (3, 'r001'))])
+    Desk(cluster, [Order(f'o{number}', f'o{number}', OrderKind.GO, '', f'pad_{number}', robot=name)
+                   for number, name in ((2, 'r002'), (3, 'r001'))])
     run_until(cluster, lambda: cluster.robots['r001'].agent.floor.company.index > 0, 20.0)
     # The view of who is in the zone does not reach the one in there any more.
     cluster.robots['r001'].agent.floor.company.hear_view = lambda view, now_s: None
