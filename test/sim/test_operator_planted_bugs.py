@@ -87,7 +87,7 @@ def strand_leaves_a_load_in_doubt_at_its_pick(monkeypatch):
 BUGS = {
     missing_place_of_an_urgent_order_looked_up: ("crashed with KeyError: ''", (4, 16)),
     slot_that_a_site_change_removes_chosen: ("crashed with KeyError: 'storage_", (111,)),
-    any_load_in_the_slot_picked: ('where the fleet records', (51,)),
+    any_load_in_the_slot_picked: ('where the fleet records', (52,)),
     moves_of_one_load_run_in_any_sequence: ('impossible sequence|records it at', (5,)),
     strand_overwrites_a_slot: ('is erased without a report', (75,)),
     strand_leaves_a_load_in_doubt_at_its_pick: ('recorded twice|holds nothing, but', (14, 23)),
