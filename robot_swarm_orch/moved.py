@@ -208,6 +208,7 @@ _MODULES = {
     ('perception', 'perception'): 'loading=model_loading',
     ('perception', 'perception.offload'):
         'crew=workers eye=inference placing=scheduler ray_crew=ray_workers settings',
+    ('routing.schedule', 'routing.schedule'): 'search=kernel',
     ('sim', 'sim'): 'bought=third_party_vehicles tryout=site_trial',
     ('sim', 'sim.checkers'):
         'battery_checks checks linearizability load_checks log_checks panel strict_panel '
