@@ -30,6 +30,7 @@ Seeds = Annotated[Tuple[int, ...], 'seeds']
 Domains = Annotated[Sequence[int], 'domain']
 
 _MAP = 'site file, or any map that `swarm map import` reads'
+_HALL = 'a built-in site: hall, loop, big or huge'
 _ENGINES = ('kinematic', 'mujoco', 'gazebo')
 DAY_RUNS = ('passing', 'passing_reference', 'narrow', 'narrow_reference', 'empty')
 _Class = TypeVar('_Class', bound=type)
@@ -549,8 +550,8 @@ class ThroughputOptions:
     bound and with the bound that the site's bottlenecks set. See docs/how_to/throughput.md.
     """
 
-    sites: Sequence[str] = option('sites', (), f'{_MAP} (default: a generated site of each '
-                                  'family)', 'SITE', nargs='*')
+    sites: Sequence[str] = option('sites', (), f'{_MAP}, or {_HALL} (default: a generated site '
+                                  'of each family)', 'SITE', nargs='*')
     generated: Seeds = option('--generated', (), 'also run the sites that `swarm verify` '
                               'generates from these seeds')
     robots: Annotated[Sequence[int], 'count'] = option(
@@ -577,8 +578,8 @@ class DayOptions:
     docs/how_to/ordinary_day.md.
     """
 
-    sites: Sequence[str] = option('sites', ('hall', 'loop', 'big'), 'site files, or built-in '
-                                  'sites', 'SITE', nargs='*')
+    sites: Sequence[str] = option('sites', ('hall', 'loop', 'big'), f'site file, or {_HALL}',
+                                  'SITE', nargs='*')
     runs: Sequence[str] = option('--runs', DAY_RUNS, 'what to run for each site and seed', 'RUN',
                                  nargs='+', choices=DAY_RUNS)
     seeds: Seeds = _seeds(1, 2, 3, 4, 5)

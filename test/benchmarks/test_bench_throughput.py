@@ -72,6 +72,14 @@ def test_what_cannot_be_measured_is_rejected_before_any_run(arguments, text, cap
     assert text in capsys.readouterr().err
 
 
+def test_a_built_in_site_is_used_unless_a_file_has_its_name():
+    Path(saved(dead_end())).rename('hall')
+    huge, hall = throughput._subjects(ThroughputOptions(sites=['huge', 'hall']))
+    assert (len(huge.site.stations), len(huge.site.parking)) == (90, 60)
+    assert [len(group['starts']) for group in huge.groups(60, 1).values()] == [60]
+    assert hall.site.hash == load_site(dead_end()).hash
+
+
 def test_each_trip_has_its_turn_before_any_repeats():
     orders = GroupOrders({'starts': {'r': 'n'}, 'picks': 'abc', 'drops': 'abc', 'tools': []}, 1)
     first = orders.refill(4)

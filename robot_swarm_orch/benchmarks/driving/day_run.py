@@ -29,7 +29,8 @@ class _Hall(NamedTuple):
     robots: int
 
 
-HALLS = {'hall': _Hall(3, 13, 6, 8), 'loop': _Hall(2, 15, 14, 6), 'big': _Hall(4, 19, 6, 16)}
+HALLS = {'hall': _Hall(3, 13, 6, 8), 'loop': _Hall(2, 15, 14, 6), 'big': _Hall(4, 19, 6, 16),
+         'huge': _Hall(6, 31, 6, 30)}
 _MIX = ('round', 'polygon', 'plugin', 'vda5050', 'round', 'polygon_plugin', 'polygon', 'round')
 _ROBOTS_MAX = 8
 _FREE_M = 3.0

@@ -11,6 +11,7 @@ from statistics import fmean
 from typing import Dict, Iterator, List, NamedTuple, Sequence
 
 from robot_swarm_orch.benchmarks.catalog import ThroughputOptions
+from robot_swarm_orch.benchmarks.driving.day_run import hall_site, HALLS
 from robot_swarm_orch.benchmarks.driving.throughput_plot import draw
 from robot_swarm_orch.benchmarks.driving.throughput_run import (
     ACTIVITIES, Group, GroupOrders, measure, robot_on)
@@ -30,6 +31,7 @@ from robot_swarm_orch.sim.ghost import Ghosts
 from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site, Site
+from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import explained, file_errors
 from robot_swarm_orch.util.plotting import pyplot
@@ -115,15 +117,22 @@ def build_report(options: ThroughputOptions) -> Document:
     return report
 
 
+def _drawing(path: str) -> Document:
+    """Return the map in a file, or else the built-in site of that name."""
+    if path in HALLS:
+        return content_of(load_site(path)) if Path(path).is_file() else hall_site(path)
+    with file_errors(f'cannot read the map {path}', kind=SiteError):
+        read = read_with_fitting_radius if format_of(path) == OPEN_RMF else read_any
+        return read(path, ImportOptions()).mapping
+
+
 def _subjects(options: ThroughputOptions) -> Iterator[_Subject]:
     def sized(subject: _Subject, largest: int) -> _Subject:
         largest = min(max(2, largest), _SIZES[-1])
         subject.sizes = sorted(set(options.robots) or {min(size, largest) for size in _SIZES})
         return subject
     for path in options.sites:
-        with file_errors(f'cannot read the map {path}', kind=SiteError):
-            read = read_with_fitting_radius if format_of(path) == OPEN_RMF else read_any
-            drawing = read(path, ImportOptions()).mapping
+        drawing = _drawing(path)
         site = checked_site(drawing, path)
         yield sized(_Subject(Path(path).stem, drawing, site), len(site.parking + site.chargers))
     for seed in options.generated or range(0 if options.sites else len(FAMILIES)):
