@@ -83,6 +83,13 @@ def resident_mib(pid: Optional[int] = None) -> float:
     return psutil.Process(pid).memory_info().rss / MIB
 
 
+def family_mib(pid: int) -> float:
+    """Return the memory of a process and of all its descendants."""
+    import psutil
+    process = psutil.Process(pid)
+    return sum(resident_mib(one.pid) for one in (process, *process.children(recursive=True)))
+
+
 def family_cpu_s(pid: Optional[int] = None) -> float:
     """Return the CPU time of a process, by default this one, and of all its descendants."""
     import psutil

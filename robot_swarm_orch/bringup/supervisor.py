@@ -5,7 +5,7 @@ Runs a fleet's processes where there is no `ros2 launch`, and leaves none behind
 
 Each process leads a process group of its own, so that Ctrl-C reaches the supervisor alone, and is
 tethered to it (`tether.py`), so that it ends even when the supervisor is killed. CPU time
-and peak memory of every process, restarts included, are kept for the report.
+and peak memory of every process, restarts and descendants included, are kept for the report.
 
 The supervisor must be used from one thread: Linux ties a tethered process to the thread that
 started it.
@@ -44,7 +44,7 @@ class ProcessDied(SwarmError):
 
 @dataclass(frozen=True)
 class Usage:
-    """What a process has used so far, all of its restarts together."""
+    """What a process has used so far, all of its restarts and descendants together."""
 
     cpu_s: float
     wall_s: float
@@ -55,6 +55,21 @@ class Usage:
     def cpu_share(self) -> float:
         """Return the mean number of cores used while it ran."""
         return self.cpu_s / self.wall_s if self.wall_s > 0 else 0.0
+
+
+class _ProcessTree:
+    """The processes of this machine; one listing serves a whole fleet, because it is slow."""
+
+    def __init__(self) -> None:
+        self._children: Dict[int, List[int]] = {}
+        for pid in psutil.pids():
+            with suppress(OSError, IndexError), open(f'/proc/{pid}/stat', 'rb', 0) as stat:
+                parent = int(stat.read().rpartition(b')')[2].split()[1])
+                self._children.setdefault(parent, []).append(pid)
+
+    def family(self, pid: int) -> List[int]:
+        """Return a process and its descendants, parents first."""
+        return [pid, *(one for child in self._children.get(pid, ()) for one in self.family(child))]
 
 
 class _Child:
@@ -69,6 +84,7 @@ class _Child:
         self.expected = False  # whether it runs and should go on
         self.started_s = 0.0
         self.cpu_s = self.wall_s = 0.0
+        self.running_cpu_s = 0.0  # of the present start, at its last sample
         self.peak_bytes = 0
         self.starts = 0
         self.segments: Set[str] = set()  # of shared memory, that it was seen to use
@@ -86,6 +102,7 @@ class _Child:
                 tether + self.command, env=environment,
                 stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT)
         self.started_s = time.monotonic()
+        self.running_cpu_s = 0.0
         self.starts += 1
         self.expected = True
 
@@ -95,15 +112,17 @@ class _Child:
             with suppress(ProcessLookupError):
                 os.killpg(self.process.pid, number)
 
-    def sample(self) -> None:
-        """Keep its peak memory: the kernel forgets it with the process."""
+    def sample(self, tree: _ProcessTree) -> None:
+        """Keep what it and its descendants have used: the kernel forgets that with them."""
         if self.process is not None and self.process.returncode is None:
-            self.peak_bytes = max(self.peak_bytes, _peak_bytes(self.process.pid))
+            family = tree.family(self.process.pid)
+            self.peak_bytes = max(self.peak_bytes, sum(map(_peak_bytes, family)))
+            self.running_cpu_s = max(self.running_cpu_s, sum(map(_cpu_s, family)))
 
-    def dismiss(self) -> None:
+    def dismiss(self, tree: _ProcessTree) -> None:
         """Expect it to end from now on, and keep what only a running process shows."""
         self.expected = False
-        self.sample()
+        self.sample(tree)
         if self.process is not None and self.process.returncode is None:
             self.segments |= segments_in_use(str(self.process.pid))
 
@@ -119,7 +138,8 @@ class _Child:
         if pid == 0:
             return False
         self.process.returncode = os.waitstatus_to_exitcode(status)
-        self.cpu_s += used.ru_utime + used.ru_stime
+        # wait4 leaves out the descendants that the process has not collected, as after a kill.
+        self.cpu_s += max(used.ru_utime + used.ru_stime, self.running_cpu_s)
         self.wall_s += time.monotonic() - self.started_s
         return True
 
@@ -127,7 +147,7 @@ class _Child:
         """Return what it has used, its running process included."""
         cpu_s, wall_s = self.cpu_s, self.wall_s
         if self.process is not None and self.process.returncode is None:
-            cpu_s += _cpu_s(self.process.pid)
+            cpu_s += self.running_cpu_s
             wall_s += time.monotonic() - self.started_s
         return Usage(cpu_s, wall_s, self.peak_bytes, self.starts)
 
@@ -190,8 +210,9 @@ class Supervisor:
 
     def kill(self, *names: str) -> float:
         """Send SIGKILL to processes, all at once; return when [s]."""
+        tree = _ProcessTree()
         for name in names:
-            self._children[name].dismiss()
+            self._children[name].dismiss(tree)
         killed_s = self._now_s()
         for name in names:
             self._children[name].signal(signal.SIGKILL)
@@ -214,8 +235,9 @@ class Supervisor:
 
     def ask_to_end(self, *names: str) -> float:
         """Send SIGTERM to processes and don't wait; return when [s]."""
+        tree = _ProcessTree()
         for name in names:
-            self._children[name].dismiss()
+            self._children[name].dismiss(tree)
             self._children[name].signal(signal.SIGTERM)
         return self._now_s()
 
@@ -249,12 +271,14 @@ class Supervisor:
                     f'{child.log_path}:\n{child.log_tail()}', name)
 
     def sample(self) -> None:
-        """Note the memory of all processes; call it about once a second."""
+        """Note the usage of all processes; call it about once a second."""
+        tree = _ProcessTree()
         for child in self._children.values():
-            child.sample()
+            child.sample(tree)
 
     def usage(self) -> Dict[str, Usage]:
         """Return what each process has used so far."""
+        self.sample()
         return {name: child.usage() for name, child in self._children.items()}
 
     def stop(self, patience_s: float = 6.0) -> List[str]:
@@ -264,8 +288,9 @@ class Supervisor:
         Returns the names of the processes that only SIGKILL stopped.
         """
         running = [child for child in self._children.values() if not child.reap()]
+        tree = _ProcessTree()
         for child in running:
-            child.dismiss()
+            child.dismiss(tree)
             child.signal(signal.SIGCONT)  # a paused process could not obey
         for number, wait_s in ((signal.SIGINT, patience_s), (signal.SIGTERM, patience_s)):
             for child in running:
@@ -357,7 +382,7 @@ def _still_running(children: List[_Child], wait_s: float) -> List[_Child]:
 
 
 def _cpu_s(pid: int) -> float:
-    """Return the CPU time of a running process [s]; 0 when it has just ended."""
+    """Return the CPU time of a process and its collected children [s]; 0 when it has ended."""
     with suppress(psutil.Error):
-        return sum(psutil.Process(pid).cpu_times()[:2])
+        return sum(psutil.Process(pid).cpu_times()[:4])
     return 0.0

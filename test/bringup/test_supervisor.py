@@ -10,6 +10,7 @@ import subprocess
 import sys
 import time
 
+import psutil
 import pytest
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.bringup.supervisor import ProcessDied, SHARED_MEMORY, Supervisor
@@ -87,6 +88,28 @@ def test_a_kill_is_no_surprise_and_a_restart_adds_up(tmp_path):
     assert usage.starts == 2
     assert usage.cpu_s > used > 0.0
     assert 1 << 20 < usage.peak_bytes < 1 << 28
+
+
+@pytest.mark.parametrize('has_ended', [False, True])
+def test_a_worker_counts_once_for_its_parent_also_after_a_kill(tmp_path, has_ended):
+    worker = ('import time; data = b"x" * (64 << 20)\n'
+              'while time.process_time() < 0.3: pass\n'
+              'print("up", flush=True); time.sleep(60)')
+    supervisor = make(tmp_path, one=(
+        'import subprocess, sys, time; '
+        f'subprocess.run([sys.executable, "-S", "-c", {worker!r}]); time.sleep(60)'))
+    supervisor.start()
+    until(lambda: is_up(tmp_path, 'one'), 'start')
+    parent = psutil.Process(supervisor.pid('one'))
+    child, = parent.children()
+    both_s = sum(parent.cpu_times()[:4] + child.cpu_times()[:2])
+    running = supervisor.usage()['one']
+    if has_ended:
+        child.kill()
+        until(lambda: not child.is_running(), 'end of the worker')
+    supervisor.kill('one')
+    for usage in (running, supervisor.usage()['one']):
+        assert usage.cpu_s == pytest.approx(both_s, abs=0.2) and usage.peak_bytes > 64 << 20
 
 
 def state_of(pid):

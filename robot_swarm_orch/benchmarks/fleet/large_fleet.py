@@ -20,7 +20,7 @@ from typing import Any, Callable, Iterable, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.benchmarks.catalog import LeaderOptions
 from robot_swarm_orch.benchmarks.fleet.rig import Rig, START_S
-from robot_swarm_orch.benchmarks.harness import resident_mib, tell, timed, wait_until
+from robot_swarm_orch.benchmarks.harness import family_mib, tell, timed, wait_until
 from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.config import CoordinatorConfig
@@ -122,7 +122,7 @@ def leader_load(rig: Rig, fleet: Replay, messages: List[_Message], robots: int) 
     counted = messages[len(messages) // 2:]
     took_s = fleet.send(counted) - began_s
     return {'messages_per_s': len(counted) / took_s, 'cores': cores()['coordinator_c1'],
-            'memory_mib': resident_mib(rig.pid('coordinator_c1')),
+            'memory_mib': family_mib(rig.pid('coordinator_c1')),
             'replay_late_s': max(0.0, took_s - sum(one[0] for one in counted)),
             'subscribers': len(inboxes),
             'answered': sum(inbox.newest() is not None for inbox in inboxes)}
