@@ -28,6 +28,13 @@ def test_a_load_that_only_an_earlier_order_knows_is_fetched_from_the_place_chose
     assert store.finish() == ['C', 'B']
 
 
+def test_an_order_whose_load_has_no_place_yet_says_where_the_other_order_picks_it_up():
+    store = Store(move('in', 'B', 'dock', 'N', priority=255), move('o', 'C', load_id='N'),
+                  robots={'r1': {'at': 'p1'}, 'r2': {'at': 'p2'}})
+    store.until(lambda: store.order() and 'picks up' in store.order().reason)
+    assert store.order().reason.endswith('order in picks up the load at dock')
+
+
 @pytest.mark.parametrize('command, drops', [
     (Cancellation('first'), ['A', 'dock']), (Stranding('r1', 'C'), ['B', 'dock'])])
 def test_an_order_follows_a_load_whose_earlier_order_is_interrupted(command, drops):

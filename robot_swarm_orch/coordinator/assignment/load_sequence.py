@@ -16,7 +16,8 @@ from typing import Callable, Dict, FrozenSet, Iterator, List, Mapping, Optional,
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger, LOADED
-from robot_swarm_orch.coordinator.state.load_rules import why_absent, why_claimed, why_not_follow
+from robot_swarm_orch.coordinator.state.load_rules import (
+    claimed_by, why_absent, why_claimed, why_not_follow)
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -78,7 +79,7 @@ class LoadSequence:
         pick = order.place('pick')
         for claim in sorted(self.claims_of(order)) if beginning else ():
             if beginning.get(claim, order.order_id) != order.order_id:
-                return OrderReason.LOAD_CLAIMED(place=_pick(order), order=beginning[claim])
+                return claimed_by(self._state.live[beginning[claim]])
         if claimed := why_claimed(self._state, self.ledger, order):
             return claimed
         if first := self._runs_first(order):

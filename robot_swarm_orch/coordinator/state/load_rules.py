@@ -45,9 +45,11 @@ def why_claimed(state: BaseFleet, ledger: Ledger, order: OrderRecord) -> Optiona
         if robot := ledger.robot_of(load_id):
             others.add(state.robots[robot].order_id)
     others.discard(order.order_id)
-    if not others:
-        return None
-    other = state.live[min(others)]
+    return claimed_by(state.live[min(others)]) if others else None
+
+
+def claimed_by(other: OrderRecord) -> str:
+    """Return the reason to wait for an order, with its pick: the waiting one may have none."""
     return OrderReason.LOAD_CLAIMED(place=other.place('pick') or other.present.pick,
                                     order=other.order_id)
 
