@@ -14,10 +14,12 @@ from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 pytestmark = pytest.mark.dds
 
 SITE = Path(__file__).resolve().parents[2] / 'examples' / 'passing' / 'site.yaml'
+# These also close the left side, where the robot could pass without a further node.
+CARTONS = [f'8.0 {y_m} 0.3 box' for y_m in (0.2, 1.4, 2.6)]
 
 
 def test_a_robot_passes_a_carton(new_fleet):
-    fleet = new_fleet(1, site_file=str(SITE), sim_parameters={'obstacles': ['8.0 0.2 0.3 box']})
+    fleet = new_fleet(1, site_file=str(SITE), sim_parameters={'obstacles': CARTONS})
     watcher, order = fleet.start().watcher, Order('o1', 't1', OrderKind.GO, '', 'dock')
     watcher.until_joined().submit(order)
     report = watcher.until(lambda: (one := watcher.reports['r001']).pose.y_m < -0.2 and one,
