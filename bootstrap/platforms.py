@@ -35,8 +35,8 @@ REQUIREMENTS = ROOT / 'requirements'
 TESTS = ('test/platforms/small_fleet.py', 'test/package/test_old_pyjwt.py',
          'test/link/test_sessions.py')
 _table = util_module('dependencies')
-# All but Ray and training, which are large and run on no robot.
-_PACKAGES = _table.needed_for(*_table.FULL, *set(_table.extras()) - {'ray', 'training'})
+# All but Numba, Ray and training, which are large and run on no robot.
+_PACKAGES = _table.needed_for(*_table.FULL, *set(_table.extras()) - {'planner', 'ray', 'training'})
 # The arguments of each `pip install`, in order.
 Installs = List[List[str]]
 

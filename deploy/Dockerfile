@@ -21,14 +21,14 @@ COPY requirements requirements
 RUN sed -E 's/\[[a-z]+\]//' requirements/python.txt requirements/build.txt \
       "requirements/ros-${ROS}.txt" > /pins.txt
 COPY . .
-# Large optional packages, such as "numba onnxruntime" for robots with cameras.
+# Large optional packages, such as "onnxruntime" for robots with cameras.
 ARG MORE=""
 # Older pip versions read the first variable for build dependencies, newer ones the second.
 ENV PIP_CONSTRAINT=/pins.txt PIP_BUILD_CONSTRAINT=/pins.txt PIP_DISABLE_PIP_VERSION_CHECK=1
 RUN --mount=type=cache,target=/root/.cache/pip \
     python -m venv /opt/fleet \
  && SWARM_ROS_DISTRO="${ROS}" /opt/fleet/bin/pip install \
-      ".[ros,bags,brokers,doors,oidc,xacro]" ${MORE}
+      ".[ros,bags,brokers,doors,oidc,planner,xacro]" ${MORE}
 
 FROM ${PYTHON}
 # The home directory holds logs and data; a volume mounted there inherits its owner.
@@ -37,9 +37,11 @@ RUN useradd --uid 10001 --user-group --no-create-home --home-dir /var/lib/fleet 
 COPY --from=build /opt/fleet /opt/fleet
 # UDP only: DDS would otherwise try shared memory, which containers do not share.
 # Non-blocking: packets for an unreachable host must not block the node.
+# Only the traffic planner uses Numba, unless NUMBA_DISABLE_JIT is 0.
 ENV PATH=/opt/fleet/bin:${PATH} \
     AMENT_PREFIX_PATH=/opt/fleet \
     FASTDDS_BUILTIN_TRANSPORTS="UDPv4?non_blocking=true" \
+    NUMBA_CACHE_DIR=/var/lib/fleet/.cache/numba \
     NUMBA_DISABLE_JIT=1 \
     PYTHONUNBUFFERED=1
 USER 10001:10001

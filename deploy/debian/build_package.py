@@ -50,6 +50,7 @@ Version: {version}
 Architecture: {architecture}
 Maintainer: {maintainer}
 Depends: {depends}
+Recommends: python3-numba (>= 0.60)
 Section: misc
 Priority: optional
 Description: fleet of mobile robots: edge node, coordinator, gateway and command line

@@ -16,8 +16,8 @@ spec:
   hard:
     requests.cpu: '8'
     limits.cpu: '20'
-    requests.memory: 7Gi
-    limits.memory: 15Gi
+    requests.memory: 9Gi
+    limits.memory: 17Gi
     requests.storage: 62Gi
     pods: '13'
 ---

@@ -91,8 +91,8 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 3
           resources:
-            requests: {cpu: '1', memory: 512Mi}
-            limits: {cpu: '2', memory: 2Gi}                # one main thread, plus DDS threads
+            requests: {cpu: '1', memory: 1Gi}              # up to 500 MiB are the traffic planner's
+            limits: {cpu: '2', memory: 2560Mi}             # one main thread, DDS threads and the planner
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -24,6 +24,10 @@ has_gateway_packages() {
 raise SystemExit(not packages.are_installed())"' "$ROS_SETUP"
 }
 
+has_numba() {
+  bash -c 'source "$0" && python3 -s -c "import numba"' "$ROS_SETUP" 2>/dev/null
+}
+
 start=true force=false changed=
 for option; do
   case $option in
@@ -108,6 +112,10 @@ if [ -n "$old_units" ] && [ -n "$changed" ]; then
   echo "To apply that, on one machine at a time: sudo systemctl restart $UNITS"
 elif [ -z "$now" ]; then
   echo "Nothing was started. To start: sudo systemctl start $UNITS"
+fi
+if [ -f etc/fleet/coordinator.yaml ] && ! has_numba; then
+  echo "install.sh: Numba cannot be imported, so traffic planning on two-way lanes is slow. Install it as" \
+    "in docs/installation.md#numba-on-coordinators, and then 'sudo systemctl restart swarm-coordinator'" >&2
 fi
 if [ -f etc/fleet/gateway.yaml ] && ! has_gateway_packages; then
   echo "install.sh: the web UI cannot start without its Python packages. Run the 'pip install' of" \

@@ -67,6 +67,7 @@ DEPENDENCIES = (
     Dependency('xacro', 'xacro', '2.0', 'xacro'),
     Dependency('mcap', 'mcap', '1.6', 'bags'),
     Dependency('rosbags', 'rosbags', '0.11.9', 'bags'),
+    Dependency('numba', 'numba', '0.60', 'planner'),
     Dependency('ray', 'ray', '2.9', 'ray'),
     Dependency('mujoco', 'mujoco', '3.1', 'training'),
     Dependency('onnx', 'onnx', '1.15', 'camera training'),

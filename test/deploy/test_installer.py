@@ -70,16 +70,18 @@ def test_a_server_that_stops_being_a_gateway_loses_its_tls_key(site, tmp_path):
     assert not left and 'gateway.key' in server.run('ls /etc/fleet/tls')
 
 
-def test_the_installer_says_which_packages_the_gateway_lacks(site, tmp_path):
+def test_the_installer_says_which_packages_a_server_lacks(site, tmp_path):
     server = site.machines['c1']
     folder = shutil.copytree(site.fleet / 'machines/c1', tmp_path / 'c1')
-    (folder / 'sitecustomize.py').write_text('import sys; sys.modules["fastapi"] = None')
+    (folder / 'sitecustomize.py').write_text(
+        'import sys; sys.modules.update(fastapi=None, numba=None)')
     settings = folder / 'etc/fleet/fleet.env'
     (folder / 'setup.bash').write_text(f'. {unit_files.variables(settings)["ROS_SETUP"]}\n'
                                        'export PYTHONPATH=/run/copy:$PYTHONPATH\n')
     settings.write_text(settings.read_text() + 'ROS_SETUP="/run/copy/setup.bash"\n')
     lacking, complete = server.install(folder), server.install(site.fleet / 'machines/c1')
     assert 'pip install' in lacking and 'cannot start' not in complete
+    assert 'Numba' in lacking and 'Numba' not in complete
 
 
 def test_the_gateway_unit_keeps_its_data_folder_with_the_packaged_parameter_file(site):
