@@ -76,8 +76,7 @@ class Scanner:
             gap_x, gap_y = other_x - x[chosen], other_y - y[chosen]
             near = np.flatnonzero(np.hypot(gap_x, gap_y) < self._range + radius)
             if len(near):
-                _lower(result, near, _circle(gap_x[near], gap_y[near], radius,
-                                             beam[0, near], beam[1, near]))
+                _see_circles(result, near, gap_x[near], gap_y[near], radius, beam)
 
     def _see_boxes(self, result, x, y, beam):
         """Lower ranges to the boxes in reach (slab method, axis by axis)."""
@@ -98,8 +97,8 @@ class Scanner:
             low, high = np.minimum(one, two), np.maximum(one, two)
             near = low if near is None else np.maximum(near, low)
             far = high if far is None else np.minimum(far, high)
-        hit = np.where((near <= far) & (far > 0.0), np.maximum(near, 0.0), np.float32(np.inf))
-        _lower(result, robot, hit)
+        hits = np.flatnonzero((near <= far) & (far > 0.0))
+        _lower(result, robot, hits, near.take(hits))
 
     def _see_robots(self, result, x, y, chosen, beam, polygons=()):
         """Lower ranges to the other robots in reach (ray and circle)."""
@@ -112,8 +111,7 @@ class Scanner:
         robot, other = np.nonzero(close)
         if not len(robot):
             return
-        _lower(result, robot, _circle(dx[robot, other], dy[robot, other], radius[other],
-                                      beam[0, robot], beam[1, robot]))
+        _see_circles(result, robot, dx[robot, other], dy[robot, other], radius[other], beam)
 
 
 @compiled
@@ -192,14 +190,15 @@ def _as_points(corners):
     return np.asarray(corners) @ (1.0, 1j)
 
 
-def _circle(dx, dy, radius, bx, by):
-    """Return how far along beams (n, beams) circles (n,) are met [m], inf where they are not."""
+def _see_circles(result, rows, dx, dy, radius, beam):
+    """Lower some rows of `result`, each to a circle; a row may be listed several times."""
+    bx, by = beam[0, rows], beam[1, rows]
     dx, dy = dx.astype(np.float32)[:, None], dy.astype(np.float32)[:, None]
     along = dx * bx + dy * by
     across = dx * by - dy * bx
     depth = np.float32(np.square(radius)).reshape(-1, 1) - across * across
-    return np.where((depth > 0.0) & (along > 0.0),
-                    np.maximum(along - np.sqrt(np.maximum(depth, 0.0)), 0.0), np.float32(np.inf))
+    hits = np.flatnonzero((depth > 0.0) & (along > 0.0))
+    _lower(result, rows, hits, along.take(hits) - np.sqrt(depth.take(hits)))
 
 
 def _polygon(corners, beams):
@@ -211,8 +210,8 @@ def _polygon(corners, beams):
     return np.where(crosses & (along > 0.0), along, np.inf).min(axis=2).astype(np.float32)
 
 
-def _lower(result, rows, ranges):
-    """Lower rows of `result` to the least of the ranges that belong to them; `rows` is sorted."""
-    first = np.flatnonzero(np.concatenate([[True], rows[1:] != rows[:-1]]))
-    least = np.minimum.reduceat(ranges, first, axis=0)
-    result[rows[first]] = np.minimum(result[rows[first]], least)
+def _lower(result, rows, hits, ranges):
+    """Lower `result` to the ranges of `hits`, which are flat indices into `result[rows]`."""
+    beams = result.shape[1]
+    row, ray = np.divmod(hits, beams)
+    np.minimum.at(result.reshape(-1), rows[row] * beams + ray, np.maximum(ranges, 0.0))
