@@ -166,9 +166,13 @@ class Containment:
         """Return the results of work on each order or robot that this part has not failed on."""
         results: List[_T] = []
         for subject in subjects:
-            if not ((failure := self.set_aside(subject)) and self._running in failure.parts):
-                with WorkingOn(subject):
+            failure = self.set_aside(subject) if self._orders or self._robots else None
+            if not (failure and self._running in failure.parts):
+                try:  # a context for each subject would cost as much as most work
                     results += work(subject)
+                except Exception as error:
+                    WorkingOn(subject).mark(error)
+                    raise
         return results
 
     def suspension(self, part: str) -> Optional[Failure]:

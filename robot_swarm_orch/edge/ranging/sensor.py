@@ -50,11 +50,13 @@ class RangeSensor:
     def read(self, sweep: Sweep, mount: Mount, motion: Motion) -> Scan:
         """Return a sweep as a scan of the base frame; `motion` is the robot's, as measured."""
         scan = self._filtered(self._completed(sweep), mount, motion)
-        measured = np.count_nonzero(scan.ranges_m[:len(sweep.ranges_m)] >= 0.0)
-        measured_rad = abs(scan.angle_step_rad) * float(measured)
+        ranges = scan.ranges_m
         if hypot(mount.x_m, mount.y_m) >= 1e-3:
             scan = _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m)))
-        return self._bridged(scan, measured_rad, motion) if self.model.is_stated else scan
+        if not self.model.is_stated:
+            return scan
+        measured = np.count_nonzero(ranges[:len(sweep.ranges_m)] >= 0.0)
+        return self._bridged(scan, abs(sweep.angle_step_rad) * float(measured), motion)
 
     def read_cloud(self, xyz: np.ndarray, pose: Transform, taken_s: float, motion: Motion) -> Scan:
         """Return the same for rows of (x, y, z) in the frame that has `pose` on the base."""
@@ -99,7 +101,8 @@ class RangeSensor:
         if model.no_echo:
             ranges[self._covers.covered(
                 ranges, first + step * np.arange(count), range_m, passed_s, motion)] = np.nan
-        ranges[self._frozen_sectors.beams] = np.nan
+        if len(self._frozen_sectors.beams):
+            ranges[self._frozen_sectors.beams] = np.nan
         view = None if abs(step) * (count + 1.01) >= 2.0 * pi else (
             min(first, first + step * (count - 1)) - 0.5 * abs(step), abs(step) * count)
         return Scan(ranges, first, step, range_m, sweep.taken_s, view, frozen)
