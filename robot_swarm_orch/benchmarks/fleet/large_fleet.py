@@ -118,6 +118,8 @@ def leader_load(rig: Rig, fleet: Replay, messages: List[_Message], robots: int) 
                for robot, _ in rig.site.place_robots(robots)
                for topic in (topics.AUTHORITY, topics.COMMAND)]
     time.sleep(_DISCOVERY_S * robots)
+    # A robot whose few joining reports the leader missed would stay fenced, and cost little.
+    fleet.send(repeated(reversed(messages)), lambda: len(fleet.lease.heard) == robots)
     began_s, cores = fleet.send(messages[:len(messages) // 2]), rig.meter()
     counted = messages[len(messages) // 2:]
     took_s = fleet.send(counted) - began_s
