@@ -158,21 +158,17 @@ class RobotCommands:
     def applied(self, now_s: float, effects: Effects) -> None:
         """Take in what an entry of the log has opened and closed."""
         robots, dispatcher = self._state.robots, self._dispatcher
-        for name in effects.booted:
-            command = robots[name].open
-            if command is not None:
-                dispatcher.opened(now_s, name, command.seq)
-            else:
-                dispatcher.closed(name)
         for name, failed in effects.closed:
             dispatcher.closed(name)
             if failed:
                 self._not_before[name] = now_s + self._config.resend_max_s
             self._note_try(now_s, name, failed)
-        for name in effects.commands:
-            command = robots[name].open
-            assert command is not None
-            dispatcher.opened(now_s, name, command.seq)
+        # A later event of the same entry, such as a reboot, may have ended a new command.
+        for name in (*effects.booted, *effects.commands):
+            if command := robots[name].open:
+                dispatcher.opened(now_s, name, command.seq)
+            else:
+                dispatcher.closed(name)
 
     def _note_try(self, now_s: float, name: str, failed: bool) -> None:
         """Let a robot's breaker know how its command ended; most robots need none."""
