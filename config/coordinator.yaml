@@ -55,7 +55,7 @@
     lease_s: 1.0  # lease duration: a robot stops if the leader does not renew its lease within this time [s]; 0.1 to 30.0
     lease_period_s: 0.05  # interval at which the leader renews leases [s]; 0.01 to 1.0
     traffic_period_s: 0.1  # period of traffic control (node reservation) decisions [s]; 0.01 to 1.0
-    schedule_robots_max: 100  # largest fleet whose routes the leader schedules on a site with two-way lanes; 0: robots always plan their own routes; 0 to 100
+    schedule_robots_max: 150  # largest fleet whose routes the leader schedules on a site with two-way lanes; 0: robots always plan their own routes; 0 to 1000
     allocation_period_s: 0.1  # minimum interval between task allocation rounds [s]; 0.01 to 60.0
     allocator: 'hungarian'  # task allocation strategy: hungarian (minimum total cost), auction (near minimum), greedy, or a plugin as module:name or as the name of an entry point in robot_swarm_orch.allocator
     bid_period_s: 0.5  # interval at which idle robots are asked to bid their travel time to waiting orders; 0: no bidding [s]; 0.0 to 60.0

@@ -236,8 +236,8 @@ class CoordinatorConfig:
     traffic_period_s: float = param(
         0.1, 'period of traffic control (node reservation) decisions [s]', 0.01, 1.0)
     schedule_robots_max: int = param(
-        100, 'largest fleet whose routes the leader schedules on a site with two-way lanes; 0: '
-        'robots always plan their own routes', 0, 100)
+        150, 'largest fleet whose routes the leader schedules on a site with two-way lanes; 0: '
+        'robots always plan their own routes', 0, 1000)
     allocation_period_s: float = param(
         0.1, 'minimum interval between task allocation rounds [s]', 0.01, 60.0)
     allocator: str = param(

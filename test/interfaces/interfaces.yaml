@@ -685,7 +685,7 @@ parameters:
     robot.yaw_acceleration_radps2: double, default 3.0, 0.05 to 30.0, read-only
     robot.yaw_rate_radps: double, default 1.5, 0.05 to 6.0, read-only
     robot_silent_s: double, default 5.0, 0.5 to 600.0, read-only
-    schedule_robots_max: integer, default 100, 0 to 100, read-only
+    schedule_robots_max: integer, default 150, 0 to 1000, read-only
     seed: integer, default -1, -1 to 4611686018427387904, read-only
     simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only

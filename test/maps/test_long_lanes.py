@@ -110,7 +110,8 @@ def test_robots_follow_each_other_sooner_on_a_split_lane(tmp_path):
     assert time_s(4.0) < 0.7 * time_s(0.0)
 
 
-def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, capsys):
+def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, capsys, monkeypatch):
+    monkeypatch.setattr('robot_swarm_orch.maps.graph.long_lanes.LANES_MAX', 5000)
     path = graph(tmp_path, [point(0, 0, 0), point(1, 8000, 0), line(2, 0, 1), line(3, 1, 0)])
     assert main(['map', 'import', str(path), '--lane-length', '3', '--out',
                  str(tmp_path / 'site.yaml')]) == 0

@@ -3,7 +3,7 @@
 """Whole fleets under the leader's schedule, and what happens when it has to end."""
 
 from collections import Counter
-from itertools import count, permutations
+from itertools import count, pairwise, permutations
 
 import pytest
 from robot_swarm_orch.coordinator.right_of_way import deadlock_resolution
@@ -12,6 +12,7 @@ from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.edge.routes.advice import Advice
 from robot_swarm_orch.routing.schedule.runner import InlinePlanner
+from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.verification.generated_trial import run_seed
 
@@ -192,7 +193,6 @@ def test_a_robot_that_is_cut_off_in_an_escape_route_drives_out_of_it():
 def slow_down_planner(monkeypatch, answers):
     """Let the planner answer only in the traffic decisions for whose number `answers` is true."""
     take, decisions = InlinePlanner.take, count()
-    monkeypatch.setattr(InlinePlanner, 'is_ready', lambda self, _: self._plan is None)
     monkeypatch.setattr(InlinePlanner, 'take',
                         lambda self: take(self) if answers(next(decisions)) else None)
 
@@ -201,6 +201,25 @@ def test_plans_that_come_late_still_lead_the_fleet(monkeypatch, solver_plans, in
     slow_down_planner(monkeypatch, lambda decision: decision % 7 == 0)
     assert run(**SWAP).driven_m == pytest.approx(66.0, abs=1.0)
     assert not solver_plans and [state for _, state in in_force] == [False, True]
+
+
+def test_late_plans_take_over_a_moving_fleet_and_never_miss_twice(monkeypatch, in_force):
+    slow_down_planner(monkeypatch, lambda decision: decision > 40 and decision % 9 == 0)
+    monkeypatch.setattr(Schedule, 'is_next', lambda *_: False)  # any grant contradicts a plan
+    fits, adopt = [], PlanRequests._adopt
+    monkeypatch.setattr(PlanRequests, '_adopt',
+                        lambda *more: fits.append(adopt(*more)) or fits[-1])
+    cells = {(x, y): f'n{x}_{y}' for x in range(14) for y in range(4)}
+    ends = [name for (x, _), name in cells.items() if x in (0, 13)]
+    run({'nodes': {name: [2 * x, 2 * y] for (x, y), name in cells.items()},
+         'edges': [[name, cells[other]] for (x, y), name in cells.items()
+                   for other in ((x + 1, y), (x, y + 1)) if other in cells],
+         'places': {name.upper(): ['station', name] for name in ends}},
+        robots={f'r{name}': {'at': name.upper()} for name in ends},
+        orders=[{'kind': 'go', 'drop': goal.upper(), 'robot': f'r{name}'}
+                for name, goal in zip(ends, reversed(ends))])
+    assert in_force[-1] == (pytest.approx(6.0, abs=2.0), True)
+    assert not all(fits) and all(map(any, pairwise(fits)))
 
 
 @pytest.mark.parametrize('every', [40, 10_000])

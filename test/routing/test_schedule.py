@@ -223,7 +223,7 @@ def test_an_area_is_never_overfull_in_the_plan_nor_in_any_order_of_arrivals(robo
      'most lanes are one-way'),
     ({'nodes': {f'n{i}': [3 * i, 0] for i in range(LANES_MAX // 2 + 2)},
       'edges': [[f'n{i}', f'n{i + 1}'] for i in range(LANES_MAX // 2 + 1)]},
-     'the site has 5,002 directed lanes, more than 5,000')])
+     'the site has 25,002 directed lanes, more than 25,000')])
 def test_only_small_sites_with_two_way_lanes_get_a_schedule(changes, why_not):
     site = load_site({**CORRIDOR, **changes})
     assert (suits(site), why_unsuited(site)) == (not why_not, why_not)

@@ -38,6 +38,9 @@ _PERIOD_S, _PERIOD_MAX_S = 0.2, 1.6
 _PATIENCE_S = 2.0
 """How long to wait for a plan, for missing routes, and for a robot that cannot drive [s]."""
 
+_PATIENCE_PER_ROBOT_S = 0.025
+"""A large fleet waits longer for plans and routes, since these take longer [s]."""
+
 _LOST_SHARE, _LOST_S = 0.08, 15.0
 """This share of a fleet may be without a route for longer, since the others gain more [s]."""
 
@@ -119,9 +122,9 @@ class Scheduling:
         self._keep_only(robots)
         for robot in robots:
             self._follow(now_s, robot)
-        if self._plans.receive():
+        if self._plans.receive(must_fit=self.is_in_force):
             self._judge(now_s)
-        elif now_s - self._plans.wanted_s >= _PATIENCE_S:
+        elif now_s - self._plans.wanted_s >= self._patience_s:
             self.is_in_force = False
 
     def ask_for_plan(self, now_s: float, rows: Sequence[Tuple[int, int, Nodes, Nodes]]) -> None:
@@ -138,10 +141,11 @@ class Scheduling:
             self._planned_for, self._has_strayed, self.has_news = state, False, True
             if self.is_in_force:
                 self._is_urgent, self._period_s = True, _PERIOD_S
-        is_due = self._is_urgent or now_s + 1e-3 >= self._asked_s + self._period_s
+        is_due = (self._is_urgent or self.is_in_force and self._plans.is_outdated
+                  or now_s + 1e-3 >= self._asked_s + self._period_s)
         if is_due and self._plans.may_ask(now_s):
             self._asked_s, self._is_urgent = now_s, False
-            if self._plans.ask(self._errands.of(now_s, self._bases), floor):
+            if self._plans.ask(now_s, self._errands.of(now_s, self._bases), floor):
                 self._judge(now_s)
 
     def _able_of(self, now_s: float, robots: Sequence[int]) -> List[int]:
@@ -205,6 +209,10 @@ class Scheduling:
         if request.goal >= 0:
             base.driven_s = now_s
 
+    @property
+    def _patience_s(self) -> float:
+        return max(_PATIENCE_S, _PATIENCE_PER_ROBOT_S * len(self._bases))
+
     def _judge(self, now_s: float) -> None:
         """Decide whether a new plan is in force, and when the next is due."""
         plan = self._plans.plan
@@ -217,14 +225,14 @@ class Scheduling:
         waits_s = [now_s - since_s for robot, since_s in self._trouble_s.items()
                    if not self._requests[robot].is_at_work]
         spared = int(_LOST_SHARE * len(self._bases))
-        if (now_s - self._asked_s >= _PATIENCE_S
-                or sum(wait_s >= _PATIENCE_S for wait_s in waits_s) > spared
+        if (now_s - self._asked_s >= self._patience_s
+                or sum(wait_s >= self._patience_s for wait_s in waits_s) > spared
                 or max(waits_s, default=0.0) >= _LOST_S
                 or len(plan.cut_off.keys() & self._trouble_s) > spared):
             self.is_in_force = False
             return
         self.is_in_force |= len(self._trouble_s) <= spared
-        if self._trouble_s:
+        if self._trouble_s or self._plans.strayed:
             self._period_s = 0.5 * _PERIOD_S
 
     def _lacks_route(self, robot: int) -> bool:
@@ -233,6 +241,9 @@ class Scheduling:
         request, node = self._requests[robot], self._bases[robot].node
         if robot in plan.without_route or node in site.guards:
             return True
+        if robot in self._plans.strayed:
+            # Under the rules some always do, so they must not keep a schedule from beginning.
+            return self.is_in_force
         if self._plans.schedule.route(robot) or request.goal in (-1, node):
             return False
         return node in site.escape or (robot in plan.cut_off and not self.closure(robot)
@@ -240,7 +251,7 @@ class Scheduling:
 
     def awaits_route(self, robot: int) -> bool:
         """Return whether a robot stands because the planner is still looking for its route."""
-        return self.is_in_force and robot in self._trouble_s
+        return self.is_in_force and (robot in self._trouble_s or self._plans.is_outdated)
 
     def closure(self, robot: int) -> Optional[Obstacle]:
         """Return what people have closed or paused, if that cuts a robot off from its goal."""
@@ -306,8 +317,8 @@ class Scheduling:
         move = next(self._run(robot), None)
         if move is None:
             return self.closure(robot) or Obstacle(first, 'turn')
-        if not self._plans.knows_goal(robot, self._requests[robot].goal):
-            return Obstacle(first, 'turn')  # the move was chosen for another goal
+        if not self._plans.is_current(robot, self._requests[robot].goal):
+            return Obstacle(first, 'turn')
         for resource, _ in move.holds:
             if (other := self._plans.schedule.queue(resource)[0]) != robot:
                 return Obstacle(move.path[1], 'turn', other)

@@ -19,7 +19,7 @@ from robot_swarm_orch.routing.schedule.errands import Plan, Snapshot
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
 
-_START_S, _ANSWER_S = 180.0, 10.0
+_START_S, _ANSWER_S, _ANSWER_PER_ROBOT_S = 180.0, 10.0, 0.2
 """The process is replaced if its start, which may compile, or a plan takes this long [s]."""
 
 _RETRY_S, _RETRY_MAX_S = 1.0, 60.0
@@ -56,7 +56,7 @@ class PlannerProcess:
 
     def begin(self, open_moves: OpenMoves, snapshot: Snapshot) -> None:
         """Begin a plan."""
-        self._send(snapshot, _ANSWER_S)
+        self._send(snapshot, max(_ANSWER_S, _ANSWER_PER_ROBOT_S * len(snapshot.errands)))
 
     def take(self) -> Optional[Plan]:
         """Return the plan once it has come; raises PlannerError."""

@@ -20,14 +20,14 @@ from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
 from robot_swarm_orch.routing.schedule.planner import plan, warm_up
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
 
-_BUDGET_S = 0.04
-"""The search ends after this long, so that a plan is back for the next traffic decision [s]."""
+_BUDGET_S, _BUDGET_PER_ROBOT_S = 0.04, 0.0008
+"""Attempts end after the longer time, so a small fleet's plan is back for the next decision."""
 
 
-def _budget() -> Callable[[], bool]:
+def _budget(robots: int) -> Callable[[], bool]:
     """Return a check for time that counts from its first call, so every plan makes progress."""
     started_s = cache(monotonic)
-    return lambda: monotonic() < started_s() + _BUDGET_S
+    return lambda: monotonic() < started_s() + max(_BUDGET_S, _BUDGET_PER_ROBOT_S * robots)
 
 
 def _prepared(moves: TimedMoves) -> OpenMoves:
@@ -47,7 +47,7 @@ def serve(connection: Connection) -> None:
             open_moves = _prepared(TimedMoves(*request))
         else:
             try:
-                answer = plan(open_moves, request, _budget())
+                answer = plan(open_moves, request, _budget(len(request.errands)))
             except Exception:
                 answer = format_exc()
         connection.send(answer)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the planner is told of the fleet, and what it answers. All of it can be pickled."""
 
+from math import inf
 from typing import Dict, FrozenSet, Mapping, NamedTuple, Optional, Tuple
 
 import numpy as np
@@ -85,7 +86,9 @@ class Snapshot(NamedTuple):
     """
     The planner's input; `steps` and `tried` come from the last plan, less what has been granted.
 
-    attempts: how often to try to improve the routes, once every robot has one.
+    attempts: how often to try to improve the routes, once every robot has one. committed_s: a
+    route keeps its first move if that begins earlier, as it may be granted before the plan comes.
+    failed: the robots for which the last plan found no route.
     """
 
     errands: Mapping[int, Errand]
@@ -94,6 +97,8 @@ class Snapshot(NamedTuple):
     tried: Mapping[int, int] = {}
     seed: int = 0
     attempts: int = 4
+    committed_s: float = -inf
+    failed: FrozenSet[int] = frozenset()
 
 
 class Plan(NamedTuple):
@@ -103,7 +108,7 @@ class Plan(NamedTuple):
     tried: attempts for each robot since its last new route. without_route: robots whose steps miss
     a stop. cut_off: those that could not reach their next stop even alone, each with the path of
     the first closed move on its way; they make way like idle ones. in_the_way: those that are to
-    rest on another's quickest route.
+    rest on another's quickest route. holds: those that begin within the time window.
     """
 
     steps: Steps = NO_STEPS

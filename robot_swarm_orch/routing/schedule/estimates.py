@@ -18,6 +18,9 @@ _STAYS_S, _IDLE_STAYS_S = 25.0, 8.0
 _STATES_MAX = 300
 """An estimate gives up after so many states, since it runs in the leader's thread."""
 
+_MOVES_MAX, _ANNOUNCED_MAX = 6000, 12
+"""For the same reason, larger sites expect no waits, and further new orders are not counted on."""
+
 _ANNOUNCED_S = 2.0
 """Announced stops are forgotten if the robot has not set out after this long [s]."""
 
@@ -50,6 +53,8 @@ class Estimates:
 
     def announce(self, robot: int, stops: Tuple[Stop, ...]) -> None:
         """Count on new stops of a robot, until it reports the first as its goal."""
+        if len(self._moves.all) > _MOVES_MAX or len(self._announced) >= _ANNOUNCED_MAX:
+            return
         fleet = self._alone(robot, stops)
         holds = fleet.holds(fleet.alone(0))
         holds[:, ROBOT] = robot
@@ -69,6 +74,8 @@ class Estimates:
 
     def expected_delay(self, robot: int, stops: Tuple[Stop, ...]) -> Delay:
         """Return what a robot would lose on new stops if it yielded to all others."""
+        if len(self._moves.all) > _MOVES_MAX:
+            return Delay()
         fleet = self._alone(robot, stops)
         errand, alone, holds = fleet.errands[0], fleet.alone(0), self._expected_holds()
         self._show_life()

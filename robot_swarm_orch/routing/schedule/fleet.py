@@ -3,13 +3,14 @@
 """The robots of one snapshot as arrays, and the times, costs and reservations of their routes."""
 
 from math import inf
-from typing import Dict, List, NamedTuple, Optional, Sequence, Tuple
+from typing import Dict, List, NamedTuple, Optional, Sequence
 
 import numpy as np
 from robot_swarm_orch.routing.schedule import kernel
-from robot_swarm_orch.routing.schedule.errands import DEPART, Errand, Floor, Holds, NO_STEPS, Steps
-from robot_swarm_orch.routing.schedule.open_moves import Access, OpenMoves
-from robot_swarm_orch.routing.schedule.reservations import Reservations, sorted_holds
+from robot_swarm_orch.routing.schedule.errands import (
+    DEPART, Errand, Floor, Holds, NO_STEPS, Steps, UNTIL)
+from robot_swarm_orch.routing.schedule.open_moves import Access, Bounds, OpenMoves
+from robot_swarm_orch.routing.schedule.reservations import keeping_out
 from robot_swarm_orch.types import Nodes
 
 _AT_LAST_STOP = np.empty(0, dtype=bool)
@@ -17,7 +18,7 @@ _UNLIMITED = 1 << 62
 
 
 class Found(NamedTuple):
-    """The result of a search; no route costs less than `least_s`, and `expanded` is the work."""
+    """The result of a search; see `kernel.search`."""
 
     steps: Optional[Steps]
     least_s: float
@@ -37,15 +38,17 @@ class Fleet:
         self.errands: List[Errand] = []
         self.access: List[Access] = []
         self.cut_off: Dict[int, Nodes] = {}
+        open_moves.keep_tables_for(len(errands))
         for errand in errands:
             self._add(errand)
         self._arrays = self.moves.arrays, self._robot_arrays()
-        self._bounds: Dict[int, Tuple[np.ndarray, np.ndarray]] = {}
+        self._bounds: Dict[int, Bounds] = {}
         self.leaving: Holds = np.array([
             (robot, node, -inf, left_s) for robot, errand in enumerate(errands)
             for node, left_s in errand.leaving.items()], dtype=float).reshape(-1, 4)
         self._held = self.holds(NO_STEPS)
-        self._empty = sorted_holds(self.moves, self._held[:0])
+        self._committed: Dict[int, Steps] = {}
+        self._empty = keeping_out(self.moves, self._held[:0])
         self._left_s = np.full((len(self.moves.areas), len(errands)), -inf)
         for index, area in enumerate(self.moves.areas):
             for robot, spans in area.stays(self._held).items():
@@ -91,6 +94,20 @@ class Fleet:
         steps = _in_turn(steps)
         return steps[:steps[:, DEPART].searchsorted(inf)]
 
+    def waits_s(self, steps: Steps) -> np.ndarray:
+        """Return how long each of some retimed steps waits for other robots."""
+        waits_s: np.ndarray = kernel.retime(*self._arrays, self._held, self._left_s.copy(),
+                                            steps.copy())
+        return waits_s
+
+    def commit(self, steps: Steps) -> None:
+        """Let the robots of some first steps begin with no other move."""
+        turn_s = self._arrays[1].turn_s
+        for row, (robot, number) in enumerate(steps[:, :DEPART].astype(int).tolist()):
+            choice = number - self.moves.out_of[self.errands[robot].node][0].number
+            turn_s[robot, :choice] = turn_s[robot, choice + 1:] = inf
+            self._committed[robot] = steps[row:row + 1]
+
     def costs_s(self, steps: Steps) -> np.ndarray:
         """Return when each robot reaches its last stop, plus penalties; inf if it misses one."""
         costs_s: np.ndarray = kernel.costs_s(*self._arrays, steps)
@@ -107,28 +124,36 @@ class Fleet:
         return holds
 
     def until_gone(self, robot: int) -> Holds:
-        """Return a robot's hold on its node until it could have left, whichever way."""
+        """Return what a robot holds until it could have left its node, whichever way it may."""
         errand = self.errands[robot]
+        if robot in self._committed:
+            holds = self.holds_of(robot, self._committed[robot])
+            holds[:, UNTIL] = holds[0, UNTIL]
+            return holds
         turns = zip(self._arrays[1].turn_s[robot].tolist(), self.moves.out_of[errand.node])
         gone_s = max((turn_s + move.clear_s for turn_s, move in turns), default=inf)
         return np.array([[robot, errand.node, -inf, errand.ready_s + errand.pace * gone_s]])
+
+    def may_rest(self, robot: int) -> np.ndarray:
+        """Return for each node whether a robot's route may end there."""
+        errand, may_rest = self.errands[robot], self.moves.may_rest.copy()
+        may_rest[errand.stops[-1].node if errand.stops else errand.node] = True
+        return may_rest
 
     def alone(self, robot: int) -> Steps:
         """Return a robot's quickest route without traffic."""
         steps = self.search(robot, self._empty).steps if self.errands[robot].stops else None
         return NO_STEPS if steps is None else steps
 
-    def search(self, robot: int, reserved: Reservations, states_max: int = _UNLIMITED,
+    def search(self, robot: int, traffic: kernel.Traffic, states_max: int = _UNLIMITED,
                may_stay: np.ndarray = _AT_LAST_STOP, cost_max_s: float = inf,
                later_s: float = 0.0) -> Found:
         """Find a route for a robot that sets out `later_s` after it could; see `kernel.search`."""
-        errand, access = self.errands[robot], self.access[robot]
+        errand = self.errands[robot]
         if robot not in self._bounds:
-            tables = [self._open.costs_to(access, stop.node) for stop in errand.stops]
-            self._bounds[robot] = (np.array(tables) if tables else np.empty((0, 0)),
-                                   self._open.beyond_s(access, errand.stops, errand.pace))
+            self._bounds[robot] = self._open.bounds(self.access[robot], errand)
         is_found, steps, least_s, expanded = kernel.search(
-            *self._arrays, robot, errand.ready_s + later_s, *self._bounds[robot], *reserved,
+            *self._arrays, robot, errand.ready_s + later_s, *self._bounds[robot], traffic,
             may_stay, cost_max_s, states_max)
         return Found(steps if is_found else None, least_s, expanded)
 

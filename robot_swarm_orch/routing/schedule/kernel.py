@@ -20,6 +20,9 @@ TOUCH_S = 1e-3
 _ASIDE = 0.2
 """Time after the last stop counts this little, so that it seldom reopens the route before."""
 
+_EXACT_STATES, _GREED = 1000, 0.3
+"""After so many states a search settles for a slower route: each second nearer gains so much."""
+
 _GAPS_MAX = 62
 """A search tells so many gaps between the reservations of a node apart, and the last one."""
 
@@ -70,14 +73,31 @@ class RobotArrays(NamedTuple):
     penalties_s: np.ndarray
 
 
+class Traffic(NamedTuple):
+    """
+    The holds that keep a robot out: those of a plan whose robot `is_kept`, and `more`.
+
+    holds[first[one]:first[one + 1]] are those on one resource by time, and so for `more`. With two
+    tables, that of the fleet is sorted only when the plan changes.
+    """
+
+    first: np.ndarray
+    holds: np.ndarray
+    is_kept: np.ndarray
+    first_more: np.ndarray
+    more: np.ndarray
+
+
 @compiled
 def retime(moves: MoveArrays, robots: RobotArrays, held: np.ndarray, left_s: np.ndarray,
-           steps: np.ndarray) -> None:
+           steps: np.ndarray) -> np.ndarray:
     """
     Make each step as early as their order allows; inf from a robot's first impossible one on.
 
     held: the holds of the robots' bases. left_s[area, robot]: when it will have left; is changed.
+    Returns how long each step waits for other robots.
     """
+    waited_s = np.zeros(len(steps))
     free_s, user = np.full(len(moves.first_move), -inf), np.full(len(moves.first_move), -1)
     for row in range(len(held)):
         resource = int(held[row, 1])
@@ -97,7 +117,7 @@ def retime(moves: MoveArrays, robots: RobotArrays, held: np.ndarray, left_s: np.
             turn_s = moves.stopped_s[moves.first_turn[before] + choice]
         else:
             turn_s = moves.rolling_s[moves.first_turn[before] + choice]
-        grant_s = ready_s[robot] - moves.lead_s[move] + pace * (
+        grant_s = asked_s = ready_s[robot] - moves.lead_s[move] + pace * (
             turn_s + robots.waits_s[robots.access[robot], move])
         for hold in range(moves.first_hold[move], moves.first_hold[move + 1]):
             if user[moves.resource[hold]] != robot:
@@ -110,6 +130,7 @@ def retime(moves: MoveArrays, robots: RobotArrays, held: np.ndarray, left_s: np.
         ready_s[robot] = depart_s + pace * moves.drive_s[move]
         if depart_s == inf:
             continue
+        waited_s[row] = grant_s - asked_s
         last[robot], has_stopped[robot] = move, end == robots.stops[robot, stage[robot]]
         if has_stopped[robot]:
             ready_s[robot] += robots.stay_s[robot, stage[robot]]
@@ -121,6 +142,7 @@ def retime(moves: MoveArrays, robots: RobotArrays, held: np.ndarray, left_s: np.
         free_s[end] = inf
         for index in range(moves.first_area[move], moves.first_area[move + 1]):
             left_s[moves.area[index], robot] = depart_s + pace * moves.inside_s[index]
+    return waited_s
 
 
 @compiled
@@ -183,9 +205,10 @@ def holds(moves: MoveArrays, robots: RobotArrays, steps: np.ndarray, first: int,
 
 
 @compiled
-def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float, tables: np.ndarray,
-           beyond_s: np.ndarray, first: np.ndarray, reserved: np.ndarray, may_stay: np.ndarray,
-           cost_max_s: float, states_max: int) -> Tuple[bool, np.ndarray, float, int]:
+def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float,
+           tables: Tuple[np.ndarray, ...], beyond_s: np.ndarray, traffic: Traffic,
+           may_stay: np.ndarray, cost_max_s: float,
+           states_max: int) -> Tuple[bool, np.ndarray, float, int]:
     """
     Find one robot's quickest route along its stops, between the reservations of the others.
 
@@ -193,17 +216,16 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float, t
     move and one gap between the reservations of its end, in which the robot may wait. The route
     ends where it `may_stay` and nobody comes later; at its last stop if `may_stay` is empty.
 
-    tables, beyond_s: see `OpenMoves`. reserved[first[one]:first[one + 1]]: the holds on a resource
-    by time. Returns whether there is a route within the limits, its steps, a lower bound of its
-    cost, and the number of states that were expanded.
+    tables, beyond_s: see `open_moves.Bounds`. Returns whether there is a route within the limits,
+    its steps, a lower bound of its cost if the search was exact, and the number of its states.
     """
     pace, access = robots.pace[robot], robots.access[robot]
-    gap, gone_s, _ = _gap_at(first, reserved, robots.node[robot], -inf)
+    gap, gone_s, _ = _gap_at(traffic, robots.node[robot], -inf)
     # Stops made, move, gap, end of the gap, departure, when it can drive on, penalties, parent.
     states = [(0, -1, gap, gone_s, -inf, start_s, 0.0, 0)]
     heap = [(start_s, 0)]  # of equal costs the newest comes first, which is the deepest
-    done = np.full((len(tables) + 1) * len(moves.end), 0)  # a bit for each gap
-    cost_s, expanded = start_s, 0
+    done = np.zeros((len(beyond_s) + 1) * len(moves.end), np.int64)  # a bit for each gap
+    cost_s, expanded, whole_s = start_s, 0, 0.0
     while len(heap) and expanded < states_max:
         cost_s, key = heappop(heap)
         stage, last, gap, gone_s, _, ready_s, penalty_s, parent = states[-key]
@@ -230,7 +252,7 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float, t
             while depart_s < latest_s:
                 tried_s = depart_s
                 for hold in range(moves.first_hold[move], moves.first_hold[move + 1]):
-                    depart_s = _free_s(first, reserved, moves.resource[hold], depart_s, lead_s,
+                    depart_s = _free_s(traffic, moves.resource[hold], depart_s, lead_s,
                                        pace * moves.held_s[hold])
                 if depart_s != tried_s:
                     continue
@@ -238,10 +260,15 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float, t
                 if goal < 0:
                     bound_s = cost_s + _ASIDE * (arrive_s - ready_s + moves.penalty_s[move])
                 else:
-                    bound_s = depart_s + spent_s + pace * tables[stage, move] + beyond_s[stage]
+                    left_s = pace * tables[stage][move] + beyond_s[stage]
+                    bound_s = depart_s + spent_s + left_s
                     if bound_s >= cost_max_s:
                         break
-                gap, until_s, free_s = _gap_at(first, reserved, end, depart_s)
+                    if expanded > _EXACT_STATES:
+                        bound_s -= _GREED * (whole_s - left_s)
+                    elif last < 0:
+                        whole_s = max(whole_s, left_s)
+                gap, until_s, free_s = _gap_at(traffic, end, depart_s)
                 if not done[(stage + stops) * len(moves.end) + move] & gap:
                     heappush(heap, (int(1e3 * bound_s + 0.5) * 1e-3, -len(states)))
                     states.append((stage + stops, move, gap, until_s, depart_s,
@@ -252,26 +279,60 @@ def search(moves: MoveArrays, robots: RobotArrays, robot: int, start_s: float, t
 
 
 @compiled
-def _gap_at(first: np.ndarray, reserved: np.ndarray, node: int,
-            at_s: float) -> Tuple[int, float, float]:
+def _gap_at(traffic: Traffic, node: int, at_s: float) -> Tuple[int, float, float]:
     """Return the bit of a node's gap at a time, and when the next reservation begins and ends."""
+    first, holds, is_kept, first_more, more = traffic
+    before, since_s, until_s = 0, inf, inf
     for row in range(first[node], first[node + 1]):
-        if reserved[row, 2] + TOUCH_S > at_s:
-            return (1 << min(row - first[node], _GAPS_MAX - 1), reserved[row, 2] + TOUCH_S,
-                    reserved[row, 3])
-    return 1 << _GAPS_MAX, inf, inf
+        if is_kept[int(holds[row, 0])]:
+            if holds[row, 2] + TOUCH_S > at_s:
+                since_s, until_s = holds[row, 2], holds[row, 3]
+                break
+            before += 1
+    for row in range(first_more[node], first_more[node + 1]):
+        if more[row, 2] + TOUCH_S <= at_s:
+            before += 1
+        elif more[row, 2] < since_s:
+            since_s, until_s = more[row, 2], more[row, 3]
+    gap = _GAPS_MAX if since_s == inf else min(before, _GAPS_MAX - 1)
+    return 1 << gap, since_s + TOUCH_S, until_s
 
 
 @compiled
-def _free_s(first: np.ndarray, reserved: np.ndarray, resource: int, depart_s: float,
-            lead_s: float, held_s: float) -> float:
-    """Return the first departure from a time on around which a resource is free."""
+def _free_s(traffic: Traffic, resource: int, depart_s: float, lead_s: float,
+            held_s: float) -> float:
+    """Return the same departure if a resource is free around it, else the next one to try."""
+    first, holds, is_kept, first_more, more = traffic
     for row in range(first[resource], first[resource + 1]):
-        if reserved[row, 2] + TOUCH_S >= depart_s + held_s:
+        if holds[row, 2] + TOUCH_S >= depart_s + held_s:
             break
-        if reserved[row, 3] - TOUCH_S > depart_s - lead_s:
-            depart_s = reserved[row, 3] + lead_s
+        if holds[row, 3] - TOUCH_S > depart_s - lead_s and is_kept[int(holds[row, 0])]:
+            depart_s = holds[row, 3] + lead_s
+    for row in range(first_more[resource], first_more[resource + 1]):
+        if more[row, 2] + TOUCH_S >= depart_s + held_s:
+            break
+        if more[row, 3] - TOUCH_S > depart_s - lead_s:
+            depart_s = more[row, 3] + lead_s
     return depart_s
+
+
+@compiled
+def first_wait(moves: MoveArrays, table: np.ndarray, waits_s: np.ndarray, wait_s: float,
+               start: int, goal: int) -> int:
+    """Return the first move of a table's quickest route that waits at least so long, or -1."""
+    last = -1
+    while start != goal:
+        best, best_s = -1, inf
+        for move in range(moves.first_move[start], moves.first_move[start + 1]):
+            cost_s = table[move]
+            if last >= 0:
+                cost_s += moves.rolling_s[moves.first_turn[last] + move - moves.first_move[start]]
+            if cost_s < best_s:
+                best, best_s = move, cost_s
+        if best < 0 or waits_s[best] >= wait_s:
+            return best
+        last, start = best, moves.end[best]
+    return -1
 
 
 @compiled

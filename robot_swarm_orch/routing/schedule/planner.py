@@ -11,6 +11,10 @@ Routes improve by large neighborhood search (J. Li et al., "Anytime multi-agent 
 large neighborhood search", IJCAI 2021): a delayed robot and a few in its way are planned again in
 a random order, and the result is kept if the weighted arrival times sum to less. A robot that
 gets no route in that way gets one from the deadlock solver (`completion.py`).
+
+The search works within a time window. It begins after the first moves that are granted before the
+plan is back, and ends where the fleet has made a number of steps: later waits are mostly errors of
+the estimates. Routes are free of conflicts beyond the window too, so its end causes no deadlock.
 """
 
 from math import inf
@@ -21,10 +25,12 @@ from typing import Callable, Dict, List, Optional, Sequence, Set, Tuple
 import numpy as np
 from robot_swarm_orch.routing.schedule.completion import completed
 from robot_swarm_orch.routing.schedule.errands import (
-    Errand, Holds, MOVE, Plan, RESOURCE, ROBOT, SINCE, Snapshot, Steps, Stop, UNTIL)
+    DEPART, Errand, Floor, Holds, MOVE, Plan, RESOURCE, ROBOT, SINCE, Snapshot, Steps, Stop,
+    UNTIL)
+from robot_swarm_orch.routing.schedule.first_routes import with_first_routes
 from robot_swarm_orch.routing.schedule.fleet import Fleet
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
-from robot_swarm_orch.routing.schedule.reservations import keeping_out, sorted_holds, wanted_by
+from robot_swarm_orch.routing.schedule.reservations import rows_of, sorted_holds, wanted_by
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
 from robot_swarm_orch.util.compiled import IS_COMPILED
 
@@ -43,14 +49,17 @@ _YIELDS = (0.0, 0.0, 0.5, 1.0, 2.0, 4.0)
 _SOLVER_AFTER = 12
 """The deadlock solver is tried after so many attempts to find a robot a route."""
 
-_REPAIRS = 4
-"""Attempts in one plan for each robot without a route."""
+_REPAIRS, _FEW = 4, 12
+"""Attempts in one plan for each robot without a route; more than a few are planned in one go."""
 
 _FOR_NEW_ROUTES = 12
 """Further attempts when a robot is about to set out, since its first move cannot be taken back."""
 
 _STATES_MAX = 5000
 """A search gives up after so many states."""
+
+_WINDOW_STEPS, _WINDOW_STEPS_PER_ROBOT = 1000, 20
+"""The time window has the larger of these numbers of steps, so a small fleet's has them all."""
 
 
 def plan(open_moves: OpenMoves, snapshot: Snapshot,
@@ -62,9 +71,12 @@ def plan(open_moves: OpenMoves, snapshot: Snapshot,
     fleet = Fleet(open_moves, list(snapshot.errands.values()), snapshot.floor)
     search = _Improvement(fleet, _renumbered(snapshot.steps, numbers), Random(snapshot.seed),
                           [snapshot.tried.get(name, 0) for name in names])
-    has_improved = search.run(snapshot.attempts, has_time)
+    search.commit(snapshot.committed_s)
+    failed = {robot for robot, name in enumerate(names) if name in snapshot.failed}
+    has_improved = search.run(snapshot.attempts, failed, has_time)
+    holds = search.reserved.holds
     return Plan(_renumbered(search.steps, np.array(names)),
-                _renumbered(search.reserved.holds, np.array(names)),
+                _renumbered(holds[holds[:, SINCE] < search.window_s], np.array(names)),
                 dict(zip(names, search.tried)),
                 frozenset(names[robot] for robot in search.without_route),
                 {names[robot]: path for robot, path in fleet.cut_off.items()},
@@ -74,7 +86,8 @@ def plan(open_moves: OpenMoves, snapshot: Snapshot,
 def warm_up(moves: TimedMoves) -> None:
     """Compile the kernel or load its machine code, which a first plan would otherwise wait for."""
     for move in moves.all[:1] if IS_COMPILED else ():
-        plan(OpenMoves(moves), Snapshot({0: Errand(move.start, stops=(Stop(move.end),))}))
+        plan(OpenMoves(moves), Snapshot({0: Errand(move.start, stops=(Stop(move.end),))},
+                                        Floor(delays=frozenset([((move.start, move.end), 1.0)]))))
 
 
 def _renumbered(table: np.ndarray, numbers: np.ndarray) -> np.ndarray:
@@ -94,12 +107,26 @@ class _Improvement:
         self._least_s = fleet.costs_s(np.concatenate(self._alone))
         self._wanted: Dict[int, Holds] = {}
         self._adopt(fleet.retimed(steps))
+        self.window_s, self._later_s = inf, np.zeros(len(tried))  # weighted waits beyond it
+        count = max(_WINDOW_STEPS, _WINDOW_STEPS_PER_ROBOT * len(tried))
+        if len(later := self.steps[count:]):
+            self.window_s = later[0, DEPART]
+            self._later_s = self._weights * np.bincount(
+                later[:, ROBOT].astype(int), fleet.waits_s(self.steps)[count:], len(tried))
 
-    def run(self, attempts: int, has_time: Callable[[], bool]) -> bool:
+    def commit(self, until_s: float) -> None:
+        """Keep the first step of each route if it begins before some time."""
+        if len(due := self.steps[:self.steps[:, DEPART].searchsorted(until_s)]):
+            firsts = due[np.unique(due[:, ROBOT], return_index=True)[1]]
+            self._fleet.commit(rows_of(firsts, self._delays_s != _NO_ROUTE_S))
+
+    def run(self, attempts: int, failed: Set[int], has_time: Callable[[], bool]) -> bool:
         """Find the missing routes, and then better ones; return whether any has changed."""
         before = self.steps
         attempts += _FOR_NEW_ROUTES * any(not self.tried[robot] for robot in self.without_route)
-        for _ in range(_REPAIRS * len(self.without_route)):
+        if len(new := [robot for robot in self.without_route if robot not in failed]) > _FEW:
+            self._route_all(new)
+        for _ in range(_REPAIRS * min(_FEW, len(self.without_route))):
             if self.without_route and has_time():
                 self._attempt(min(self.without_route, key=self.tried.__getitem__))
         for _ in range(attempts):
@@ -129,6 +156,13 @@ class _Improvement:
         costs_s = self._fleet.costs_s(steps)
         return np.where(costs_s == inf, _NO_ROUTE_S, self._weights * (costs_s - self._least_s))
 
+    def _route_all(self, robots: List[int]) -> None:
+        """Plan many robots whatever the budget, first those with the shortest trips."""
+        alone = {one: self._alone[one] for one in sorted(robots, key=self._least_s.item)}
+        steps = self._fleet.retimed(with_first_routes(self._fleet, self.steps, alone, _STATES_MAX))
+        if self._delays_of(steps).sum() < self._delays_s.sum():
+            self._adopt(steps)
+
     def _attempt(self, robot: int) -> None:
         group = self._group_for(robot)
         steps = self._replanned(group, self._yield_s(group[0])
@@ -146,10 +180,10 @@ class _Improvement:
             self._adopt(steps)
 
     def _draw_delayed(self) -> Optional[int]:
-        """Draw a robot with a route by its delay; None if none is delayed."""
-        delays_s = self._delays_s
+        """Draw a robot with a route by its delay within the window; None if none is delayed."""
+        delays_s = (self._delays_s - self._later_s) * (self._delays_s != _NO_ROUTE_S)
         chances = delays_s / (1.0 + np.array(self.tried)) * (
-            (delays_s > _GAIN_S * np.minimum(1.0, self._weights)) & (delays_s != _NO_ROUTE_S))
+            delays_s > _GAIN_S * np.minimum(1.0, self._weights))
         return self._rng.choices(self._robots, chances.tolist())[0] if chances.any() else None
 
     def _gain_s(self, group: Sequence[int]) -> float:
@@ -166,6 +200,8 @@ class _Improvement:
     def _in_the_way(self, robot: int) -> Tuple[List[int], List[int]]:
         """Return whom a robot would meet on its quickest route: those who stay, and the others."""
         met = self.reserved.overlapping(self._wanted_by(robot), counts_resting=True)
+        if robot not in self.without_route:
+            met = met[met[:, SINCE] < self.window_s]
         others = met[:, ROBOT].astype(int)
         staying = set(others[met[:, UNTIL] == inf].tolist())
         return sorted(staying - {robot}), sorted(set(others.tolist()) - staying - {robot})
@@ -195,22 +231,22 @@ class _Improvement:
         fleet, is_kept = self._fleet, np.ones(len(self._robots), dtype=bool)
         is_kept[group] = False
         spare_s = self._delays_s[group].sum() - self._gain_s(group)
-        fixed, routes = [_rows_of(self.reserved.holds, is_kept)], []
-        leaving, standing = _rows_of(fleet.leaving, ~is_kept), list(map(fleet.until_gone, group))
+        leaving, routes = rows_of(fleet.leaving, ~is_kept), []
+        holds = list(map(fleet.until_gone, group))
         for index, robot in enumerate(group):
             weight, least_s = self._weights[robot], self._least_s[robot] + yield_s
-            others = np.concatenate([*fixed, leaving[leaving[:, ROBOT] != robot],
-                                     *standing[index + 1:]])
-            steps = fleet.search(robot, keeping_out(fleet.moves, others), _STATES_MAX,
-                                 self._may_stay(robot, group[index + 1:]),
+            others = np.concatenate([*holds[:index], leaving[leaving[:, ROBOT] != robot],
+                                     *holds[index + 1:]])
+            steps = fleet.search(robot, self.reserved.traffic(fleet.moves, is_kept, others),
+                                 _STATES_MAX, self._may_stay(robot, group[index + 1:]),
                                  least_s + spare_s / weight, yield_s).steps
             if steps is None:
                 return None
             spare_s -= weight * max(0.0, fleet.costs_s(steps)[robot] - least_s)
             routes.append(steps)
-            fixed.append(fleet.holds_of(robot, steps))
+            holds[index] = fleet.holds_of(robot, steps)
             yield_s = 0.0
-        return np.concatenate([_rows_of(self.steps, is_kept), *routes])
+        return np.concatenate([rows_of(self.steps, is_kept), *routes])
 
     def _yield_s(self, robot: int) -> float:
         """Draw how long a robot lets others get out of its way, by the length of its moves."""
@@ -221,16 +257,10 @@ class _Improvement:
 
     def _may_stay(self, robot: int, others: Sequence[int]) -> np.ndarray:
         """Return where a route may end: not on the quickest routes of others, unless passed."""
-        errand, may_stay = self._fleet.errands[robot], self._fleet.moves.may_rest.copy()
+        errand, may_stay = self._fleet.errands[robot], self._fleet.may_rest(robot)
         last = errand.stops[-1].node if errand.stops else -1
-        may_stay[last if errand.stops else errand.node] = True
         for wanted in (self._wanted_by(other) for other in others if len(self._alone[other])):
             resources = wanted[:, RESOURCE].astype(int)
             is_needed = (resources != last) | (wanted[:, UNTIL] > self._least_s[robot])
             may_stay[resources[is_needed]] = False
         return may_stay
-
-
-def _rows_of(table: np.ndarray, is_chosen: np.ndarray) -> np.ndarray:
-    """Return the steps or holds of some robots."""
-    return table.compress(is_chosen[table[:, ROBOT].astype(int)], axis=0)

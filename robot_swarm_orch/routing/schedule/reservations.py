@@ -6,9 +6,9 @@ from math import inf
 from typing import NamedTuple
 
 import numpy as np
-from robot_swarm_orch.routing.schedule.errands import Holds, RESOURCE, SINCE, UNTIL
-from robot_swarm_orch.routing.schedule.kernel import TOUCH_S
-from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
+from robot_swarm_orch.routing.schedule.errands import Holds, RESOURCE, ROBOT, SINCE, UNTIL
+from robot_swarm_orch.routing.schedule.kernel import TOUCH_S, Traffic
+from robot_swarm_orch.routing.schedule.timed_moves import packed_rows, TimedMoves
 
 
 class Reservations(NamedTuple):
@@ -19,16 +19,25 @@ class Reservations(NamedTuple):
 
     def overlapping(self, wanted: Holds, counts_resting: bool = False) -> Holds:
         """Return the holds that overlap others; if it counts, so does a rest that begins later."""
-        resources = wanted[:, RESOURCE].astype(int)
-        ends = self.first[resources + 1]
-        counts = ends - self.first[resources]
-        rows = (ends - counts.cumsum()).repeat(counts)
-        theirs = self.holds.take(rows + np.arange(len(rows)), axis=0)
+        rows, counts = packed_rows(self.first, wanted[:, RESOURCE].astype(int))
+        theirs = self.holds.take(rows, axis=0)
         wanted = wanted.repeat(counts, axis=0)
         meets = ((theirs[:, SINCE] + TOUCH_S < wanted[:, UNTIL])
                  & (wanted[:, SINCE] + TOUCH_S < theirs[:, UNTIL]))
         found: Holds = theirs[meets | (theirs[:, UNTIL] == inf) if counts_resting else meets]
         return found
+
+    def traffic(self, moves: TimedMoves, is_kept: np.ndarray, more: Holds) -> Traffic:
+        """Return what keeps a robot out: these holds of some robots, `more`, and full areas."""
+        if moves.areas:
+            holds = np.concatenate((rows_of(self.holds, is_kept), more))
+            more = np.concatenate([more, *(area.while_full(holds) for area in moves.areas)])
+        return Traffic(*self, is_kept, *sorted_holds(moves, more))
+
+
+def rows_of(table: np.ndarray, is_chosen: np.ndarray) -> np.ndarray:
+    """Return the steps or holds of some robots."""
+    return table.compress(is_chosen[table[:, ROBOT].astype(int)], axis=0)
 
 
 def sorted_holds(moves: TimedMoves, holds: Holds) -> Reservations:
@@ -38,11 +47,9 @@ def sorted_holds(moves: TimedMoves, holds: Holds) -> Reservations:
     return Reservations(counts.cumsum(), holds.take(keys.argsort(kind='stable'), axis=0))
 
 
-def keeping_out(moves: TimedMoves, holds: Holds) -> Reservations:
-    """Return when the holds of other robots keep one out of each node, also by filling areas."""
-    if moves.areas:
-        holds = np.concatenate([holds, *(area.while_full(holds) for area in moves.areas)])
-    return sorted_holds(moves, holds)
+def keeping_out(moves: TimedMoves, holds: Holds) -> Traffic:
+    """Return the traffic of some holds alone."""
+    return sorted_holds(moves, holds[:0]).traffic(moves, np.empty(0, dtype=bool), holds)
 
 
 def wanted_by(moves: TimedMoves, robot: int, own: Holds, fleet: Holds) -> Holds:

@@ -4,9 +4,12 @@
 
 from typing import Optional, Protocol
 
-from robot_swarm_orch.routing.schedule.errands import Plan, Snapshot
+from robot_swarm_orch.routing.schedule.errands import Plan, ROBOT, Snapshot
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
 from robot_swarm_orch.routing.schedule.planner import plan
+
+_ROBOTS, _NEW_ROUTES = 80, 16
+"""A plan takes a slow core one more traffic period for each such number of robots or routes."""
 
 
 class PlanRunner(Protocol):
@@ -23,21 +26,28 @@ class PlanRunner(Protocol):
 
 
 class InlinePlanner:
-    """A `PlanRunner` that plans at once, within the snapshot's budget of work."""
+    """A `PlanRunner` for virtual time: a budget of work, and as late as a process would be."""
 
     def __init__(self) -> None:
         """Start without a plan."""
         self._plan: Optional[Plan] = None
+        self._decisions_left = 0
 
     def is_ready(self, open_moves: OpenMoves) -> bool:
-        """Return True."""
-        return True
+        """Return whether the last plan has been taken."""
+        return self._plan is None
 
     def begin(self, open_moves: OpenMoves, snapshot: Snapshot) -> None:
         """Make a plan."""
         self._plan = plan(open_moves, snapshot)
+        routed = set(snapshot.steps[:, ROBOT].tolist())
+        new = sum(robot not in routed for robot, one in snapshot.errands.items() if one.stops)
+        self._decisions_left = len(snapshot.errands) // _ROBOTS + new // _NEW_ROUTES
 
     def take(self) -> Optional[Plan]:
-        """Return it once."""
+        """Return it once, when it is due; each traffic decision asks once."""
+        if self._decisions_left:
+            self._decisions_left -= 1
+            return None
         made, self._plan = self._plan, None
         return made

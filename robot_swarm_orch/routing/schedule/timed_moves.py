@@ -32,8 +32,8 @@ _FOLLOW_S = 0.1
 _DRIVING_SHARE = 0.15
 """Driving costs this much more than waiting, so that a robot that is early stands still."""
 
-LANES_MAX = 5000
-"""Sites with more directed lanes get no schedule, which bounds the time of a plan."""
+LANES_MAX = 25_000
+"""Sites with more directed lanes get no schedule, which bounds the memory of its tables."""
 
 _TINY_SITE_LANES = 20
 """With no more through lanes than this, robots meet mostly at dead ends, whose lanes count too."""
@@ -208,6 +208,14 @@ class TimedMoves:
         return TimedMove(number, move.start, move.end, move.path, move.locks, frozenset(holds),
                          at_s, tuple(passes_s), tuple(holds.items()), held_s[move.start],
                          penalty_s, yaws[0], yaws[-1], areas)
+
+
+def packed_rows(first: np.ndarray, keys: np.ndarray) -> Tuple[np.ndarray, np.ndarray]:
+    """Return the rows first[key]:first[key + 1] of some keys in turn, and how many each has."""
+    ends = first[keys + 1]
+    counts = ends - first[keys]
+    rows = (ends - counts.cumsum()).repeat(counts)
+    return rows + np.arange(len(rows)), counts
 
 
 def _packed(
