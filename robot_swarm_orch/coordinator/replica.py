@@ -643,6 +643,10 @@ class Replica:
         """Return where robots make no progress (domain.stalls.Stall), as far as this one leads."""
         return () if self._leader is None else self._leader.stall_monitor.stalls
 
+    def has_schedule(self) -> bool:
+        """Return whether this one leads, and its traffic schedule is in force."""
+        return self._leader is not None and self._leader.traffic.scheduling.is_in_force
+
     def panels(self):
         """Return troubles with fire panels and refuges, in words, as far as this one leads."""
         if self._leader is None:

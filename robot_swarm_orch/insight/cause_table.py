@@ -330,6 +330,7 @@ class Why(ReasonTable):
     ONCOMING = Row(INFO, '{waiting} for {holder} to leave the single lane at {target}')
     SCHEDULED_LATER = Row(INFO, '{waiting} for {holder}, which is scheduled to pass {target} '
                           'first')
+    AWAITS_ROUTE = Row(INFO, '{waiting} for {target}, or another route from the traffic planner')
     NODE_KEPT_FREE = Row(INFO, '{waiting} for {target} (free, but entering it would cause a '
                          'deadlock)')
     MAKING_WAY = Row(INFO, '{waiting} for {target}, which it may enter after other robots have '

@@ -17,7 +17,7 @@ from robot_swarm_orch.insight.subject import Subject
 _FOR_ROBOT = {'held': Why.NODE_HELD, 'promised': Why.NODE_PROMISED, 'oncoming': Why.ONCOMING,
               'turn': Why.SCHEDULED_LATER}
 _PLAIN = {'area': Why.AREA_FULL, 'barred': Why.BARRED, 'plan': Why.MAKING_WAY,
-          'turn': Why.MAKING_WAY, 'junction': Why.JUNCTION, 'ring': Why.NODE_KEPT_FREE}
+          'turn': Why.AWAITS_ROUTE, 'junction': Why.JUNCTION, 'ring': Why.NODE_KEPT_FREE}
 
 
 def authority(subject: Subject) -> Cause:

@@ -81,8 +81,9 @@ def hints(site: Site, remedy: str = '') -> List[str]:
     found = vehicle_report.hints(site)
     one_way, two_way = _streets(site)
     if two_way - len(site.bridges) > one_way:  # a street that is the only way can't be one-way
-        found.append('most lanes are two-way: each gets a derived direction that robots rarely '
-                     'drive against (against_cost_s); traffic flows better on lanes drawn one-way')
+        found.append('most lanes are two-way: without a traffic schedule, robots prefer a '
+                     'derived direction on each (against_cost_s), and traffic flows better on '
+                     'lanes drawn one-way')
     only = [(a, b) for a, b in site.bridges if a not in site.stubs and b not in site.stubs]
     if only:
         one, two = (site.node_names[node] for node in only[0])

@@ -469,11 +469,13 @@ class CoordinatorNode(Host):
             known = {'queue_depth': details['orders_waiting'],
                      'queue_bound': self._config.queue_bound,
                      'stalled_robots': sum(len(stall.robots) for stall in self._stalls),
+                     'schedule_in_force': int(self._replica.has_schedule()),
                      'orders_open': details['orders_live'] - details['orders_waiting'],
                      **{f'robot_modes.{mode.name.lower()}': details['modes'].count(mode)
                         for mode in Mode}}
         for name in [name for name in metrics.counters
-                     if name.startswith(('queue_', 'orders_open', 'robot_modes.', 'stalled_'))
+                     if name.startswith(('queue_', 'orders_open', 'robot_modes.', 'stalled_',
+                                         'schedule_'))
                      and name not in known]:
             del metrics.counters[name]
         for name, value in known.items():

@@ -75,6 +75,8 @@ FAMILIES: Tuple[Family, ...] = (
            {'robot_modes.': ()}, ('mode',)),
     Family('stalled_robots', GAUGE, 'Robots that make no progress toward their goals.', 'leader',
            {'stalled_robots': ()}),
+    Family('schedule_in_force', GAUGE, '1 while robots follow the traffic schedule, 0 while they '
+           'plan their own routes.', 'leader', {'schedule_in_force': ()}),
     Family('stall_seconds', GAUGE,
            'Time without progress of each current stall, with its robots and first place.',
            'leader', {}, ('robots', 'place', 'cause')),

@@ -23,6 +23,7 @@ def test_a_robot_behind_a_paused_one_is_reported_everywhere_until_that_resumes(n
                         headers={'Idempotency-Key': f'go-{body.get("robot")}'}).raise_for_status()
     fleet.start()
     until(metrics, lambda text: 'robot_swarm_stalled_robots{site="ring"} 0.0' in text)
+    until(metrics, lambda text: 'robot_swarm_schedule_in_force{site="ring"} ' in text)
     fleet.until_robots_served()
     until('/fleet/why', lambda body: body['text'] == 'no robot is stalled')
     post('/orders', kind='go', drop='desk', robot='r001')

@@ -266,6 +266,12 @@ def test_swarm_why_names_the_robot_that_is_scheduled_first():
          'why_contains': 'waiting for r002, which is scheduled to pass n3 first'}])
 
 
+def test_swarm_why_says_when_a_robot_waits_for_the_planner(monkeypatch):
+    slow_down_planner(monkeypatch, lambda decision: not 18 < decision < 36)
+    run(**SWAP, expect=[
+        {'robot': 'r001', 'from_s': 3.2, 'by_s': 3.6, 'why_contains': 'the traffic planner'}])
+
+
 def test_a_site_change_may_remove_the_goal_that_a_robot_still_reports():
     site = {**CORRIDOR, 'places': {**CORRIDOR['places'], 'bay': ['parking', 'side']}}
     without_bay = {**CORRIDOR, 'edges': CORRIDOR['edges'][:-1],
