@@ -4,11 +4,10 @@
 
 from math import inf
 import time
-from typing import Callable, Dict, Mapping, Optional, Sequence
+from typing import Any, Callable, Dict, Mapping, Optional, Sequence
 
 from pymodbus.client import ModbusTcpClient
 from pymodbus.exceptions import ModbusException
-from pymodbus.pdu import ModbusPDU
 from robot_swarm_orch.devices.buttons import ButtonInputs
 from robot_swarm_orch.devices.device_table import DeviceSignal, DeviceTable
 from robot_swarm_orch.devices.fire_panels import said_in_bits
@@ -148,7 +147,7 @@ class ModbusDriver:
         return bool(values[0])
 
     @staticmethod
-    def _checked(place: Mapping[str, int], answer: ModbusPDU) -> ModbusPDU:
+    def _checked(place: Mapping[str, int], answer: Any) -> Any:  # its class varies by version
         """Return an answer; _Rejected if it is an exception response."""
         if answer.isError():
             code = getattr(answer, 'exception_code', 0)
