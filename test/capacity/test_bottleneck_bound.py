@@ -185,11 +185,11 @@ def test_map_check_names_the_bottleneck_and_the_best_change(tmp_path, capsys):
 
 
 @pytest.mark.parametrize('robots, said, unsaid', [
-    (4, 'traffic schedule: for 2 to 100 robots', 'crowded'),
+    (4, 'traffic schedule: for 2 to 150 robots', 'crowded'),
     (4, 'limited sooner by the single lane from a_0 to b_0\n  one robot at a time, it allows 88 ',
      'crowded'),  # there and back, with half a body: 41 s
     (7, 'crowded: with 7 robots, orders run one at a time', 'do not fit'),
-    (101, 'none, because 101 robots exceed', 'for 2 to 100'),
+    (151, 'none, because 151 robots exceed', 'for 2 to 150'),
     (25, 'they do not fit on the 10 nodes', 'add a passing bay')])
 def test_map_check_tells_what_a_fleet_meets_on_a_corridor(tmp_path, capsys, robots, said, unsaid):
     site = {'nodes': {}, 'edges': [['a_0', 'b_0']], 'places': {}}
