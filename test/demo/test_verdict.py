@@ -10,10 +10,11 @@ from types import SimpleNamespace
 import demo_evidence as made
 import pytest
 from robot_swarm_orch.bringup.supervisor import stolen_ratio
+from robot_swarm_orch.evaluation.demo.fault_judges import may_resume
 from robot_swarm_orch.evaluation.demo.history import History
 from robot_swarm_orch.evaluation.demo.report import build_report, robot_process_failures
 from robot_swarm_orch.evaluation.demo.text import report_text
-from robot_swarm_orch.types import Lease, Reason
+from robot_swarm_orch.types import Lease, Pose, Reason
 
 # Released fields of report.json, which programs may rely on.
 PROMISED = {
@@ -283,6 +284,15 @@ def test_safe_stop_and_resume_are_read_from_ground_truth():
     assert report['resume_s_max'] == pytest.approx(0.5)
     assert report['robots_with_authority_to_resume'] == 1  # the other one stands at its last node
     assert report['passed']
+
+
+@pytest.mark.parametrize('share, is_timed', [(-0.4, True), (0.0, False), (0.4, False)])
+def test_a_close_follower_must_resume_only_before_its_last_node(share, is_timed):
+    ahead = made.SITE.successors[0][0]
+    x_m, y_m = made.SITE.xy[0] + share * (made.SITE.xy[ahead] - made.SITE.xy[0])
+    report = replace(made.report('r001', safety=Reason.LEASE), heir_of=(ahead,),
+                     pose=Pose(x_m, y_m, 0.0))
+    assert may_resume(report, made.SITE) == is_timed
 
 
 def test_an_observer_found_late_learns_of_the_new_lease_from_the_robots():

@@ -9,7 +9,7 @@ to where its log has come.
 """
 
 from dataclasses import dataclass, field
-from math import hypot
+from math import dist
 from typing import Dict, List, Optional
 
 from robot_swarm_orch.evaluation.demo.evidence import Evidence, FaultRecord
@@ -238,8 +238,10 @@ def may_resume(report: Report, site) -> bool:
     if report.mode != Mode.AUTOMATIC or report.safety != Reason.LEASE or report.goal < 0 \
             or not report.held:
         return False
-    x_m, y_m = site.xy[report.held[-1]]
-    return hypot(x_m - report.pose.x_m, y_m - report.pose.y_m) > AT_NODE_M
+    here, last = (report.pose.x_m, report.pose.y_m), site.xy[report.held[-1]]
+    # One that follows closely may be past its last node, and then waits for the robot ahead.
+    return dist(here, last) > AT_NODE_M and not any(
+        dist(here, site.xy[node]) < dist(last, site.xy[node]) for node in report.heir_of)
 
 
 def _rounded(value: float) -> float:

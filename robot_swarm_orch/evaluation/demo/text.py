@@ -143,9 +143,9 @@ def _verdict(report: dict) -> List[str]:
                  f'{report["robots"]} robots{_stolen(report)}',
                  *(f'  {failure}' for failure in report['failures'])]
         if fitting is not None:
-            lines.append(f'It can run about {fitting} robots in real time (--robots {fitting}), '
-                         'or more if you close other programs. Without --real-time it can run any '
-                         'number, more slowly.')
+            lines.append(f'It can run about {counted(fitting, "robot")} in real time (--robots '
+                         f'{fitting}), or more if you close other programs. Without --real-time '
+                         'it can run any number, more slowly.')
     elif not report['passed']:
         lines = ['FAILED:', *(f'  {failure}' for failure in report['failures'])]
         if any('tick_overrun_ratio' in failure for failure in report['failures']):
