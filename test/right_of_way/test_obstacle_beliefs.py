@@ -7,6 +7,7 @@ from pathlib import Path
 from obstacle_rig import corridor, TRAFFIC, Trial
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.right_of_way.restrictions import Restrictions
 from robot_swarm_orch.edge.routes.obstacles import Obstacles
 from robot_swarm_orch.edge.routes.way_finder import WayFinder
 from robot_swarm_orch.routing.obstacle_reports import OBJECT, SOMETHING
@@ -45,6 +46,21 @@ def test_the_order_of_a_scenario_is_done(name, order, keys):
     def is_done():
         return any(state.name == 'DONE' for _, state, _ in run.fleet.history.get(order, ()))
     assert not run.finish(full=True, until=is_done).violations and is_done()
+
+
+@pytest.mark.parametrize('keys', [{}, UNSCHEDULED])
+@pytest.mark.parametrize('ignores_pause', [False, True])
+def test_a_robot_that_is_paused_in_a_lift_leaves_it_and_stops(keys, ignores_pause, monkeypatch):
+    if ignores_pause:
+        monkeypatch.setattr(Restrictions, 'is_paused', lambda *_: False)
+    scenario = yaml.safe_load((SCENARIOS / 'dead_in_lift.yaml').read_text())
+    run = Run(load_scenario({**scenario, **keys, 'duration_s': 50,
+                             'events': [{'at_s': 24, 'pause': 'r1'}]}))
+    violations, world = run.finish(full=True).violations, run.fleet.world
+    if ignores_pause:
+        assert 'which is paused' in violations[0] and 'grants u3' not in ''.join(violations)
+    else:
+        assert not violations and world.y[0] == pytest.approx(20.0, abs=0.2) and world.x[0] > 7.0
 
 
 def test_a_queue_waits_for_a_person_and_the_schedule_stays_in_force():

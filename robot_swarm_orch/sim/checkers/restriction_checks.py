@@ -2,9 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that the leader respects the pauses and drains that are in the log."""
 
-from typing import Any, Iterable, Mapping, Sequence, Set, Tuple
+from typing import Any, Iterable, Mapping, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
+from robot_swarm_orch.site import Site
 
 _FLEET = ''
 
@@ -18,12 +19,13 @@ class RestrictionChecker(Checker):
         self._drained: Set[str] = set()
 
     def feed(self, index: int, events: Iterable[Tuple[str, Any]], names: Sequence[str],
-             owner: Mapping[int, int]) -> None:
+             owner: Mapping[int, int], site: Optional[Site] = None) -> None:
         """
         Check one entry's events, each with the name of its class.
 
         names: robots by number. owner: the holder's number by node, before the entry. A
-        restriction counts from the entry after the one that sets it.
+        restriction counts from the entry after the one that sets it. A paused robot is still
+        granted the way out of a lift of `site`, since that was promised when it entered.
         """
         paused, drained = frozenset(self._paused), frozenset(self._drained)
         for kind, event in events:
@@ -38,4 +40,13 @@ class RestrictionChecker(Checker):
                 self.violations += [
                     f'entry {index} grants node {node} to {names[number]}, which is paused'
                     for number, _, _, grant in event.rows for node in grant
-                    if owner.get(node) != number and paused & {_FLEET, names[number]}]
+                    if owner.get(node) != number and paused & {_FLEET, names[number]}
+                    and not (site and _leaves_lift(site, owner, number, grant))]
+
+
+def _leaves_lift(site: Site, owner: Mapping[int, int], robot: int, grant: Sequence[int]) -> bool:
+    """Return whether a grant adds the landing of a lift that the robot holds already."""
+    return any(landing in grant and owner.get(landing) != robot
+               for cabin, device in site.guards.items()
+               if device.is_lift and owner.get(cabin) == robot
+               for landing in site.successors[cabin])

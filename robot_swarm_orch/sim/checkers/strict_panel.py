@@ -110,7 +110,8 @@ class StrictJudges(Judges):
         for kind, event in events:
             if kind == 'DestinationChanged':
                 self._redirected(event.order_id, event.drop)
-        self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner)
+        self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner,
+                              self.cluster.site)
         self.owner.feed(entry.index, events)
         self.features.feed(events, self.cluster.site.chargers)
         if self.stock is not None and batch is not None:
