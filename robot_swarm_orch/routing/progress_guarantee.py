@@ -31,7 +31,7 @@ from robot_swarm_orch.util.wording import counted
 _ADVICE_MAX = 5
 _NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 
-_CROWDED = 2 / 3
+_CROWDED = 0.6
 """With robots on more than this share of the nodes, each trip to a charger moves most of them."""
 _CROWDED_WARNING = ('; but the site is so full that making way may use more than the chargers '
                     'supply: use fewer robots, or add parking places')
@@ -61,7 +61,8 @@ class _SingleLane(NamedTuple):
 
 def is_crowded(site: Site, robots: int) -> bool:
     """Return whether so few nodes are free that one trip needs them all to pass the others."""
-    return (len(site.points) - robots <= min(_NODES_TO_PASS, robots // 2)
+    nodes = len(site.standing_nodes)
+    return (nodes - robots <= _NODES_TO_PASS and robots > _CROWDED * nodes
             and robots > len(site.parking) + len(site.chargers))
 
 
@@ -87,7 +88,7 @@ def check_progress(site: Site, robots: int) -> Verdict:
 def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     """Return the verdict if nobody uses some lanes."""
     graph = MoveGraph(site)
-    nodes = [node for node in site.points if not (node in site.guards or site.deep_lane_at(node))]
+    nodes = list(site.standing_nodes)
     moves = [move for node in nodes for move in graph.moves_from(node)
              if closed.isdisjoint(move.lanes) and not site.deep_lane_at(move.end)]
     plain = [move for move in moves if not _restriction(site, move, robots)]

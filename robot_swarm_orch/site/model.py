@@ -372,6 +372,12 @@ class Site:
         """Return the nodes at which a robot can stand, ascending."""
         return tuple(node for node in range(self.real_count) if node not in self.gaps)
 
+    @cached_property
+    def standing_nodes(self) -> Tuple[int, ...]:
+        """Return the points at which a robot can wait: not in a doorway, lift or deep lane."""
+        return tuple(node for node in self.points
+                     if not (node in self.guards or self.deep_lane_at(node)))
+
     def is_point(self, node: int) -> bool:
         """Return whether a robot can stand at a node; False also for what is none here."""
         return 0 <= node < self.real_count and node not in self.gaps

@@ -12,6 +12,7 @@ import pytest
 from robot_swarm_orch.routing import (
     deadlock_solver, joint_plan, progress_guarantee, sidings, trips)
 from robot_swarm_orch.routing.move_graph import MoveGraph
+from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
 from small_graphs import one_way_graphs, Reference, restricted_site, site_of, two_way_graphs
 
@@ -220,3 +221,11 @@ def test_parking_places_where_the_advice_says_make_the_guarantee_hold():
         drawing['nodes'][f'p{number}'] = [drawing['nodes'][node][0], (-4, 4)[number]]
         drawing['edges'].append([node, f'p{number}'])
     assert progress_guarantee.check_progress(load_site(drawing), 2).holds
+
+
+@pytest.mark.parametrize('seed, points, robots', [(9097, 11, 7), (9079, 14, 8), (9103, 18, 12)])
+def test_a_site_is_crowded_by_the_nodes_where_robots_can_wait(seed, points, robots):
+    site = load_site(generate(seed).scenario['site'])  # the last two have a lift of two nodes
+    assert len(site.points) == points and progress_guarantee.is_crowded(site, robots)
+    assert not progress_guarantee.is_crowded(site, robots - 1)
+    assert 'so full' in progress_guarantee.check_progress(site, robots).reason

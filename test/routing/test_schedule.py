@@ -172,6 +172,26 @@ def test_the_solver_completes_routes_for_which_a_robot_makes_way_twice(corridor,
     assert planned(moves, errands).without_route == {0}
 
 
+@pytest.mark.parametrize('seed', range(3))
+def test_on_a_tight_site_an_urgent_robot_overtakes_routes_that_the_solver_made(seed, monkeypatch):
+    site = load_site(generate(9250).scenario['site'])
+    moves, at = TimedMoves(site, RobotConfig()), lambda name: site.node_names.index(f'f0{name}')
+    errands = {robot: errand(*map(at, nodes.split())) for robot, nodes in enumerate(
+        ['x0y1', 'x2y1 x1y2 x2y2', 'x2y2 x1y2', 'x0y4', 'x0y2 x0y4', 'x0y0'])}
+    before = planned(moves, errands, seed)
+    errands[0] = errand(at('x0y1'), at('x3y2'), weight=8.0)
+
+    def arrival_s():
+        made = planned(moves, errands, seed, rounds=30, after=before)
+        assert not made.without_route
+        assert drive(moves, made, {robot: one.node for robot, one in errands.items()}, Random(0))
+        return next(at_s for move, at_s in Schedule(moves, made.steps).timed_route(0)
+                    if move.end == at('x3y2'))
+    with_restarts_s = arrival_s()
+    monkeypatch.setattr('robot_swarm_orch.routing.schedule.planner._TIGHT_ROBOTS_MAX', 0)
+    assert with_restarts_s < 0.6 * arrival_s()
+
+
 def hall(robots_max):
     """Return the moves of a ring with parking places, which leads through a hall with bays."""
     ring = [(0, 0), (4, 0), (8, 0), (12, 0), (12, 8), (8, 8), (4, 8), (0, 8)]

@@ -49,7 +49,7 @@ def completed(fleet: Fleet, steps: Steps, first: int) -> Optional[Steps]:
         for move in found:
             robot_at[move.end] = robot_at.pop(move.start)
             take(robot_at[move.end], moves.along[move.path].number)
-    return np.array(order)
+    return np.array(order).reshape(-1, 3)
 
 
 def _within_limit(work: Work[Optional[Moves]]) -> Optional[Moves]:

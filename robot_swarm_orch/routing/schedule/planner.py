@@ -10,7 +10,8 @@ are chosen. The earliest step can therefore always be made, however late any rob
 Routes improve by large neighborhood search (J. Li et al., "Anytime multi-agent path finding via
 large neighborhood search", IJCAI 2021): a delayed robot and a few in its way are planned again in
 a random order, and the result is kept if the weighted arrival times sum to less. A robot that
-gets no route in that way gets one from the deadlock solver (`completion.py`).
+gets no route in that way gets one from the deadlock solver (`completion.py`). That route comes
+last, and on a tight site no small group can change this order. So the search also restarts there.
 
 The search works within a time window. It begins after the first moves that are granted before the
 plan is back, and ends where the fleet has made a number of steps: later waits are mostly errors of
@@ -25,8 +26,8 @@ from typing import Callable, Dict, List, Optional, Sequence, Set, Tuple
 import numpy as np
 from robot_swarm_orch.routing.schedule.completion import completed
 from robot_swarm_orch.routing.schedule.errands import (
-    DEPART, Errand, Floor, Holds, MOVE, Plan, RESOURCE, ROBOT, SINCE, Snapshot, Steps, Stop,
-    UNTIL)
+    DEPART, Errand, Floor, Holds, MOVE, NO_STEPS, Plan, RESOURCE, ROBOT, SINCE, Snapshot, Steps,
+    Stop, UNTIL)
 from robot_swarm_orch.routing.schedule.first_routes import with_first_routes
 from robot_swarm_orch.routing.schedule.fleet import Fleet
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
@@ -48,6 +49,12 @@ _YIELDS = (0.0, 0.0, 0.5, 1.0, 2.0, 4.0)
 
 _SOLVER_AFTER = 12
 """The deadlock solver is tried after so many attempts to find a robot a route."""
+
+_TIGHT_NODES, _TIGHT_ROBOTS_MAX = 3, 24
+"""The search restarts with at most so many nodes for each robot, and so many robots."""
+
+_LONG_DELAY_S, _RESTART_SHARE = 10.0, 0.9
+"""It restarts for a robot with this delay [s], and must bring all delays down to this share."""
 
 _REPAIRS, _FEW = 4, 12
 """Attempts in one plan for each robot without a route; more than a few are planned in one go."""
@@ -129,11 +136,36 @@ class _Improvement:
         for _ in range(_REPAIRS * min(_FEW, len(self.without_route))):
             if self.without_route and has_time():
                 self._attempt(min(self.without_route, key=self.tried.__getitem__))
+        is_tight = (self._fleet.moves.may_rest.sum() / _TIGHT_NODES <= len(self._robots)
+                    <= _TIGHT_ROBOTS_MAX)
+        if self._improve(attempts, has_time) and is_tight:
+            self._restart(has_time)
+        return self.steps is not before
+
+    def _improve(self, attempts: int, has_time: Callable[[], bool]) -> bool:
+        """Plan delayed robots again; return whether that keeps failing for one that waits long."""
+        is_stuck = False
         for _ in range(attempts):
             if not has_time() or (robot := self._draw_delayed()) is None:
                 break
             self._attempt(robot)
-        return self.steps is not before
+            is_stuck |= (self.tried[robot] % _SOLVER_AFTER == _SOLVER_AFTER - 1
+                         and self._delays_s[robot] > self._weights[robot] * _LONG_DELAY_S)
+        return is_stuck
+
+    def _restart(self, has_time: Callable[[], bool]) -> None:
+        """Solve all routes anew, roughly in the order of their weights; keep the better plan."""
+        steps = NO_STEPS
+        for robot in sorted(self._robots,
+                            key=lambda one: -self._weights[one] * self._rng.uniform(1.0, 2.0)):
+            if not has_time() or (more := completed(self._fleet, steps, robot)) is None:
+                return
+            steps = more
+        rival = _Improvement(self._fleet, steps, self._rng, [0] * len(self.tried))
+        rival._improve(2 * len(self.tried), has_time)
+        if rival._delays_s.sum() < _RESTART_SHARE * self._delays_s.sum():
+            self.tried = rival.tried
+            self._adopt(rival.steps)
 
     def resting_in_the_way(self) -> Set[int]:
         """Return the robots that are to rest on the quickest route of another."""
