@@ -86,7 +86,7 @@ def traffic_lines(site: Site, robots: int = 0) -> List[str]:
         f'{robots} robots exceed the default schedule_robots_max of {most}' * (robots > most))
     lines = [f'traffic schedule: none, because {why_not}; robots plan their own routes' if why_not
              else f'traffic schedule: for 2 to {most} robots, the leader plans all routes']
-    if robots < len(site.points) and is_crowded(site, robots):
+    if robots < len(site.standing_nodes) and is_crowded(site, robots):
         lines.append(f'crowded: with {robots} robots, orders run one at a time; fewer robots are '
                      'faster')
     return lines

@@ -15,7 +15,7 @@ from robot_swarm_orch.routing.schedule.errands import Errand, Floor, Plan, Snaps
 from robot_swarm_orch.routing.schedule.estimates import Estimates
 from robot_swarm_orch.routing.schedule.fleet import Fleet
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
-from robot_swarm_orch.routing.schedule.planner import plan
+from robot_swarm_orch.routing.schedule.planner import _Improvement, plan
 from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.timed_moves import (
     LANES_MAX, suits, TimedMoves, why_unsuited)
@@ -190,6 +190,15 @@ def test_on_a_tight_site_an_urgent_robot_overtakes_routes_that_the_solver_made(s
     with_restarts_s = arrival_s()
     monkeypatch.setattr('robot_swarm_orch.routing.schedule.planner._TIGHT_ROBOTS_MAX', 0)
     assert with_restarts_s < 0.6 * arrival_s()
+
+
+@pytest.mark.parametrize('name, is_adopted', [('n5', True), ('bay', False)])
+def test_a_restart_leaves_no_robot_in_an_escape_route(name, is_adopted):
+    moves, at = with_escape_route(name)
+    fleet = Fleet(OpenMoves(moves), [errand(at('n2'), at('n4')), errand(at('n3'))], Floor())
+    search = _Improvement(fleet, Plan().steps, Random(0), [0, 0])
+    search._restart(lambda: False)
+    assert route_of(search, moves, 1) == ['bay'] * is_adopted
 
 
 def hall(robots_max):

@@ -113,6 +113,7 @@ class _Improvement:
         self._alone = [fleet.alone(robot) for robot in self._robots]
         self._least_s = fleet.costs_s(np.concatenate(self._alone))
         self._wanted: Dict[int, Holds] = {}
+        self._due = NO_STEPS  # the steps that may be granted before the plan is back
         self._adopt(fleet.retimed(steps))
         self.window_s, self._later_s = inf, np.zeros(len(tried))  # weighted waits beyond it
         count = max(_WINDOW_STEPS, _WINDOW_STEPS_PER_ROBOT * len(tried))
@@ -124,7 +125,7 @@ class _Improvement:
     def commit(self, until_s: float) -> None:
         """Keep the first step of each route if it begins before some time."""
         if len(due := self.steps[:self.steps[:, DEPART].searchsorted(until_s)]):
-            firsts = due[np.unique(due[:, ROBOT], return_index=True)[1]]
+            self._due, firsts = due, due[np.unique(due[:, ROBOT], return_index=True)[1]]
             self._fleet.commit(rows_of(firsts, self._delays_s != _NO_ROUTE_S))
 
     def run(self, attempts: int, failed: Set[int], has_time: Callable[[], bool]) -> bool:
@@ -136,7 +137,7 @@ class _Improvement:
         for _ in range(_REPAIRS * min(_FEW, len(self.without_route))):
             if self.without_route and has_time():
                 self._attempt(min(self.without_route, key=self.tried.__getitem__))
-        is_tight = (self._fleet.moves.may_rest.sum() / _TIGHT_NODES <= len(self._robots)
+        is_tight = (len(self._fleet.moves.site.standing_nodes) / _TIGHT_NODES <= len(self._robots)
                     <= _TIGHT_ROBOTS_MAX)
         if self._improve(attempts, has_time) and is_tight:
             self._restart(has_time)
@@ -155,17 +156,24 @@ class _Improvement:
 
     def _restart(self, has_time: Callable[[], bool]) -> None:
         """Solve all routes anew, roughly in the order of their weights; keep the better plan."""
-        steps = NO_STEPS
+        steps = self._due  # the solver's work is bounded, and must not lose out to the budget
         for robot in sorted(self._robots,
                             key=lambda one: -self._weights[one] * self._rng.uniform(1.0, 2.0)):
-            if not has_time() or (more := completed(self._fleet, steps, robot)) is None:
+            if (more := completed(self._fleet, steps, robot)) is None:
                 return
             steps = more
         rival = _Improvement(self._fleet, steps, self._rng, [0] * len(self.tried))
         rival._improve(2 * len(self.tried), has_time)
-        if rival._delays_s.sum() < _RESTART_SHARE * self._delays_s.sum():
+        if (rival._delays_s.sum() < _RESTART_SHARE * self._delays_s.sum()
+                and rival._misplaced() <= self._misplaced()):
             self.tried = rival.tried
             self._adopt(rival.steps)
+
+    def _misplaced(self) -> Set[int]:
+        """Return the robots that the solver leaves where none may rest, as in an escape route."""
+        fleet, last_moves = self._fleet, dict(self.steps[:, :DEPART].astype(int).tolist())
+        return {robot for robot, number in last_moves.items()
+                if not fleet.may_rest(robot)[fleet.moves.all[number].end]}
 
     def resting_in_the_way(self) -> Set[int]:
         """Return the robots that are to rest on the quickest route of another."""

@@ -49,4 +49,4 @@ def _leaves_lift(site: Site, owner: Mapping[int, int], robot: int, grant: Sequen
     return any(landing in grant and owner.get(landing) != robot
                for cabin, device in site.guards.items()
                if device.is_lift and owner.get(cabin) == robot
-               for landing in site.successors[cabin])
+               for landing in site.successors[cabin] if landing not in device.nodes)
