@@ -26,7 +26,7 @@ def itinerary_of(view: Availability, plan: ChargingPlan, number: int) -> Itinera
     order = state.live.get(state.robots[name].order_id)
     stops, use = () if order is None else stops_of(view, order), view.consumption(name)
     return Itinerary(stops, use.slowest_pace if stops and stops[0].is_loaded else use.pace,
-                     plan.is_urgent or view.is_crowded and bool(view.site.chargers))
+                     plan.is_urgent or view.is_dense and bool(view.site.chargers))
 
 
 class ExpectedWaits:

@@ -31,9 +31,9 @@ from robot_swarm_orch.util.wording import counted
 _ADVICE_MAX = 5
 _NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 
-_CROWDED = 0.6
+_DENSE = 0.6
 """With robots on more than this share of the nodes, each trip to a charger moves most of them."""
-_CROWDED_WARNING = ('; but the site is so full that making way may use more than the chargers '
+_DENSE_WARNING = ('; but the site is so full that making way may use more than the chargers '
                     'supply: use fewer robots, or add parking places')
 
 
@@ -59,11 +59,15 @@ class _SingleLane(NamedTuple):
     needs: int
 
 
+def is_dense(site: Site, robots: int) -> bool:
+    """Return whether robots fill most nodes and not all can park, so that charging takes long."""
+    return robots > max(_DENSE * len(site.standing_nodes),
+                        len(site.parking) + len(site.chargers))
+
+
 def is_crowded(site: Site, robots: int) -> bool:
     """Return whether so few nodes are free that one trip needs them all to pass the others."""
-    nodes = len(site.standing_nodes)
-    return (nodes - robots <= _NODES_TO_PASS and robots > _CROWDED * nodes
-            and robots > len(site.parking) + len(site.chargers))
+    return len(site.standing_nodes) - robots <= _NODES_TO_PASS and is_dense(site, robots)
 
 
 def check_progress(site: Site, robots: int) -> Verdict:
@@ -95,9 +99,9 @@ def _check_moves(site: Site, robots: int, closed: FrozenSet[Lane]) -> Verdict:
     lanes = _single_lanes(site, plain) if is_strongly_connected(nodes, plain) else None
     free = len(nodes) - robots
     if lanes is not None and free >= lanes[0].needs:
-        is_full = bool(site.chargers) and robots > _CROWDED * len(nodes)
+        is_full = bool(site.chargers) and robots > _DENSE * len(nodes)
         return Verdict(True, f'{free} nodes stay free, and robots need at most {lanes[0].needs} '
-                             'to pass each other' + _CROWDED_WARNING * is_full)
+                             'to pass each other' + _DENSE_WARNING * is_full)
     sidings = find_sidings(site, nodes, moves, robots)
     if len(sidings) > robots:
         return Verdict(True, 'there is a siding off the lanes for every robot, and a spare one')

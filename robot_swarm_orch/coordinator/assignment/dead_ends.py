@@ -7,8 +7,8 @@ A dead end serves one robot at a time. By Little's law it is fully used when the
 to it number (duration of an order) / (time per robot). More robots would only queue on the lanes,
 in the way of the one that has to come out. So further orders wait unassigned, and often go to that
 very robot. A schedule finds a place to wait for one more. A crowded site counts as a single dead
-end, since each trip needs all its free nodes. No order begins there while a robot that has to
-reach a charger lacks the charge to make way for it first.
+end, since each trip needs all its free nodes. No order begins on a dense site while a robot that
+has to reach a charger lacks the charge to make way for it first.
 
 Otherwise an order waits only for orders that are about as urgent or more, and that still advance.
 There are finitely many of those, so none waits for ever.
@@ -32,16 +32,16 @@ _CHANGE_LANES = 8.0
 _WHOLE_SITE: Nodes = ()
 
 _RESERVES = 1.5
-"""A robot on a crowded site should reach a charger with this multiple of `battery_reserve`."""
+"""A robot on a dense site should reach a charger with this multiple of `battery_reserve`."""
 
 _STUCK_TRIPS = 3.0
 """An order that has taken no step in the time of this many longest trips holds back no other."""
 
 
 def _longest_trip_s(view: Availability) -> float:
-    """Return how long a trip can take; on a crowded site, every robot may have to move for it."""
+    """Return how long a trip can take; on a dense site, every robot may have to move for it."""
     longest_s: float = view.parts.travel.routes.longest_s
-    return longest_s * len(view.state.robots) if view.is_crowded else longest_s
+    return longest_s * len(view.state.robots) if view.is_dense else longest_s
 
 
 def is_advancing(view: Availability, order: OrderRecord) -> bool:
@@ -64,15 +64,16 @@ class DeadEndLimits:
         self._chargers = {site.places[name].node for name in site.chargers}
         self._under_way: Dict[Nodes, List[Tuple[float, str]]] = defaultdict(list)
         self._floors_s: Dict[Nodes, float] = {}
-        self._emptiest = ''  # the robot for whose battery a crowded site holds back all orders
+        self._emptiest = ''  # the robot for whose battery a dense site holds back all orders
 
     def of(self, order: OrderRecord) -> Tuple[Nodes, ...]:
         """Return the dead ends that the current leg of an order still has to visit."""
         if self._view.is_crowded:
             return () if order.wait_ms or order.state == State.WORKING else (_WHOLE_SITE,)
+        site = (_WHOLE_SITE,) * self._view.is_dense
         if order.kind == OrderKind.MOVE and not self._has_loads:
-            return ()
-        return tuple({self._at[name]: None for name in places_left(order) if name in self._at})
+            return site
+        return (*site, *{self._at[name]: None for name in places_left(order) if name in self._at})
 
     def count(self, urgency_s: Callable[[OrderRecord], float]) -> None:
         """Begin a decision with the orders that have a robot; see `backlog.bonus_s`."""
@@ -81,7 +82,7 @@ class DeadEndLimits:
         for order in map(self._view.state.live.__getitem__, self._view.state.engaged):
             if self.of(order) and is_advancing(self._view, order):
                 self.add(order, urgency_s(order))
-        self._emptiest = self._nearly_empty() if self._view.is_crowded else ''
+        self._emptiest = self._nearly_empty() if self._view.is_dense else ''
         if self._emptiest:
             self._floors_s[_WHOLE_SITE] = inf
 
@@ -108,7 +109,7 @@ class DeadEndLimits:
         for dead_end in self.of(order):
             orders, limit = self._under_way[dead_end], self._limit(dead_end)
             orders.append((urgency_s, order.order_id))
-            if len(orders) >= limit:
+            if len(orders) >= limit and (dead_end or self._view.is_crowded):
                 orders.sort(reverse=True)
                 # The allocator prefers a nearby order to one that is up to a trip more urgent.
                 self._floors_s[dead_end] = orders[limit - 1][0] + self._routes.longest_s

@@ -13,7 +13,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import Code
-from robot_swarm_orch.routing.progress_guarantee import is_crowded
+from robot_swarm_orch.routing.progress_guarantee import is_crowded, is_dense
 from robot_swarm_orch.types import Report
 
 OUT_OF_SERVICE_S = 30.0
@@ -83,6 +83,11 @@ class RobotFacts:
     def is_crowded(self) -> bool:
         """Return whether the site is crowded with the enrolled robots."""
         return is_crowded(self.site, sum(self.state.keeper.enrolled))
+
+    @property
+    def is_dense(self) -> bool:
+        """Return whether the site is dense with the enrolled robots; every crowded one is."""
+        return is_dense(self.site, sum(self.state.keeper.enrolled))
 
     def why_not_begin(self, robot: str) -> Optional[Code]:
         """Return what keeps a robot from a new command for work, charging or parking."""

@@ -154,7 +154,7 @@ class EnergyManager:
         if report.battery >= _NEARLY_FULL and not self._view.consumption(name).is_measured:
             needs /= UNMEASURED
         keeps = self._reserve + forecast.queueing(name) * (report.battery < _NEARLY_FULL)
-        if self._view.is_crowded:  # every trip has waits, and a recall wastes all robots' moves
+        if self._view.is_dense:  # every trip has waits, and a recall wastes all robots' moves
             return report.battery < needs + keeps * 0.3
         is_waiting = self._view.now_s - self._moved_s[name] >= _STANDS_S
         return report.battery < needs + keeps * (0.9 if is_waiting else 0.4)

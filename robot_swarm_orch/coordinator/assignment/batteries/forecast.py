@@ -220,5 +220,5 @@ class Forecast:
         """
         config = self._config
         most = 0.5 * (config.charge_below + config.charge_enough) - config.battery_reserve
-        traffic = inf if self.view.is_crowded else self._overrun
+        traffic = inf if self.view.is_dense else self._overrun
         return min(self._queue_s * self.view.consumption(robot).rest + traffic, 0.75 * most)
