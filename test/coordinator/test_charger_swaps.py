@@ -48,3 +48,20 @@ def test_on_a_crowded_site_no_order_begins_until_a_nearly_empty_robot_charges(
     result = run.finish()
     assert result.passed, result.summary()
     assert (run.fleet.site.places['dock'].node in run.fleet.robots['low'].report.held) == is_held
+
+
+@pytest.mark.parametrize('robots, battery, begun', [(10, 0.12, 0), (10, 0.9, 2), (9, 0.12, 2)])
+def test_a_dense_site_runs_orders_side_by_side_unless_a_robot_is_nearly_empty(
+        robots, battery, begun):
+    nodes = {f'n{x}{y}': [3 * x, 3 * y] for x in range(8) for y in range(2)}
+    run = Run(load_scenario({
+        'site': {'nodes': nodes,
+                 'edges': [*([f'n{x}0', f'n{x}1'] for x in range(8)),
+                           *([f'n{x}{y}', f'n{x + 1}{y}'] for x in range(7) for y in range(2))],
+                 'places': {'dock': ['charger', 'n70'], 'a': ['station', 'n60'],
+                            'b': ['station', 'n61']}},
+        'robots': {node: {'at': node, 'battery': battery if node == 'n00' else 0.9}
+                   for node in list(nodes)[:robots]},
+        'coordinator': {'look_ahead_s': 0}, 'duration_s': 3,
+        'orders': [{'kind': 'go', 'drop': place, 'at_s': 1} for place in 'ab']}))
+    assert sum(bool(order.robot) for order in run.finish().orders) == begun

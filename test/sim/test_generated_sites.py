@@ -60,7 +60,7 @@ def test_a_sample_of_seeds_passes(seed):
 
 @pytest.mark.extended
 @pytest.mark.parametrize('seed', [998, *(pytest.param(seed, marks=pytest.mark.slow)
-                                         for seed in (507, 521, 665, 904))])
+                                         for seed in (507, 521, 665, 904, 9097, 9250, 11078))])
 def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
     run = Run(load_scenario(generate(seed).scenario), checkers=generated_trial.LivenessCheckers)
     result = run.finish()
