@@ -44,7 +44,7 @@ demo-throughput:
     congestion-free upper bound.
 
 consensus:
-  run: {a: swarm bench consensus --trials 6 --writes 500}
+  run: {a: swarm bench consensus --trials 14 --writes 500}
   text: |
     | | Coordinators | etcd |
     |---|--:|--:|

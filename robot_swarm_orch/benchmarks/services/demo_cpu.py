@@ -26,8 +26,8 @@ WARM_UP_S = 8.0
 def measure(variables: Dict[str, str], options: DemoCpuOptions) -> float:
     """Run one demo in an environment, and return its CPU seconds per simulated second."""
     with TemporaryDirectory() as out, subprocess.Popen(
-            ['swarm', 'demo', '--no-open', '--faults', 'none', '--duration',
-             str(options.duration_s), '--out', out, *shlex.split(options.arguments)],
+            ['python3', '-m', 'robot_swarm_orch.cli', 'demo', '--no-open', '--faults', 'none',
+             '--duration', str(options.duration_s), '--out', out, *shlex.split(options.arguments)],
             env=variables, cwd=out, stdout=subprocess.PIPE, text=True) as demo:
         samples = [(float(progress[1]), family_cpu_s(demo.pid)) for line in demo.stdout or ()
                    if (progress := re.match(r' *([0-9.]+)/', line))
