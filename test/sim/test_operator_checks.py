@@ -197,6 +197,15 @@ def test_a_pause_or_drain_that_is_ignored_is_found(before, event, finding):
     assert len(checker.violations) == bool(finding) and finding in ''.join(checker.violations)
 
 
+@pytest.mark.parametrize('event', [GRANT, ev.AuthorityChanged((), heirs=((0, 2),))])
+@pytest.mark.parametrize('awaited', [[], [2]])
+def test_a_paused_robot_stays_the_next_holder_of_a_node_but_does_not_become_it(event, awaited):
+    checker = RestrictionChecker()
+    checker.feed(1, named(ev.PauseSet('a')), ('a', 'b'), {1: 0, 2: 1})
+    checker.feed(2, named(event), ('a', 'b'), {1: 0, 2: 1}, awaited_by=lambda _: awaited)
+    assert bool(checker.violations) != bool(awaited)
+
+
 LOG = (ev.Batch(1, (order_placed(Order('o', 'o', OrderKind.MOVE, 'A', 'B')),
                     order_placed(Order('p', 'p', OrderKind.MOVE, 'A', 'B', after=('o',))))),
        None, ev.Batch(2, (ev.OrderCancelled('o'),)))

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks that the leader respects the pauses and drains that are in the log."""
 
-from typing import Any, Iterable, Mapping, Optional, Sequence, Set, Tuple
+from typing import Any, Callable, Iterable, Mapping, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.site import Site
@@ -19,13 +19,15 @@ class RestrictionChecker(Checker):
         self._drained: Set[str] = set()
 
     def feed(self, index: int, events: Iterable[Tuple[str, Any]], names: Sequence[str],
-             owner: Mapping[int, int], site: Optional[Site] = None) -> None:
+             owner: Mapping[int, int], site: Optional[Site] = None,
+             awaited_by: Callable[[str], Sequence[int]] = lambda robot: ()) -> None:
         """
         Check one entry's events, each with the name of its class.
 
         names: robots by number. owner: the holder's number by node, before the entry. A
         restriction counts from the entry after the one that sets it. A paused robot is still
-        granted the way out of a lift of `site`, since that was promised when it entered.
+        granted the way out of a lift of `site`, since that was promised when it entered. A grant
+        may also repeat the nodes of which it was the next holder already (`awaited_by`).
         """
         paused, drained = frozenset(self._paused), frozenset(self._drained)
         for kind, event in events:
@@ -37,10 +39,13 @@ class RestrictionChecker(Checker):
                 self.violations.append(f'entry {index} assigns {event.order_id} to {event.robot}, '
                                        'which is drained')
             elif kind == 'AuthorityChanged' and paused:
+                grants = [*((number, grant) for number, _, _, grant in event.rows),
+                          *((number, (node,)) for number, node in event.heirs)]
                 self.violations += [
                     f'entry {index} grants node {node} to {names[number]}, which is paused'
-                    for number, _, _, grant in event.rows for node in grant
+                    for number, grant in grants for node in grant
                     if owner.get(node) != number and paused & {_FLEET, names[number]}
+                    and node not in awaited_by(names[number])
                     and not (site and _leaves_lift(site, owner, number, grant))]
 
 

@@ -111,7 +111,7 @@ class StrictJudges(Judges):
             if kind == 'DestinationChanged':
                 self._redirected(event.order_id, event.drop)
         self.restriction.feed(entry.index, events, self.owner.names, self.owner.owner,
-                              self.cluster.site)
+                              self.cluster.site, self.owner.awaited_by)
         self.owner.feed(entry.index, events)
         self.features.feed(events, self.cluster.site.chargers)
         if self.stock is not None and batch is not None:
