@@ -34,7 +34,7 @@ _NODES_TO_PASS = 4  # free nodes that one trip can need on a crowded site
 _DENSE = 0.6
 """With robots on more than this share of the nodes, each trip to a charger moves most of them."""
 _DENSE_WARNING = ('; but the site is so full that making way may use more than the chargers '
-                    'supply: use fewer robots, or add parking places')
+                  'supply: use fewer robots, or add parking places')
 
 
 @dataclass(frozen=True)
