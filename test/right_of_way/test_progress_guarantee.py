@@ -200,7 +200,7 @@ def test_a_planted_bug_is_caught(name, monkeypatch):
         check()
 
 
-@pytest.mark.parametrize('robots, warns', [(4, False), (5, True)])
+@pytest.mark.parametrize('robots, warns', [(3, False), (4, True), (5, True)])
 def test_a_nearly_full_site_with_chargers_gets_a_warning(robots, warns):
     ring = {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'd': [4, 2], 'e': [2, 2], 'f': [0, 2]}
     site = load_site({'nodes': ring, 'edges': [list(pair) for pair in zip('abcdef', 'bcdefa')],
