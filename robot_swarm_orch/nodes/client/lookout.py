@@ -336,7 +336,9 @@ class Lookout:
         """Return the leader's site, else the known one; building a new version takes a while."""
         word = self.wire.hear_newest(self.wire.read_site, self._in.sites)
         known = self._site
-        if word is not None and (known is None or is_news(word, known.hash, known.source)):
+        # A new fleet's site has no hash yet, and the known one may be only the demo's.
+        if word is not None and (known is None or not word.hash
+                                 or is_news(word, known.hash, known.source)):
             self._site = site_of(word.now, word.before)
         return self._site
 
