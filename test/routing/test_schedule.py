@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.schedule import kernel
-from robot_swarm_orch.routing.schedule.errands import Errand, Floor, Plan, Snapshot, Stop
+from robot_swarm_orch.routing.schedule.errands import DEPART, Errand, Floor, Plan, Snapshot, Stop
 from robot_swarm_orch.routing.schedule.estimates import Estimates
 from robot_swarm_orch.routing.schedule.fleet import Fleet
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
@@ -172,21 +172,27 @@ def test_the_solver_completes_routes_for_which_a_robot_makes_way_twice(corridor,
     assert planned(moves, errands).without_route == {0}
 
 
-@pytest.mark.parametrize('seed', range(3))
-def test_on_a_tight_site_an_urgent_robot_overtakes_routes_that_the_solver_made(seed, monkeypatch):
+def tight_fleet(seed):
+    """Return moves, errands, and the plan from before robot 0 got its urgent errand."""
     site = load_site(generate(9250).scenario['site'])
     moves, at = TimedMoves(site, RobotConfig()), lambda name: site.node_names.index(f'f0{name}')
     errands = {robot: errand(*map(at, nodes.split())) for robot, nodes in enumerate(
         ['x0y1', 'x2y1 x1y2 x2y2', 'x2y2 x1y2', 'x0y4', 'x0y2 x0y4', 'x0y0'])}
     before = planned(moves, errands, seed)
     errands[0] = errand(at('x0y1'), at('x3y2'), weight=8.0)
+    return moves, errands, before
+
+
+@pytest.mark.parametrize('seed', range(3))
+def test_on_a_tight_site_an_urgent_robot_overtakes_routes_that_the_solver_made(seed, monkeypatch):
+    moves, errands, before = tight_fleet(seed)
 
     def arrival_s():
         made = planned(moves, errands, seed, rounds=30, after=before)
         assert not made.without_route
         assert drive(moves, made, {robot: one.node for robot, one in errands.items()}, Random(0))
         return next(at_s for move, at_s in Schedule(moves, made.steps).timed_route(0)
-                    if move.end == at('x3y2'))
+                    if move.end == errands[0].stops[-1].node)
     with_restarts_s = arrival_s()
     monkeypatch.setattr('robot_swarm_orch.routing.schedule.planner._TIGHT_ROBOTS_MAX', 0)
     assert with_restarts_s < 0.6 * arrival_s()
@@ -199,6 +205,21 @@ def test_a_restart_leaves_no_robot_in_an_escape_route(name, is_adopted):
     search = _Improvement(fleet, Plan().steps, Random(0), [0, 0])
     search._restart(lambda: False)
     assert route_of(search, moves, 1) == ['bay'] * is_adopted
+
+
+@pytest.mark.parametrize('seed', range(3))
+def test_a_restart_keeps_the_moves_that_are_about_to_be_granted(seed):
+    moves, errands, before = tight_fleet(seed)
+    fleet = Fleet(OpenMoves(moves), list(errands.values()), Floor())
+    search = _Improvement(fleet, before.steps, Random(seed), [0] * len(errands))
+    steps, until_s = search.steps, search.steps[0, DEPART] + 1.0
+    due = steps[steps[:, DEPART] < until_s, :DEPART].astype(int).tolist()
+    search.commit(until_s)
+    search._restart(lambda: True)
+    assert search.steps is not steps and not search.without_route
+    for robot, number in due:
+        assert Schedule(moves, search.steps).is_next(robot, moves.all[number])
+    assert drive(moves, search, {robot: one.node for robot, one in errands.items()}, Random(0))
 
 
 def hall(robots_max):
