@@ -118,9 +118,9 @@ class CoordinatorNode(Host):
         self._plugins = PluginHost(config, lambda text: self.event_log.event(
             'plugin_failed', WARNING, reason=text))
         self.resources.callback(self._plugins.close)
-        plan_runner = PlannerProcess(lambda text: self.event_log.event(
+        self._plan_runner = PlannerProcess(lambda text: self.event_log.event(
             'planner_failed', WARNING, reason=text))
-        self.resources.callback(plan_runner.close)
+        self.resources.callback(self._plan_runner.close)
         folder = run_folder(options.data_dir, self.run)
         self._store = FileStore(folder, f'{self.site_id}/{config.cluster_id}/{config.node_id}')
         self.resources.callback(self._store.close)
@@ -143,7 +143,7 @@ class CoordinatorNode(Host):
                 send_early=self._send_raft, notes=self._scribe.notes, clock=time.perf_counter,
                 group_id=FOUNDED | (2 + secrets.randbits(60)), workshop=workshop(),
                 lifeline=Lifeline(self.clock.now_s, self._send_raft, self._listen),
-                plugins=self._plugins, plan_runner=plan_runner)
+                plugins=self._plugins, plan_runner=self._plan_runner)
         self._replica = self._kept.opened(self.site, make)
         self._errors = InternalErrors(self, config.node_id, self._replica.containment)
         self._contained = self._replica.containment.call
@@ -510,7 +510,8 @@ class CoordinatorNode(Host):
         warnings = (self._kept.trouble, self._scribe.trouble, self._scribe.sums_trouble,
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
                     self._stops.trouble, *self._plugins.failures.values(),
-                    *self._errors.texts().values(), self._standstills.trouble)
+                    *self._errors.texts().values(), self._standstills.trouble,
+                    self._plan_runner.failure if self._replica.leads else '')
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

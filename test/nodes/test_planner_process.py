@@ -124,7 +124,9 @@ def test_a_frozen_and_then_a_killed_planner_are_replaced_after_a_pause_that_doub
     until(lambda: rig.runner.take() or len(rig.warnings) == 2)
     assert 'the traffic planner has ended' in rig.warnings[1]
     rig.waits_to_restart(2.0)
-    assert rig.route_to(2) == [1, 2]
+    rig.until_ready()
+    assert 'has ended' in rig.runner.failure  # it may start, and yet die of every plan
+    assert rig.route_to(2) == [1, 2] and not rig.runner.failure
 
 
 @pytest.mark.parametrize('is_frozen', [False, True])

@@ -38,6 +38,7 @@ class PlannerProcess:
     def __init__(self, warn: Callable[[str], None], clock: Callable[[], float] = monotonic):
         """warn: is told why the process is replaced."""
         self._warn, self._clock = warn, clock
+        self.failure = ''  # the last warning, until a plan comes
         self._thread = ThreadPoolExecutor(1, 'planner')
         self._lock, self._is_closed = Lock(), False
         self._worker: Optional[Tuple[subprocess.Popen, Connection]] = None
@@ -72,7 +73,7 @@ class PlannerProcess:
         if isinstance(answer, str):
             raise PlannerError(answer)
         if answer is not None:
-            self._pause_s = _RETRY_S
+            self._pause_s, self.failure = _RETRY_S, ''
         return answer
 
     def close(self) -> None:
@@ -89,8 +90,10 @@ class PlannerProcess:
         self._due_s = self._clock() + limit_s
 
     def _replace(self, why: str) -> None:
-        self._warn(f'the traffic planner {why}; robots plan their own routes until it has '
-                   'restarted. If this repeats, check the free memory and CPU of this coordinator')
+        self.failure = (
+            f'the traffic planner {why}; robots plan their own routes until it has restarted. If '
+            'this repeats, check the free memory and CPU of this coordinator')
+        self._warn(self.failure)
         self._kill()
         self._thread.submit(self._reap)
         self._moves, self._retry_s = None, self._clock() + self._pause_s
