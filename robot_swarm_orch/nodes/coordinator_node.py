@@ -511,7 +511,7 @@ class CoordinatorNode(Host):
                     self._waits_for_a_group(now_s), self._order_line.unheard(),
                     self._stops.trouble, *self._plugins.failures.values(),
                     *self._errors.texts().values(), self._standstills.trouble,
-                    self._plan_runner.failure if self._replica.leads else '')
+                    self._plan_runner.failure)
         doors = [f'{trouble}; robots reroute or wait' for trouble in self._replica.doors()[1]]
         if self._replica.leads:
             doors += self._floor.troubles(now_s, self.site)

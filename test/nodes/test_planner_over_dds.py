@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A fleet keeps its leader and its leases while the traffic planner is frozen or dead."""
 
+from contextlib import suppress
+
 import psutil
 import pytest
 
@@ -72,10 +74,19 @@ def test_freezing_and_killing_the_planner_costs_no_election_no_lease_and_no_orde
     watcher.carry_out(*orders('frozen'))
     assert worker.status() == psutil.STATUS_STOPPED and 'planner_failed' not in fleet.said(leader)
 
-    worker.kill()
+    def is_warned():
+        return any('the traffic planner' in one.message for one in watcher.health.values())
+
+    def kill_workers():
+        with suppress(psutil.NoSuchProcess):
+            for _, one in workers_of(fleet):
+                one.kill()
+
+    watcher.until(is_warned, 'the diagnostics warn', again=kill_workers)
     watcher.carry_out(Order('killed', '', OrderKind.MOVE, 'east', 'north'))
     until_answered('worker answered')
     assert 'the traffic planner has ended' in fleet.said(leader)
+    watcher.until(lambda: not is_warned(), 'the warning ends')
     (parent, successor), = workers_of(fleet)
     assert parent == leader and successor != worker
     assert len({one.term for heard in watcher.statuses.values() for one in heard}) == 1

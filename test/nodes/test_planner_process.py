@@ -122,10 +122,12 @@ def test_a_frozen_and_then_a_killed_planner_are_replaced_after_a_pause_that_doub
     assert not rig.runner.is_ready(rig.site)
     until(rig.children).pop().kill()
     until(lambda: rig.runner.take() or len(rig.warnings) == 2)
-    assert 'the traffic planner has ended' in rig.warnings[1]
+    assert 'the traffic planner has ended (killed by signal 9)' in rig.warnings[1]
     rig.waits_to_restart(2.0)
     rig.until_ready()
     assert 'has ended' in rig.runner.failure  # it may start, and yet die of every plan
+    rig.now_s += 5.0
+    assert not rig.runner.failure  # no plan is asked for
     assert rig.route_to(2) == [1, 2] and not rig.runner.failure
 
 

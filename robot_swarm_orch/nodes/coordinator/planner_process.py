@@ -25,6 +25,9 @@ _START_S, _ANSWER_S, _ANSWER_PER_ROBOT_S = 180.0, 10.0, 0.2
 _RETRY_S, _RETRY_MAX_S = 1.0, 60.0
 """The pause before a restart doubles from the first time to the second, until a plan comes [s]."""
 
+_UNUSED_S = 5.0
+"""A caller that has not polled for so long needs no planner, as when it no longer leads [s]."""
+
 _Answer = Union[Plan, str, None]
 
 
@@ -38,13 +41,18 @@ class PlannerProcess:
     def __init__(self, warn: Callable[[str], None], clock: Callable[[], float] = monotonic):
         """warn: is told why the process is replaced."""
         self._warn, self._clock = warn, clock
-        self.failure = ''  # the last warning, until a plan comes
+        self._failure, self._polled_s = '', -inf
         self._thread = ThreadPoolExecutor(1, 'planner')
         self._lock, self._is_closed = Lock(), False
         self._worker: Optional[Tuple[subprocess.Popen, Connection]] = None
         self._moves: Optional[TimedMoves] = None  # of the site that the process was sent
         self._call: Optional[Future[_Answer]] = None
         self._due_s, self._retry_s, self._pause_s = inf, -inf, _RETRY_S
+
+    @property
+    def failure(self) -> str:
+        """Return the last warning; '' if a plan has come since, or none is needed."""
+        return self._failure if self._clock() < self._polled_s + _UNUSED_S else ''
 
     def is_ready(self, open_moves: OpenMoves) -> bool:
         """Return whether a plan can begin; send the site first if the process lacks it."""
@@ -61,19 +69,18 @@ class PlannerProcess:
 
     def take(self) -> Optional[Plan]:
         """Return the plan once it has come; raises PlannerError."""
-        call = self._call
+        call, self._polled_s = self._call, self._clock()
         if call is None or not call.done() and self._clock() < self._due_s:
             return None
         self._call = None
         if not call.done() or call.exception():
-            self._replace(f'has ended ({call.exception()!r})' if call.done()
-                          else 'does not answer')
+            self._replace(f'has ended ({call.exception()})' if call.done() else 'does not answer')
             return None
         answer = call.result()
         if isinstance(answer, str):
             raise PlannerError(answer)
         if answer is not None:
-            self._pause_s, self.failure = _RETRY_S, ''
+            self._pause_s, self._failure = _RETRY_S, ''
         return answer
 
     def close(self) -> None:
@@ -90,10 +97,10 @@ class PlannerProcess:
         self._due_s = self._clock() + limit_s
 
     def _replace(self, why: str) -> None:
-        self.failure = (
+        self._failure = (
             f'the traffic planner {why}; robots plan their own routes until it has restarted. If '
             'this repeats, check the free memory and CPU of this coordinator')
-        self._warn(self.failure)
+        self._warn(self._failure)
         self._kill()
         self._thread.submit(self._reap)
         self._moves, self._retry_s = None, self._clock() + self._pause_s
@@ -114,9 +121,14 @@ class PlannerProcess:
         with self._lock:
             if self._is_closed:
                 return None
-            _, connection = self._worker = self._worker or _started()
-        connection.send_bytes(request)
-        answer: _Answer = connection.recv()
+            process, connection = self._worker = self._worker or _started()
+        try:
+            connection.send_bytes(request)
+            answer: _Answer = connection.recv()
+        except (EOFError, ConnectionError) as error:
+            status = process.wait()  # if it hangs instead, `take` kills it
+            raise ChildProcessError(f'killed by signal {-status}' if status < 0
+                                    else f'exit status {status}') from error
         return answer
 
 
