@@ -4,7 +4,7 @@
 # text:   Markdown. {NAME.key.key} is a value of that command's JSON report, where a number selects an item of a list.
 #         Times get their unit; a format may follow a colon, as in {NAME.key:.1%}.
 # shared: the figures are of virtual time or CPU time, so two such sections run at once.
-# long:   measured only when it is named. After its first run, take it out of the page's table "Not measured".
+# long:   measured only when it is named.
 
 leader:
   run: {a: swarm bench leader --robots 300 --duration 16}
@@ -231,9 +231,9 @@ seals:
 
 dispatch:
   long: true
-  run: {a: swarm bench dispatch}
+  run: {a: 'swarm bench dispatch --seeds 1,2'}
   text: |
-    Transports into and out of storage are compared with a baseline, over five seeds. Loads are shares of the baseline's
+    Transports into and out of storage are compared with a baseline, over two seeds. Loads are shares of the baseline's
     saturated rate, with random arrivals. Runs at 60 % last only 10 to 20 simulated minutes.
 
     | Site, robots | Saturated: orders per hour | 90 %: order time | Empty travel | 60 %: order time | Empty travel |
