@@ -11,6 +11,7 @@
   <license file="LICENSE">Apache-2.0</license>
 
   <!-- Optional features need packages from pip, and a robot needs only some of those below: see docs/installation.md -->
+  <!-- Encrypted links need python3-openssl from apt, for which rosdep has no key. -->
 
   <buildtool_depend>ament_cmake</buildtool_depend>
   <buildtool_depend>rosidl_default_generators</buildtool_depend>
@@ -29,6 +30,7 @@
   <exec_depend>nav_msgs</exec_depend>
   <exec_depend>rclpy</exec_depend>
   <exec_depend>ros2launch</exec_depend>
+  <exec_depend>ros2run</exec_depend>
   <exec_depend>rosgraph_msgs</exec_depend>
   <exec_depend>rosidl_default_runtime</exec_depend>
   <exec_depend>sensor_msgs</exec_depend>
@@ -46,7 +48,6 @@
   <exec_depend version_gte="4.6.0">python3-opencv</exec_depend>
   <exec_depend version_gte="10.2.0">python3-pil</exec_depend>
   <exec_depend version_gte="3.1.2">python3-openpyxl</exec_depend>
-  <exec_depend version_gte="23.2.0">python3-openssl</exec_depend>
   <exec_depend version_gte="0.19.0">python3-prometheus-client</exec_depend>
   <exec_depend version_gte="5.9.8">python3-psutil</exec_depend>
   <exec_depend version_gte="1.11.4">python3-scipy</exec_depend>
@@ -57,6 +58,7 @@
   <test_depend>launch_testing</test_depend>
   <test_depend>python3-hypothesis</test_depend>
   <test_depend>python3-pytest</test_depend>
+  <test_depend>python3-pytest-xdist</test_depend>
 
   <member_of_group>rosidl_interface_packages</member_of_group>
 

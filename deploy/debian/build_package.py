@@ -15,6 +15,7 @@ import argparse
 from configparser import ConfigParser
 from pathlib import Path, PurePosixPath
 import re
+import runpy
 import subprocess
 import sys
 import tempfile
@@ -150,10 +151,12 @@ def programs(entries: str) -> Iterator[Tuple[str, str]]:
 
 
 def described(ros: str, python: str) -> Dict[str, str]:
-    """Return maintainer and dependencies, as package.xml has them."""
+    """Return maintainer and dependencies, which are those of package.xml and of apt alone."""
     manifest = ElementTree.parse(ROOT / 'package.xml').getroot()
-    keys: List[str] = sorted({element.text or '' for element in manifest
-                              if element.tag in ('depend', 'exec_depend')})
+    table = runpy.run_path(str(ROOT / NAME / 'util' / 'dependencies.py'))
+    declared = {element.text or '' for element in manifest
+                if element.tag in ('depend', 'exec_depend')}
+    keys: List[str] = sorted(declared.union(table['WITHOUT_ROSDEP_KEY']))
     # Python rosdep keys equal their Debian names; all other keys are ROS packages.
     depends = [key if key.startswith('python3-') else f'ros-{ros}-{key.replace("_", "-")}'
                for key in keys]

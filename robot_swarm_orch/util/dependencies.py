@@ -17,7 +17,7 @@ class Dependency(NamedTuple):
     module: str
     minimum: str
     features: str  # separated by spaces: those of FULL, or extras of setup.py
-    debian: str = ''  # its name in package.xml, if rosdep installs it
+    debian: str = ''  # its name in apt and in package.xml, if Ubuntu's version will do
 
     @property
     def requirement(self) -> str:
@@ -73,6 +73,9 @@ DEPENDENCIES = (
     Dependency('onnx', 'onnx', '1.15', 'camera training'),
     Dependency('torch', 'torch', '2.1', 'training'),
 )
+
+# rosdep cannot resolve these, so package.xml lacks them and the manual's apt command names them.
+WITHOUT_ROSDEP_KEY = ('python3-openssl',)
 
 # Earlier versions of these are compiled for NumPy 1, and fail to import with NumPy 2.
 FIRST_FOR_NUMPY_2 = {'cv2': '4.10.0.84', 'matplotlib': '3.8.4', 'onnxruntime': '1.19',

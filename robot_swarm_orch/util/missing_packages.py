@@ -19,6 +19,10 @@ What pip wants to hear on Ubuntu 24.04 and the like, whose Python belongs to the
 With `--user` nothing of the distribution's is touched, though the other flag sounds like it.
 """
 
+APT_FOLDER = '/usr/lib/python3/dist-packages'
+# Each pyOpenSSL works only with the `cryptography` of its time. This excludes Ubuntu 24.04's.
+NEWER_PYOPENSSL = 'pyopenssl>23.2.0'
+
 # Without a version, pip accepts a distribution's older package as installed. No distribution
 # that ROS runs on has the packages of these features.
 _ONLY_FROM_PIP = needed_for('camera', 'ray', 'training')
@@ -41,6 +45,15 @@ def advice_for(error: ImportError) -> Optional[str]:
         if one.module == module:
             return f'this needs {one.project}: {pip_install(one.name)}'
     return None
+
+
+def repair_pyopenssl() -> str:
+    """Return the command that installs a pyOpenSSL that fits the installed `cryptography`."""
+    cryptography = installed('cryptography', 'cryptography')
+    folder = cryptography.folder if cryptography else ''
+    if folder == APT_FOLDER and not installed('pyopenssl', 'OpenSSL'):
+        return 'sudo apt install python3-openssl'
+    return pip_install(NEWER_PYOPENSSL, folder)
 
 
 def pip_install(packages: str, replacing_in: str = '') -> str:

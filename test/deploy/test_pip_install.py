@@ -8,6 +8,7 @@ import subprocess
 import sys
 
 import pytest
+from robot_swarm_orch.util.dependencies import WITHOUT_ROSDEP_KEY
 from setup_requirements import to_run
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -52,7 +53,7 @@ def test_only_the_robot_profile_leaves_packages_out(monkeypatch):
 def test_the_documented_rosdep_command_installs_the_robot_profile(monkeypatch):
     skipped, = re.findall(r'--skip-keys "(.*)"', PAGE.read_text())
     declared = re.findall(r'>(python3-.*)</exec_depend>', (ROOT / 'package.xml').read_text())
-    assert set(declared) - set(skipped.split()) == {
+    assert {*declared, *WITHOUT_ROSDEP_KEY} - set(skipped.split()) == {
         f'python3-{ROSDEP_KEYS.get(name, name)}' for name in packages(monkeypatch, 'robot')}
 
 

@@ -239,5 +239,5 @@ def test_without_pyopenssl_a_node_with_keys_says_how_to_install_it(monkeypatch):
     keys = pytest.importorskip('robot_swarm_orch.nodes.link.keys', reason='ROS is not installed')
     monkeypatch.setitem(sys.modules, 'OpenSSL.SSL', None)
     assert not keys.link_keys(None, 'r1', 'coordinator').has_keys
-    with pytest.raises(ConfigError, match='pip install "pyopenssl>='):
+    with pytest.raises(ConfigError, match='pip install "pyopenssl>'):
         keys.link_keys(SimpleNamespace(), 'r1', 'coordinator')

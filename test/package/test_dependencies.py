@@ -12,7 +12,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from robot_swarm_orch.util import dependencies
+from robot_swarm_orch.util import dependencies, missing_packages
 from robot_swarm_orch.util.dependencies import DEPENDENCIES, needed_for
 from robot_swarm_orch.util.installed_versions import numbers
 from robot_swarm_orch.util.missing_packages import pip_install
@@ -53,7 +53,27 @@ def test_the_manifest_states_the_minimum_versions():
     stated = {element.text: element.get('version_gte')
               for element in ElementTree.parse(ROOT / 'package.xml').iter('exec_depend')
               if element.text.startswith('python3-')}
-    assert stated == {one.debian: one.minimum for one in DEPENDENCIES if one.debian}
+    assert stated == {one.debian: one.minimum for one in DEPENDENCIES
+                      if one.debian and one.debian not in dependencies.WITHOUT_ROSDEP_KEY}
+
+
+def test_rosdep_knows_every_key_of_the_manifest():
+    known = (ROOT / 'test' / 'platforms' / 'stand_ins' / 'rosdep_keys.txt').read_text()
+    keys = {element.text for element in ElementTree.parse(ROOT / 'package.xml').getroot()
+            if element.tag.endswith('depend')}
+    assert keys - set(known.splitlines()) == set()
+
+
+def test_the_manifest_declares_the_ros2_commands_of_the_readme():
+    verbs = set(re.findall(r'(?m)^ros2 (\w+)', (ROOT / 'README.md').read_text()))
+    declared = {one.text for one in ElementTree.parse(ROOT / 'package.xml').iter('exec_depend')}
+    assert verbs and {f'ros2{verb}' for verb in verbs} <= declared
+
+
+def test_the_manual_installs_with_apt_what_rosdep_cannot():
+    page = (ROOT / 'docs' / 'installation.md').read_text()
+    line, = re.findall(r'(?m)^sudo apt install ros-dev-tools.*', page)
+    assert {'python3-pip', *dependencies.WITHOUT_ROSDEP_KEY} <= set(line.split())
 
 
 def test_the_manual_states_the_minimum_versions():
@@ -148,6 +168,26 @@ def test_the_remedy_for_a_target_folder_installs_there_and_then_counts(tmp_path,
 def test_advice_to_install_a_package_keeps_numpy_1(folders):
     install(folders[1], 'numpy', '1.26.4')
     assert 'pip install onnxruntime "numpy<2"' in pip_install('onnxruntime')
+
+
+def test_a_missing_pyopenssl_comes_from_where_cryptography_came_from(folders, monkeypatch):
+    user, system = folders
+    monkeypatch.setattr(missing_packages, 'APT_FOLDER', str(system))
+    monkeypatch.setattr(sys, 'path', [str(system)])
+    install(system, 'cryptography', '41.0.7')
+    assert missing_packages.repair_pyopenssl() == 'sudo apt install python3-openssl'
+    monkeypatch.setattr(sys, 'path', [str(user), str(system)])
+    install(user, 'cryptography', '46.0.0')
+    assert 'pip install "pyopenssl>23.2.0"' in missing_packages.repair_pyopenssl()
+
+
+def test_the_remedy_for_a_broken_pyopenssl_installs_beside_the_new_cryptography(
+        tmp_path, monkeypatch):
+    install(tmp_path / 'pip', 'cryptography', '46.0.0')
+    install(tmp_path / 'dist-packages', 'OpenSSL', '23.2.0')
+    monkeypatch.setattr(sys, 'path', [str(tmp_path / 'pip'), str(tmp_path / 'dist-packages')])
+    assert missing_packages.repair_pyopenssl().endswith(
+        f'"pyopenssl>23.2.0" --upgrade --target {tmp_path / "pip"}')
 
 
 def start(folder, module, *arguments, **variables):

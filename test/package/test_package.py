@@ -12,13 +12,14 @@ import sys
 from xml.etree import ElementTree
 
 import pytest
+from robot_swarm_orch.util.dependencies import WITHOUT_ROSDEP_KEY
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
 MANIFEST = ElementTree.parse(ROOT / 'package.xml').getroot()
 # rosdep keys of the modules whose key is not simply their own name.
 ROSDEP_KEYS = {
-    'OpenSSL': 'python3-openssl',
+    'OpenSSL': 'python3-openssl',  # from apt
     'PIL': 'python3-pil',
     'cv2': 'python3-opencv', 'matplotlib': 'python3-matplotlib', 'msgpack': 'python3-msgpack',
     'numpy': 'python3-numpy', 'prometheus_client': 'python3-prometheus-client',
@@ -74,7 +75,7 @@ def test_every_imported_package_is_declared(folder):
     declared = {element.text for element in MANIFEST
                 if element.tag in ('depend', 'exec_depend')}
     needed = {ROSDEP_KEYS.get(name, name) for name in imported_modules(ROOT / folder) - OPTIONAL}
-    assert needed - declared == set()
+    assert needed - declared - set(WITHOUT_ROSDEP_KEY) == set()
 
 
 def test_version_is_the_same_everywhere():

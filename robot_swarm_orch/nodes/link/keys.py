@@ -11,7 +11,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.link.datagram import LinkKeys
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
-from robot_swarm_orch.util.missing_packages import pip_install
+from robot_swarm_orch.util.missing_packages import repair_pyopenssl
 
 
 def link_keys(guard: Optional[Guard], name: str, peer_role: str) -> LinkKeys:
@@ -24,5 +24,5 @@ def link_keys(guard: Optional[Guard], name: str, peer_role: str) -> LinkKeys:
             import_module('OpenSSL.SSL').Connection.DTLSv1_handle_timeout
         except (AttributeError, ImportError) as error:  # also beside a much newer `cryptography`
             raise ConfigError(f'with `fleet_keys` the link needs a working pyOpenSSL ({error}): '
-                              f'{pip_install("pyopenssl")} --upgrade') from error
+                              f'{repair_pyopenssl()}') from error
     return LinkKeys(None if guard is None else guard.files.ring, name, peer_role, time.time)
