@@ -10,10 +10,15 @@ import re
 PACKAGE = 'robot_swarm_orch'
 PACKAGES = Path(__file__).resolve().parents[1]
 """The folder that the package was installed into, or the checkout."""
+WHERE_PAGES_ARE = 'The manual, `docs/`, is in the folder that `swarm --help` names.'
+"""For texts that name a page and are stored, or read on another machine."""
+
+_PAGE = r'(?<![\w./-])docs(/[\w-]+)+\.md\b'
+_FILE = r'(?<![\w./-])(config|deploy|docs|examples)(/[\w-]+)+(\.\w+)*'
 
 
 def share_dir() -> Path:
-    """Return the folder that holds this package's `package.xml`, `config/` and `launch/`."""
+    """Return the folder that holds this package's `config/`, `docs/`, `examples/` and so on."""
     prefixes = [*map(str, PACKAGES.parents[2:3]),
                 *os.environ.get('AMENT_PREFIX_PATH', '').split(os.pathsep)]
     for share in (PACKAGES, *(Path(prefix) / 'share' / PACKAGE for prefix in prefixes if prefix)):
@@ -22,6 +27,34 @@ def share_dir() -> Path:
     raise FileNotFoundError(
         f'config/ of {PACKAGE} is neither beside its sources nor in AMENT_PREFIX_PATH: '
         'source the installation (install/setup.bash) first')
+
+
+def resolve_pages(text: str) -> str:
+    """
+    Return a text in which each page of the manual has its full path on this machine.
+
+    Messages name a page as `docs/index.md`, and are sent, compared and stored in that form. Call
+    this where a message is printed for a person.
+    """
+    return re.sub(_PAGE, _full_path, text) if 'docs/' in text else text
+
+
+def resolve_files(text: str) -> str:
+    """
+    Return a text in which pages, examples and other files of this package have their full paths.
+
+    Use it only for fixed texts, such as help: a user may have a `config/robot.yaml` too.
+    """
+    return re.sub(_FILE, _full_path, text)
+
+
+def _full_path(name: re.Match[str]) -> str:
+    """Return the path of a file of this package, or its name if it is not installed."""
+    try:
+        path = share_dir() / name[0]
+        return str(path) if path.exists() else name[0]
+    except OSError:  # the message must be printed anyway
+        return name[0]
 
 
 def default_site_file() -> str:

@@ -28,6 +28,12 @@ has_numba() {
   bash -c 'source "$0" && python3 -s -c "import numba"' "$ROS_SETUP" 2>/dev/null
 }
 
+# page NAME: print the path of a page of the manual on this machine.
+page() {
+  bash -c 'source "$0" && python3 -s -c "import sys; from robot_swarm_orch import about
+print(about.resolve_pages(sys.argv[1]))" "$1"' "$ROS_SETUP" "$1" 2>/dev/null || echo "$1"
+}
+
 start=true force=false changed=
 for option; do
   case $option in
@@ -115,9 +121,9 @@ elif [ -z "$now" ]; then
 fi
 if [ -f etc/fleet/coordinator.yaml ] && ! has_numba; then
   echo "install.sh: Numba cannot be imported, so traffic planning on two-way lanes is slow. Install it as" \
-    "in docs/installation.md#numba-on-coordinators, and then 'sudo systemctl restart swarm-coordinator'" >&2
+    "in $(page docs/installation.md#numba-on-coordinators), and then 'sudo systemctl restart swarm-coordinator'" >&2
 fi
 if [ -f etc/fleet/gateway.yaml ] && ! has_gateway_packages; then
   echo "install.sh: the web UI cannot start without its Python packages. Run the 'pip install' of" \
-    "docs/reference/installed_files.md, and then 'sudo systemctl restart swarm-gateway'" >&2
+    "$(page docs/reference/installed_files.md), and then 'sudo systemctl restart swarm-gateway'" >&2
 fi

@@ -3,7 +3,6 @@
 """The page of launch arguments, from the launch files."""
 
 import json
-import re
 import runpy
 import subprocess
 import sys
@@ -12,6 +11,7 @@ from unittest.mock import MagicMock, patch
 
 from docs.generate import ROOT
 from docs.generate.markdown import code, inline, prose, sentence, table, wrapped
+from robot_swarm_orch.about import share_dir
 
 INTRODUCTION = """
 Start a launch file with `ros2 launch robot_swarm_orch FILE NAME:=VALUE`; `--show-args` prints its
@@ -37,22 +37,27 @@ Arguments = Dict[str, List[str]]  # name: [default, description]
 
 
 def declared() -> Dict[str, Arguments]:
-    """Return the arguments of each launch file. This leaves stand-ins in imported modules."""
+    """
+    Return the arguments of each launch file, with paths relative to the package's folder.
+
+    This leaves stand-ins in imported modules.
+    """
     stand_in, found = MagicMock(), {}
     with patch.dict(sys.modules, dict.fromkeys(LAUNCH_MODULES, stand_in)):
         for path in sorted(ROOT.glob('launch/*.launch.py')):
             stand_in.reset_mock()
             runpy.run_path(str(path))['generate_launch_description']()
             found[path.name] = {
-                call.args[0]: [call.kwargs['default_value'], call.kwargs['description']]
+                call.args[0]: [call.kwargs[key].replace(f'{share_dir()}/', '')
+                               for key in ('default_value', 'description')]
                 for call in stand_in.DeclareLaunchArgument.call_args_list}
     return found
 
 
 def argument_table(arguments: Arguments) -> str:
-    """Return a table of arguments; a default in this package is shown relative to it."""
+    """Return a table of arguments."""
     return table(('Argument', 'Default', 'Description'), (
-        [code(name), code(re.sub(r'^/.*/(?=config/)', '', default)), inline(sentence(text))]
+        [code(name), code(default), inline(sentence(text))]
         for name, (default, text) in arguments.items()))
 
 

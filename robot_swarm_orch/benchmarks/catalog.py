@@ -29,6 +29,7 @@ Share = Annotated[float, 'share']
 Seeds = Annotated[Tuple[int, ...], 'seeds']
 Domains = Annotated[Sequence[int], 'domain']
 
+CAMERA_SCENARIO = 'examples/scenarios/person_in_aisle.yaml'
 _MAP = 'site file, or any map that `swarm map import` reads'
 _HALL = 'a built-in site: hall, loop, big or huge'
 _ENGINES = ('kinematic', 'mujoco', 'gazebo')
@@ -653,8 +654,8 @@ class PhysicsOptions:
 class CameraOptions:
     """Distance to a person who steps into an aisle, and detection latency."""
 
-    scenario: str = option('--scenario', 'examples/scenarios/person_in_aisle.yaml',
-                           'scenario with one person and three robots', 'FILE')
+    scenario: str = option('--scenario', '', 'scenario with one person and three robots '
+                           f'(default: {CAMERA_SCENARIO})', 'FILE')
     seeds: Seeds = _seeds(*range(1, 21))
     duration_s: Seconds = option('--duration', 120.0, 'virtual time per seed')
 

@@ -38,7 +38,7 @@ _LOADED_PERCENT = 25.0  # of all cores, just before a run that needs them for it
 def build_report(options: PageOptions) -> Document:
     """Rewrite the chosen sections; one that fails stays as it was, and counts as broken."""
     if not (PAGE.is_file() and SECTIONS.is_file()):
-        raise ConfigError(f'{PAGE} or {SECTIONS} is missing: run this in the root of a checkout')
+        raise ConfigError(f'{SECTIONS} or its page is missing: run this in the root of a checkout')
     sections = yaml.safe_load(SECTIONS.read_text(encoding='utf-8'))
     names = options.sections or [name for name, one in sections.items() if not one.get('long')]
     if unknown := set(names) - set(sections):

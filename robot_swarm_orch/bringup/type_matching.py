@@ -18,6 +18,7 @@ from typing import Iterator, Mapping, Optional
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element, SubElement
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.bringup.middleware import FAST_DDS, PROFILE_VARIABLES
 from robot_swarm_orch.errors import ConfigError
 
@@ -47,7 +48,8 @@ def matching_by_type_name() -> Iterator[None]:
                 _set_variables(wanted)
         except (ConfigError, OSError) as error:
             print('warning: messages to and from other releases may be lost, including emergency '
-                  f'stops: {error}. See "Mixed releases" in docs/how_to/middleware.md',
+                  f'stops: {error}. See "Mixed releases" in '
+                  + resolve_pages('docs/how_to/middleware.md'),
                   file=sys.stderr, flush=True)
         yield
 

@@ -13,7 +13,7 @@ import re
 import sys
 from typing import Any, Callable, List, NoReturn, Optional, Sequence, Tuple
 
-from robot_swarm_orch.about import release
+from robot_swarm_orch.about import release, resolve_files, resolve_pages, share_dir
 from robot_swarm_orch.cli.commands import (
     adder, COMMANDS, commands_in, FIRST_COMMANDS, GROUPS, help_of, Subcommands)
 from robot_swarm_orch.cli.installed import command_in, use_installation
@@ -45,7 +45,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
         return 0
     except SwarmError as error:
-        print(f'swarm: {error}', file=sys.stderr)
+        print(resolve_pages(f'swarm: {error}'), file=sys.stderr)
         return USAGE_ERROR
     except OSError as error:
         where = f'{error.filename}: ' if error.filename else ''
@@ -80,6 +80,15 @@ def parser(command: Optional[str] = None) -> argparse.ArgumentParser:
     return root
 
 
+def _where_files_are() -> str:
+    """Return the end of `swarm --help`. argparse would wrap the path."""
+    try:
+        folder = share_dir()
+    except FileNotFoundError as error:
+        return f'\n{error}\n'
+    return f'\nThe manual (docs/index.md), examples/ and config/ are in this folder:\n{folder}\n'
+
+
 class _GroupedParser(argparse.ArgumentParser):
     """The top-level parser, whose help lists the commands in groups."""
 
@@ -98,7 +107,7 @@ class _GroupedParser(argparse.ArgumentParser):
         section = listing.add_argument_group('options')
         section.add_argument('-h', '--help', action='help', help='show this help message and exit')
         section.add_argument('--version', action='store_true', help=_VERSION_HELP)
-        return listing.format_help()
+        return listing.format_help() + _where_files_are()
 
     def error(self, message: str) -> NoReturn:
         """Exit with the usage; for an unknown command, suggest similar ones instead of all."""
@@ -111,6 +120,10 @@ class _GroupedParser(argparse.ArgumentParser):
 
 class _CommandParser(argparse.ArgumentParser):
     """The parser of one command, which reports unknown arguments with its own usage."""
+
+    def format_help(self) -> str:
+        """Return the help with full paths, which are put in last so that none is wrapped."""
+        return resolve_files(super().format_help())
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Tuple[Any, List[str]]:
         """Parse all arguments; argparse would pass unknown ones up to the top-level parser."""

@@ -8,6 +8,7 @@ from importlib import import_module
 import json
 from typing import Any, Callable, Iterable, Optional
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
@@ -80,7 +81,7 @@ class _SiteOption(argparse.Action):
 
 def show(options: argparse.Namespace, facts: object, lines: Iterable[str]) -> int:
     """Print facts as JSON if `--json` asks for that, else lines; return the exit status 0."""
-    print(json.dumps(facts, indent=2) if options.json else '\n'.join(lines))
+    print(json.dumps(facts, indent=2) if options.json else resolve_pages('\n'.join(lines)))
     return 0
 
 

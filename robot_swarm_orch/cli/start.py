@@ -17,6 +17,7 @@ It uses the standard library alone until then.
 import os
 import sys
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.installed import command_in, use_installation
 from robot_swarm_orch.util.interrupts import hold_back
 from robot_swarm_orch.util.ros_environment import (  # noqa: F401
@@ -31,7 +32,7 @@ def main() -> int:
     if wanted is not None:
         prefix = PACKAGES.parents[2]
         for line in ignored_variables(os.environ, wanted, wheel_reasons(prefix), prefix):
-            print(f'swarm: {line}', file=sys.stderr, flush=True)
+            print(resolve_pages(f'swarm: {line}'), file=sys.stderr, flush=True)
         hold_back()
         os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], wanted)
     from robot_swarm_orch.cli import main as command_line

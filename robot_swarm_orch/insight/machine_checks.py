@@ -4,6 +4,7 @@
 
 from typing import Any, Dict, List
 
+from robot_swarm_orch.about import resolve_files
 from robot_swarm_orch.insight.findings import Facts, Finding, Level, listed
 from robot_swarm_orch.insight.machine import hides_others
 
@@ -62,7 +63,7 @@ def participants(facts: Facts) -> List[Finding]:
         return [Finding(
             Level.ERROR, f'{count} participants run on this machine, but the discovery range '
             f'LOCALHOST lets only {LOCALHOST_MAX} find each other',
-            'use config/fastdds_one_host.xml with the range SYSTEM_DEFAULT')]
+            resolve_files('use config/fastdds_one_host.xml with the range SYSTEM_DEFAULT'))]
     if count >= PARTICIPANTS_MANY:
         return [Finding(Level.WARN, f'{count} participants of domain {machine.domain} run on this '
                         f'machine, near the limit of about {PARTICIPANTS_MAX}', remedy)]

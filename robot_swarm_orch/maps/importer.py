@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import List, NamedTuple, Optional, Tuple
 
 import numpy as np
+from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.edge.safety import wall_clearance_m
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import lane_speed_mps, read_level
@@ -216,5 +217,5 @@ def written(mapping: dict, path, remarks) -> str:
     """Return the text of the site file that an import makes."""
     return site_text(mapping, [
         f'Made from {Path(path).name} by `swarm map import`; docs/reference/site_format.md '
-        'explains the keys.',
+        f'explains the keys. {WHERE_PAGES_ARE}',
         *remarks])

@@ -26,6 +26,7 @@ from launch.actions import (
 from launch.substitutions import LaunchConfiguration
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
+from robot_swarm_orch.about import resolve_files, resolve_pages
 from robot_swarm_orch.bringup import (
     default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config)
 from robot_swarm_orch.bringup.middleware import (
@@ -138,14 +139,18 @@ def described(arguments: Dict[str, Tuple[str, str]],
             parameter for parameter, name in ARGUMENT_OF.items()
             if name in every and given[name] == every[name][0])
         given['inherits'] = bool(context.launch_configurations.get('global_params'))
-        plans = plan_of(given)
-        last = more(given) if more else []
-        return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
+        try:
+            plans = plan_of(given)
+            last = more(given) if more else []
+            return actions((plans,) if isinstance(plans, FleetPlan) else plans, given) + last
+        except ConfigError as error:
+            error.args = (resolve_pages(str(error)),)  # launch prints it
+            raise
 
     # An include has no scope of its own: our defaults must not become those of the next file.
     return LaunchDescription([
         PushLaunchConfigurations(),
-        *(DeclareLaunchArgument(name, default_value=default, description=text)
+        *(DeclareLaunchArgument(name, default_value=default, description=resolve_files(text))
           for name, (default, text) in every.items()),
         OpaqueFunction(function=started),
         PopLaunchConfigurations()])
@@ -174,7 +179,7 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
         elif plan.robots and not plan.obeys:
             result.append(LogInfo(msg=robot_hint(specs[0])))
         if (warning := robot_warning(environment)) and any(map(uses_relays, specs)):
-            result.append(LogInfo(msg=warning))
+            result.append(LogInfo(msg=resolve_files(warning)))
         if plan.viz and not is_headless:
             result.append(window(plan, given))
     return result

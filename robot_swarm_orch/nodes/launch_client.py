@@ -19,6 +19,7 @@ from urllib.parse import urlsplit
 import uuid
 
 from rclpy.utilities import remove_ros_args
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.domain.error_codes import words_of
@@ -199,7 +200,7 @@ def main() -> int:
     except KeyboardInterrupt:
         pass
     except SwarmError as error:
-        print(error, file=sys.stderr)
+        print(resolve_pages(str(error)), file=sys.stderr)
         return EXIT_CONFIG if isinstance(error, ConfigError) else 1
     return 0
 

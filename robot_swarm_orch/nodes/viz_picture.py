@@ -14,6 +14,7 @@ from pathlib import Path
 import sys
 import time
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain
@@ -106,7 +107,7 @@ def main(arguments=None) -> None:
         shapes = take(options.site, Path(options.out), options.timeout, options.settle,
                       options.width, options.bounds)
     except (SwarmError, ImportError, OSError) as error:
-        sys.exit(f'viz_picture: {error}')
+        sys.exit(resolve_pages(f'viz_picture: {error}'))
     robots = sum(shape.namespace == 'robot' for shape in shapes)
     print(f'{options.out}: {robots} robots')
 

@@ -12,6 +12,7 @@ import gc
 import sys
 from time import perf_counter
 
+from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, STEP_S
@@ -25,7 +26,7 @@ from robot_swarm_orch.site import load_site
 def main(arguments=None) -> int:
     """Run a fleet in virtual time and print what it did; return 1 if anything went wrong."""
     parser = argparse.ArgumentParser(description='simulate a whole fleet in virtual time')
-    parser.add_argument('--site', default='config/site.yaml', help='site file')
+    parser.add_argument('--site', default=default_site_file(), help='site file')
     parser.add_argument('--robots', type=int, default=100)
     parser.add_argument('--duration', type=float, default=600.0, help='virtual seconds')
     parser.add_argument('--settle', type=float, default=150.0,

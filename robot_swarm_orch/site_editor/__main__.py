@@ -33,6 +33,7 @@ import traceback
 from typing import Callable, Dict, Iterator
 
 import psutil
+from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.site import load_site, Site, written_out
@@ -51,7 +52,8 @@ _RAY_BYTES_MAX = 2 ** 46  # Ray maps its whole object store
 ANSWER_BYTES_MAX = 16 * 2 ** 20
 _REFUSAL_MAX = 2000  # characters; a message may quote a value of any size
 _PROGRESS_NODES_MAX = 10_000  # the check runs after every edit
-_HEAD = 'Drawn with `swarm map edit`; docs/reference/site_format.md explains the keys.'
+_HEAD = ('Drawn with `swarm map edit`; docs/reference/site_format.md explains the keys. '
+         + WHERE_PAGES_ARE)
 
 Answer = Document
 

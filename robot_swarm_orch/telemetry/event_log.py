@@ -18,6 +18,8 @@ import sys
 from threading import Thread
 import time
 
+from robot_swarm_orch.about import resolve_pages
+
 INFO, WARNING, ERROR = 'info', 'warning', 'error'
 FORMATS = ('text', 'json')
 FIELDS = ('trace_id', 'order_id', 'robot_id', 'command_id')
@@ -112,7 +114,8 @@ class EventLog:
     def _line(self, time_s, level, event, fields):
         """Return a line."""
         if not self._as_json:
-            words = ' '.join(f'{name}={value}' for name, value in fields.items() if value != '')
+            words = resolve_pages(
+                ' '.join(f'{name}={value}' for name, value in fields.items() if value != ''))
             return f'[{level.upper()}] [{time_s:.9f}] [{self._node}]: {event} {words}\n'
         stamp = datetime.fromtimestamp(time_s, timezone.utc).isoformat(timespec='milliseconds')
         line = {'time': stamp.replace('+00:00', 'Z'), 'node': self._node, 'level': level,

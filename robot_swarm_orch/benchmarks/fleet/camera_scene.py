@@ -13,7 +13,8 @@ from time import perf_counter, thread_time
 from typing import Any, List, Tuple
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.benchmarks.catalog import CameraOptions
+from robot_swarm_orch.about import share_dir
+from robot_swarm_orch.benchmarks.catalog import CAMERA_SCENARIO, CameraOptions
 from robot_swarm_orch.benchmarks.figures import summary
 from robot_swarm_orch.benchmarks.harness import tell
 from robot_swarm_orch.config import RobotConfig
@@ -31,7 +32,7 @@ from std_msgs.msg import Header
 
 def run(seed: int, options: CameraOptions, times_s: List[Tuple[float, float]]) -> Document:
     """Return the figures of one seed; append (CPU time, wall time) of each image to `times_s`."""
-    scene: Json = load_scenario(options.scenario).to_dict()
+    scene: Json = load_scenario(options.scenario or share_dir() / CAMERA_SCENARIO).to_dict()
     rng = random.Random(seed)
     person = scene['people'][0]
     person['at'][1] *= rng.choice((-1, 1))

@@ -7,6 +7,7 @@ from pathlib import Path
 import sys
 from typing import Dict, List, Sequence, Tuple
 
+from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.cli.sites.map_generation import levels_in
 from robot_swarm_orch.cli.tables import lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
@@ -50,7 +51,8 @@ def add_places(options: argparse.Namespace, found: Found, site: Site) -> int:
         out.write_text(edited_text(
             read_text(options.file, 'site file'), with_relative_paths(mapping, out.parent), [
                 f'Made from {Path(options.file).name} and {Path(options.add).name} by `swarm map '
-                'places SITE --add TABLE`; docs/reference/site_format.md explains the keys.',
+                'places SITE --add TABLE`; docs/reference/site_format.md explains the keys. '
+                + WHERE_PAGES_ARE,
                 *found.remarks]), encoding='utf-8')
         print(f'{options.out}: {len(site.places)} places')
     return 0

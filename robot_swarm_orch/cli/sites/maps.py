@@ -12,6 +12,7 @@ import re
 import sys
 from textwrap import shorten
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.arguments import a_count, a_positive, argument_type
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.cli.sites.added_places import add_places
@@ -218,7 +219,7 @@ def _check(options) -> int:
     print('\n'.join((*report.facts(site), *capacity_lines(site), *traffic_lines(site, robots))))
     print(report.passing(site))
     for text in (*found.remarks, *report.hints(site, ' (use --kind to define places)')):
-        print(f'hint: {text}')
+        print(f'hint: {resolve_pages(text)}')
     progress = report.progress(site, robots) if robots else None
     print('progress guarantee: not checked; pass --robots N' if progress is None
           else '\n  '.join((progress.text, *progress.advice)))
@@ -297,7 +298,7 @@ def _import(options) -> int:
     _write(options, text)
     for remark in found.remarks:
         short = shorten(remark, _NOTE_MAX, placeholder=' ... (the site file has the full list)')
-        print(f'note: {short}', file=_beside(options))
+        print(f'note: {resolve_pages(short)}', file=_beside(options))
     if options.out:
         print(f'{options.out}: {len(found.mapping["nodes"])} nodes, {len(found.mapping["edges"])} '
               f'lanes, {len(found.mapping["places"])} places')

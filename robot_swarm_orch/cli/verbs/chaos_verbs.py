@@ -16,6 +16,7 @@ import sys
 import time
 from typing import Any, Dict, List, Set
 
+from robot_swarm_orch.about import resolve_files
 from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.evaluation.demo.chaos import BETWEEN_S
 from robot_swarm_orch.evaluation.demo.staging import is_agreed, staged_faults, Standing, victims
@@ -42,7 +43,7 @@ def harm(client: FleetClient, options: argparse.Namespace) -> int:
     if away:
         raise ConfigError(f'cannot send signals to {", ".join(away)} of site {client.site_id}: '
                           'they run on other machines or as another user. On Kubernetes, apply '
-                          'deploy/kubernetes/chaos')
+                          + resolve_files('deploy/kubernetes/chaos'))
     fleet = Standing(client.site_id, client.node.context.get_domain_id(), len(watch.speeds),
                      sum(speed > 0.02 for speed in watch.speeds.values()), watch.leader)
     if not is_agreed(fleet, faults, _ask):

@@ -7,6 +7,7 @@ from math import hypot
 import sys
 from typing import Optional, Sequence, Tuple, Union
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.client.port import GetOrder, ListOrders, NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
@@ -200,5 +201,5 @@ def answer_to(client, asked, success='done') -> int:
     except NoAnswer as error:
         raise NoAnswer(f'{error} The outcome is unknown: check with `swarm coordinators` before '
                        'you retry') from error
-    print(words_of(reason) or success)
+    print(resolve_pages(words_of(reason) or success))
     return 0 if done else 1

@@ -9,6 +9,7 @@ import json
 from fastapi import Request
 from fastapi.openapi.utils import get_openapi
 from fastapi.responses import HTMLResponse, JSONResponse, RedirectResponse
+from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH, VERSION
@@ -16,7 +17,7 @@ from robot_swarm_orch.gateway.problems import KINDS, MEDIA_TYPE
 from robot_swarm_orch.gateway.schemas.told import Problem
 
 TITLE = 'robot_swarm_orch gateway'
-_ABOUT = """\
+_ABOUT = f"""\
 The HTTP API for the orders, robots and operator commands of one site's fleet. Errors are problem
 documents (RFC 9457). You may retry a request after a timeout, 503 or 429. An order runs once,
 however often it is submitted with the same Idempotency-Key, as long as the fleet remembers the
@@ -25,7 +26,9 @@ that may be older, for example when you replay an outbox: such an order is rejec
 may already have been executed. Retrying does not resolve a 409 key-reused.
 
 All paths are also served under /v1. Within v1, responses may gain fields and enumerations may gain
-values, so ignore those that you do not know; nothing is removed."""
+values, so ignore those that you do not know; nothing is removed.
+
+{WHERE_PAGES_ARE}"""
 _SERVERS = [{'url': VERSION, 'description': 'Version 1'},
             {'url': '/', 'description': 'Unversioned alias'}]
 _ALWAYS = (400, 403, 414, 422, 429, 431, 503)

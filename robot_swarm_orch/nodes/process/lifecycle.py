@@ -21,7 +21,7 @@ from diagnostic_msgs.msg import DiagnosticArray, DiagnosticStatus, KeyValue
 from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
-from robot_swarm_orch.about import default_site_file, version
+from robot_swarm_orch.about import default_site_file, resolve_pages, version
 from robot_swarm_orch.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
@@ -240,7 +240,7 @@ class Host(LifecycleNode):
         except Exception as error:
             self.failure = error
             if not self.shared.autostart:
-                self.get_logger().fatal(f'cannot configure: {error}')
+                self.get_logger().fatal(resolve_pages(f'cannot configure: {error}'))
             self.clock.acknowledge(inf)
             self.dismantle()
             return TransitionCallbackReturn.FAILURE
@@ -370,7 +370,7 @@ class Host(LifecycleNode):
             found.append((1, self.aftermath.trouble))
         grave, current, news = self._troubles.look(time.monotonic(), found)
         for text in news:
-            self.get_logger().warning(text)
+            self.get_logger().warning(resolve_pages(text))
         return max(level, grave), '; '.join([word, *current])
 
     def _lacks_clock(self) -> bool:

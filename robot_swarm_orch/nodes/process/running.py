@@ -18,6 +18,7 @@ from rclpy.executors import (
     Executor, ExternalShutdownException, MultiThreadedExecutor, SingleThreadedExecutor)
 from rclpy.lifecycle import TransitionCallbackReturn
 from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.errors import ConfigError, GivesWay, StorageError
 from robot_swarm_orch.nodes.params import check_files, check_given
 from robot_swarm_orch.nodes.process.clock import FollowerClock
@@ -225,7 +226,7 @@ def _complain(host: Any, text: str, code: int) -> int:
     """Say what is wrong, stop safely, and return the exit code."""
     program = Path(sys.argv[0]).stem.replace('__main__', 'swarm')  # a verb of the command line
     with contextlib.suppress(OSError):  # stderr may be on a full disk; robots must still stop
-        print(f'{program}: {text}', file=sys.stderr, flush=True)
+        print(f'{program}: {resolve_pages(text)}', file=sys.stderr, flush=True)
     if host is not None:
         host.active = False
         host.stop_safely()

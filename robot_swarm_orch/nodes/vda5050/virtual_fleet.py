@@ -16,7 +16,7 @@ import sys
 import time
 from typing import Any, Dict, Mapping, Optional, Sequence, Tuple
 
-from robot_swarm_orch.about import default_site_file
+from robot_swarm_orch.about import default_site_file, resolve_pages
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
@@ -156,7 +156,7 @@ def main(arguments: Optional[Sequence[str]] = None) -> int:
     except KeyboardInterrupt:
         pass
     except ConfigError as error:
-        print(f'virtual_fleet: {error}', file=sys.stderr)
+        print(resolve_pages(f'virtual_fleet: {error}'), file=sys.stderr)
         return 2
     return 0
 
