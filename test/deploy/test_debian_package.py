@@ -11,6 +11,7 @@ import sys
 
 import pytest
 from robot_swarm_orch.util.dependencies import needed_for
+from shared_fixtures import discard_after
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -76,8 +77,8 @@ def test_it_depends_on_every_library_that_the_package_needs(installed):
     assert needed <= set(depends.split(', '))
 
 
-def test_it_goes_without_a_trace_but_for_settings(installed):
-    """Last, since it takes the package away."""
+def test_it_goes_without_a_trace_but_for_settings(installed, request):
+    discard_after(request, 'installed')
     root, dpkg = installed
     dpkg('--remove', 'robot-swarm-orch')
     assert not (root / 'opt').exists() and (root / 'etc/fleet/fleet.env').is_file()

@@ -9,6 +9,7 @@ import sys
 
 from control_plane import ControlPlane, PATIENCE_S, until
 import pytest
+from shared_fixtures import discard_after
 
 ROOT = Path(__file__).resolve().parents[2]
 TOOLS = ROOT / '.swarm' / 'deploy' / 'bin'
@@ -154,8 +155,9 @@ def test_action_servers_are_replaced_one_at_a_time(site):
 
 
 @pytest.mark.extended
-def test_a_rollout_ends_at_a_pod_that_does_not_become_ready(site):
-    """As with a bad configuration: the other two keep their quorum. Last, since it stays so."""
+def test_a_rollout_ends_at_a_pod_that_does_not_become_ready(site, request):
+    """As with a bad configuration: the other two keep their quorum."""
+    discard_after(request, 'site')
     before = site.running()
     site.change('coordinator.yaml', 'cluster_id: main', 'cluster_id: "not valid"')
     with site.rollout('--timeout', '2') as rollout:

@@ -18,6 +18,7 @@ from control_plane import until
 import psutil
 import pytest
 from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL
+from shared_fixtures import discard_after
 
 pytestmark = pytest.mark.slow
 
@@ -143,6 +144,7 @@ def test_a_killed_coordinator_is_restarted(machine):
     machine.run('systemctl kill --signal=KILL swarm-coordinator')
     until(lambda: machine.show('coordinator', 'NRestarts') == '1', 'the restart')
     machine.wait_until_ready('coordinator')
+    machine.run('systemctl reset-failed swarm-coordinator')  # resets NRestarts
 
 
 def test_a_wrong_configuration_is_not_restarted(machine):
@@ -152,10 +154,13 @@ def test_a_wrong_configuration_is_not_restarted(machine):
     assert (machine.show('robot', 'ExecMainStatus'), machine.show('robot', 'NRestarts')) == (
         '2', '0')
     until(lambda: 'compass' in machine.run('journalctl --unit=swarm-robot'), 'the reason')
+    machine.configure('robot', pose_source='pose')
+    machine.run('systemctl reset-failed swarm-robot; systemctl start swarm-robot')
 
 
-def test_an_upgrade_restarts_nothing_and_removal_stops_everything(machine):
-    """Last, since it takes the package away."""
+def test_an_upgrade_restarts_nothing_and_removal_stops_everything(machine, request):
+    discard_after(request, 'machine')
+    machine.wait_until_ready('coordinator')
     before = [machine.show(name, 'MainPID') for name in ('coordinator', 'gateway')]
     machine.run('dpkg --install --force-depends /root/*.deb')
     assert [machine.show(name, 'MainPID') for name in ('coordinator', 'gateway')] == before

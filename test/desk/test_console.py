@@ -29,12 +29,23 @@ def served():
         yield made
 
 
-@pytest.fixture
-def desk(page, served):
+def checked_desk(page, served):
     open_desk(page, served)
     yield page
     assert page.locator('#injected').count() == 0
     assert page.complaints == []
+
+
+@pytest.fixture
+def desk(page, served):
+    yield from checked_desk(page, served)
+
+
+@pytest.fixture
+def fresh_desk(page):
+    """Return the page of a fleet without the alerts and audit records of other tests."""
+    with ServedFleet(fleet=Fleet(2, 1.5)) as served:
+        yield from checked_desk(page, served)
 
 
 def post(page, path, body=None):
@@ -61,7 +72,8 @@ def map_shows(page, place, colour, dx_m=0.0):
     }""", arg=[place, colour, dx_m])
 
 
-def test_a_stop_is_a_banner_that_gets_its_reason_later_and_stop_never_becomes_release(desk):
+def test_a_stop_is_a_banner_that_gets_its_reason_later_and_stop_never_becomes_release(fresh_desk):
+    desk = fresh_desk
     press(desk, 'Stop all')
     banner = desk.locator('#banners [data-kind=stop]')
     expect(banner).to_contain_text('Stopped by local at')

@@ -44,10 +44,13 @@ def served(tmp_path_factory):
 
 @pytest.fixture
 def hand(page, served):
-    """Return a hand on the loop, without a floor plan."""
+    """Return a hand on the loop, without a floor plan and without results."""
     served.page = page
     served.path.write_text(LOOP)
-    EditorFiles.beside(served.path).set_plan('loop', b'')
+    files = EditorFiles.beside(served.path)
+    files.set_plan('loop', b'')
+    for result in files.results():
+        files.delete_result(result['id'])
     served.open()
     expect(page.locator('#flaws')).to_have_attribute('data-state', 'good')
     yield served

@@ -222,9 +222,9 @@ def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
     tell(desk, '/ways/block', {'nodes': chargers})
     index = robot(served, EMPTY).index
 
-    def empty():
-        served.fleet.cluster.world.battery[index] = 0.04
-    served.do(empty)
+    def charge_to(level):
+        served.fleet.cluster.world.battery[index] = level
+    served.do(lambda: charge_to(0.04))
     choose(desk, EMPTY)
     reads(desk, 'its battery is at 4 %', 'Check that a charger is free')
     press(desk, 'Unblock')
@@ -233,6 +233,7 @@ def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
         box.check()
     dialog.get_by_role('button', name='Unblock').click()
     reads(desk, 'driving to', 'charger_')
+    served.do(lambda: charge_to(1.0))
 
 
 def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):

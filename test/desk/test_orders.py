@@ -118,8 +118,16 @@ def place(served, order_id, **fields):
     served.until(lambda: served.state().order(order_id) is not None)
 
 
+def free_the_robot(page, served):
+    """Cancel the orders of other tests, which the only robot would carry out first."""
+    for one in served.do(served.orders):
+        page.evaluate("(id) => desk.link.call('DELETE', `/orders/${id}`).catch(() => {})",
+                      one.order_id)
+
+
 @pytest.mark.extended
 def test_an_order_has_a_timeline(page, served):
+    free_the_robot(page, served)
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
     page.get_by_role('link', name='traced').click()
     expect(page.locator('.order-detail dl')).to_contain_text(MARKUP)
@@ -131,6 +139,7 @@ def test_an_order_has_a_timeline(page, served):
 
 @pytest.mark.extended
 def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served):
+    free_the_robot(page, served)
     place(served, 'lifted', pick='storage_01_1_02')
     served.until(lambda: served.state().order('lifted').state == State.TO_DROP)
     served.do(lambda: served.fleet.cluster.act(1, Stranding(
@@ -275,6 +284,7 @@ def test_late_orders_are_one_click_away_and_can_be_exported_and_changed_together
     page.get_by_role('link', name='Ended').click()
     expect(page.locator('#page-orders td[data-title=State]')).to_have_text(['Cancelled'] * 2)
     assert 'early' in served.state().live
+    page.get_by_label('Filter orders').fill('')
 
 
 @pytest.mark.extended

@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 import pytest
 from recorded_fleet import Recorded
 from robot_swarm_orch.types import Order, OrderKind
+from shared_fixtures import discard_after
 
 MARKUP = '=1+1 <img src=x onerror=alert(1)>'
 
@@ -122,10 +123,14 @@ def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_pa
     with open(exported(page, tmp_path, 'Export CSV'), encoding='utf-8-sig', newline='') as file:
         assert [(row['Who'], row['Reason']) for row in csv.DictReader(file)] == [
             ('local', "'" + MARKUP)]
+    page.evaluate("() => desk.link.call('POST', '/acts', { verb: 'open', area: 'aisle_01' })")
+    page.evaluate("() => desk.link.call('POST', '/emergency-stop/release', {})")
 
 
 @pytest.mark.extended
-def test_a_report_counts_overdue_orders_and_exports_numbers_and_dates(page, served, tmp_path):
+def test_a_report_counts_overdue_orders_and_exports_numbers_and_dates(
+        page, served, tmp_path, request):
+    discard_after(request, 'served')
     openpyxl = pytest.importorskip('openpyxl')
     cluster = served.fleet.cluster
     served.do(lambda: cluster.stop_all(2, True))

@@ -17,6 +17,7 @@ from robot_swarm_orch.msg import SensorViewRequest  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.simtime.state import Command  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -46,8 +47,8 @@ def fleet(new_module_fleet, tmp_path_factory):
     (folder / 'map.yaml').write_text('{image: map.pgm, resolution: 0.05, origin: [-3, -5, 0]}')
     made = new_module_fleet(
         2, {**SITE, 'racks': [*WALLS, BOX]}, gateway=True, fleet_keys=str(authority.folder),
-        gateway_parameters={'floor_plans': [str(folder / 'map.yaml')]}).start()
-    made.until_robots_served()
+        gateway_parameters={'floor_plans': [str(folder / 'map.yaml')], 'local_role': 'admin'})
+    made.start().until_robots_served()
     return made
 
 
@@ -65,21 +66,6 @@ def shows_the_box(page):
 def open_robot(page, fleet):
     page.goto(f'{fleet.url}/desk/#/robots/r001')
     expect(page.locator('.sensors .pill')).to_have_text('Live')
-
-
-def test_only_the_robot_that_is_asked_answers_and_no_faster_for_many_requests(fleet):
-    watcher, views = fleet.watcher, []
-    inbox = watcher.endpoints.inbox(watcher.node, topics.SENSOR_VIEW)
-    outlet = watcher.endpoints.outlet(watcher.node, topics.SENSOR_VIEW_REQUEST, robot='r002')
-    began_s = time.monotonic()
-
-    def ask():
-        outlet.send(SensorViewRequest(site_id='ring'))
-        views.extend(inbox.all())
-        return len(views) >= 6
-    fleet.until(ask, 'six views are received')
-    assert {view.robot_id for view in views} == {'r002'}
-    assert len(views) <= (time.monotonic() - began_s) / PERIOD_S + 2
 
 
 def test_the_page_draws_points_and_area_over_the_map_until_the_viewer_leaves(fleet, page):
@@ -101,6 +87,18 @@ def test_the_page_draws_points_and_area_over_the_map_until_the_viewer_leaves(fle
         return time.monotonic() > received_s[-1] + 3 * PERIOD_S
     fleet.until(is_quiet, 'the robot stops sending')
     assert not page.complaints
+
+    # Now that nobody else asks: only the robot that is asked answers, no faster for many requests.
+    outlet = watcher.endpoints.outlet(watcher.node, topics.SENSOR_VIEW_REQUEST, robot='r002')
+    views, began_s = [], time.monotonic()
+
+    def ask():
+        outlet.send(SensorViewRequest(site_id='ring'))
+        views.extend(inbox.all())
+        return len(views) >= 6
+    fleet.until(ask, 'six views are received')
+    assert {view.robot_id for view in views} == {'r002'}
+    assert len(views) <= (time.monotonic() - began_s) / PERIOD_S + 2
 
 
 @pytest.mark.extended
@@ -133,10 +131,12 @@ def test_a_stopped_robot_answers_also_in_a_paused_simulation(fleet):
     watcher.command(Command.PAUSE)
     view = fleet.until_served('/robots/r002/sensors', lambda body: body['view'])['view']
     watcher.command(Command.RESUME)
+    fleet.http.post('/emergency-stop/release').raise_for_status()
     assert view['points'] and view['pose']['x_m'] == pytest.approx(4.0, abs=0.1)
 
 
-def test_the_last_picture_of_a_dead_robot_is_marked_as_old(fleet, page):
+def test_the_last_picture_of_a_dead_robot_is_marked_as_old(fleet, page, request):
+    discard_after(request, 'new_module_fleet')
     open_robot(page, fleet)
     edge, = (name for name in fleet.processes if name.startswith('edge'))
     fleet.end(edge, signal.SIGKILL)

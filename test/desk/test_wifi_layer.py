@@ -13,6 +13,7 @@ from fleet_rig import PATIENT  # noqa: E402,I100
 from looks import assert_plain_words, assert_usable, expect_leader  # noqa: E402
 from playwright.sync_api import expect  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.extended]
 
@@ -77,7 +78,8 @@ def test_a_gap_is_explained_on_the_robot_and_then_drawn_where_it_happened(sides,
     assert not page.complaints
 
 
-def test_a_dead_edge_node_is_not_blamed_on_the_network(sides, page):
+def test_a_dead_edge_node_is_not_blamed_on_the_network(sides, page, request):
+    discard_after(request, 'new_module_fleet')
     wired, robot = sides
     robot.end('edge', signal.SIGKILL)
     until_printed(wired, 'doctor', 'r001 is offline: its edge node has ended', 'port closed')

@@ -55,12 +55,14 @@ def test_who_follows_sees_each_line_once_over_a_leaders_death(fleet):
     fleet.end('follower', signal.SIGKILL)
     places = [(line['index'], line['position']) for line in seen]
     assert places == sorted(set(places))
-    kinds = [line['kind'] for line in seen]
-    assert kinds.count('OrderPlaced') == 2 and 'Gap' not in kinds
+    placed = [line['order_id'] for line in seen if line['kind'] == 'OrderPlaced']
+    assert placed[placed.index('before'):] == ['before', 'after']
+    assert 'Gap' not in [line['kind'] for line in seen]
     assert seen[-1]['time_s'] == pytest.approx(fleet.watcher.now_s(), abs=120.0)
     report = json.loads('\n'.join(said(fleet, 'report', '--site', 'ring', '--since', '2h',
                                        '--json', '--timeout', '30')))
-    assert sum(row['done'] for row in report['rows']) == 2, 'each leader has the same sums'
+    done = sum(map(fleet.watcher.ended, fleet.watcher.statuses))  # with those of other tests
+    assert sum(row['done'] for row in report['rows']) == done, 'each leader has the same sums'
 
 
 def test_orders_are_read_from_whoever_leads(fleet):

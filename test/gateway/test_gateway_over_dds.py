@@ -78,6 +78,16 @@ def test_an_order_goes_in_at_one_gateway_and_is_seen_done_at_the_other(served):
     client.until(other, '/robots', lambda body: body['robots'] and all(
         robot['pose'] and robot['heard_ago_s'] < 2.0 for robot in body['robots']))
 
+    # Where its load is and was is told over HTTP and by the command line.
+    load = client.until(one, '/loads/pal-7',
+                        lambda body: (body['place'], body['state']) == ('desk', 'stands'))
+    assert (load['load_id'], load['place'], load['order_id']) == ('PAL 07', 'desk', None)
+    assert [past['place'] for past in load['history']] == ['desk', 'desk', 'shelf']
+    assert {past['order_id'] for past in load['history']} == {'wms-1'}
+    moved = client.call(other, 'GET', '/orders?load=PAL 07&order=newest').json()['orders'][0]
+    assert moved['pick'] == 'shelf' and moved['accepted_at'] < moved['ended_at']
+    assert fleet.swarm('where', 'pal7')[1].splitlines()[0] == 'PAL 07 is at desk'
+
 
 def test_parts_of_the_floor_and_robots_are_named_in_one_act_by_command_and_over_http(served):
     fleet, (one, other), client = served
@@ -101,19 +111,6 @@ def test_parts_of_the_floor_and_robots_are_named_in_one_act_by_command_and_over_
     assert now(one, lambda fleet: True)['drained'] == robots
     assert swarm('undrain', *robots)[0] == 0
     now(one, lambda fleet: not fleet['drained'])
-
-
-def test_where_a_load_is_and_was_is_told_over_http_and_by_the_command_line(served):
-    fleet, (one, other), client = served
-    client.move_pallet(one)
-    load = client.until(one, '/loads/pal-7',
-                        lambda body: (body['place'], body['state']) == ('desk', 'stands'))
-    assert (load['load_id'], load['place'], load['order_id']) == ('PAL 07', 'desk', None)
-    assert [past['place'] for past in load['history']] == ['desk', 'desk', 'shelf']
-    assert {past['order_id'] for past in load['history']} == {'wms-1'}
-    moved = client.call(other, 'GET', '/orders?load=PAL 07&order=newest').json()['orders'][0]
-    assert moved['pick'] == 'shelf' and moved['accepted_at'] < moved['ended_at']
-    assert fleet.swarm('where', 'pal7')[1].splitlines()[0] == 'PAL 07 is at desk'
 
 
 def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arrive(served):

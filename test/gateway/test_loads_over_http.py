@@ -116,9 +116,8 @@ def test_a_list_is_as_short_as_its_reader_wants_it(rig):
 
 
 def test_every_event_says_what_its_order_asks_for(rig):
-    rig.order('wms-9', kind='move', pick=THERE, drop=DESK, load_id=PALLET)
     events = [json.loads(event.text) for event in rig.gateway.hub.ring.after(0, 1000)
               if event.kind == 'order']
     assert {(one['load_id'], one['pick'], one['kind']) for one in events
-            if one['order_id'] == 'wms-9'} == {(PALLET, THERE, 'move')}
+            if one['order_id'] == 'wms-1'} == {(PALLET, HERE, 'move')}
     assert all(one['accepted_at'] for one in events)

@@ -17,11 +17,10 @@ ENDLESS = '/events'  # test_streams.py has it
 REQUESTS = {GOOD: 8, BAD: 8}  # to each operation; that takes some seconds
 
 
-@pytest.fixture(scope='module')
-def rig(tmp_path_factory):
+@pytest.fixture
+def rig(tmp_path):
     """Return a gateway that serves as much as is asked, over a fleet that has some orders."""
-    made = GatewayRig(tmp_path_factory.mktemp('made_up'), requests_per_s=1e6,
-                      requests_burst=1_000_000)
+    made = GatewayRig(tmp_path, requests_per_s=1e6, requests_burst=1_000_000)
     for number in range(3):
         made.order(f'wms-{number}')
     yield made

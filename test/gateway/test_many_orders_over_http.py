@@ -47,10 +47,11 @@ def test_all_or_none_places_nothing_if_one_is_refused(rig):
 
 
 def test_orders_may_come_after_each_other_in_whatever_turn_they_stand(rig):
-    assert hand_in(rig, move('c-3', after=['c-2', 'a-1']), move('c-2', after=['c-1']),
+    hand_in(rig, move('c-0'))
+    assert hand_in(rig, move('c-3', after=['c-2', 'c-0']), move('c-2', after=['c-1']),
                    move('c-1'))[1] == [201, 201, 201]
     told = rig.call('GET', '/orders/c-3').json()
-    assert told['order']['after'] == ['c-2', 'a-1']
+    assert told['order']['after'] == ['c-2', 'c-0']
     assert told['status']['reason_arguments']['order'] == 'c-2'
     assert told['status']['reason_code'] in ('comes_after', 'after_waiting', 'after_running')
 

@@ -156,7 +156,7 @@ def test_names_of_a_path_may_be_escaped_as_libraries_do(rig):
     for name, escaped in (('Halle 3', 'Halle%203'), ('Süd', 'S%C3%BCd'), ('a:b', 'a%3Ab')):
         answer = rig.call('POST', f'/areas/{escaped}/pause')
         assert answer.status_code == 404 and repr(name) in answer.json()['detail']
-    plain = SITE.storage[0]
+    plain = SITE.storage[1]
     escaped = ''.join(f'%{ord(letter):02X}' for letter in plain)
     assert rig.call('POST', f'/places/{escaped}/slot', json={'is_occupied': True}
                     ).status_code == 200

@@ -16,6 +16,7 @@ from robot_swarm_orch.link.quality import LinkState, read_peers, read_robot_link
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, Order, OrderKind, Reason  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds
 ROBOTS = ('r001', 'r002')
@@ -142,8 +143,9 @@ def test_a_dead_edge_node_is_told_apart_and_gets_the_stop_that_it_missed(fleet):
     fleet.until_stopped()
 
 
-def test_an_order_goes_on_when_the_relay_in_use_dies(fleet):
+def test_an_order_goes_on_when_the_relay_in_use_dies(fleet, request):
     """No lease runs out, and the robot says which relay is gone."""
+    discard_after(request, 'fleet')
     watcher, order = fleet.watcher, Order('o1', '', OrderKind.MOVE, 'shelf', 'desk')
     watcher.submit(order)
     robot, = watcher.until(lambda: [name for name, report in watcher.reports.items()

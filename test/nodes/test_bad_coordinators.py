@@ -90,11 +90,10 @@ def test_who_comes_second_gives_way_and_both_say_it(fleet, stage, tmp_path, name
     # All may notice another fleet; discovery decides who does before it ends.
     incumbents = ['coordinator_c2'] if 'node_id' in changes else [
         f'coordinator_{coordinator}' for coordinator in VOTERS]
-    stage.until(lambda: any('the newer one exits' in fleet.said(incumbent)
-                            for incumbent in incumbents), 'the first ones say it')
-    incumbent = next(incumbent for incumbent in incumbents
-                     if 'the newer one exits' in fleet.said(incumbent))
-    assert words[0] in fleet.said(incumbent)
+    incumbent, *_ = stage.until(lambda: [
+        one for one in incumbents
+        if words[0] in fleet.said(one) and 'the newer one exits' in fleet.said(one)],
+        'the first ones say it')
     stage.warned(f'/{incumbent}', [words[0]])
     assert submit(stage, f'after-{changes.get("node_id", "fleet")}') == OrderState.ACCEPTED
     for coordinator in VOTERS:

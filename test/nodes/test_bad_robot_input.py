@@ -159,7 +159,9 @@ def test_an_image_that_the_camera_got_wrong_is_refused_and_harmless(stage, field
 @pytest.mark.parametrize('step_s', [HOUR_S, 0.0], ids=['forth', 'back'])
 def test_a_clock_set_by_an_hour_costs_neither_lease_nor_order(stage, step_s):
     """Leases, silence and consensus live on steady clocks; sensors and stamps move together."""
+    stage.base.offset_s = HOUR_S - step_s
     stage.until_it_drives()
+    stage.until_it_has_driven(0.2)
     before = stage.reports['r001']
     heard = len(stage.base.safety)
     stage.base.offset_s = step_s
@@ -170,6 +172,7 @@ def test_a_clock_set_by_an_hour_costs_neither_lease_nor_order(stage, step_s):
     assert after.boot_id == before.boot_id and after.seq > before.seq
     if after.term == before.term:  # else the machine stalled for longer than an election timeout
         assert Reason.LEASE not in reasons
+    stage.base.offset_s = 0.0
 
 
 def test_odometry_that_dies_while_the_clock_is_set_back_is_not_taken_for_fresh(stage):

@@ -23,6 +23,7 @@ from robot_swarm_orch.insight import machine  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 
@@ -141,8 +142,7 @@ def test_a_healthy_fleet_has_no_finding_and_an_idle_robot_says_so(ask, fleet, wa
     remark, = remarks
     assert 'authentication is off' in str(remark)
 
-
-def test_an_order_says_which_robot_has_it_and_why_that_one(ask, watcher):
+    # Only now does a robot leave: its order says which one has it, and why that one.
     code, _ = ask('order', 'desk', '--pick', 'shelf', '--id', 'w1', '--no-follow', '--timeout',
                   '20')
     assert code == 0
@@ -219,8 +219,9 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
 
 
 @pytest.mark.extended
-def test_two_robots_of_one_name_are_found(ask, fleet, watcher):
-    """Late, since the twin may be admitted in place of the real r002, which then stays fenced."""
+def test_two_robots_of_one_name_are_found(ask, fleet, watcher, request):
+    """The twin may be admitted in place of the real r002, which then stays fenced."""
+    discard_after(request, 'new_module_fleet')
     watcher.until(lambda: 'r002' in watcher.reports, 'r002 reports')
     twin = replace(watcher.reports['r002'], boot_id=99, mode=Mode.JOINING, held=(), wanted=())
     with chatter(watcher, twin):
@@ -228,7 +229,8 @@ def test_two_robots_of_one_name_are_found(ask, fleet, watcher):
         until_said(ask, watcher, 'two processes report under this name', 'why', 'r002')
 
 
-def test_dead_robots_are_told_with_how_long(ask, fleet, watcher):
+def test_dead_robots_are_told_with_how_long(ask, fleet, watcher, request):
+    discard_after(request, 'new_module_fleet')
     fleet.end('edge', signal.SIGKILL)
     text = until_said(ask, watcher, 'marked as lost', 'why', 'r002')
     assert text.startswith('r002 has been offline for ') and 'check its power' in text

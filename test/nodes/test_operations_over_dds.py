@@ -17,6 +17,7 @@ from coordinator_rig import ring_site  # noqa: E402,I100
 from fleet_rig import Fleet, PATIENCE_S, PATIENT, running, VOTERS, Watcher  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.site.loading import unpacked  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -100,8 +101,9 @@ def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     assert fleet.swarm('unblock', '2', '0-1', '--one-way') == (0, f'was not {blocked}')
 
 
-def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path):
+def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path, request):
     """SIGKILL one, add a new one with an empty disk, remove the dead one."""
+    discard_after(request, 'new_module_fleet')
     leader = leader_of(fleet)
     dead = next(name for name in VOTERS if name != leader)
     fleet.end(f'coordinator_{dead}', signal.SIGKILL)

@@ -22,6 +22,7 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
 from robot_swarm_orch.types import first_seq, Mode, Pose, Report  # noqa: E402
 from robot_swarm_orch.viz.roadmap import occupancy  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -73,6 +74,13 @@ class Stand:
         """Return how many subscriptions there are to the robots' reports."""
         return self.node.count_subscribers(topics.ROBOT_REPORT.name(site=self.site.name))
 
+    def next_health(self):
+        """Return the next health that the viz node tells: its text and its metrics."""
+        self.play()
+        self.health = None
+        self.until(lambda: self.health is not None, 'the viz node told its health')
+        return self.health
+
     def close(self):
         """End everything."""
         self.endpoints.close()
@@ -86,7 +94,7 @@ def stand(tmp_path_factory):
     """Return a stand whose viz node is up."""
     made = Stand(tmp_path_factory.mktemp('viz'))
     try:
-        made.until(lambda: made.health is not None, 'the viz node told its health')
+        made.next_health()
         yield made
     finally:
         made.close()
@@ -96,17 +104,18 @@ def test_while_nobody_looks_it_does_not_even_listen(stand):
     """The robots speak all the time, and the node has no subscription to their reports."""
     stand.until(lambda: stand.node.count_publishers(topics.MARKERS.name(site='ring')) == 1,
                 'its publisher of markers was discovered')
-    stand.health = None
-    stand.until(lambda: stand.health is not None, 'the viz node told its health again')
-    word, metrics = stand.health
+    stand.until(lambda: stand.listeners() == 0, 'the viewers of other tests are gone')
+    _, before = stand.next_health()
+    word, metrics = stand.next_health()
     assert word.startswith('no viewers')
     assert stand.listeners() == 0
-    counters = metrics.get('counters', metrics)
-    assert counters.get('scenes', 0) == 0 and counters['messages_received'] == 0
+    assert metrics['counters'].get('scenes') == before['counters'].get('scenes')
+    assert metrics['counters']['messages_received'] == before['counters']['messages_received']
 
 
 def test_a_late_viewer_gets_map_and_roadmap(stand):
     """Both were said once, before it came."""
+    stand.until(lambda: stand.listeners() == 0, 'the viewers of other tests are gone')
     map_in = stand.endpoints.inbox(stand.node, topics.MAP)
     roadmap_in = stand.endpoints.inbox(stand.node, topics.ROADMAP)
     heard = {}
@@ -178,10 +187,12 @@ def test_publish_tf_without_its_messages_is_said_in_one_line(stand, tmp_path):
     heard = []
     stand.until(lambda: heard.append(tf_in.newest()) or (
         heard[-1] and len(heard[-1].transforms) == 3), 'three transforms were heard')
+    stand.fleet.end('viz_tf')
 
 
-def test_it_ends_clean_on_a_signal(stand):
+def test_it_ends_clean_on_a_signal(stand, request):
     """Within a second or two, with exit code 0 and without a traceback."""
+    discard_after(request, 'stand')
     code = stand.fleet.end('viz')
     assert code == 0, stand.fleet.said('viz')
     assert 'Traceback' not in stand.fleet.said('viz')

@@ -32,6 +32,7 @@ from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import (  # noqa: E402
     Command, CommandKind, EmergencyStop, Grant, GrantStatus, Lease, Mode, Order, OrderKind, Reason)
+from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds
 ROBOTS = ('r001', 'r002')
@@ -53,8 +54,11 @@ def fleet(tmp_path_factory):
 
 @pytest.fixture(scope='module')
 def watcher(fleet):
-    """Return an operator, once both robots have joined."""
-    return fleet.watcher.until_joined()
+    """Return an operator who has had a pallet moved, before any intruder came."""
+    made = fleet.watcher.until_joined()
+    made.carry_out(Order('signed-1', '', OrderKind.MOVE, 'shelf', 'desk'))
+    made.refused_without_intruders = refused(made)
+    return made
 
 
 def refused(watcher):
@@ -63,11 +67,6 @@ def refused(watcher):
             if value.key == 'metrics'
             for name, count in json.loads(value.value)['counters'].items()
             if name.startswith('refused.')}
-
-
-def carry(watcher, order_id):
-    """Have a pallet moved."""
-    watcher.carry_out(Order(order_id, '', OrderKind.MOVE, 'shelf', 'desk'))
 
 
 def harm(wire, report):
@@ -110,8 +109,7 @@ def is_unharmed(watcher):
 
 
 def test_a_signed_fleet_carries_an_order_out_and_refuses_none_of_its_own_words(watcher):
-    carry(watcher, 'signed-1')
-    assert not {name for name in refused(watcher) if name.split('.')[-1] in (
+    assert not {name for name in watcher.refused_without_intruders if name.split('.')[-1] in (
         'unsigned', 'stranger', 'forged', 'role', 'speaker')}
 
 
@@ -147,14 +145,15 @@ def test_true_words_said_again_are_refused(watcher):
             words.setdefault(topic, []).extend(inbox.all_raw()[:1])
         return all(len(found) > 1 for found in words.values())
     # A robot that has nothing new to say gets no grants.
-    watcher.until(record, 'words were recorded', lambda: watcher.orders.send(
-        watcher.wire.write_order(Order('signed-2', '', OrderKind.MOVE, 'shelf', 'desk'))))
+    order = Order('signed-2', '', OrderKind.MOVE, 'shelf', 'desk', robot='r001')
+    watcher.until(record, 'words were recorded',
+                  lambda: watcher.orders.send(watcher.wire.write_order(order)))
     expected = {f'refused.{topic.type_name.rsplit("/", 1)[1]}.replayed' for topic in kinds}
     say(plain, watcher.node, words, lambda again: watcher.until(
         lambda: expected <= refused(watcher).keys(), 'replays are refused', again))
     plain.close()
     assert is_unharmed(watcher)
-    carry(watcher, 'signed-2')
+    watcher.carry_out(order)
 
 
 def test_calls_without_keys_change_nothing_and_hear_why(watcher):
@@ -183,16 +182,6 @@ def test_keys_are_changed_while_the_fleet_works(fleet, watcher):
     watcher.carry_out(Order('signed-3', '', OrderKind.GO, '', 'desk'))
 
 
-def test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher):
-    authority, key = KeyAuthority(fleet.folder / 'keys'), fleet.folder / 'keys' / 'r002.key'
-    if authority.roster.of('r002'):
-        shutil.copy(key, fleet.folder / 'stolen.key')
-        authority.revoke(['r002'], now_s=0.0)
-        shutil.move(fleet.folder / 'stolen.key', key)
-    watcher.until(lambda: refused(watcher).get('refused.RobotReport.stranger', 0) > 20
-                  and watcher.reports['r002'].safety == Reason.LEASE, 'r002 stands')
-
-
 @pytest.fixture
 def swarm(fleet, watcher, monkeypatch, capsys):
     """Return what runs a command without a key, and returns all that it printed."""
@@ -210,12 +199,6 @@ def test_an_order_without_a_key_is_told_so(swarm, watcher):
         'order', 'desk', '--timeout', '2'), 'the command names the missing key')
 
 
-def test_why_names_a_revoked_key(swarm, fleet, watcher):
-    test_a_revoked_robot_is_heard_no_more_and_stands(fleet, watcher)
-    watcher.until(lambda: "not on the leader's roster: it was revoked" in swarm('why', 'r002'),
-                  'why names the key')
-
-
 def test_the_table_of_robots_waits_for_those_that_the_leader_receives(swarm, fleet):
     edge, = (process for name, process in fleet.processes.items() if name.startswith('edge'))
     edge.send_signal(signal.SIGSTOP)  # for a new client, a process that is discovered late
@@ -226,3 +209,15 @@ def test_the_table_of_robots_waits_for_those_that_the_leader_receives(swarm, fle
     finally:
         wake.join()
     assert rows[0]['robot'] == 'r001' and 'x_m' in rows[0]
+
+
+def test_a_revoked_robot_is_heard_no_more_and_stands(swarm, fleet, watcher, request):
+    discard_after(request, 'fleet')
+    authority, key = KeyAuthority(fleet.folder / 'keys'), fleet.folder / 'keys' / 'r002.key'
+    shutil.copy(key, fleet.folder / 'stolen.key')
+    authority.revoke(['r002'], now_s=0.0)
+    shutil.move(fleet.folder / 'stolen.key', key)
+    watcher.until(lambda: refused(watcher).get('refused.RobotReport.stranger', 0) > 20
+                  and watcher.reports['r002'].safety == Reason.LEASE, 'r002 stands')
+    watcher.until(lambda: "not on the leader's roster: it was revoked" in swarm('why', 'r002'),
+                  'why names the key')

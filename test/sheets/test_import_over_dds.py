@@ -38,10 +38,13 @@ def test_a_file_is_placed_once_and_comes_back_as_it_was(swarm, tmp_path):
     assert status == 0 and said.endswith('2 already submitted\n'), said
     out = tmp_path / 'orders.csv'
     status, said = swarm('orders', '--out', str(out))
-    assert status == 0 and '2 orders' in said, said
+    _, *rows = out.read_text('utf-8-sig').splitlines()
+    ids = {row.partition(',')[0] for row in rows}  # with those of other tests
+    assert status == 0 and f'{len(ids)} orders' in said, said
+    assert {one for one in ids if one.startswith('wave')} == {'wave-2', 'wave-3'}
     assert 'wave-2,move,shelf,desk,200' in out.read_text('utf-8-sig')
     status, said = swarm('import', str(out), '--yes')
-    assert status == 0 and said.endswith('2 already submitted\n'), said
+    assert status == 0 and said.endswith(f'{len(ids)} already submitted\n'), said
 
 
 def test_what_the_fleet_refuses_is_told_with_its_row(swarm, tmp_path):

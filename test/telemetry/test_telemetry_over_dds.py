@@ -25,6 +25,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes.params import HostParams  # noqa: E402
 from robot_swarm_orch.telemetry.families import BY_NAME, COUNTER, HISTOGRAM, PREFIX  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
+from shared_fixtures import discard_after  # noqa: E402
 import yaml  # noqa: E402
 
 pytestmark = pytest.mark.dds
@@ -259,8 +260,9 @@ def test_diagnostics_may_be_turned_off_and_on_while_the_node_runs(watched):
     watcher.until(lambda: name in watcher.health, 'it speaks again')
 
 
-def test_a_robot_without_a_simulation_is_stale_and_its_process_says_so(watched):
-    """Killed last, since nothing moves without it: no pose means nobody knows how it is."""
+def test_a_robot_without_a_simulation_is_stale_and_its_process_says_so(watched, request):
+    """No pose means nobody knows how it is."""
+    discard_after(request, 'new_module_fleet')
     watched.fleet.end('sim', signal.SIGKILL)
     health = watched.watcher.health
     watched.watcher.until(
