@@ -32,6 +32,7 @@ from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm, wait_in
 from robot_swarm_orch.domain.orders import Leg, Order, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.missing_packages import pip_install
 
 __all__ = [
     'AsyncClient', 'Client', 'ClientError', 'Confirm', 'Event', 'EventsLost', 'Leg', 'new_order',
@@ -181,7 +182,7 @@ class AsyncClient:
             return HttpTransport(self._addresses, self._token, self._tls)
         except ImportError as error:
             advice = ('source your ROS workspace, or run `eval "$(./swarm env)"` in a clone'
-                      if address.startswith(_ROS) else 'run `pip install httpx`')
+                      if address.startswith(_ROS) else f'run `{pip_install("httpx")}`')
             raise ConfigError(f'cannot connect to {address}: {error}; {advice}') from error
 
 

@@ -32,7 +32,7 @@ MACHINES = {'x86_64': 'amd64', 'aarch64': 'arm64'}
 
 SETUP = """\
 # Sets up ROS and the fleet executables: source /{prefix}/setup.bash
-# /{prefix}/pip is for packages that apt lacks: pip install --target /{prefix}/pip NAME
+# /{prefix}/pip is for packages that apt lacks: see docs/reference/installed_files.md
 source /opt/ros/{ros}/setup.bash
 export AMENT_PREFIX_PATH=/{prefix}:$AMENT_PREFIX_PATH
 export LD_LIBRARY_PATH=/{prefix}/lib:$LD_LIBRARY_PATH

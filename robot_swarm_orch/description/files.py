@@ -11,6 +11,7 @@ from xml.etree.ElementTree import Element, ParseError, TreeBuilder
 from xml.parsers import expat
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.missing_packages import pip_install
 from robot_swarm_orch.util.text_files import read_text
 
 _COMMENT = re.compile(r'<!--.*?-->', re.DOTALL)
@@ -79,7 +80,7 @@ def _expanded(path: Path) -> str:
         import xacro
         import xacro.substitution_args
     except ImportError as error:
-        raise ConfigError(f'reading {path} needs xacro: run `pip install xacro` or install '
+        raise ConfigError(f'reading {path} needs xacro: run `{pip_install("xacro")}` or install '
                           'ros-$ROS_DISTRO-xacro, or give an expanded file') from error
 
     def find(name: str) -> str:

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 import sys
 import sysconfig
-from typing import Iterator, Optional
+from typing import Iterator, List, Optional
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.dependencies import DEPENDENCIES, needed_for
@@ -20,6 +20,8 @@ With `--user` nothing of the distribution's is touched, though the other flag so
 """
 
 APT_FOLDER = '/usr/lib/python3/dist-packages'
+# The Debian package has this on the path. Its systemd units do not see a user's packages.
+UNITS_FOLDER = '/opt/fleet/pip'
 # Each pyOpenSSL works only with the `cryptography` of its time. This excludes Ubuntu 24.04's.
 NEWER_PYOPENSSL = 'pyopenssl>23.2.0'
 
@@ -57,19 +59,43 @@ def repair_pyopenssl() -> str:
 
 
 def pip_install(packages: str, replacing_in: str = '') -> str:
-    """Return the command that installs some packages (as pip names them) here."""
+    """
+    Return the command that installs some packages (as pip names them) here.
+
+    replacing_in: the folder of a copy that must go.
+    """
     wanted = [_REQUIREMENTS.get(name, name) for name in packages.replace('"', '').split()]
+    target = _target_folder(replacing_in)
+    words = dict.fromkeys([*wanted, *_companions(wanted, has_target=bool(target))])
+    quoted = ' '.join(f'"{word}"' if set(word) & set('<>[') else word for word in words)
+    sudo = 'sudo ' if target == UNITS_FOLDER else ''
+    return f'{sudo}python3 -m pip install {quoted}{_flags(target)}'
+
+
+def _companions(wanted: List[str], has_target: bool) -> List[str]:
+    """Return the requirements that keep pip from breaking the packages that are installed."""
+    companions = []
+    # With --target, pip ignores what is installed, so the extra `crypto` brings a new one too.
+    if any(word.startswith(('authlib', 'cryptography')) or (has_target and '[crypto]' in word)
+           for word in wanted):
+        companions.append(NEWER_PYOPENSSL)
     numpy = installed('numpy', 'numpy')
     if numpy and numpy.version.startswith('1.'):  # NumPy 2 would break what is compiled for it
-        wanted.append('numpy<2')
-    quoted = (f'"{word}"' if set(word) & set('<>[') else word for word in wanted)
-    return f'python3 -m pip install {" ".join(quoted)}{_flags(replacing_in)}'
+        companions.append('numpy<2')
+    return companions
 
 
-def _flags(replacing_in: str) -> str:
-    """Return where pip must install; `replacing_in` is the folder of a copy that must go."""
+def _target_folder(replacing_in: str) -> str:
+    """Return the folder for pip's --target; '' if one of pip's own folders will do."""
     if replacing_in and not replacing_in.endswith('-packages'):
-        return f' --upgrade --target {replacing_in}'
+        return replacing_in
+    return UNITS_FOLDER if UNITS_FOLDER in sys.path else ''
+
+
+def _flags(target: str) -> str:
+    """Return the options that say where pip must install."""
+    if target:
+        return f' --upgrade --target {target}'
     is_own = sys.prefix != sys.base_prefix  # a virtual environment
     marker = Path(sysconfig.get_path('stdlib')) / 'EXTERNALLY-MANAGED'
     return '' if is_own or not marker.exists() else f' {BESIDE_THE_SYSTEM}'

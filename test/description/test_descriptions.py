@@ -165,7 +165,7 @@ def test_xacro_finds_a_package_that_is_not_installed(tmp_path, monkeypatch):
         '<parent link="base_link"/><child link="mast"/></joint>')))
     assert load_description(path).footprint[0] == (0.5, 0.2)
     monkeypatch.setitem(sys.modules, 'xacro', None)
-    with pytest.raises(ConfigError, match='pip install xacro'):
+    with pytest.raises(ConfigError, match='pip install "xacro>='):
         load_description(path)
 
 

@@ -85,12 +85,47 @@ def test_the_manual_states_the_minimum_versions():
                 if re.match(r'[\w-]+', one)[0].lower() in BY_PROJECT} <= wanted, page
 
 
+def documented_commands_for_ubuntu():
+    """Return the manual's pip commands that put packages in front of Ubuntu's."""
+    lines = [line for page in (ROOT / 'README.md', *sorted((ROOT / 'docs').rglob('*.md')))
+             for line in page.read_text().replace('\\\n', ' ').splitlines()]
+    return [line for line in lines
+            if re.search(r'pip install.*(--break-system-packages|--target)', line)]
+
+
 def test_no_documented_command_lets_pip_replace_the_numpy_of_ubuntu():
-    for page in (ROOT / 'docs').rglob('*.md'):
-        for line in page.read_text().replace('\\\n', ' ').splitlines():
-            if re.search(r'pip install.*(--break-system-packages|--target)', line) and re.search(
-                    r'onnx|opencv|mujoco|numba|scipy|matplotlib|torch', line):
-                assert re.search(r'["\']numpy<2["\']', line), f'{page}: {line}'
+    for line in documented_commands_for_ubuntu():
+        if re.search(r'onnx|opencv|mujoco|numba|scipy|matplotlib|torch|rosbags', line):
+            assert re.search(r'["\']numpy<2["\']', line), line
+
+
+def test_a_documented_command_that_replaces_cryptography_also_replaces_pyopenssl():
+    for line in documented_commands_for_ubuntu():
+        if re.search(r'authlib|cryptography|--target.*\[crypto]', line):
+            assert f'"{missing_packages.NEWER_PYOPENSSL}"' in line, line
+
+
+def test_no_guide_has_a_pip_command_that_ubuntu_rejects():
+    """Without the flags, pip works only in a virtual environment, such as that of ./swarm."""
+    for page in (ROOT / 'docs' / 'how_to').glob('*.md'):
+        assert not re.findall(r'(?m)^(?:python3 -m )?pip install (?!--user).*', page.read_text())
+
+
+@pytest.mark.parametrize('package, folder, replaces_pyopenssl', [
+    ('authlib', '', True), ('cryptography', '', True), ('PyJWT[crypto]', '/pip', True),
+    ('PyJWT[crypto]', '', False), ('paho-mqtt', '/pip', False)])
+def test_advice_that_replaces_cryptography_also_replaces_pyopenssl(
+        monkeypatch, package, folder, replaces_pyopenssl):
+    monkeypatch.setattr(sys, 'path', [])
+    assert ('"pyopenssl>23.2.0"' in pip_install(package, folder)) == replaces_pyopenssl
+
+
+@pytest.mark.parametrize('old_copy', ['', '/usr/lib/python3/dist-packages', '/opt/fleet/pip'])
+def test_advice_under_the_debian_package_installs_where_the_units_look(monkeypatch, old_copy):
+    monkeypatch.setattr(sys, 'path', ['/opt/fleet/pip'])
+    command = pip_install('nats-py', old_copy)
+    assert command.startswith('sudo python3 -m pip install "nats-py>=2.9"')
+    assert command.endswith(' --upgrade --target /opt/fleet/pip')
 
 
 @pytest.mark.parametrize('name', ['python.txt', 'ubuntu.txt', 'upper.txt'])

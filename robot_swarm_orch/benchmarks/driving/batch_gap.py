@@ -17,6 +17,7 @@ from robot_swarm_orch.benchmarks.subjects import BenchFailed
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.missing_packages import pip_install
 
 SITE, ROBOTS, ORDERS = {'warehouse': {'columns': 26, 'blocks': 2}}, 8, 200
 STOPS_S = 10.0
@@ -44,7 +45,7 @@ def build_report(options: BatchOptions) -> Document:
         from pyvrp import Model
         from pyvrp.stop import MaxIterations
     except ImportError as error:
-        raise ConfigError('this benchmark needs PyVRP: pip install pyvrp') from error
+        raise ConfigError(f'this benchmark needs PyVRP: {pip_install("pyvrp")}') from error
     fleet, sequences = simulated(options.seed)
     routes, starts = RouteCosts(fleet.planner), dict(fleet.placement)
     trips = [trip for sequence in sequences.values() for trip in sequence]
