@@ -3,7 +3,9 @@
 """What our nodes say arrives as it was meant; what no healthy sender says is refused."""
 
 from dataclasses import replace
+from functools import partial
 from math import nan
+from pathlib import Path
 
 from hypothesis import given, settings, strategies as st
 import pytest
@@ -15,11 +17,15 @@ from robot_swarm_orch.domain.bids import Bid, CallForBids  # noqa: E402
 from robot_swarm_orch.domain.orders import OrderFacts, OrderKind  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire  # noqa: E402
+from robot_swarm_orch.nodes.topics import TOPICS  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, Vote  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 
+from wire_trips import of_wire, TRIPS  # noqa: E402
 from wire_values import NODE_COUNT, SITE, VALUES  # noqa: E402
+
+MESSAGE_FILES = Path(__file__).resolve().parents[2] / 'msg'
 
 
 @pytest.fixture(scope='module')
@@ -198,32 +204,49 @@ def test_news_of_orders_arrive_with_what_was_ordered():
     assert wire.read_told(news.orders, news.facts) == (told,)
 
 
+ALL_TRIPS = {**TRIPS, **{
+    kind: of_wire(kind, value, WRONG[kind][0], *(12.5,) * (kind == 'state'))
+    for kind, value in EXAMPLES.items()}}
+
+
+@pytest.mark.parametrize('name', TRIPS)
+def test_a_further_message_arrives_as_it_was_sent(wire, name):
+    trip = TRIPS[name]
+    msg = trip.write(wire, trip.value)
+    assert trip.read(wire, deserialize_message(serialize_message(msg), type(msg))) == trip.value
+
+
+def types_in(msg):
+    """Yield the name of a message's type, and those of the messages in it."""
+    yield type(msg).__name__
+    for field, kind in msg.get_fields_and_field_types().items():
+        if 'robot_swarm_orch/' in kind:
+            content = getattr(msg, field)
+            for part in content if kind.startswith('sequence<') else [content]:
+                yield from types_in(part)
+
+
 def test_every_message_of_the_package_has_a_pair_of_functions():
-    """Nobody adds a message and reads it unchecked."""
-    robot_wire = pytest.importorskip('robot_swarm_orch.nodes.messages.robot_wire')
-    written = {type(getattr(Wire(SITE), f'write_{kind}')(value)).__name__
-               for kind, value in EXAMPLES.items()}
-    own = {'LoadCommand': 'load_request', 'LoadState': 'load_reading', 'SafetyState': 'safety'}
-    for name in own.values():
-        assert hasattr(robot_wire, f'read_{name}') and hasattr(robot_wire, f'write_{name}')
-    # Detections are written and read by `camera_wire.py`, with its own tests; test_order_forms.py
-    # takes an order through a batch, test_load_desk.py places of loads, test_look_wire.py
-    # questions to perception nodes, test_words_of_heirs.py vows.
-    known = written | set(own) | {'RaftMessage', 'Detection', 'Detections', 'TaskLeg',
-                                  'OrderBatch', 'OrderTerms', 'OrderWork', 'OrderFacts',
-                                  'OrderNews', 'LoadPlace', 'FloorSighting', 'LookRequest', 'Vow'}
-    # See test_tracked_vehicles_wire.py.
-    known |= {'TrackedVehicle', 'TrackedVehicles', 'ReportedObstacle'}
-    known.add('ActiveStop')  # part of StopState
-    known |= {'SensorView', 'SensorViewRequest'}  # see test_sensor_view.py
-    known |= {'IncidentFileChunk', 'IncidentFileRequest'}  # see test_incident_over_dds.py
-    # See test/standstills.
-    known |= {f'Standstill{part}' for part in ('', 'Batch', 'Receipt', 'Sync', 'Total')}
-    known.add('Incident')  # see test_recovery_over_dds.py
-    known.add('AuditRecord')  # see test_report_desk.py
-    # See test_frames.py and test_simulation_wire.py.
-    known |= {'Frame', 'SimulationAck', 'SimulationControl', 'SimulationTime'}
-    assert {name for name in dir(messages) if name[0].isupper()} <= known
+    """A new message fails here until a trip shows its writer, and that its reader checks it."""
+    whole, anywhere = set(), set()
+    for name, trip in ALL_TRIPS.items():
+        wire = Wire(SITE, NODE_COUNT)
+        msg = trip.write(wire, trip.value)
+        whole.add(type(msg).__name__)
+        anywhere.update(types_in(msg))
+        wire.hear(partial(trip.read, wire), msg)
+        assert not wire.refusals, name
+        setattr(msg, *trip.wrong)
+        wire.hear(partial(trip.read, wire), msg)
+        assert wire.refusals, f'the reader of {name} takes {trip.wrong}'
+
+    # A message that has no content only says that it was sent, so there is nothing to read.
+    defined = {path.stem for path in MESSAGE_FILES.glob('*.msg') if getattr(
+        messages, path.stem).get_fields_and_field_types().keys() - {'header', 'site_id'}}
+    on_topics = {topic.type_name.removeprefix('robot_swarm_orch/msg/') for topic in TOPICS}
+    assert defined
+    assert not defined - anywhere, 'add a trip to wire_trips.py, or this part to the value of one'
+    assert not (defined & on_topics) - whole, 'it has a topic, so it needs a trip of its own'
 
 
 APPEND = Append('c2', 'c1', 3, 7, 2, (Entry(3, 8, b'\x00\xff' * 100),), 7)
