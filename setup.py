@@ -17,10 +17,13 @@ from setup_requirements import extras, ros_to_run, to_run  # noqa: E402,I100
 NAME = 'robot_swarm_orch'
 
 
-def shared_files(folder, pattern):
-    """Return a `data_files` entry that installs files of a source folder."""
-    files = sorted(str(path.relative_to(ROOT)) for path in (ROOT / folder).glob(pattern))
-    return (f'share/{NAME}/{folder}', files)
+def shared_files(folder, *patterns):
+    """Return the `data_files` entries that install the matching files of a source folder."""
+    entries = {}
+    for path in sorted(path for pattern in patterns for path in (ROOT / folder).glob(pattern)):
+        name = path.relative_to(ROOT)
+        entries.setdefault(f'share/{NAME}/{name.parent}', []).append(str(name))
+    return list(entries.items())
 
 
 setup(
@@ -31,12 +34,15 @@ setup(
                          'description/*.urdf']},
     data_files=[
         ('share/ament_index/resource_index/packages', [f'resource/{NAME}']),
-        (f'share/{NAME}', ['package.xml']),
-        shared_files('launch', '*.launch.py'),
-        shared_files('config', '*.*'),
-        shared_files('deploy', '*.*'),
-        *(shared_files(f'deploy/{folder}', '*.*') for folder in (
-            'debian', 'grafana', 'kubernetes', 'systemd', 'targets')),
+        (f'share/{NAME}', ['CHANGELOG.rst', 'LICENSE', 'README.md', 'package.xml']),
+        # Not whole trees: keys and reports that were made in a checkout must not be shipped.
+        *shared_files('config', '*.*'),
+        *shared_files('deploy', '*.*', *(f'{folder}/*.*' for folder in (
+            'debian', 'grafana', 'kubernetes', 'kubernetes/chaos', 'logs', 'systemd', 'targets'))),
+        *shared_files('docs', '**/*.md', 'images/*.*'),
+        *shared_files('examples', *(f'{folder}*.{suffix}' for folder in ('', '*/') for suffix in (
+            'png', 'py', 'sdf', 'sh', 'ts', 'yaml'))),
+        *shared_files('launch', '*.launch.py'),
     ],
     distclass=DistributionWithInterfaces,
     cmdclass={
@@ -51,6 +57,18 @@ setup(
     maintainer='robot_swarm_orch contributors',
     maintainer_email='maintainers@robot-swarm-orch.invalid',
     description='Fault-tolerant fleet management for mobile robots on ROS 2.',
+    long_description=(ROOT / 'README.md').read_text(encoding='utf-8'),
+    long_description_content_type='text/markdown',
+    keywords=['ROS', 'fleet management', 'mobile robots', 'VDA 5050'],
+    classifiers=[
+        'Intended Audience :: Developers',
+        'Intended Audience :: Manufacturing',
+        'Operating System :: POSIX :: Linux',
+        'Programming Language :: Python :: 3',
+        'Topic :: Scientific/Engineering',
+        'Topic :: System :: Distributed Computing',
+        'Typing :: Typed',
+    ],
     license='Apache-2.0',
     entry_points={
         'console_scripts': [

@@ -16,6 +16,7 @@ from configparser import ConfigParser
 from pathlib import Path, PurePosixPath
 import re
 import runpy
+import stat
 import subprocess
 import sys
 import tempfile
@@ -97,9 +98,11 @@ def fill(stage: Path, wheel: Path, ros: str) -> None:
     version, python, machine = read_name(wheel)
     packages = PurePosixPath(PREFIX, 'lib', python, 'site-packages')
     with ZipFile(wheel) as archive:
-        for name in archive.namelist():
-            if not name.endswith('/'):
-                put(stage / placed(name, packages), archive.read(name))
+        for member in archive.infolist():
+            if not member.is_dir():
+                is_program = member.external_attr >> 16 & stat.S_IXUSR  # such as example scripts
+                put(stage / placed(member.filename, packages), archive.read(member),
+                    0o755 if is_program else 0o644)
         entries = archive.read(f'{NAME}-{version}.dist-info/entry_points.txt').decode()
     for program, text in programs(entries):
         put(stage / PREFIX / 'lib' / NAME / program, text.encode(), 0o755)

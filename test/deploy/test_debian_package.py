@@ -52,6 +52,12 @@ def test_it_brings_user_units_and_settings(installed):
         'fleet.env', 'robot.yaml', 'coordinator.yaml', 'gateway.yaml'}
 
 
+def test_it_brings_the_manual_and_examples_that_can_be_run(installed):
+    share = installed[0] / 'opt/fleet/share/robot_swarm_orch'
+    assert (share / 'docs/how_to/deploy.md').is_file()
+    assert os.access(share / 'examples/pallet_warehouse/run.sh', os.X_OK)
+
+
 def test_its_programs_run_where_ros_is(installed, tmp_path):
     """With its own setup.bash, but for the places: ROS lies elsewhere here."""
     pytest.importorskip('rclpy', reason='ROS is not installed')
