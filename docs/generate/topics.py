@@ -36,9 +36,9 @@ EXAMPLE = """\
     qos_overrides./fleet/warehouse/robot_report.subscription.depth: 4096"""
 SERVICES = """
 All coordinators offer each service under the same name, and normally only the leader responds.
-Fast DDS delivers a request to all of them. With a middleware that waits for every server, such as
-`rmw_zenoh_cpp`, calls time out: publish orders on the topic `order`, or use a gateway that runs
-with Fast DDS. [Errors](errors.md) lists the codes of rejected requests.
+A request reaches all of them. Use the first response, and repeat a call that gets none: there may
+be no leader. With [Zenoh](../how_to/middleware.md#zenoh-and-other-middleware), the others respond
+much later. [Errors](errors.md) lists the codes of rejected requests.
 """
 
 

@@ -70,7 +70,8 @@ class ActionNode(Host):
                 thread.loop.call_soon_threadsafe(server.peers.receive, text)
             for call in endpoints.calls():
                 thread.loop.call_soon_threadsafe(server.receive, call)
-        self.pulse = Pulse(IDLE_PERIOD_S, lambda: None, lambda: endpoints.wait_set, receive)
+        self.pulse = Pulse(IDLE_PERIOD_S, endpoints.answer_overdue, lambda: endpoints.wait_set,
+                           receive)
 
     def active_health(self) -> Tuple[int, str]:
         """Return whether goals are accepted."""

@@ -95,6 +95,7 @@ class CoordinatorNode(Host):
         check_fleet(self._robot, self._config)
         check_ids(self.site_id, self._config.cluster_id, *self._config.voters)
         self._replica = self._store = self._scribe = self._node = self._stops = None
+        self._desk = None
         self._trail = CoordinatorTrail(self.event_log)
         self._leads, self._led_s, self._sync_worst_s = False, self.clock.now_s(), 0.0
         self._disk_refusal, self._stalls = '', ()
@@ -231,6 +232,12 @@ class CoordinatorNode(Host):
         """Close the log and everything else."""
         super().dismantle()
         self._node = self._stops = self._scribe = self._store = self._replica = None
+        self._desk = None
+
+    def stop_safely(self) -> None:
+        """Answer the calls that wait for a commit: an inactive replica will not see it."""
+        if self._desk is not None:
+            self._desk.abandon()
 
     # -- running --------------------------------------------------------------------------------
 
@@ -304,6 +311,7 @@ class CoordinatorNode(Host):
     def _tick(self) -> None:
         """Run one period of the consensus clock; ConfigError when this one has to give way."""
         self._stops.step(self.clock.now_s(), self.clock.ros_ns)
+        self.endpoints.answer_overdue()
         if not self.active:
             return
         self._pace.expect(self.pulse.due_s, self.pulse.period_s)

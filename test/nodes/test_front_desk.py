@@ -106,5 +106,17 @@ def test_only_a_coordinator_that_lost_the_lead_reports_an_election(leads, now_s)
         assert reason.startswith('not decided here: ') and ('election' in reason) != leads
 
 
+def test_a_leader_that_stops_answers_its_waiting_calls_once():
+    orders = Calls([SubmitOrder.Request(order=TaskOrder(
+        order_id='o1', kind=TaskOrder.KIND_GO, drop='desk'))])
+    acts = Calls([Operate.Request(verb=Operate.Request.PAUSE, robot_id='r001')])
+    desk = FrontDesk(Leader(), Wire('warehouse'), orders, acts)
+    desk.serve(1.0, 1)
+    desk.abandon()
+    desk.serve(1000.0, 1)
+    assert [answer.status.reason for answer in orders.answers] == [AGAIN]
+    assert [answer.reason for answer in acts.answers] == [AGAIN]
+
+
 def test_an_undecided_call_keeps_the_prefix_that_release_0_1_matches():
     assert AGAIN.startswith('not decided here: ')

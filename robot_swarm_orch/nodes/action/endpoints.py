@@ -3,7 +3,7 @@
 """The services and topics of the ROS 2 action protocol, polled, and the topic between servers."""
 
 import asyncio
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from math import inf
 import time
 from typing import Any, Iterable, Iterator, NamedTuple, Tuple
@@ -91,6 +91,21 @@ class ActionEndpoints:
                 if not timeouts:
                     return
             await asyncio.sleep(_REPLY_PAUSE_S)
+
+    @contextmanager
+    def handling(self, call: Call) -> Iterator[None]:
+        """Let a request wait while it is handled: one for a result waits as long as its goal."""
+        service = self._services[call.service]
+        service.keep(call.ticket)
+        try:
+            yield
+        finally:
+            service.release(call.ticket)
+
+    def answer_overdue(self) -> None:
+        """Reject the requests that were left to another server long ago."""
+        for service in self._services.values():
+            service.answer_overdue()
 
     def publish_feedback(self, goal_id: bytes, feedback: Any) -> None:
         """Publish the feedback of a goal."""

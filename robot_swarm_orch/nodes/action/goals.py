@@ -80,11 +80,15 @@ class GoalServer:
     def receive(self, call: Call) -> None:
         """Begin to handle a request; drop it in a flood, as a full DDS queue would."""
         if len(self._tasks) < _TASKS_PER_GOAL * self._goals_max + 1000:
-            handlers = {SEND_GOAL: self._send_goal, GET_RESULT: self._get_result,
-                        CANCEL_GOAL: self._cancel_goal}
-            self._spawn(handlers[call.service](call))
+            self._spawn(self._handle(call))
 
     # -- requests -------------------------------------------------------------------------------
+
+    async def _handle(self, call: Call) -> None:
+        handlers = {SEND_GOAL: self._send_goal, GET_RESULT: self._get_result,
+                    CANCEL_GOAL: self._cancel_goal}
+        with self._endpoints.handling(call):
+            await handlers[call.service](call)
 
     async def _send_goal(self, call: Call) -> None:
         goal_id, request = bytes(call.request.goal_id.uuid), call.request.goal

@@ -9,6 +9,8 @@ committed in time, the answer says so: a client calls again with the same order_
 harm.
 """
 
+from contextlib import suppress
+
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.msg import TaskOrder, TaskStatus
@@ -108,17 +110,26 @@ class FrontDesk:
         for ticket in self._waiting_acts.pop(number, (None, (), 0.0))[1]:
             self._acts.answer(ticket, Operate.Response(done=done, reason=reason))
 
+    def _answer_undecided(self, order_id: str, reason: str) -> None:
+        for ticket, _ in self._waiting_orders.pop(order_id):
+            self._orders.answer(ticket, SubmitOrder.Response(accepted=False, status=TaskStatus(
+                site_id=self._wire.site_id, order_id=order_id, state=TaskStatus.STATE_UNKNOWN,
+                reason=reason)))
+
+    def abandon(self) -> None:
+        """Answer all waiting calls as undecided, because this coordinator stops."""
+        with suppress(RuntimeError):  # ROS may be shut down already
+            for order_id in list(self._waiting_orders):
+                self._answer_undecided(order_id, AGAIN)
+            for number in list(self._waiting_acts):
+                self._answer_act(number, False, AGAIN)
+
     def _give_up(self, now_s):
         """Answer the calls that waited too long, or all when leadership was lost."""
         lost = not self._replica.leads
         for order_id, calls in list(self._waiting_orders.items()):
             if lost or calls[0][1] < now_s:
-                del self._waiting_orders[order_id]
-                for ticket, _ in calls:
-                    self._orders.answer(ticket, SubmitOrder.Response(
-                        accepted=False, status=TaskStatus(
-                            site_id=self._wire.site_id, order_id=order_id,
-                            state=TaskStatus.STATE_UNKNOWN, reason=AGAIN if lost else SLOW)))
+                self._answer_undecided(order_id, AGAIN if lost else SLOW)
         for number, (_, _, since_s) in list(self._waiting_acts.items()):
             # The replica itself answers the acts of a lead that it lost.
             if now_s - since_s > (PATIENCE_S if lost else ACT_PATIENCE_S):

@@ -90,6 +90,7 @@ class Endpoints:
         self._given = {f'{name.rsplit(".", 2)[0]}.' for name in parameter_overrides(host)
                        if name.startswith('qos_overrides./')}
         self._made: List[Tuple[Node, Endpoint]] = []
+        self._services: List[CallInbox] = []
 
     def _make(self, kind: Callable, direction: str, node: Node, topic: Topic,
               message: Optional[type], parts: Mapping[str, str]) -> Any:
@@ -141,7 +142,14 @@ class Endpoints:
     def desk(self, node: Node, topic: Topic) -> CallInbox:
         """Return a polled service."""
         kind: Callable = CallInbox if self.guard is None else self.guard.desk(topic)
-        return self._open(kind, node, topic, profile(topic), topic.name(site=self._site))
+        service = self._open(kind, node, topic, profile(topic), topic.name(site=self._site))
+        self._services.append(service)
+        return service
+
+    def answer_overdue(self) -> None:
+        """Reject the requests that any service has left unanswered for too long."""
+        for service in self._services:
+            service.answer_overdue()
 
     def caller(self, node: Node, topic: Topic) -> Caller:
         """Return a client of a service, polled."""
@@ -158,11 +166,13 @@ class Endpoints:
         for index, (node, known) in enumerate(self._made):
             if known is made:
                 del self._made[index]
+                self._services = [one for one in self._services if one is not made]
                 made.close(node)
                 return
 
     def close(self) -> None:
         """Close all endpoints."""
+        self._services.clear()
         while self._made:
             node, made = self._made.pop()
             made.close(node)

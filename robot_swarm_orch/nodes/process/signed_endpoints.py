@@ -61,9 +61,11 @@ class Guard:
     """Makes the endpoints of a process that has keys, and looks after these."""
 
     def __init__(self, files: KeyFiles, wire: Wire,
-                 unix_ns: Callable[[], int] = lambda: time.time_ns()):
+                 unix_ns: Callable[[], int] = lambda: time.time_ns(),
+                 monotonic_ns: Callable[[], int] = time.monotonic_ns):
         """Seal with the keys in some files; what is refused is counted where `wire` counts."""
         self.files, self._wire, self._unix_ns = files, wire, unix_ns
+        self._monotonic_ns = monotonic_ns
 
     def troubles(self, now_s: float) -> List[Tuple[int, str]]:
         """Return (level, sentence) of what is wrong with the keys [s, Unix time]."""
@@ -90,14 +92,20 @@ class Guard:
         kind = topic.type_name.rsplit('/', 1)[1]
         opener = Verifier(self.files.ring, _channel(topic, parts), RULES[topic.key], kind,
                           self._unix_ns())
-        read, hear, now_ns = opener.open, self._wire.hear, self._unix_ns
+        hear, unix_ns, monotonic_ns = self._wire.hear, self._unix_ns, self._monotonic_ns
+        subscribed_ns = monotonic_ns()
 
-        def read_latched(data: bytes, received_ns: int) -> Optional[bytes]:
+        def read(data: bytes) -> bytes:
+            # In this order, a delay between the two clocks lets no earlier message in.
+            elapsed_ns = monotonic_ns() - subscribed_ns
+            return opener.open(data, unix_ns(), elapsed_ns)
+
+        def read_latched(data: bytes) -> Optional[bytes]:
             with suppress(SignedEarlier):  # no fault: every new subscriber gets such a message
-                return read(data, received_ns)
+                return read(data)
             return None
         chosen = read_latched if topic.qos.latched else read
-        return lambda data: hear(chosen, data, now_ns())
+        return lambda data: hear(chosen, data)
 
     def signer(self, topic: Topic, parts: _Parts) -> Optional[Callable[[bytes], bytes]]:
         """Return what signs messages of a topic in a session of its own, None if none are."""
@@ -276,9 +284,7 @@ class SignedServer(CallInbox):
         now_s = time.monotonic()
         if not proof and now_s - self._told_s > ANSWERS_S:
             self._told_s = now_s
-            response = self._type.Response()
-            (response if hasattr(response, 'reason') else response.status).reason = NO_KEYS
-            self.answer(ticket, response)
+            self.reject(ticket, NO_KEYS)
         return False
 
 
