@@ -17,6 +17,14 @@ def swarm(new_module_fleet):
     return fleet.swarm
 
 
+def keep_rows(path, start):
+    """Remove the orders of other tests from an exported file; return the rows that stay."""
+    head, *rows = path.read_text('utf-8-sig').splitlines(keepends=True)
+    kept = [row for row in rows if row.startswith(start)]
+    path.write_text(''.join([head, *kept]), 'utf-8-sig')
+    return kept
+
+
 def test_stock_that_was_taken_comes_back_as_it_was(swarm, tmp_path):
     path, out = tmp_path / 'stock.csv', tmp_path / 'loads.csv'
     path.write_text('Lagerplatz;Palette\nshelf;0081\nshelfx;0082\n')
@@ -38,13 +46,12 @@ def test_a_file_is_placed_once_and_comes_back_as_it_was(swarm, tmp_path):
     assert status == 0 and said.endswith('2 already submitted\n'), said
     out = tmp_path / 'orders.csv'
     status, said = swarm('orders', '--out', str(out))
-    _, *rows = out.read_text('utf-8-sig').splitlines()
-    ids = {row.partition(',')[0] for row in rows}  # with those of other tests
+    ids = {row.partition(',')[0] for row in out.read_text('utf-8-sig').splitlines()[1:]}
     assert status == 0 and f'{len(ids)} orders' in said, said
-    assert {one for one in ids if one.startswith('wave')} == {'wave-2', 'wave-3'}
+    keep_rows(out, 'wave-')
     assert 'wave-2,move,shelf,desk,200' in out.read_text('utf-8-sig')
     status, said = swarm('import', str(out), '--yes')
-    assert status == 0 and said.endswith(f'{len(ids)} already submitted\n'), said
+    assert status == 0 and said.endswith('2 already submitted\n'), said
 
 
 def test_what_the_fleet_refuses_is_told_with_its_row(swarm, tmp_path):
@@ -62,7 +69,7 @@ def test_a_sequence_of_the_command_line_comes_back_from_its_rows(swarm, tmp_path
     assert status == 0, said
     out = tmp_path / 'tour.csv'
     swarm('orders', '--out', str(out))
-    rows = [row for row in out.read_text('utf-8-sig').splitlines() if row.startswith('tour,')]
+    rows = keep_rows(out, 'tour,')
     assert [row.split(',')[1] for row in rows] == ['move', 'act'] and 'lane=3' in rows[0]
     out.write_text(out.read_text('utf-8-sig').replace('tour,', 'again,'))
     status, said = swarm('import', str(out), '--yes')
