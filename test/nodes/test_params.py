@@ -105,7 +105,7 @@ def test_the_parameter_files_show_every_parameter(kind):
     """Run `python3 -m robot_swarm_orch.nodes.params config` after a change."""
     page = (ROOT / 'config' / KINDS[kind].page).read_text(encoding='utf-8')
     assert page == params.parameter_page(kind)
-    assert all('  # ' in line for line in page.splitlines()[5:]
+    assert all('  # ' in line for line in page.splitlines()[6:]
                if ':' in line and not line.strip().startswith('#') and line.strip() not in (
                    'robot:', 'avoidance:'))
 

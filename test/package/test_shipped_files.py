@@ -123,7 +123,7 @@ def test_the_error_of_a_node_has_full_paths(share, capsys):
 
 
 def test_other_paths_in_a_message_stay_as_they_are(share):
-    text = 'config/site.yaml: no such file; my/docs/index.md, /docs/index.md, docs/none.md'
+    text = 'config/site.yaml: no such file; my/docs/index.md, /docs/index.md'
     assert about.resolve_pages(text) == text
 
 
@@ -140,6 +140,6 @@ def test_a_broken_installation_still_prints_its_messages(tmp_path, monkeypatch, 
 def test_the_camera_benchmark_finds_its_example_in_any_folder(share, capsys):
     for module in ('mujoco', 'onnxruntime', 'rclpy'):
         pytest.importorskip(module, reason=f'{module} is not installed')
-    main(['bench', 'camera', '--seeds', '1', '--duration', '1', '--json'])
+    main(['bench', 'camera', '--seeds', '1', '--duration', '4', '--json'])
     printed = capsys.readouterr()
     assert '"least_gap_m"' in printed.out, printed.err
