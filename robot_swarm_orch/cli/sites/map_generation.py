@@ -15,6 +15,7 @@ from robot_swarm_orch.maps.building import read_level
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import numbered
 from robot_swarm_orch.maps.importer import empty_site, Found, ImportOptions, NAV2_MAP, SITE
+from robot_swarm_orch.maps.roadmap.draft import Draft
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.sheets.places import read_place_rows
@@ -22,6 +23,7 @@ from robot_swarm_orch.sheets.shelves import Levels, read_levels
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.building import building_of
 from robot_swarm_orch.site.editing import edited_text
+from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.text_files import read_text
 
@@ -69,7 +71,18 @@ def generated(options: argparse.Namespace, reading: ImportOptions) -> Found:
     mapping, findings = generate_roadmap(
         site, floor, places, reading.robots or 1, not reading.no_racks, not options.start_over,
         lambda step: print(f'{step} ...', file=sys.stderr))
-    return Found(mapping, numbered(findings), floor.walls, findings)
+    remarks = numbered(findings)
+    if options.out and Path(options.out).exists() and Path(options.out).samefile(options.file):
+        _check_places_stay(options.file, site, mapping, remarks)
+    return Found(mapping, remarks, floor.walls, findings)
+
+
+def _check_places_stay(path: str, before: Document, after: Document, remarks: List[str]) -> None:
+    """Raise SiteError rather than overwrite a site file with one that lacks some of its places."""
+    lost = [name for name in Draft(before, ()).places if name not in after['places']]
+    need(not lost, '\n  '.join([
+        f'{path} is not changed, because it would lose {some(lost)}: correct what is listed '
+        'below, delete those places, or write another file with --out', *remarks]))
 
 
 def regenerated_text(path: str, mapping: Document, remarks: List[str]) -> str:

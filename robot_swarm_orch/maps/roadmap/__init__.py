@@ -8,6 +8,8 @@ In reading order:
     generator.py    the entry point, and the order of the steps
     model.py        its arguments and results
     draft.py        what stays of the site so far
+    selection.py    which places are left out, if not all fit
+    construction.py lays the lanes for one choice of places, with the files below
     space.py        distances to walls, in a frame along the building
     tracks.py       straight lines along the aisles
     candidates.py   many possible nodes and lanes, with their costs

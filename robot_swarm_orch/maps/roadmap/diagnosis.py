@@ -2,12 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Explains why a place cannot be used, and which rooms robots cannot get into."""
 
-from typing import Dict, List, Optional, Tuple
+from typing import Dict, List, Optional, Sequence, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.findings import coordinates, Finding, Point
 from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.maps.roadmap.space import lengths, Space
+from robot_swarm_orch.site.format import some
 from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import dijkstra
 
@@ -49,6 +50,13 @@ def check_place(space: Space, floor: Floor, name: str, at: Point,
     return _refusal(name, at, reason, f'move it to {target}')
 
 
+def blocking(space: Space, name: str, at: Point, others: Sequence[str]) -> Finding:
+    """Return the finding on a place that leaves no room for the lanes to other places."""
+    return _refusal(name, at, f'it would block the way to {some(others)}',
+                    f'move it away from doors and narrow aisles; lanes stay {space.gap_m:.2f} m '
+                    'from a place')
+
+
 def _disc(radius_m: float, step_m: float) -> np.ndarray:
     """Return offsets that fill a disc, the shortest first."""
     steps = np.arange(-int(radius_m / step_m), int(radius_m / step_m) + 1) * step_m
@@ -67,17 +75,34 @@ def _obstacle(space: Space, floor: Floor, at: Point, away_m: float) -> str:
     return 'unmapped floor'
 
 
+class FloorParts:
+    """The connected parts of the floor that a robot's center can use, numbered from 1."""
+
+    def __init__(self, space: Space):
+        """Find them. labels: an array like the space's grid. boxes: OpenCV's statistics."""
+        import cv2
+        self._space = space
+        _, self.labels, self.boxes, _ = cv2.connectedComponentsWithStats(
+            (space.grid >= space.side_m).view(np.uint8))
+
+    def around(self, points: np.ndarray) -> Set[int]:
+        """Return the parts that contain some points of the space."""
+        return set(self._space.at(self.labels, points).tolist()) - {0}
+
+    def at(self, point: Point) -> int:
+        """Return the part at a point of the map frame."""
+        return int(self._space.at(self.labels, self._space.from_map(point)))
+
+
 class Access:
     """The widest ways from the roadmap to the rest of the floor."""
 
     def __init__(self, space: Space, nodes: np.ndarray):
         """Search from the floor that hangs together with these points."""
         import cv2
-        self._space = space
-        _, self._parts, self._boxes, _ = cv2.connectedComponentsWithStats(
-            (space.grid >= space.side_m).view(np.uint8))
-        self._reached = set(space.at(self._parts, nodes).tolist()) - {0}
-        inside = np.isin(self._parts, list(self._reached))
+        self._space, self._parts = space, FloorParts(space)
+        self._reached = self._parts.around(nodes)
+        inside = np.isin(self._parts.labels, list(self._reached))
         interior = cv2.erode(inside.view(np.uint8), np.ones((3, 3), np.uint8)) > 0
         searched = (space.grid > max(_SLIT_M, space.step_m / 2.0)) & ~interior
         self._cells = np.argwhere(searched)[:, ::-1]
@@ -91,10 +116,14 @@ class Access:
         self._before = dijkstra(graph, directed=False, indices=index[inside & searched],
                                 min_only=True, return_predecessors=True)[1]
 
+    def reaches(self, at: Point) -> bool:
+        """Return whether the walls let a robot get from the roadmap to a point."""
+        return self._parts.at(at) in self._reached
+
     def refusal(self, name: str, at: Point) -> List[Finding]:
         """Return why no lane leads to a place, and the door if that is the reason."""
         space, point = self._space, self._space.from_map(at)
-        if int(space.at(self._parts, point)) in self._reached:
+        if self.reaches(at):
             return [_refusal(name, at, 'the way to it is too tight for lanes that stay '
                              f'{space.gap_m:.2f} m from other places and nodes',
                              'move it, or the places along the way, to more open floor')]
@@ -110,13 +139,13 @@ class Access:
         """Return the rooms that robots would fit in but cannot reach, each with its door."""
         import cv2
         space, found = self._space, []
-        areas_m2 = self._boxes[:, 4] * space.step_m ** 2
+        areas_m2 = self._parts.boxes[:, 4] * space.step_m ** 2
         for part in np.argsort(-areas_m2, kind='stable').tolist():
             if not part or part in self._reached or areas_m2[part] < _ROOM_MIN_M2:
                 continue
-            left, top, width, height, _ = self._boxes[part]
+            left, top, width, height, _ = self._parts.boxes[part]
             window = np.s_[top:top + height, left:left + width]
-            cells = self._parts[window] == part
+            cells = self._parts.labels[window] == part
             row, column = divmod(int((space.grid[window] * cells).argmax()), width)
             middle = np.array([left + column, top + row]) * space.step_m
             outline = cv2.approxPolyDP(cv2.findContours(

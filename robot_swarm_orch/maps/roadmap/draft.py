@@ -10,7 +10,7 @@ their lanes give way to walls, keep-out areas and new places.
 from copy import deepcopy
 from math import dist, isfinite
 import re
-from typing import Collection, Dict, Iterator, List, Mapping, Optional, Sequence, Set
+from typing import Collection, Dict, Iterator, List, Mapping, Optional, Sequence, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.drawing import need
@@ -27,6 +27,7 @@ from robot_swarm_orch.util.documents import Json
 NODE_PREFIX = 'wp'
 _is_generated = re.compile(NODE_PREFIX + r'\d+').fullmatch
 _TOLERANCE_M = 0.002
+_GAP_TOLERANCE_M = 5e-4
 
 
 class Draft:
@@ -80,6 +81,17 @@ class Draft:
         return (set(filter(_is_generated, self.nodes)) - self.referenced
                 - {node for _, node in self.places.values()})
 
+    def fixed_nodes(self) -> Dict[str, Point]:
+        """Return the nodes that have a lane, and do not give way to a new place."""
+        return {node: self.nodes[node] for node in sorted(self.with_lanes() - self.generated())}
+
+    def places_by_node(self) -> Dict[str, Tuple[str, ...]]:
+        """Return the names of the places at each node that has some."""
+        found: Dict[str, Tuple[str, ...]] = {}
+        for name, (_, node) in self.places.items():
+            found[node] = (*found.get(node, ()), name)
+        return found
+
     def yaws_deg(self) -> Dict[str, Optional[float]]:
         """Return the heading at the node of each place."""
         yaws = {name: number_in('headings', entry, 'yaw_deg', 0.0, -360.0, 360.0)
@@ -116,16 +128,28 @@ class Draft:
 
     def clear_places(self, gap_m: float) -> None:
         """Remove the generated nodes and lanes that are too close to a place."""
-        generated, near_m = self.generated(), gap_m - 5e-4
-        names = np.array([node for _, node in self.places.values()])
-        at = np.array([self.nodes[name] for name in names])
+        generated = self.generated()
+        at = np.array([self.nodes[node] for node in self.places_by_node()])
         self.remove_nodes({name for name in generated
-                           if lengths(at - self.nodes[name]).min() < near_m})
-        self.edges = [
-            row for row in self.edges if generated.isdisjoint(row[:2]) or is_curved(row)
-            or set(row[:2]).issuperset(names[point_segment_m(
-                at, np.array(self.nodes[row[0]]), np.array(self.nodes[row[1]])) < near_m])]
+                           if lengths(at - self.nodes[name]).min() < gap_m - _GAP_TOLERANCE_M})
+        self.edges = [row for row, near in zip(self.edges, self._places_beside_lanes(gap_m))
+                      if not near]
         self.remove_nodes(generated - self.with_lanes())
+
+    def places_near_generated(self, gap_m: float) -> Set[str]:
+        """Return the nodes of the places that generated lanes would give way to."""
+        return {node for near in self._places_beside_lanes(gap_m) for node in near}
+
+    def _places_beside_lanes(self, gap_m: float) -> Iterator[Set[str]]:
+        """Yield for each lane the nodes of the places that it must give way to."""
+        generated, names = self.generated(), np.array(list(self.places_by_node()))
+        at = np.reshape([self.nodes[name] for name in names], (-1, 2))
+        for row in self.edges:
+            if generated.isdisjoint(row[:2]) or is_curved(row):
+                yield set()
+            else:
+                away_m = point_segment_m(at, *(np.array(self.nodes[end]) for end in row[:2]))
+                yield set(names[away_m < gap_m - _GAP_TOLERANCE_M].tolist()) - set(row[:2])
 
     def _put(self, place: PlacePose) -> None:
         node, at = place.name, (float(place.x_m), float(place.y_m))

@@ -4,7 +4,7 @@
 
 from itertools import count
 from math import floor, inf
-from typing import List, Optional, Sequence
+from typing import Collection, List, Optional, Sequence
 
 from robot_swarm_orch.maps.building import lane_speed_mps
 from robot_swarm_orch.maps.findings import Point
@@ -16,12 +16,17 @@ from robot_swarm_orch.site.format import number_or_nan
 from robot_swarm_orch.util.documents import Document, Json
 
 
-def site_mapping(draft: Draft, space: Space, layout: Layout, parking: Sequence[int]) -> Document:
-    """Return the site of a layout whose first nodes are those of the draft."""
+def site_mapping(draft: Draft, space: Space, layout: Layout, parking: Sequence[int],
+                 reserved: Collection[str] = ()) -> Document:
+    """
+    Return the site of a layout whose first nodes are those of the draft.
+
+    reserved: names not to give out, such as those of rejected places, which the editor keeps.
+    """
     names, at = dict(enumerate(draft.nodes)), dict(draft.nodes)
     places = {name: draft.shelves[name].entry(*place) for name, place in draft.places.items()}
     unused = {prefix: (name for name in map((prefix + '{}').format, count(1))
-                       if name not in at and name not in places)
+                       if name not in at and name not in places and name not in reserved)
               for prefix in (NODE_PREFIX, 'park_')}
     for node in dict.fromkeys([*parking, *(node for pair in layout.lanes for node in pair)]):
         if node not in names:

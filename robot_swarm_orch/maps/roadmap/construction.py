@@ -1,0 +1,110 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Lays the lanes for all places of a draft, and finds out which places they reach."""
+
+from typing import List, NamedTuple, Set
+
+import numpy as np
+from robot_swarm_orch.maps.roadmap import traffic
+from robot_swarm_orch.maps.roadmap.candidates import Candidates, find_candidates
+from robot_swarm_orch.maps.roadmap.draft import Draft, is_two_way
+from robot_swarm_orch.maps.roadmap.finishing import Layout
+from robot_swarm_orch.maps.roadmap.network import Network
+from robot_swarm_orch.maps.roadmap.sidings import add_parking, add_passing_bays
+from robot_swarm_orch.maps.roadmap.space import lengths, Space
+
+_ATTEMPTS = 3
+_EXTENSION_COST = 4.0  # factor on new lanes once most places have theirs: add as few as possible
+
+
+class _Attempt(NamedTuple):
+    """A network with its new parking places; missed: nodes that other lanes have shut out."""
+
+    network: Network
+    is_joined: np.ndarray
+    parking: List[int]
+    missed: List[int]
+
+
+class Construction(NamedTuple):
+    """
+    A draft with its lanes and new parking places.
+
+    joined: the draft's nodes that lanes lead to and from. points: of all such nodes, new ones too.
+    """
+
+    draft: Draft
+    layout: Layout
+    parking: List[int]
+    joined: Set[str]
+    points: np.ndarray
+
+    def reached_places(self) -> Set[str]:
+        """Return the draft's places that robots can reach and leave."""
+        return {name for name, (_, node) in self.draft.places.items() if node in self.joined}
+
+
+def construct(draft: Draft, space: Space, robots: int) -> Construction:
+    """Lay the lanes; the draft loses the generated lanes that are too close to its places."""
+    draft.clear_places(space.gap_m)
+    best = _best_attempt(draft, space, robots)
+    joined = {node for node, is_joined in zip(draft.nodes, best.is_joined) if is_joined}
+    return Construction(draft, Layout(best.network, best.is_joined, len(draft.nodes)),
+                        best.parking, joined, best.network.points[best.is_joined])
+
+
+def _best_attempt(draft: Draft, space: Space, robots: int) -> _Attempt:
+    """Build the network. If lanes shut out places or parking, build those first."""
+    number = {name: index for index, name in enumerate(draft.nodes)}
+    nodes = np.array([space.from_map(at) for at in draft.nodes.values()])
+    kept = [nodes[[number[row[0]], number[row[1]]]] for row in draft.edges]
+    on_lanes = [np.linspace(a, b, 2 * min(int(lengths(b - a) / space.gap_m), 200) + 1)
+                for a, b in kept]
+    candidates = find_candidates(
+        space, nodes, {number[node]: yaw for node, yaw in draft.yaws_deg().items()},
+        np.vstack([np.zeros((0, 2)), *on_lanes]))
+    parking = max(0, robots - sum(kind == 'parking' for kind, _ in draft.places.values()))
+    with_lanes = draft.with_lanes()
+    new = [index for name, index in number.items() if name not in with_lanes]
+    if 2 * sum(node in with_lanes for _, node in draft.places.values()) > len(draft.places):
+        candidates = candidates._replace(costs=_EXTENSION_COST * candidates.costs)
+        new = []
+    generated = draft.generated()
+    wanted = [index for name, index in number.items() if name not in generated]
+    attempts: List[_Attempt] = []
+    while len(attempts) < _ATTEMPTS:
+        last = _attempt(_network(draft, space, candidates), wanted, new, parking, attempts)
+        attempts.append(last)
+        if not last.missed and (len(last.parking) == parking or len(attempts) > 1):
+            break
+    return min(attempts, key=lambda attempt: (len(attempt.missed), -len(attempt.parking)))
+
+
+def _network(draft: Draft, space: Space, candidates: Candidates) -> Network:
+    number = {name: index for index, name in enumerate(draft.nodes)}
+    network = Network(space, candidates, len(number),
+                      [number[node] for _, node in draft.places.values()])
+    for index, row in enumerate(draft.edges):
+        a, b = number[row[0]], number[row[1]]
+        network.add_lane(a, b, is_two_way(row), index,
+                         draft.may_split(row) and (b, a) not in network.lanes)
+    return network
+
+
+def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
+             earlier: List[_Attempt]) -> _Attempt:
+    """Join the wanted nodes. After an earlier attempt, save room with single lanes."""
+    nodes = traffic.reachable(network, wanted)
+    first = [node for attempt in reversed(earlier) for node in attempt.missed]
+    is_tight = len(earlier) > bool(first)
+    traffic.connect_all(network, list(dict.fromkeys(first + nodes)), is_tight)
+    is_joined = traffic.joined(network, nodes)
+    served = sorted((node for node in nodes if is_joined[node]),
+                    key=lambda node: not network.is_place[node])
+    parked = add_parking(network, served, parking) if is_tight else []
+    traffic.add_shortcuts(network, served, new)
+    parked += add_parking(network, served, parking - len(parked))
+    add_passing_bays(network)
+    is_joined = traffic.joined(network, served)
+    return _Attempt(network, is_joined, [node for node in parked if is_joined[node]],
+                    [node for node in nodes if not is_joined[node]])
