@@ -96,6 +96,7 @@ class Lidar:
     messages: List[Tuple[float, bytes]] = field(default_factory=list)  # the latest, with stamps
     settings: Dict[str, Json] = field(default_factory=dict)  # laser_* values, without the prefix
     assumed: Dict[str, Json] = field(default_factory=dict)  # the same, for the prediction only
+    warning: str = ''  # of a cloud: what it misses close to the robot
 
 
 class RangePath(Protocol):
@@ -131,6 +132,7 @@ class Recording:
     lists_lidars: bool = False  # the file that is updated has `range_sensors`
     edge_node: Optional[Callable[[Mapping[str, Json]], Tuple[RangePath, RobotConfig]]] = None
     is_test_drive: bool = False
+    rings: Dict[str, str] = field(default_factory=dict)  # see `rings.find_rings`
 
     def age_s(self, stream: Stream) -> float:
         """Return the age of messages on arrival; in a bag, whose clock may differ, relatively."""

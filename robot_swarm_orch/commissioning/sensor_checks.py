@@ -8,6 +8,7 @@ from robot_swarm_orch.commissioning.lidar_mount import check_mount
 from robot_swarm_orch.commissioning.recording import Recording, Stream
 from robot_swarm_orch.commissioning.report import Report, rounded_up
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy
 
 _ROBOT = RobotConfig()
@@ -24,6 +25,9 @@ def check_sensors(recording: Recording, report: Report) -> None:
     _check_stream('odom', odom, recording, report)
     for lidar in recording.lidars:
         _check_stream('scan', lidar.stream, recording, report)
+        if lidar.warning:
+            report.warn('blind_zone', f'{lidar.stream.name} {lidar.warning}', LOW_OBSTACLE_REMEDY)
+    _check_rings(recording, report)
     if recording.is_bag and not -_AHEAD_S <= odom.age_s <= 0.5 * _ROBOT.odometry_stale_s:
         report.warn('clock', f'{odom.name} is stamped {ahead_words(-odom.age_s)} in the recording',
                     'harmless if another computer recorded it; check the live robot to be sure')
@@ -36,6 +40,21 @@ def check_sensors(recording: Recording, report: Report) -> None:
                     'record odometry, the lidars and TF together, for ten seconds or more')
     _check_pose(recording, report)
     _check_battery(recording, report)
+
+
+def _check_rings(recording: Recording, report: Report) -> None:
+    """Reject a ring of a 3D lidar as a lidar, and say why the others are not used."""
+    used = [lidar.stream.name for lidar in recording.lidars]
+    for scan, cloud in recording.rings.items():
+        text = f'{scan} is from a 3D lidar, whose single rings can pass over obstacles'
+        if scan not in used:
+            report.ok('ring', f'{text}, so it is not used')
+        elif cloud:
+            others = dict.fromkeys(cloud if name == scan else name for name in used)
+            report.fail('ring', text, f'use its point cloud: --scan-topic {",".join(others)}')
+        else:
+            report.fail('ring', text, 'record its point cloud too' if recording.is_bag else
+                        'let its driver publish the point cloud, and use that')
 
 
 def _check_stream(check: str, stream: Stream, recording: Recording, report: Report) -> None:

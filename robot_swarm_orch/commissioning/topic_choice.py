@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds one robot's topics by their types, in a bag or in the ROS graph."""
 
+from types import MappingProxyType
 from typing import Dict, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import check
@@ -33,12 +34,26 @@ def namespace_in(types: Mapping[str, str], robot: str, odom: Optional[str]) -> s
     return next(iter(spaces), '/')
 
 
+def range_topics(types: Mapping[str, str], namespace: str, given: Mapping[str, str]) -> List[str]:
+    """Return the robot's scans and clouds: in its namespace, or beside one that the user named."""
+    folders = {name.rpartition('/')[0] for name in _listed(given) if name.startswith('/')}
+    return [name for name, kind in types.items() if kind in (SCAN, CLOUD)
+            and (name.startswith(namespace) or name.rpartition('/')[0] in folders)]
+
+
+def _listed(given: Mapping[str, str]) -> List[str]:
+    return given.get('scan', '').replace(',', ' ').split()
+
+
 def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace: str,
-                  given: Mapping[str, str]) -> Tuple[Dict[str, str], List[str]]:
+                  given: Mapping[str, str],
+                  rings: Mapping[str, str] = MappingProxyType({})
+                  ) -> Tuple[Dict[str, str], List[str]]:
     """
     Return the topics by key, and those of the lidars.
 
     frames: of the messages, where known. given: names by key; under 'scan', separated by commas.
+    rings: see `find_rings`. One is chosen only if it is named or has no cloud, and then fails.
     """
     def absolute(name: str) -> str:
         return name if name.startswith('/') else namespace + name
@@ -53,9 +68,12 @@ def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace
         found = [name for name in of_type(kind, usual) if key != 'pose'
                  or name.endswith(usual) or frames.get(name, 'map') == 'map']
         names[key] = absolute(given.get(key) or next(iter(found), usual))
-    if listed := given.get('scan', '').replace(',', ' ').split():
+    if listed := _listed(given):
         return names, list(dict.fromkeys(map(absolute, listed)))
-    lidars = of_type(SCAN, 'scan') or of_type(CLOUD, 'points') or [absolute('scan')]
+    scans = of_type(SCAN, 'scan')
+    lidars = ([name for name in scans if name not in rings]
+              or [rings[name] for name in scans if rings[name]]
+              or scans or of_type(CLOUD, 'points') or [absolute('scan')])
     if not frames and absolute('scan') in lidars:
         return names, [absolute('scan')]
     by_frame: Dict[str, str] = {}  # a second topic in a frame is a filtered copy

@@ -241,6 +241,41 @@ def test_two_corner_lidars_get_their_own_settings_which_an_update_keeps(check):
 def test_a_robot_with_only_a_point_cloud_is_checked(check):
     done = check(tour(TOUR, Sensor(topic='points', is_cloud=True), namespace='/r1/'))
     assert done.drives and done.written['range_sensors'] == ['points type=cloud']
+    assert 'WARN  /r1/points is a point cloud: the robot forgets an obstacle' in done.text
+    assert '-> add a 2D lidar near the floor' in done.text
+
+
+def lidar_3d(scan='ouster/scan', frame='os_lidar', cloud_frame=None):
+    cloud = Sensor(topic='points', frame=cloud_frame or frame, is_cloud=True, heights_m=(0.3, 0.9))
+    return Sensor(topic=scan, frame=frame), cloud
+
+
+@pytest.mark.parametrize('sensors', [
+    lidar_3d(), lidar_3d(frame='r1/os_lidar', cloud_frame='r1/os_sensor'),
+    lidar_3d('scan', 'velodyne')], ids=['Ouster', 'Ouster in its sensor frame', 'Velodyne'])
+def test_the_cloud_of_a_3d_lidar_is_used_instead_of_its_ring(check, sensors):
+    done = check(tour(REST, *sensors))
+    assert done.drives and done.written['range_sensors'] == ['/points type=cloud']
+
+
+@pytest.mark.parametrize('sensors, more, remedy', [
+    (lidar_3d('scan', 'velodyne'), ('--scan-topic', 'scan'), '--scan-topic /points'),
+    (lidar_3d()[:1], (), 'record its point cloud too')], ids=['named', 'without its cloud'])
+def test_a_ring_of_a_3d_lidar_fails(check, sensors, more, remedy):
+    done = check(tour(REST, *sensors), *more)
+    assert done.code == 1 and not done.written and remedy in done.text
+
+
+@pytest.mark.parametrize('frame, others', [
+    ('laser', lidar_3d('scan', 'velodyne')),
+    ('laser', [Sensor(topic='cloud', frame='laser', is_cloud=True, heights_m=(0.0,))]),
+    ('base_link', lidar_3d(frame='base_link')[1:])],
+    ids=['a 3D lidar', 'its own flat cloud', 'a cloud in the base frame'])
+def test_a_2d_lidar_is_used_beside(check, frame, others):
+    done = check(tour(REST, Sensor(topic='front', frame=frame), *others,
+                      has_tf=frame != 'base_link'))
+    assert done.drives and 'range_sensors' not in done.written
+    assert 'scan_topic:=/front' in done.text and 'forgets' not in done.text
 
 
 @pytest.mark.parametrize('name, value', [('turtlebot3_burger', nan), ('turtlebot3_waffle', 0.0),

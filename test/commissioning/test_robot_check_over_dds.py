@@ -17,6 +17,19 @@ from rclpy import spin_once  # noqa: E402
 pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended]
 
 MOCK = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
+CLOUD_OF_THE_SCAN = """
+import struct, rclpy
+from rclpy.qos import qos_profile_sensor_data as qos
+from sensor_msgs.msg import LaserScan, PointCloud2, PointField
+rclpy.init()
+node = rclpy.create_node('lidar_3d')
+out = node.create_publisher(PointCloud2, '/r1/points', qos)
+fields = [PointField(name=name, offset=4 * i, datatype=7, count=1) for i, name in enumerate('xyz')]
+node.create_subscription(LaserScan, '/r1/scan', lambda scan: out.publish(PointCloud2(
+    header=scan.header, height=1, width=2, point_step=12, fields=fields,
+    data=struct.pack('<6f', 2, 0, 0, 2, 0, 1))), qos)
+rclpy.spin(node)
+"""
 
 
 def with_mock(new_fleet, *arguments):
@@ -41,6 +54,15 @@ def test_a_base_that_takes_twist_is_recognized_and_a_second_odometry_is_a_fault(
     node.create_publisher(Odometry, '/r1/odom', 1)
     done = fleet.cli(*command(fleet, '--update'))
     assert done.returncode == 1 and 'all publish it' in done.stdout
+
+
+def test_a_scan_in_the_frame_of_a_3d_cloud_is_not_taken_for_a_2d_lidar(new_fleet):
+    fleet = with_mock(new_fleet)
+    fleet.run_python('cloud', '-c', CLOUD_OF_THE_SCAN)
+    fleet.until(lambda: fleet.watcher.node.count_publishers('/r1/points'), 'the cloud is on')
+    done = fleet.cli(*command(fleet))
+    assert '/r1/scan is from a 3D lidar' in done.stdout, done.stdout + done.stderr
+    assert '/r1/points is a point cloud' in done.stdout
 
 
 def test_a_wrong_robot_id_is_answered_with_the_robots_that_are_there(new_fleet):

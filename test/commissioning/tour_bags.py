@@ -31,6 +31,8 @@ class Sensor:
     half_view_deg: int = 180
     is_upside_down: bool = False
     is_cloud: bool = False
+    frame: str = ''  # if it is not named like the topic
+    heights_m: tuple = (0.5,)  # of a cloud's points, in turn
 
     def message(self, pose, tick):
         (x, y, yaw), (ahead, left, turn) = pose, self.mount
@@ -46,7 +48,7 @@ class Sensor:
             return LaserScan(angle_min=angles[0], angle_max=angles[-1], angle_increment=pi / 180,
                              range_min=0.05, range_max=4.5, ranges=ranges.tolist())
         points = np.column_stack((ranges * np.cos(angles), ranges * np.sin(angles),
-                                  np.full(len(ranges), 0.5)))
+                                  np.resize(self.heights_m, len(ranges))))
         return PointCloud2(
             height=1, width=len(points), point_step=12, data=points.astype('<f4').tobytes(),
             fields=[PointField(name=name, offset=4 * index, datatype=PointField.FLOAT32, count=1)
@@ -55,17 +57,19 @@ class Sensor:
 
 def tour(moves, *sensors, namespace='/', has_tf=True):
     """Yield (topic, message, time), with a clock that is a minute ahead of the stamps."""
-    pose = 0.0, 0.0, 0.0
+    pose, frames = (0.0, 0.0, 0.0), {one.topic: one.frame for one in sensors}
     if has_tf:
         yield f'{namespace}tf_static', TFMessage(transforms=[
-            transform('base_link', one.topic, stamp_of(0), one.mount) for one in sensors]), 160.0
+            transform('base_link', one.frame or one.topic, stamp_of(0), one.mount)
+            for one in sensors]), 160.0
     yield f'{namespace}power', BatteryState(percentage=92.8, present=True), 160.0
     for tick, (speed, rate) in enumerate(move[:2] for move in moves for _ in range(move[2])):
         pose, odom = moved(pose, 0.1 * speed, 0.1 * rate), Odometry(child_frame_id='base_link')
         fill_pose(odom.pose.pose.position, odom.pose.pose.orientation, *pose)
         odom.twist.twist.linear.x, odom.twist.twist.angular.z = speed, rate
         for topic, msg in [('odom', odom), *((s.topic, s.message(pose, tick)) for s in sensors)]:
-            msg.header.frame_id, msg.header.stamp = topic, stamp_of(100.0 + 0.1 * tick)
+            msg.header.frame_id = frames.get(topic) or topic
+            msg.header.stamp = stamp_of(100.0 + 0.1 * tick)
             yield namespace + topic, msg, 160.0 + 0.1 * tick
 
 

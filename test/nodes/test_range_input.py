@@ -8,7 +8,8 @@ import numpy as np
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from rclpy.serialization import serialize_message  # noqa: E402,I100
+from input_rig import InputRig  # noqa: E402,I100
+from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
 from robot_swarm_orch.edge.ranging.coverage import is_strip_free  # noqa: E402
 from robot_swarm_orch.errors import ConfigError, WireError  # noqa: E402
@@ -70,6 +71,24 @@ def test_a_cloud_with_an_impossible_layout_is_rejected(changes):
 def test_an_empty_cloud_shows_nothing_as_free(settings):
     ranges = range_input(f'points type=cloud {settings}')
     assert np.isnan(ranges.receive('points', cloud(SCENE, width=0), STANDSTILL, 0.).ranges_m).all()
+
+
+@pytest.mark.parametrize('points, figures', [
+    (SCENE, "12 degrees down from 0.60 m above base_frame, and is 0.56 m high at the robot's"),
+    (SCENE * (-1, 1, 1), 'can drive into it: add')], ids=['floor ahead', 'nothing ahead'])
+def test_the_edge_node_warns_once_that_it_forgets_low_obstacles(points, figures):
+    rig = InputRig(RobotConfig(footprint_radius_m=0.4), range_sensors=('points type=cloud',))
+    tf, events = RobotTransforms(), []
+    tf.shared.add('base_link', 'tilted', (*PLACE, *TILT.as_quat()), None)
+    rig.transforms = lambda: tf
+    rig.event_log.event = lambda *event, **fields: events.append((*event, fields.get('reason')))
+    inbox, = rig.hosted._ranges_in.values()
+    for now_s in (0.0, 0.1):
+        inbox.send(cloud(TILT.inv().apply(points - PLACE)))
+        rig.hosted._read_ranges(now_s)
+    (event, level, text), = events
+    assert (event, level) == ('lidar_blind_zone', 'warning') and figures in text
+    assert text.startswith('points is a point cloud') and 'add a 2D lidar' in text
 
 
 def test_each_lidar_has_its_own_settings_and_a_silent_one_is_named():

@@ -7,6 +7,7 @@ from typing import Optional
 import numpy as np
 from robot_swarm_orch.commissioning.lidar_survey import echoes_m
 from robot_swarm_orch.commissioning.recording import Lidar, RawScan
+from robot_swarm_orch.edge.ranging.blind_zone import low_obstacle_warning
 from robot_swarm_orch.edge.ranging.clouds import flatten
 from robot_swarm_orch.edge.ranging.model import Mount, Sweep
 from robot_swarm_orch.nodes.messages.laser import LaserMount
@@ -23,11 +24,11 @@ _BYTES_MAX = 300_000_000  # of the messages that are kept
 class LidarRecorder:
     """Fills a `Lidar`, once odometry has named the base's frame and `mounting` is set."""
 
-    def __init__(self, lidar: Lidar, is_bag: bool):
+    def __init__(self, lidar: Lidar, is_bag: bool, footprint_m: float = 0.0):
         """In a bag, scans without a transform are kept, since the motion may show the mount."""
         self.lidar, self._is_bag, self._bytes = lidar, is_bag, 0
         self.mounting: Optional[LaserMounting] = None
-        self._validator = LaserMount()
+        self._validator, self._footprint_m = LaserMount(), footprint_m
 
     def read(self, data: bytes, arrival_s: float) -> float:
         """Take a message and return its stamp; raises WireError."""
@@ -46,7 +47,10 @@ class LidarRecorder:
             if pose is not None or self._is_bag and not lidar.is_mounted:
                 self._add(data, sweep, echoes_m(sweep), None if pose is None else Mount(*pose))
         elif transform := self.mounting.find_in_space(msg.header.frame_id, arrival_s):
-            sweep, mount, is_obstacle = flatten(read_points(msg), transform, lidar.stated, taken_s)
+            xyz = read_points(msg)
+            if not lidar.scans:
+                lidar.warning = low_obstacle_warning(xyz, transform, self._footprint_m)
+            sweep, mount, is_obstacle = flatten(xyz, transform, lidar.stated, taken_s)
             self._add(data, sweep, np.where(is_obstacle, sweep.ranges_m, np.nan), mount)
         return taken_s
 

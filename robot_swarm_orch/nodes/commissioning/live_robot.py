@@ -13,6 +13,7 @@ from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
 from robot_swarm_orch.commissioning.drive import PERIOD_S
 from robot_swarm_orch.commissioning.report import Report
+from robot_swarm_orch.commissioning.topic_choice import CLOUD, range_topics
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
@@ -21,6 +22,7 @@ from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.clock_skew import NO_CLOCK
 from robot_swarm_orch.util.missing_packages import importing
+from sensor_msgs.msg import LaserScan, PointCloud2
 
 _LATCHED = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
 _TWISTS = {type_name(one): one for one in (TwistStamped, Twist)}
@@ -52,6 +54,23 @@ class LiveRobot:
             published = self._published()
             recorder.choose(published, {}, f'/{recorder.robot}/')
             rounds += all(recorder.names[key] in published for key in ('odom', 'scan'))
+        published, namespace = self._published(), f'/{recorder.robot}/'
+        recorder.choose(published, {}, namespace, self._samples(published, namespace))
+
+    def _samples(self, published: Dict[str, str], namespace: str) -> Dict[str, bytes]:
+        """Return a message of each of the robot's scans and clouds that sends one in time."""
+        samples: Dict[str, bytes] = {}
+        subscriptions = [
+            self._node.create_subscription(
+                PointCloud2 if published[name] == CLOUD else LaserScan, name,
+                partial(samples.__setitem__, name), qos_profile_sensor_data, raw=True)
+            for name in range_topics(published, namespace, self._recorder.given)]
+        end_s = time.monotonic() + _DISCOVERY_S
+        while time.monotonic() < end_s and len(samples) < len(subscriptions):
+            self._record(0.1)
+        for subscription in subscriptions:
+            self._node.destroy_subscription(subscription)
+        return samples
 
     def _subscribe(self) -> None:
         node, recorder = self._node, self._recorder

@@ -10,7 +10,8 @@ from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
 from robot_swarm_orch.commissioning.recording import Lidar, Recording, Stream
-from robot_swarm_orch.commissioning.topic_choice import choose_topics, CLOUD, SCAN
+from robot_swarm_orch.commissioning.rings import find_rings, is_flat
+from robot_swarm_orch.commissioning.topic_choice import choose_topics, CLOUD, range_topics, SCAN
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
@@ -23,6 +24,7 @@ from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.frames import ExpectedFrame
 from robot_swarm_orch.nodes.messages.laser_mounting import LaserMounting
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
+from robot_swarm_orch.nodes.messages.point_cloud import read_points
 from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.messages.robot_wire import read_map, read_odometry, read_pose
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
@@ -30,12 +32,36 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms, store_transforms
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 from robot_swarm_orch.util.documents import Json
-from sensor_msgs.msg import BatteryState
+from sensor_msgs.msg import BatteryState, PointCloud2
 
 INPUTS = (topics.ODOM, topics.SCAN, topics.POSE, topics.ROBOT_MAP, topics.BATTERY_STATE,
           topics.ROBOT_TF, topics.ROBOT_TF_STATIC, topics.TF, topics.TF_STATIC)
 
 _OPTIONS = EdgeParams()
+_FRAME_AT = 16  # in a serialized message that begins with a header
+
+
+def frame_of(data: bytes) -> str:
+    """Return the frame of a serialized message that begins with a header."""
+    return data[_FRAME_AT:].partition(b'\0')[0].decode(errors='replace').lstrip('/')
+
+
+def _rings_in(types: Mapping[str, str], samples: Mapping[str, bytes]) -> Dict[str, str]:
+    """Return what `find_rings` does, given a message of each scan and cloud."""
+    scans, clouds = {}, {}
+    for name, data in samples.items():
+        if types[name] == SCAN:
+            scans[name] = frame_of(data)
+        elif not _is_flat_cloud(data):
+            clouds[name] = frame_of(data)
+    return find_rings(scans, clouds)
+
+
+def _is_flat_cloud(data: bytes) -> bool:
+    try:
+        return is_flat(read_points(sensor_fields(data, PointCloud2)))
+    except WireError:
+        return False
 
 
 def _settings(kind: Any, parameters: Mapping[str, Json]) -> Any:
@@ -71,13 +97,17 @@ class Recorder:
             'battery_state': self._read_battery}
         self.choose({}, {}, f'/{robot}/')
 
-    def choose(self, types: Mapping[str, str], frames: Mapping[str, str], namespace: str) -> None:
-        """Select among the topics that exist, before the first message."""
-        names, lidars = choose_topics(types, frames, namespace, self.given)
+    def choose(self, types: Mapping[str, str], frames: Mapping[str, str], namespace: str,
+               samples: Optional[Mapping[str, bytes]] = None) -> None:
+        """Select among the topics, before recording. samples: a message of each scan and cloud."""
+        own = range_topics(types, namespace, self.given)
+        rings = self.recording.rings = _rings_in(types, {
+            name: data for name, data in (samples or {}).items() if name in own})
+        names, lidars = choose_topics(types, frames, namespace, self.given, rings)
         self.inputs = {topic.key: topic for topic in INPUTS}
         self.names = {key: names.get(key, topic.template) for key, topic in self.inputs.items()}
         self.unused = sorted(name for name, kind in types.items() if kind in (SCAN, CLOUD)
-                             and name.startswith(namespace) and name not in lidars)
+                             and name.startswith(namespace) and name not in (*lidars, *rings))
         recording = self.recording
         recording.streams = {key: Stream(name) for key, name in self.names.items()}
         self._lidars: List[Tuple[LidarRecorder, EdgeParams]] = []
@@ -98,7 +128,7 @@ class Recorder:
                 for setting, value in (word.split('=', 1) for word in text.split()[1:]):
                     lidar.settings[setting] = value
         lidar.stated = sensor_model(options)
-        recorder = LidarRecorder(lidar, self.recording.is_bag)
+        recorder = LidarRecorder(lidar, self.recording.is_bag, self.recording.footprint_m)
         self._lidars.append((recorder, options))
         self.names[key], self.recording.streams[key] = name, lidar.stream
         self.inputs[key] = topics.range_topic(lidar.topic, lidar.is_cloud)

@@ -13,6 +13,7 @@ from typing import Any, Callable, Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
+from robot_swarm_orch.edge.ranging.blind_zone import low_obstacle_warning
 from robot_swarm_orch.edge.ranging.entries import sensor_model
 from robot_swarm_orch.edge.ranging.model import Mount, SensorModel, Sweep
 from robot_swarm_orch.edge.ranging.sensor import MOVES_MPS, RangeSensor
@@ -104,7 +105,8 @@ class Laser:
     """One lidar: finds its mounting pose for each message, and converts the message."""
 
     def __init__(self, options: Any, base_frame: str, stale_s: float, transforms: Callable,
-                 robot: str = '', keeps_clear_m: float = inf, is_cloud: bool = False):
+                 robot: str = '', keeps_clear_m: float = inf, is_cloud: bool = False,
+                 footprint_m: float = 0.0):
         """
         Take `EdgeParams`, the base's name in TF, and how long a frozen laser is believed.
 
@@ -116,6 +118,8 @@ class Laser:
         self.sensor = RangeSensor(sensor_model(options), stale_s)
         self.pose: Optional[LaserPose] = None  # as of the last scan
         self._mount = LaserMount()  # of that pose
+        self._footprint_m = footprint_m
+        self.blind_zone = ''  # the warning about it, once a cloud has come
 
     def read_bytes(self, data: bytes, moves: bool, now_s: float) -> Optional[Scan]:
         """Return what `read` does, without knowing how fast the robot moves."""
@@ -143,4 +147,7 @@ class Laser:
                    "the robot's center, outside its footprint: send the cloud in the lidar's "
                    'frame, or correct the mount or footprint_radius_m')
         self.pose = LaserPose(pose[0], pose[1], yaw_of(pose[3:]))
-        return self.sensor.read_cloud(read_points(msg), pose, seconds_of(msg.header.stamp), motion)
+        xyz = read_points(msg)
+        if not self.blind_zone:
+            self.blind_zone = low_obstacle_warning(xyz, pose, self._footprint_m)
+        return self.sensor.read_cloud(xyz, pose, seconds_of(msg.header.stamp), motion)

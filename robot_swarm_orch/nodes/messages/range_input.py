@@ -7,6 +7,7 @@ from typing import Any, Callable, Dict, Iterator, List, Optional
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
 from robot_swarm_orch.edge.ranging.entries import sensor_entries
 from robot_swarm_orch.edge.ranging.merge import is_usable, merge
 from robot_swarm_orch.errors import WireError
@@ -21,13 +22,19 @@ class RangeInput:
     """The range sensors of one robot. `rejected` says by topic why its latest message was."""
 
     def __init__(self, options: Any, config: RobotConfig, base_frame: str,
-                 transforms: Callable[[], Any], robot: str = ''):
-        """Set up the sensors of `EdgeParams`; `transforms()` returns the look-up of TF."""
-        self._config = config
+                 transforms: Callable[[], Any], robot: str = '',
+                 warn: Callable[[str], None] = lambda text: None):
+        """
+        Set up the sensors of `EdgeParams`; `transforms()` returns the look-up of TF.
+
+        warn: is told once what each point cloud misses; it must not block.
+        """
+        self._config, self._warn = config, warn
         clear_m = config.footprint_radius_m + config.scan_margin_m if config.scan_required else inf
         self.lasers = {
             entry.topic: Laser(entry.options, base_frame, config.scan_stale_s, transforms, robot,
-                               clear_m, entry.is_cloud) for entry in sensor_entries(options)}
+                               clear_m, entry.is_cloud, config.footprint_radius_m)
+            for entry in sensor_entries(options)}
         self.rejected: Dict[str, str] = {}
         self._scans: Dict[str, Scan] = {}
         self._merged: Optional[Scan] = None
@@ -37,11 +44,15 @@ class RangeInput:
         """Take a serialized message; return its scan, or None while waiting for TF."""
         if not self._config.scan_required:
             self._scans.setdefault(topic, _UNUSABLE)
+        laser = self.lasers[topic]
+        has_warned = bool(laser.blind_zone)
         try:
-            scan = self.lasers[topic].read(data, motion, now_s)
+            scan = laser.read(data, motion, now_s)
         except WireError as error:
             self.rejected[topic] = str(error)
             raise
+        if laser.blind_zone and not has_warned:
+            self._warn(f'{topic} {laser.blind_zone}: {LOW_OBSTACLE_REMEDY}')
         if scan is not None:
             self._scans[topic], self._merged = scan, None
             self.rejected.pop(topic, None)

@@ -34,6 +34,7 @@ from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking
 from robot_swarm_orch.nodes.robot.pose_sources import (
     OdometryIsMapPose, PoseMessages, TransformTree)
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.telemetry.event_log import WARNING
 from robot_swarm_orch.types import Odometry as Seen, Reason, STANDSTILL
 from robot_swarm_orch.util.metrics import Metrics
 from sensor_msgs.msg import BatteryState
@@ -63,7 +64,10 @@ class HostedRobot(FleetRobot):
                          prefix + options.base_frame)
         config, base = agent.config, prefix + options.base_frame
         self._options = options
-        self._ranges = RangeInput(options, config, base, lambda: host.transforms(), agent.robot)
+        self._ranges = RangeInput(
+            options, config, base, lambda: host.transforms(), agent.robot,
+            warn=lambda text: host.event_log.event('lidar_blind_zone', WARNING,
+                                                   robot_id=agent.robot, reason=text))
         self._child_frame = OdometryChildFrame(_ODOMETRY, base, lambda: host.transforms())
         # The map pose of a simulated robot need not follow its wheels.
         self._twist = None if options.robots else TwistCheck()
