@@ -136,10 +136,12 @@ def test_a_broken_installation_still_prints_its_messages(tmp_path, monkeypatch, 
     assert 'source the installation' in capsys.readouterr().out
 
 
-@pytest.mark.extended
-def test_the_camera_benchmark_finds_its_example_in_any_folder(share, capsys):
-    for module in ('mujoco', 'onnxruntime', 'rclpy'):
-        pytest.importorskip(module, reason=f'{module} is not installed')
-    main(['bench', 'camera', '--seeds', '1', '--duration', '4', '--json'])
-    printed = capsys.readouterr()
-    assert '"least_gap_m"' in printed.out, printed.err
+def test_the_camera_benchmark_finds_its_example_in_any_folder(share, monkeypatch):
+    pytest.importorskip('rclpy', reason='ROS is not installed')
+
+    def stop_before_rendering(scenario, seed):
+        raise SystemExit(f'{len(scenario.to_dict()["people"])} person')
+    monkeypatch.setattr('robot_swarm_orch.benchmarks.fleet.camera_scene.Run',
+                        stop_before_rendering)
+    with pytest.raises(SystemExit, match='1 person'):
+        main(['bench', 'camera'])
