@@ -45,7 +45,7 @@ class Plan:
         text = f'changed files: {len(self.changed)}, test files to run: {len(self.tests)}'
         if self.left_out:
             text += (f'; {len(self.left_out)} more can be affected, and run with '
-                     '`./swarm check --all` or `./swarm test --all`')
+                     '`./swarm check --all` or `./swarm test --ci`')
         return text
 
 

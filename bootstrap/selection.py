@@ -10,8 +10,9 @@ from typing import Iterable, Sequence
 EXCLUDING = ('--deselect', '--ignore', '--ignore-glob')
 # These run no tests, or an unknown part of them.
 NARROWING = ('-k', '-m', '-h', '--help', '--co', '--collect-only', '--lf', '--last-failed')
-# These ask for more than the quick tier.
-WIDENING = ('--all', '--extended', '--planted-bugs', '--slow', '--strict-skips', '--record-costs')
+# These ask for more than the quick tier; see test/suite/suite_tiers.py.
+WIDENING = ('--commit', '--extended', '--planted-bugs', '--ci', '--all', '--full', '--slow',
+            '--record-costs')
 
 
 class Selection:
@@ -28,7 +29,7 @@ class Selection:
             word in NARROWING or word[:2] in ('-k', '-m') for word in arguments)
         # The quick tier needs no tools. A misspelt path installs none either.
         self.is_quick = not set(arguments) & set(WIDENING) and (
-            '--quick' in arguments or self.is_known and not self._paths)
+            '--quick' in arguments or not self._paths)
 
     def includes(self, prefixes: Iterable[str]) -> bool:
         """Return whether a selected test may have a path that begins with one of the prefixes."""

@@ -10,7 +10,7 @@ import gc
 from importlib.util import find_spec
 import os
 from pathlib import Path
-import re
+import random
 import sys
 
 import pytest
@@ -26,12 +26,16 @@ sys.path += sorted(str(folder) for folder in Path(__file__).resolve().parent.ite
 from bootstrap.costs import read_costs  # noqa: E402,I100
 from suite_durations import Durations  # noqa: E402
 from suite_progress import Progress  # noqa: E402
-from suite_quick import QuickTier  # noqa: E402
 from suite_retries import Retries  # noqa: E402
-from suite_skips import conditions_here, read_expected_skips, StrictSkips  # noqa: E402
+from suite_skips import (  # noqa: E402
+    conditions_here, read_expected_skips, SkipSummary, StrictSkips)
+from suite_tiers import add_options, has_paths, Tiers  # noqa: E402
 
 # Each process that imports NumPy or SciPy would start threads that spin on the other cores.
 os.environ.setdefault('OPENBLAS_NUM_THREADS', '1')
+# colcon forbids bytecode; every process that a test starts would then compile the package.
+os.environ.pop('PYTHONDONTWRITEBYTECODE', None)
+sys.dont_write_bytecode = False
 # With Python's default of 700, a third of the time for collecting the tests is spent in the
 # garbage collector. Older generations keep their defaults, so that dead fleets are still freed.
 GC_THRESHOLD = 50_000
@@ -39,20 +43,15 @@ GC_THRESHOLD = 50_000
 # leave most of a core idle. The other workers fill that, at a lower priority.
 REAL_TIME_LANE = 'real time'
 OTHERS_NICE = 5
+WORKERS_MAX = 6
 
 
 def pytest_addoption(parser):
     """Add the options of this suite."""
-    parser.addoption('--quick', action='store_true',
-                     help='leave out the files of test/suite/not_quick.yaml')
-    parser.addoption('--all', action='store_true',
-                     help='run all that CI runs: --extended and --planted-bugs')
+    add_options(parser)
     parser.addoption('--progress', action='store_true', help='print lines instead of dots')
-    parser.addoption('--slow', action='store_true', help='run the slow tests too (an hour)')
-    parser.addoption('--extended', action='store_true',
-                     help='run the longer tests, seeds and sizes too')
-    parser.addoption('--planted-bugs', action='store_true',
-                     help='run a sample of the slow tests that plant bugs in the product')
+    parser.addoption('--shuffle', type=int, metavar='SEED',
+                     help='run the tests of each file in an order drawn from this seed')
     parser.addoption('--strict-skips', action='store_true',
                      help='fail on a skip that test/suite/expected_skips.yaml does not list')
     parser.addoption('--durations-file', type=Path, help='write the time of each test there')
@@ -61,33 +60,56 @@ def pytest_addoption(parser):
                      help='check the style of these files only; separate them as in PATH')
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_cmdline_main(config):
+    """Run the whole suite on all cores if pytest-xdist is there, unless `-n` says otherwise."""
+    option = config.option
+    is_plain = not (has_paths(config) or option.collectonly or option.usepdb)
+    if is_plain and getattr(option, 'numprocesses', 0) is None and not _is_worker(config):
+        option.numprocesses = 'auto'
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_auto_num_workers():
+    """Use more workers than cores, because tests over DDS mostly wait."""
+    cores = len(os.sched_getaffinity(0))
+    return 0 if cores == 1 else min(cores + 2, WORKERS_MAX)
+
+
 def pytest_configure(config):
     """Name the marks, so that a misspelt one is noticed, and register the plugins."""
     gc.set_threshold(GC_THRESHOLD)
     if find_spec('hypothesis'):
         from hypothesis import settings
-        # A busy machine is no failure, and every run tries the same cases.
-        settings.register_profile('steady', deadline=None, derandomize=True)
+        # A busy machine is no failure, and without a seed every run tries the same cases.
+        is_seeded = config.getoption('--hypothesis-seed', None) is not None
+        settings.register_profile('steady', deadline=None, derandomize=not is_seeded)
         settings.load_profile('steady')
-    config.addinivalue_line('markers', 'slow: takes minutes; runs only with --slow')
-    config.addinivalue_line('markers', 'planted_bugs: slow, but also runs with --planted-bugs')
-    config.addinivalue_line('markers', 'extended(only, but): a long test; needs --extended')
+    config.addinivalue_line('markers', 'tier(name, only, but): see test/suite/suite_tiers.py')
     config.addinivalue_line('markers', 'dds: talks over DDS')
     config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
     config.pluginmanager.import_plugin('fleet_fixtures')
     config.pluginmanager.register(Retries())
     config.pluginmanager.register(Durations())
-    if config.getoption('--all'):
-        config.option.extended = config.option.planted_bugs = True
-    elif config.getoption('--quick'):
-        config.pluginmanager.register(QuickTier())
-    if hasattr(config, 'workerinput'):
-        return  # a worker of pytest-xdist; the controller gets all reports
+    config.pluginmanager.register(Tiers(config))
+    if _is_worker(config):
+        return  # the controller gets all reports
+    config.pluginmanager.register(SkipSummary())
     if config.getoption('--progress') and config.getoption('verbose') <= 0:
         config.pluginmanager.register(Progress(config))
     if config.getoption('--strict-skips'):
         config.pluginmanager.register(StrictSkips(read_expected_skips(), conditions_here()))
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_pycollect_makemodule(module_path, parent):
+    """
+    Keep other plugins from importing a test file while its folder is listed.
+
+    ROS's launch_testing does that, and a skip at the top of one file then ends the collection.
+    """
+    return pytest.Module.from_parent(parent, path=module_path)
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -102,22 +124,14 @@ def pytest_make_collect_report(collector):
         yield
 
 
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config, items):
-    """Leave out the longer tiers unless they were asked for, or their tests named one by one."""
-    # The expensive files come first, so that no core idles at the end.
+    """Start with the expensive files, so that no core idles at the end."""
+    if config.getoption('--shuffle') is not None:
+        random.Random(config.getoption('--shuffle')).shuffle(items)
     costs_s = read_costs(config.rootpath)
     items.sort(key=lambda item: (_lane(item.path) != REAL_TIME_LANE,
-                                 -costs_s[item.nodeid.partition('::')[0]]))
-    if config.getoption('--slow') or any('::' in arg for arg in config.args):
-        return
-    if config.getoption('--quick') and not config.getoption('--planted-bugs'):
-        _deselect(config, items, lambda item: item.get_closest_marker('slow'))
-    if not config.getoption('--extended'):
-        _deselect(config, items, _is_extended)
-    for item in items:
-        is_sampled = config.getoption('--planted-bugs') and item.get_closest_marker('planted_bugs')
-        if item.get_closest_marker('slow') and not is_sampled:
-            item.add_marker(pytest.mark.skip(reason='slow: run it with --slow'))
+                                 -costs_s[item.nodeid.partition('::')[0]], item.path))
 
 
 def pytest_collection_finish():
@@ -140,7 +154,7 @@ def pytest_sessionfinish():
 
 def pytest_runtest_setup(item):
     """Lower the priority of a worker that runs beside the real-time lane, or has finished it."""
-    if hasattr(item.config, 'workerinput') and _lane(item.path) != REAL_TIME_LANE:
+    if _is_worker(item.config) and _lane(item.path) != REAL_TIME_LANE:
         os.nice(max(0, OTHERS_NICE - os.nice(0)))
 
 
@@ -159,23 +173,13 @@ def pytest_xdist_make_scheduler(config, log):
     return Lanes(config, log)
 
 
+def _is_worker(config):
+    """Return whether this process is a worker of pytest-xdist."""
+    return hasattr(config, 'workerinput')
+
+
 @lru_cache(maxsize=None)
 def _lane(file):
     """Return the lane of a test file. Whoever schedules knows no marks, so its text is read."""
     is_real_time = 'pytest.mark.real_time' in file.read_text(encoding='utf-8')
     return REAL_TIME_LANE if is_real_time else str(file)
-
-
-def _deselect(config, items, is_unwanted):
-    config.hook.pytest_deselected(items=list(filter(is_unwanted, items)))
-    items[:] = [item for item in items if not is_unwanted(item)]
-
-
-def _is_extended(item):
-    """Return whether a test is extended; `only` and `but` are patterns for the ids of cases."""
-    mark = item.get_closest_marker('extended')
-    if mark is None:
-        return False
-    case = item.name.partition('[')[2]
-    return bool(re.search(mark.kwargs.get('only', ''), case)) and not (
-        'but' in mark.kwargs and re.search(mark.kwargs['but'], case))

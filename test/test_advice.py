@@ -15,8 +15,11 @@ from pathlib import Path
 import re
 import shlex
 
+import pytest
 from robot_swarm_orch.cli import parser
 from robot_swarm_orch.perception.installation.catalog import RECOMMENDED
+
+pytestmark = pytest.mark.tier('commit')
 
 ROOT = Path(__file__).resolve().parent.parent
 CODE = sorted((ROOT / 'robot_swarm_orch').rglob('*.py'))

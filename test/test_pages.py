@@ -190,7 +190,7 @@ def test_the_index_links_every_page_in_the_order_of_its_toctrees():
 def test_ci_runs_the_test_command_of_the_readme():
     readme = (ROOT / 'README.md').read_text('utf-8')
     assert re.search(r'(?m)^\./swarm test\b', readme) and '](docs/limitations.md)' in readme
-    assert '\nexec ./swarm test --all ' in (ROOT / '.ci' / 'run').read_text('utf-8')
+    assert '\nexec ./swarm test --ci ' in (ROOT / '.ci' / 'run').read_text('utf-8')
 
 
 def test_every_cause_and_check_is_explained(capsys):

@@ -22,6 +22,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parent.parent
 PATHS = [ROOT / name for name in (
     'bootstrap', 'docs', 'examples', 'launch', 'robot_swarm_orch', 'setup.py',

@@ -13,6 +13,8 @@ import sys
 
 import pytest
 
+pytestmark = pytest.mark.tier('commit')
+
 pytest.importorskip('mypy', reason='mypy is not installed; see requirements/python.txt')
 
 ROOT = Path(__file__).resolve().parent.parent

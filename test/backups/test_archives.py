@@ -22,6 +22,8 @@ from robot_swarm_orch.standstills.records import all_stops, Standstill, Standsti
 from robot_swarm_orch.telemetry import black_box, crashes
 from robot_swarm_orch.util.backup_status import read_status
 
+pytestmark = pytest.mark.tier('commit')
+
 GATEWAY = 'var/lib/fleet/gateway'
 KEPT = (f'{GATEWAY}/users.json', f'{GATEWAY}/alerts.json', f'{GATEWAY}/audit_notes/1.json',
         f'{GATEWAY}/editor/maps/hall.pgm', 'var/lib/fleet/webhooks/wms.json',

@@ -7,7 +7,7 @@ import pytest
 import unit_files
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-pytestmark = [pytest.mark.slow, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.real_time]
 UNIT = 'swarm-backup.service'
 
 

@@ -14,7 +14,7 @@ from robot_swarm_orch.about import version  # noqa: E402
 from robot_swarm_orch.bringup import processes  # noqa: E402
 from robot_swarm_orch.gateway.login.users import editing, hash_password, User  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended]
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit')]
 PASSWORD = 'correct horse'
 
 

@@ -12,7 +12,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended]
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit')]
 
 
 def test_a_robot_stops_before_forks_that_only_its_depth_camera_sees(tmp_path):

@@ -17,6 +17,8 @@ from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
 
+pytestmark = pytest.mark.tier('commit')
+
 KEPT = {'contacts': 0, 'loss': 0.5, 'arrived': 19, 'wanted': 20, 'decision_s': {'p999': 0.0009}}
 
 

@@ -11,6 +11,8 @@ from robot_swarm_orch.benchmarks.driving.day import build_report
 from robot_swarm_orch.benchmarks.driving.day_run import DayRun, fleet_of, scenario_of
 from robot_swarm_orch.errors import ConfigError
 
+pytestmark = pytest.mark.tier('commit')
+
 RUN = DayRun('loop', 'passing', 2, 1, 4, 5.0, 0.0, 0.0, True)
 
 

@@ -6,6 +6,8 @@ import httpx
 import pytest
 from robot_swarm_orch.site import load_site
 
+pytestmark = pytest.mark.tier('commit')
+
 recorded_fleet = pytest.importorskip('robot_swarm_orch.benchmarks.services.recorded_fleet')
 desk = pytest.importorskip('robot_swarm_orch.benchmarks.services.web_ui')
 

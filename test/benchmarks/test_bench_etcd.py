@@ -13,6 +13,8 @@ from robot_swarm_orch.benchmarks.services.etcd import EtcdGroup, find_etcd, Line
 from robot_swarm_orch.benchmarks.subjects import Timers
 from robot_swarm_orch.errors import ConfigError
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def line():

@@ -19,6 +19,8 @@ from robot_swarm_orch.benchmarks.text import report_lines
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.metrics import Metrics
 
+pytestmark = pytest.mark.tier('commit')
+
 OPTIONS = OverloadOptions(robots=10, rounds=3)
 
 

@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.assignment import parking
 from robot_swarm_orch.errors import ConfigError
 
 ROOT = Path(__file__).resolve().parents[2]
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.tier('commit')
 
 
 @pytest.mark.parametrize('command, module, smaller, key', [

@@ -12,12 +12,14 @@ from robot_swarm_orch.benchmarks.harness import side_by_side
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSEST_STEP_S
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def test_jobs_in_other_processes_return_their_results_in_order():
     assert side_by_side(pow, [(2, 3), (3, 2)]) == [8, 9]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_it_counts_orders_on_the_changed_site_beside_a_fleet_that_began_with_it(
         tmp_path, monkeypatch):
     """One coordinator is enough here: test_site_changes.py changes a site under three."""

@@ -18,7 +18,7 @@ LIMITS = ('assignment.backlog._SPARE_LANES', 'assignment.batteries.energy._REMEM
           'state.ledger.DIFFERENCES_KEPT')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_planted_leak_is_all_that_grows_in_a_leader(monkeypatch):
     submit = Leader.submit
 
@@ -36,7 +36,7 @@ def test_a_planted_leak_is_all_that_grows_in_a_leader(monkeypatch):
         'orders_cancelled', 'orders_failed', 'orders_refused', 'commands_refused'))
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_nothing_keeps_growing_over_100_000_orders():
     assert measure(100_000)['broken'] == []
 

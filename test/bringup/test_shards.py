@@ -144,7 +144,7 @@ def test_new_events_are_found_in_a_log_once(tmp_path, log_format):
     assert watch.new_reasons() == ['half']
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.dds
 def test_run_shows_a_plugin_failure_on_the_terminal(written, tmp_path):
     (tmp_path / 'mine.py').write_text('def allocate(robots, orders): return 1 / 0\n')

@@ -216,7 +216,7 @@ def test_every_bundled_and_generated_site_has_a_bound():
         assert not demands_of(site) or 0 < found(source).per_hour < 20_000
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('drawing, robots', [
     (dead_end(10), 3), (floors(), 3), (conveyor(20), 2)],
     ids=['dead end', 'lift', 'station'])

@@ -28,6 +28,8 @@ from rosbags import rosbag1  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 from tour_bags import REST, Sensor, STRAIGHT, TOUR, tour, write_bag  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 CONFIG = Path(__file__).resolve().parents[2] / 'config'
 
 

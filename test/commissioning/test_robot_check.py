@@ -72,7 +72,7 @@ def troubles(report):
     return {check: one.level for check, one in report.findings.items() if one.level != Level.OK}
 
 
-@pytest.mark.extended(but='good|skid')
+@pytest.mark.tier('commit', but='good|skid')
 @pytest.mark.parametrize('hardware, speed_mps', [
     pytest.param(Hardware(), 0.5, id='good'),
     pytest.param(Hardware(body_deg=(80, 100)), 0.3, id='rear post'),
@@ -108,8 +108,8 @@ def test_braking_is_measured_closely_and_never_too_optimistically(hardware, spee
     ('scan', Hardware(has_tf=False)),
     ('area', Hardware(blind_deg=(-110, -70))),
     ('body', Hardware(body_deg=(-95, -85))),
-    pytest.param('odometry', Hardware(wheel_scale=0.85), marks=pytest.mark.extended),
-    pytest.param('pose_error', Hardware(localizer_bias_m=1.5), marks=pytest.mark.extended)])
+    pytest.param('odometry', Hardware(wheel_scale=0.85), marks=pytest.mark.tier('commit')),
+    pytest.param('pose_error', Hardware(localizer_bias_m=1.5), marks=pytest.mark.tier('commit'))])
 def test_a_planted_fault_is_found_for_what_it_is(check, hardware):
     report, _ = checked(hardware)
     assert troubles(report).get(check) == Level.ERROR, report.findings

@@ -14,7 +14,7 @@ from geometry_msgs.msg import Twist, TwistStamped  # noqa: E402,I100
 from nav_msgs.msg import Odometry  # noqa: E402
 from rclpy import spin_once  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended]
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit')]
 
 MOCK = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
 CLOUD_OF_THE_SCAN = """

@@ -6,6 +6,8 @@ import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def charger_taken(far_m, other, events=()):
     run = Run(load_scenario({

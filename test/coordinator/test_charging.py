@@ -192,7 +192,7 @@ def drained(seconds, robots, site, believed_h=0.2, has_power=True, **config):
     return least, len(cluster.client.done_s)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_no_robot_runs_empty_while_orders_keep_coming_and_without_charging_some_do():
     site = hall()
     least, done = drained(1500.0, 4, site)

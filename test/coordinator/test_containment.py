@@ -28,6 +28,8 @@ from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.routing.schedule.estimates import Estimates
 from robot_swarm_orch.types import Reason
 
+pytestmark = pytest.mark.tier('commit')
+
 
 class Planted(Exception):
     """The bug."""

@@ -11,6 +11,8 @@ from robot_swarm_orch.maps.report import hints
 from robot_swarm_orch.routing.progress_guarantee import check_progress
 from robot_swarm_orch.site import load_site
 
+pytestmark = pytest.mark.tier('commit')
+
 FULL = {'A1': 'P', 'A2': 'Q', 'A3': 'R'}
 
 
@@ -68,7 +70,7 @@ def test_a_drop_does_not_wait_for_a_deeper_one_that_depends_on_it():
              store('Q', 'A3', after=['out'])], robots=1).passed()
 
 
-@pytest.mark.extended(only='by_id')
+@pytest.mark.tier('commit', only='by_id')
 @pytest.mark.parametrize('orders', [[ship('P', 'A3', 'B'), ship('Q', 'B3', 'A')],
                                     [move('a', 'A', 'B'), move('b', 'B', 'A')]],
                          ids=['by_id', 'any_load'])

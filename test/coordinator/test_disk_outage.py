@@ -12,6 +12,8 @@ from robot_swarm_orch.raft import CorruptLog, FileStore
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.types import Clearance, Mode, OrderState
 
+pytestmark = pytest.mark.tier('commit')
+
 
 class DiskGroup(Group):
     """A group with file stores on simulated disks, which watches what a silent replica says."""
@@ -168,7 +170,7 @@ def test_a_lone_coordinator_acknowledges_nothing_that_is_not_on_its_disk():
     assert outcomes == {True, False}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_disk_that_fills_up_during_a_snapshot_silences_too():
     met = 0
     for room in range(500, 3500, 500):

@@ -6,7 +6,7 @@ import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
-slow = pytest.mark.slow
+slow = pytest.mark.tier('rotation')
 RING = ['b0', 'b1', 'b2', 'b3', 'b4', 't4', 't3', 't2', 't1', 't0']
 KINDS = {'c': 'charger', 'p': 'parking', 's': 'station'}
 UNRELIABLE = {'coordinators': 3, 'network': {'loss_ratio': 0.3}}
@@ -58,7 +58,7 @@ def test_a_slow_charger_fills_a_small_battery():
            expect=[{'robot': 'r001', 'battery_above': 0.26, 'by_s': 40}])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_next_leader_knows_of_a_dead_charger():
     run, _ = passes(
         hall(ca='b1', cb='b3'), {'r001': {'at': 'ca', 'battery': 0.29}}, coordinators=3,
@@ -77,7 +77,7 @@ def test_a_robot_at_a_dead_dispenser_charges_and_its_order_is_done_once_afterwar
     assert robots_of(result) == ['r001']
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('trouble, more', [
     ({'block': ['t1']}, UNRELIABLE), pytest.param({'fail': 'belt'}, {}, marks=slow)])
 def test_a_loaded_robot_that_has_to_wait_charges_with_its_load_and_then_delivers(trouble, more):

@@ -382,7 +382,8 @@ def test_failed_drop_places_and_their_cause_are_in_the_snapshot():
 
 
 @pytest.mark.parametrize('orders, kept', [
-    (200, 20), pytest.param(100_000, ledger_module.DEPARTED_KEPT, marks=pytest.mark.slow)])
+    (200, 20),
+    pytest.param(100_000, ledger_module.DEPARTED_KEPT, marks=pytest.mark.tier('rotation'))])
 def test_the_ledger_levels_off_but_keeps_what_an_open_order_names(
         orders, kept, without_twin, monkeypatch):
     monkeypatch.setattr(ledger_module, 'DEPARTED_KEPT', kept)
@@ -451,7 +452,8 @@ def check_law(state, before):
         reason and has_reason(reason, OrderReason.LOAD_AWAITED) for reason in reasons)
 
 
-@pytest.mark.parametrize('seeds', [range(6), pytest.param(range(6, 300), marks=pytest.mark.slow)])
+@pytest.mark.parametrize('seeds', [
+    range(6), pytest.param(range(6, 300), marks=pytest.mark.tier('rotation'))])
 def test_the_law_holds_under_random_orders_commands_and_reports(seeds, monkeypatch):
     for seed in seeds:
         monkeypatch.setattr(FleetState, 'apply', APPLY if seed % 25 else apply_with_twin)

@@ -125,7 +125,7 @@ class MixedGroup(Group):
         assert len({one.state.digest() for one in self.replicas.values()}) == 1
 
 
-@pytest.mark.extended(but='leader_first')
+@pytest.mark.tier('commit', but='leader_first')
 @pytest.mark.parametrize('leader_last', [False, True], ids=['leader_first', 'leader_last'])
 def test_in_a_rolling_upgrade_all_agree_and_the_ledger_opens_after_the_last(
         old, tmp_path, leader_last):

@@ -13,6 +13,8 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.types import OrderKind
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def ring(count=16, **places):
     """Return a one-way loop with a pocket at each of some nodes: name -> (kind, node number)."""
@@ -110,7 +112,7 @@ def test_a_drop_that_never_ends_holds_no_order():
     assert second_of(45, world={'drop_s': 900}).robot == 'idle'
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_new_leader_plans_the_same():
     second = second_of(step_s=0.01, coordinators=3, events=[{'at_s': 14, 'kill': 'leader'}])
     assert second.state == 'DONE'

@@ -6,6 +6,8 @@ import pytest
 from robot_swarm_orch.coordinator.assignment.phases import reassign
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 
+pytestmark = pytest.mark.tier('commit')
+
 # A corridor of 60 m. Robots wait in side lanes, 60, 36 and 6 m from the pick.
 SIDES = {'far': 0, 'middle': 4, 'near': 9, 'drop': 8}
 SITE = {

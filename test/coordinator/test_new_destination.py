@@ -161,7 +161,7 @@ def test_an_amendment_that_races_the_drop_ends_with_one_delivery(fault, vda5050)
     assert set(sweep(fault, vda5050, (-0.3, -0.02, 0.0), (0.1,))) == {'B', 'C'}
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('vda5050', [False, True])
 @pytest.mark.parametrize('fault', ['loss', 'leader', 'robot', 'leader robot loss'])
 def test_an_amendment_at_any_time_around_the_drop_ends_with_one_delivery(fault, vda5050):

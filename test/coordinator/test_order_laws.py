@@ -21,6 +21,8 @@ from robot_swarm_orch.types import CommandKind, Confirm, Leg, OrderKind, Outcome
 from robot_swarm_orch.util.codec import pack, unpack
 from snapshot_twin import APPLY
 
+pytestmark = pytest.mark.tier('commit')
+
 PLACES = SLOTS + STATIONS
 RESTING = tuple(state for state in State if state not in (State.LEG_DONE, State.SET_DOWN))
 
@@ -283,7 +285,7 @@ def frozen_while_acts_go_on(seed, keeps=True):
     return view.data, at_once
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @settings(max_examples=40, deadline=None, suppress_health_check=[
     HealthCheck.function_scoped_fixture])
 @given(seed=seeds)
@@ -300,7 +302,7 @@ def test_without_keeping_what_is_about_to_change_a_snapshot_in_slices_would_be_w
     assert any(packed != at_once for packed, at_once in runs)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_these_walks_come_to_every_move_of_the_table(monkeypatch):
     """But for those that take hundreds of failures in a row."""
     seen, next_state = set(), saga.next_state

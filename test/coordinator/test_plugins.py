@@ -128,7 +128,7 @@ def test_an_entry_point_names_a_plugin(tmp_path, monkeypatch):
     assert host.allocate(ROBOTS, ORDERS) == {'r2': 'o1'}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_manual_writes_an_allocator_and_compares_it(tmp_path):
     page = (ROOT / 'docs' / 'how_to' / 'write_an_allocator.md').read_text('utf-8')
     (tmp_path / 'my_allocator.py').write_text(re.search(r'(?s)```python\n(.*?)```', page)[1])

@@ -42,7 +42,7 @@ def is_trap(node, closed, ways):
                    for one in reached)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @given(st.frozensets(nodes, max_size=4), st.frozensets(nodes, max_size=3),
        st.lists(nodes, min_size=1, max_size=5))
 def test_an_open_way_leads_where_a_walk_does(closed, starts, robots_at):

@@ -38,7 +38,7 @@ def test_another_robot_delivers_the_load_and_the_robot_returns_later(fleet):
     fleet.cluster.until(lambda: fleet.state.is_idle(DEAD))
 
 
-@pytest.mark.extended(only='answers(1|3|5|8|9|11)-')
+@pytest.mark.tier('commit', only='answers(1|3|5|8|9|11)-')
 @pytest.mark.parametrize('state, answers, steps, result, stock', [
     (State.TO_PICK, BACK, 'clear enrol resume', State.WAITING, {'shelf'}),
     (State.PICKING, (*STAYS, 'not_picked'), 'clear settle', State.WAITING, {'shelf'}),
@@ -90,7 +90,7 @@ def test_the_plan_warns_if_the_robot_cuts_the_load_off_from_its_destination(flee
         assert ('blocks the route between bin and desk' in ' '.join(plan.warnings)) == is_cut_off
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet):
     fleet.push(None)
     fleet.recover(*AWAY, 'on_robot')
@@ -101,7 +101,7 @@ def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet
     fleet.until_done('a')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_that_was_pushed_and_switched_on_delivers_its_load(fleet):
     fleet.push('park_3')
     fleet.cluster.restart_robot(DEAD)
@@ -163,7 +163,7 @@ def test_of_two_people_at_once_only_the_first_changes_anything(fleet):
     assert list(fleet.state.live) == ['a.r1'] and not fleet.state.keeper.enrolled[0]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_preview_is_void_when_the_robot_comes_back(fleet):
     command = fleet.command(*AWAY, *AT_BIN)
     fleet.cluster.restart_robot(DEAD)
@@ -172,7 +172,7 @@ def test_a_preview_is_void_when_the_robot_comes_back(fleet):
     fleet.until_done('a')
 
 
-@pytest.mark.extended(but='^1]')
+@pytest.mark.tier('commit', but='^1]')
 @pytest.mark.parametrize('steps', [0, 1, 2, 10])
 def test_a_leader_that_dies_leaves_all_steps_or_none(fleet, steps):
     cluster = fleet.cluster

@@ -135,7 +135,7 @@ def test_a_slow_robot_on_long_lanes_is_not_stalled_and_costs_no_route_search():
     assert not ring.planner.has_whole(4)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_gridlock_of_600_robots_is_one_report_and_no_step_searches_two_route_tables():
     ring = Ring()
     for number in range(600):

@@ -31,6 +31,8 @@ from robot_swarm_orch.types import AuditNote, CommandKind, OrderState, Stranding
 from robot_swarm_orch.util.codec import pack, unpack
 from snapshot_twin import apply_with_twin
 
+pytestmark = pytest.mark.tier('commit')
+
 STORED = Path(__file__).parents[1] / 'coordinator' / 'stored' / 'stranded.tar.xz'
 VOTERS = ('c1', 'c2', 'c3')
 EARLIER = frozenset({'c3'})

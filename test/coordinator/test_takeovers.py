@@ -132,7 +132,7 @@ def test_that_judge_finds_an_order_that_got_a_robot_only_to_lose_it():
     assert not lost_at_once([*placed, (100, assigned), (1100, taken)])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @settings(max_examples=15)
 @given(st.lists(st.tuples(st.floats(0.0, 3.0), st.integers(0, 3), st.sampled_from((0, 100, 200)),
                           st.sampled_from((0.0, -500.0, 50.0))), min_size=8, max_size=16))

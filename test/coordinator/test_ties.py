@@ -116,7 +116,7 @@ def test_a_state_without_ties_is_written_as_releases_without_them_read_it():
     assert version == 3 and len(plain) == 12
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @settings(max_examples=30, deadline=None)
 @given(st.integers(0, 2 ** 32))
 def test_whatever_ends_how_no_order_begins_too_soon_and_a_copy_goes_on_alike(seed):

@@ -57,7 +57,7 @@ def test_an_order_does_not_wait_for_a_paused_robot():
     assert opposite(8, events=[{'at_s': 1, 'pause': 'r1'}])[1].robot == 'r2'
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_order_does_not_wait_for_a_robot_whose_pick_drags_on():
     first, second = opposite(45, world={'pick_s': 500})
     assert (first.state, second.robot) == ('PICKING', 'r2')

@@ -5,6 +5,8 @@
 import pytest
 from ring_hall import hall, move, start
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def run(duration_s, **scenario):
     result = start(duration_s, **scenario).finish(full=True)

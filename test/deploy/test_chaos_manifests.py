@@ -14,6 +14,8 @@ import pytest
 from robot_swarm_orch.telemetry.probes import READY
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 FOLDER = Path(__file__).resolve().parents[2] / 'deploy' / 'kubernetes'
 FILES = sorted((FOLDER / 'chaos').glob('*.yaml'))
 MODES = {'all', 'one', 'fixed'}

@@ -23,7 +23,7 @@ from robot_swarm_orch.telemetry.probes import LIVE, READY  # noqa: E402
 import unit_files  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
@@ -121,7 +121,7 @@ def test_pods_and_units_make_one_fleet(tmp_path):
             process.process.kill()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_unit_of_a_robot_reaches_the_relays_of_a_unit_and_a_pod(tmp_path, monkeypatch):
     """Either relay alone serves it."""
     ports, started = (free_port(), free_port()), []

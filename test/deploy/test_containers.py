@@ -15,6 +15,8 @@ import pytest
 from robot_swarm_orch.util.dependencies import extras
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
 

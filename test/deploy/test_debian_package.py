@@ -13,6 +13,8 @@ import pytest
 from robot_swarm_orch.util.dependencies import needed_for
 from shared_fixtures import discard_after
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 
 

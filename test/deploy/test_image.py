@@ -12,7 +12,7 @@ import pytest
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
 import yaml
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.tier('rotation')
 
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'

@@ -26,6 +26,8 @@ from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.util.installation import find_installation  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 MACHINES, PASSWORD = Path('fleet/machines'), 'correct horse'
 SITE = 'name: plant\nnodes: {a: [0, 0], b: [9, 0]}\nedges: [[a, b]]\nplaces: {p: [parking, a]}\n'

@@ -9,6 +9,8 @@ from installed_site import InstalledSite, PASSWORD, ROOT
 import pytest
 import unit_files
 
+pytestmark = pytest.mark.tier('commit')
+
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 

@@ -9,6 +9,8 @@ import pytest
 from robot_swarm_orch.telemetry.probes import LIVE, READY
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 FOLDER = Path(__file__).resolve().parents[2] / 'deploy' / 'kubernetes'
 WORKLOADS = ('coordinator', 'relay', 'gateway', 'action')
 UNITS = {'Ki': 2 ** 10, 'Mi': 2 ** 20, 'Gi': 2 ** 30, 'm': 0.001}

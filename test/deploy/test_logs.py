@@ -17,6 +17,8 @@ import pytest
 from robot_swarm_orch.telemetry.event_log import EventLog, FIELDS
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 DEPLOY = Path(__file__).resolve().parents[2] / 'deploy'
 UNITS = {'swarm-robot.service', 'swarm-coordinator.service', 'swarm-gateway.service'}
 OPTIONS = {  # of Fluent Bit's plugins, as its manual has them

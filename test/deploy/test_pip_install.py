@@ -11,6 +11,8 @@ import pytest
 from robot_swarm_orch.util.dependencies import WITHOUT_ROSDEP_KEY
 from setup_requirements import to_run
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / 'docs' / 'installation.md'
 ROSDEP_KEYS = {'pyyaml': 'yaml', 'prometheus_client': 'prometheus-client', 'pyopenssl': 'openssl'}

@@ -20,7 +20,7 @@ import pytest
 from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL
 from shared_fixtures import discard_after
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.tier('rotation')
 
 ROOT = Path(__file__).resolve().parents[2]
 ENVIRONMENT = {'PATH': '/usr/sbin:/usr/bin:/sbin:/bin', 'HOME': '/root'}

@@ -6,13 +6,9 @@ import os
 import shutil
 
 import pytest
+from suite_skips import GATEWAY_MODULES, skip_file_without
 
-for _name in ('fastapi', 'httptools', 'jwt', 'cryptography', 'uvicorn', 'websockets'):
-    pytest.importorskip(_name, reason=f'{_name} is not installed; see requirements/python.txt')
-_playwright = pytest.importorskip(
-    'playwright.sync_api', reason='playwright is not installed: run .ci/browser')
 PATIENCE_MS = 120_000  # other tests may keep all cores busy
-_playwright.expect.set_options(timeout=PATIENCE_MS)
 # The headless shell is the same engine without a window around each page: half the CPU time.
 CHROMIUM = os.environ.get('CHROMIUM') or next(filter(None, map(
     shutil.which, ('chromium-headless-shell', 'chromium', 'google-chrome'))), None)
@@ -26,11 +22,18 @@ _FEW_FRAMES = """{
 }"""
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_make_collect_report(collector):
+    return skip_file_without(collector, *GATEWAY_MODULES, 'playwright')
+
+
 @pytest.fixture(scope='session')
 def chromium():
     """Return a function that starts a headless Chromium."""
     if not CHROMIUM:
         pytest.skip('no Chromium is installed: apt install chromium, or name one in CHROMIUM')
+    from playwright.sync_api import expect
+    expect.set_options(timeout=PATIENCE_MS)
 
     def launch(playwright, *options):
         started = playwright.chromium.launch(executable_path=CHROMIUM, args=_QUIET + options)
@@ -48,7 +51,8 @@ def chromium():
 @pytest.fixture(scope='module')  # its event loop would be in the way of other tests
 def browser(chromium):
     """Return a headless Chromium."""
-    with _playwright.sync_playwright() as playwright:
+    from playwright.sync_api import sync_playwright
+    with sync_playwright() as playwright:
         started = chromium(playwright)
         yield started
         started.close()

@@ -12,6 +12,8 @@ from robot_swarm_orch.domain.operator_commands import Clearance
 from robot_swarm_orch.gateway.login import users
 from robot_swarm_orch.util.backup_status import BackupStatus, write_status
 
+pytestmark = pytest.mark.tier('commit')
+
 PASSWORD = 'correct horse'
 
 

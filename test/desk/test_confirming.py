@@ -5,6 +5,9 @@
 from live_fleet import ServedFleet
 from looks import choose, open_desk
 from playwright.sync_api import expect
+import pytest
+
+pytestmark = pytest.mark.tier('commit')
 
 
 def test_a_wait_is_confirmed_from_the_list(page):

@@ -15,6 +15,8 @@ from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.insight.cause_table import LinkFault, NoLeader, Part, VehicleTrouble, Why
 from robot_swarm_orch.types import Order, OrderKind
 
+pytestmark = pytest.mark.tier('commit')
+
 MARKUP = '<b id="injected">x</b>'
 SIZES = (390, 780), (1366, 768), (1920, 1080)
 
@@ -152,7 +154,7 @@ def test_an_aisle_is_closed_with_a_reason_and_shown_on_the_map(desk):
     map_shows(desk, place, 'grey', 0.5)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk):
     desk.locator('[data-tool=block]').click()
     desk.locator('#hint input').fill('Aisle 4')
@@ -175,7 +177,7 @@ def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk
     post(desk, '/ways/unblock', {'nodes': desk.evaluate('desk.view.blocked_nodes')})
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_out_of_service_shows_its_reason_and_is_counted_during_a_stop(desk):
     post(desk, '/robots/r002/drain', {'reason': 'wheel squeaks'})
     expect(desk.locator('#list tr', has_text='Out of service by local')).to_contain_text('squeaks')

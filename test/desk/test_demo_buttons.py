@@ -8,6 +8,8 @@ from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.domain.fault_requests import FaultRequests
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(page, tmp_path):
     wishes = FaultRequests(tmp_path)
@@ -27,7 +29,7 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
         assert page.complaints == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_page_of_another_fleet_has_no_such_buttons(page):
     with ServedFleet() as served:
         page.goto(served.url)

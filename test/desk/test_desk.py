@@ -12,6 +12,8 @@ from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
 from robot_swarm_orch.gateway.middleware.tokens import issue
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def served(request):
@@ -92,7 +94,7 @@ def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     served.until(lambda: not any(robot.agent.latch.by for robot in robots))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, served):
     open_desk(page, served)
     robots = served.fleet.cluster.robots
@@ -109,7 +111,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     served.until(lambda: [one for one, robot in robots.items() if robot.agent.latch.by] == [name])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, served):
     open_desk(page, served)
     name = served.fleet.cluster.world.robots[0]
@@ -122,7 +124,7 @@ def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, ser
     served.until(lambda: not served.fleet.cluster.robots[name].agent.latch.by)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     open_desk(page, served)
     first, last = SITE.storage[0], SITE.storage[1]
@@ -155,7 +157,7 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
         assert page.evaluate('desk.fleet.time') > before
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('served', [True], ids=['replicated'], indirect=True)
 def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
@@ -170,7 +172,7 @@ def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     expect(page.locator('#leader')).to_have_text('Running')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
     open_desk(page, served)
     served.until(lambda: served.fleet.clock() > 25.0)
@@ -208,7 +210,7 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         expect(page.get_by_role('button', name='Stop robot')).to_be_disabled()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_token_that_expires_is_asked_for_anew(page, tmp_path):
     key, keys_file = key_set(tmp_path)
     with ServedFleet(keys_file=keys_file, clock_leeway_s=0.0) as served:

@@ -4,8 +4,11 @@
 
 from drawing_hand import Hand
 from playwright.sync_api import expect
+import pytest
 from robot_swarm_orch.site.editing import drawing_in
 from test_editor_vehicles import enter
+
+pytestmark = pytest.mark.tier('commit')
 
 SITE = """\
 nodes: {a: [0, 0], b: [8, 0], c: [8, 8]}

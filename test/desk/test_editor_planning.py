@@ -17,6 +17,8 @@ from robot_swarm_orch.util.editor_files import EditorFiles
 from test_editor_surroundings import beneath, DXF, plan
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 LOOP = """\
 name: loop
 nodes: {a: [0, 0], b: [2, 0], c: [2, 2], d: [0, 2], p: [-2, 0], q: [4, 2]}
@@ -111,7 +113,7 @@ def test_the_editor_and_its_dialogs_fit_and_are_accessible(page, hand):
         hand.press('Back')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_second_trial_leaves_the_first_running_and_its_result_is_kept(page, hand):
     hand.press('Simulate …')
     fill(page, robots=1, minutes=3, label='first try')
@@ -186,7 +188,7 @@ def test_an_escape_route_and_a_refuge_are_drawn_renamed_and_deleted(page, hand):
     assert page.evaluate('editor.drawing.site().escape') == {'keep_clear': ['east']}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_groups_assignments_and_buttons_follow_a_renamed_or_deleted_place(page, hand):
     for spot, name in (((2, 0), 'shelf'), ((0, 2), 'bench'), ((-2, 0), 'home')):
         hand.click(*spot)

@@ -9,6 +9,8 @@ import numpy as np
 from playwright.sync_api import expect
 import pytest
 
+pytestmark = pytest.mark.tier('commit')
+
 DXF = '\n'.join(map(str, (
     0, 'SECTION', 2, 'HEADER', 9, '$INSUNITS', 70, 4, 0, 'ENDSEC',
     0, 'SECTION', 2, 'BLOCKS', 0, 'BLOCK', 2, 'door', 10, 0, 20, 0, 0, 'LINE', 10, 0, 20, 0,
@@ -72,7 +74,7 @@ def test_a_dxf_is_drawn_and_what_is_left_out_is_said(page, hand, tmp_path):
     expect(page.locator('#note')).to_contain_text('Not a DXF file: line 1 is no such thing')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_site_of_a_fleet_is_drawn_on_and_handed_over(page):
     with ServedFleet(2) as served:
         page.goto(served.url)

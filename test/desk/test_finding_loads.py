@@ -8,8 +8,10 @@ from playwright.sync_api import expect
 import pytest
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
 
-@pytest.mark.extended
+
+@pytest.mark.tier('commit')
 def test_a_pallet_is_shown_where_it_stands_however_its_name_is_typed(page):
     place = SITE.storage[0]
     with ServedFleet() as served:

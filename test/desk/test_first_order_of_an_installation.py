@@ -15,7 +15,7 @@ from playwright.sync_api import expect, sync_playwright
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-pytestmark = [pytest.mark.slow, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.real_time]
 
 
 @contextmanager

@@ -10,6 +10,8 @@ from playwright.sync_api import expect
 import pytest
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 AXE = (Path(__file__).resolve().parents[2] / '.swarm' / 'desk' / 'node_modules' / 'axe-core'
        / 'axe.min.js')
 GRAVE = ('serious', 'critical')
@@ -126,7 +128,7 @@ def press(page, name):
     raise AssertionError(f'the tab key does not come to {name!r}')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_press_means_what_was_read_though_the_list_changes(page, served):
     """Who stands on a robot in the list stands on the same robot when others come before it."""
     open_desk(page, served)

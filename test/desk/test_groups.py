@@ -5,6 +5,9 @@
 from live_fleet import ServedFleet
 from looks import choose, open_desk
 from playwright.sync_api import expect
+import pytest
+
+pytestmark = pytest.mark.tier('commit')
 
 
 def test_a_wave_is_found_by_its_name_and_cancelled_as_one(page):

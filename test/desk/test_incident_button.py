@@ -7,6 +7,9 @@ import json
 from live_fleet import ServedFleet
 from planted_secrets import files_in
 from playwright.sync_api import expect
+import pytest
+
+pytestmark = pytest.mark.tier('commit')
 
 
 def test_the_button_downloads_an_export_and_says_that_parts_are_missing(page):

@@ -19,6 +19,8 @@ from robot_swarm_orch.gateway.login.users import editing, hash_password, User
 from robot_swarm_orch.gateway.middleware.keys import make_key
 from robot_swarm_orch.types import EmergencyStop
 
+pytestmark = pytest.mark.tier('commit')
+
 PASSWORD, AUDIENCE = 'correct horse', 'urn:fleet'
 SESSION_S = 3600.0
 pytest.importorskip('authlib', reason='authlib is not installed; see requirements/python.txt')
@@ -160,7 +162,7 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     assert page.request.get(f'{plant.root}/me').status == 401
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_an_open_console_follows_expiry_a_new_role_and_removal(page, plant):
     page.goto(f'{plant.root}/desk/')
     with_password(page, 'bob')
@@ -185,7 +187,7 @@ def test_an_open_console_follows_expiry_a_new_role_and_removal(page, plant):
     expect(dialog.get_by_role('button', name='Stop all')).to_have_count(0)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_single_sign_on_returns_to_the_editor_and_the_api_docs_work(page, plant):
     page.goto(f'{plant.root}/desk/editor')
     with page.expect_request(re.compile(r'/auth\?')) as authorization:
@@ -242,7 +244,7 @@ def test_api_tokens_of_the_provider_need_the_right_audience_and_expire(page, pla
     assert api(plant, token).json()['detail'] == 'the token has expired'
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_rotated_key_counts_and_an_outage_prevents_no_stop(page, plant):
     provider = plant.provider
     old_token = provider.api_token(AUDIENCE)

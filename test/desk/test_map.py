@@ -19,6 +19,8 @@ from robot_swarm_orch.maps.floor_plans import BuildingPlans
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.map_store import MapStore
 
+pytestmark = pytest.mark.tier('commit')
+
 # The robots park in a column, so that a name below one robot would be on the next.
 SITE = {
     'nodes': {f'{name}{row}': [x_m, 1.8 * row] for name, x_m in (('p', 0), ('n', 2), ('s', 10))

@@ -17,7 +17,7 @@ from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.types import FloorNews, Sighting  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 SIMULATED = 'placed_forklift_1'
 

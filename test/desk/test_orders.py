@@ -21,6 +21,8 @@ from robot_swarm_orch.domain.operator_commands import Stranding
 from robot_swarm_orch.domain.orders import OrderEvent, OrderKind
 from virtual_fleet import read
 
+pytestmark = pytest.mark.tier('commit')
+
 MARKUP = '<img src=x onerror=alert(1)>'
 
 
@@ -125,7 +127,7 @@ def free_the_robot(page, served):
                       one.order_id)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_order_has_a_timeline(page, served):
     free_the_robot(page, served)
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
@@ -137,7 +139,7 @@ def test_an_order_has_a_timeline(page, served):
         ['Submitted', 'On the way', 'Picking up', 'Carrying', 'Setting down', 'Done'])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served):
     free_the_robot(page, served)
     place(served, 'lifted', pick='storage_01_1_02')
@@ -287,7 +289,7 @@ def test_late_orders_are_one_click_away_and_can_be_exported_and_changed_together
     page.get_by_label('Filter orders').fill('')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice(page, served):
     def upload(data, name='monday.csv'):
         page.locator('#page-orders input[type=file]').set_input_files(
@@ -321,7 +323,7 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
         datetime(2036, 1, 1, tzinfo=timezone.utc).timestamp()]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, served):
     form = new_form(page, To='station_03', Load='P-9', Start='Appointment: arrive at …',
                     Arrive_at='2036-01-01T09:00')

@@ -9,6 +9,8 @@ import subprocess
 import pytest
 import robot_swarm_orch
 
+pytestmark = pytest.mark.tier('commit')
+
 PAGE = Path(robot_swarm_orch.__file__).parent / 'desk'
 TOOLS = Path(__file__).resolve().parents[2] / '.swarm' / 'desk'
 
@@ -32,7 +34,7 @@ def test_the_scripts_of_the_page_are_sound(checks, command):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_wrong_type_is_found(checks):
     """A check that cannot fail is none."""
     for script in (checks / 'page').rglob('*.js'):

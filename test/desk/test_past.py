@@ -9,6 +9,8 @@ from looks import open_desk
 import pytest
 from robot_swarm_orch.types import Pose
 
+pytestmark = pytest.mark.tier('commit')
+
 PASSED_S = 1200.0
 ROBOT = 'r001'
 
@@ -50,7 +52,7 @@ def test_every_moment_of_twenty_minutes_is_found_by_the_slider(page):
         assert page.complaints == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_slider_reaches_no_further_than_the_gateway_remembers(page):
     with ServedFleet(2) as served:
         open_desk(page, served)

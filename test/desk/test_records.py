@@ -15,6 +15,8 @@ from recorded_fleet import Recorded
 from robot_swarm_orch.types import Order, OrderKind
 from shared_fixtures import discard_after
 
+pytestmark = pytest.mark.tier('commit')
+
 MARKUP = '=1+1 <img src=x onerror=alert(1)>'
 
 
@@ -89,7 +91,7 @@ def test_a_robot_is_taken_out_of_service_for_a_reason_and_returned(page, served)
     expect(page.locator('.robot .history')).to_contain_text('Returned r002 to service')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_paused_robot_and_one_that_waits_for_a_person_say_so(page, served):
     visit(page, served, 'Robots')
     page.get_by_role('link', name='r001').click()
@@ -127,7 +129,7 @@ def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_pa
     page.evaluate("() => desk.link.call('POST', '/emergency-stop/release', {})")
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_report_counts_overdue_orders_and_exports_numbers_and_dates(
         page, served, tmp_path, request):
     discard_after(request, 'served')

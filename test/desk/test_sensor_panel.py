@@ -19,7 +19,7 @@ from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.simtime.state import Command  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 # r001 is parked at (2, -2), and r002 at (4, -2). The box at (0, -2) is not on the scanned map.
 WALLS = [[-2.3, -4.3, 8.3, -4.0], [-2.3, -4.0, -2.0, 6.0], [8.0, -4.0, 8.3, 6.0],
@@ -101,7 +101,7 @@ def test_the_page_draws_points_and_area_over_the_map_until_the_viewer_leaves(fle
     assert len(views) <= (time.monotonic() - began_s) / PERIOD_S + 2
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_page_explains_each_state_and_marks_a_view_that_is_not_renewed(fleet, page):
     live = fleet.until_served('/robots/r001/sensors', lambda body: body['status'] == 'live')
     answer = {'status': 'unsupported', 'view': None}

@@ -10,6 +10,8 @@ from looks import expect_leader
 from playwright.sync_api import expect
 import pytest
 
+pytestmark = pytest.mark.tier('commit')
+
 FRAMES_IN_FOUR_SECONDS = 20  # longer than the time-outs of leader and robots
 
 
@@ -52,7 +54,7 @@ def test_a_viewer_sees_the_controls_but_cannot_use_them(page):
         expect(page.get_by_role('button', name='Pause simulation')).to_be_disabled()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_real_fleet_has_no_controls_and_reports_can_be_left_unread_without_viewers(page):
     with ServedFleet(3, record_always=False) as served:
         served.until(lambda: served.desk.view() is not None)

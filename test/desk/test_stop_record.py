@@ -15,6 +15,8 @@ from robot_swarm_orch.standstills.causes import CAUSES  # noqa: E402
 from stop_causes import ORDER, ROBOT, SITE  # noqa: E402
 from stop_record_rig import answer_from, EPOCH_S, week_old_record, WEEK_S  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 
 class LaneFleet(LiveFleet):
     site = SITE

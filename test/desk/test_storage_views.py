@@ -7,7 +7,10 @@ from pathlib import Path
 from drawing_hand import Hand
 from live_fleet import LiveFleet, ServedFleet
 from playwright.sync_api import expect
+import pytest
 from robot_swarm_orch.site import load_site
+
+pytestmark = pytest.mark.tier('commit')
 
 EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'pallet_warehouse' / 'site.yaml'
 LOOP = """\

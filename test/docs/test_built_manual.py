@@ -17,8 +17,10 @@ PATIENCE_MS = 120_000  # other tests may keep all cores busy
 # What Sphinx's search box does with a query, up to the list that it shows.
 TOP_RESULT = 'query => Search._performSearch(...Search._parseQuery(query)).pop()?.[0]'
 
-pytestmark = pytest.mark.skipif(not (ROOT / '.swarm/docs/docs.installed').exists(),
-                                reason='Sphinx is not installed: ./swarm setup docs')
+pytestmark = [
+    pytest.mark.tier('commit'),
+    pytest.mark.skipif(not (ROOT / '.swarm/docs/docs.installed').exists(),
+                       reason='Sphinx is not installed: ./swarm setup docs')]
 
 
 @pytest.fixture(scope='module')
@@ -74,7 +76,7 @@ def test_each_question_finds_its_page_first(built, page):
     assert page.evaluate(TOP_RESULT, 'how is the xylophone?') is None
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_every_diagram_is_drawn(built, page):
     if not (ROOT / '.swarm/mermaid/mermaid.installed').exists():
         pytest.skip('Mermaid is not installed: ./swarm setup mermaid')

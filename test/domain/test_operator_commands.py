@@ -15,6 +15,8 @@ from robot_swarm_orch.domain.command_descriptor import Argument, Kind
 from robot_swarm_orch.domain.operator_commands import command, DESCRIPTORS
 from robot_swarm_orch.gateway.settings import ROLES
 
+pytestmark = pytest.mark.tier('commit')
+
 HERE = Path(__file__).parent
 
 

@@ -15,6 +15,8 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import (
     CommandKind, LoadAction, LoadReading, LoadStatus, Motion, Outcome, Scan, STANDSTILL)
 
+pytestmark = pytest.mark.tier('commit')
+
 IDLE = LoadReading('', LoadStatus.IDLE, False)
 STAGING_M, NEAR_M, SPEED_MPS = 0.7, 0.05, 0.15  # Nav2's defaults
 

@@ -18,6 +18,8 @@ from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Odometry, Pose, Scan, STANDSTILL
 
+pytestmark = pytest.mark.tier('commit')
+
 CONFIG = RobotConfig(backwards_mps=0.5)
 
 
@@ -59,7 +61,7 @@ def test_a_robot_backs_out_of_dead_ends_and_turns_on_the_street():
     assert aside_m > 5.0 and ring_m < 0.2 * aside_m and done
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_robots_that_cannot_drive_backwards_never_do():
     assert drives(0.0)[:2] == (0.0, 0.0)
 

@@ -20,6 +20,8 @@ from robot_swarm_orch.routing.planning import drive_time_s
 from robot_swarm_orch.types import (
     CommandKind, Mode, Motion, Odometry, Pose, Reason)
 
+pytestmark = pytest.mark.tier('commit')
+
 HEADINGS = st.just(0.0) | st.floats(-0.08, 0.08) | st.floats(-pi / 3, pi / 3)
 LEGS = st.lists(st.tuples(st.floats(1.8, 6.0), HEADINGS), min_size=1, max_size=5)
 CONFIGS = st.builds(
@@ -82,7 +84,7 @@ def test_a_base_that_acts_early_is_not_trimmed_when_it_brakes_out_of_acceleratio
         assert cut_mps(drive) < ROUNDING_MPS
 
 
-@pytest.mark.extended(but='^0.05-')
+@pytest.mark.tier('commit', but='^0.05-')
 @pytest.mark.parametrize('delay_s, exact_m', [(0.05, 0.007), (0.025, 0.015), (0.0, 0.02)])
 def test_the_stop_is_exact_and_a_base_that_acts_sooner_than_it_may_stops_short(delay_s, exact_m):
     @QUICK

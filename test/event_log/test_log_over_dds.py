@@ -14,7 +14,7 @@ from fleet_rig import PATIENCE_S, VOTERS  # noqa: E402,I100
 from robot_swarm_orch.srv import GetOrder, ListOrders  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
 @pytest.fixture(scope='module')

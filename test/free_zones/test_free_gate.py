@@ -15,6 +15,8 @@ from robot_swarm_orch.edge.free_zones.neighbours import (
     BORN, COS, Neighbours, RADIUS, RATE, REST, SIN, SPEED, X, Y)
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
+pytestmark = pytest.mark.tier('commit')
+
 GAP_M, RADIUS_M, NOW_S = 0.42, 0.37, 100.0
 REACH_M = GAP_M + RADIUS_M
 

@@ -16,6 +16,8 @@ from robot_swarm_orch.edge.free_zones.neighbours import Neighbours
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 
+pytestmark = pytest.mark.tier('commit')
+
 BULLY = 'robot_001'
 
 
@@ -27,8 +29,8 @@ def all_arrive(scene, network, seed=1, until_s=600.0):
     return outcome
 
 
-@pytest.mark.extended(only='corridor|random')
-@pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.slow), 0.5))
+@pytest.mark.tier('commit', only='corridor|random')
+@pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.tier('rotation')), 0.5))
 @pytest.mark.parametrize('scene', (head_on(), crossing_streams(), corridor(), random_swap(8, 1)),
                          ids=lambda scene: scene.name)
 def test_small_scenes_end_well_with_and_without_loss(scene, loss):
@@ -36,7 +38,7 @@ def test_small_scenes_end_well_with_and_without_loss(scene, loss):
     all_arrive(scene, bad_network(loss), until_s=200.0)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('loss', (0.0, 0.5))
 def test_twenty_robots_swap_sides_of_a_circle(loss):
     """No contact, and all arrive, with words late by 100 ms and every other one lost."""
@@ -44,7 +46,7 @@ def test_twenty_robots_swap_sides_of_a_circle(loss):
     assert outcome.lost == pytest.approx(loss * outcome.sent, rel=0.02)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', range(1, 6))
 @pytest.mark.parametrize('loss', (0.0, 0.3, 0.5))
 @pytest.mark.parametrize('network', (bad_network, late_network))
@@ -53,7 +55,7 @@ def test_twenty_robots_swap_under_many_seeds(network, loss, seed):
     all_arrive(circle_swap(20), network(loss), seed)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', range(1, 9))
 def test_random_swaps_of_sixteen_end_well_under_many_seeds(seed):
     """Other places, other meetings."""
@@ -188,7 +190,7 @@ def test_a_robot_listens_before_it_first_moves():
     assert moves == [False] * 20 + [True] * 10
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('loss', (0.0, 0.5, 0.9))
 def test_the_claim_holds_in_hundreds_of_duels(loss):
     """The same, with more seeds and losses; some robots that stood were run into."""

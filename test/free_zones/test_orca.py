@@ -9,7 +9,10 @@ from hypothesis import assume, given, settings, strategies as st
 
 import numpy as np
 
+import pytest
 from robot_swarm_orch.edge.free_zones import orca
+
+pytestmark = pytest.mark.tier('commit')
 
 FAR = st.floats(-6.0, 6.0)
 SPEED = st.floats(-1.0, 1.0)

@@ -23,6 +23,8 @@ from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig, Neighbo
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, STANDSTILL
 from robot_swarm_orch.util.compiled import IS_COMPILED
 
+pytestmark = pytest.mark.tier('commit')
+
 NOW_S, GAP_M = 100.0, 0.42
 # Late to obey, quick to turn, watched closely: other limits, other numbers of moments.
 CONFIGS = (FREE_ROBOT, replace(FREE_ROBOT, actuation_delay_s=0.3, watchdog_s=0.4),

@@ -90,7 +90,7 @@ def run_until(cluster, holds, patience_s):
     assert holds(), f'nothing came of it in {patience_s} s; seed {cluster.seed}'
 
 
-@pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.slow), 0.3))
+@pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.tier('rotation')), 0.3))
 def test_loads_are_carried_between_streets_and_a_free_zone(loss):
     """In, out, and across, by robots that meet in there; nobody touches, all is done."""
     cluster = fleet(3, seed=4, loss=loss, at=('pad_2', 'pad_4', 'park_6'))
@@ -104,7 +104,7 @@ def test_loads_are_carried_between_streets_and_a_free_zone(loss):
     assert most >= 2
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', range(1, 5))
 @pytest.mark.parametrize('loss', (0.0, 0.3))
 def test_five_robots_work_in_and_out_of_a_free_zone_under_many_seeds(seed, loss):
@@ -115,7 +115,7 @@ def test_five_robots_work_in_and_out_of_a_free_zone_under_many_seeds(seed, loss)
     assert len(cluster.client.done_s) >= 8
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_that_is_killed_in_a_zone_is_kept_clear_of_and_joins_there_again():
     """Its body stays in the middle; others stand or drive round it; rebooted, it goes on."""
     cluster = fleet(2, seed=6, at=('pad_1', 'pad_4'))
@@ -168,7 +168,7 @@ def test_a_robot_that_was_cleared_away_no_longer_keeps_others_from_moving():
     assert 'r001' not in company.neighbours(SQUARE).names
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_robots_without_a_lease_for_long_join_anew_in_the_zone_and_go_on():
     """Others may have been told that they stand; so they are known anew before they move."""
     cluster = fleet(2, seed=8, at=('pad_1', 'pad_4'))

@@ -3,6 +3,9 @@
 """Skips the tests of this folder where the gateway's libraries are not installed."""
 
 import pytest
+from suite_skips import GATEWAY_MODULES, skip_file_without
 
-for _name in ('fastapi', 'httptools', 'httpx', 'jwt', 'cryptography', 'uvicorn', 'websockets'):
-    pytest.importorskip(_name, reason=f'{_name} is not installed; see requirements/python.txt')
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_make_collect_report(collector):
+    return skip_file_without(collector, *GATEWAY_MODULES)

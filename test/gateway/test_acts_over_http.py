@@ -7,6 +7,8 @@ import pytest
 from robot_swarm_orch.domain.operator_commands import AuditNote, Clearance
 from virtual_fleet import SITE, VirtualFleet
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def rig(tmp_path):

@@ -12,6 +12,8 @@ from robot_swarm_orch.domain.operator_commands import Clearance
 from robot_swarm_orch.types import LogLine, OrderEvent, OrderState
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 SHELF, OTHER = SITE.storage[:2]
 
 

@@ -6,6 +6,8 @@ from gateway_rig import GatewayRig, problem_of
 import pytest
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 SHELVES = [f'storage_03_1_{number:02d}' for number in range(1, 6)]
 
 

@@ -20,6 +20,8 @@ from robot_swarm_orch.types import EmergencyStop
 from robot_swarm_orch.util.precedence import PRECEDENCE
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 FORMULA = '=HYPERLINK("x") <b>oil</b>'
 
 

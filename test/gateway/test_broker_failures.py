@@ -20,6 +20,8 @@ pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
 from robot_swarm_orch.benchmarks.services.brokers import Amqp, Mqtt, Nats  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 PATIENCE_S = 60.0
 every_broker = pytest.mark.parametrize('kind', [Nats, Mqtt, Amqp])
 
@@ -232,7 +234,7 @@ def test_a_malformed_order_is_rejected_and_blocks_no_other(server, gateways, mon
     assert len({name for name, _, _ in server.heard}) == 2, 'other bodies have other ids'
 
 
-@pytest.mark.extended(only='Amqp')
+@pytest.mark.tier('commit', only='Amqp')
 @every_broker
 def test_intake_goes_on_after_a_restart_during_an_acknowledgement(server, gateways):
     post, fleet = gateways.subscribed(server), gateways.fleet

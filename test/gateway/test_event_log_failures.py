@@ -30,6 +30,8 @@ from robot_swarm_orch.raft import MemoryStore  # noqa: E402
 from robot_swarm_orch.types import Mode  # noqa: E402
 from webhook_rig import Post, Receiver  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 
 class Fleet(ReadGroup):
     """Three replicas as the port of a gateway; `events` has the data of each live event."""

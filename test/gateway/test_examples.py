@@ -18,6 +18,8 @@ from robot_swarm_orch.coordinator.state.saga import PUBLIC
 from robot_swarm_orch.types import OrderState
 from webhook_rig import free_port, LoggedFleet, Post, SECRET
 
+pytestmark = pytest.mark.tier('commit')
+
 EXAMPLES = Path(__file__).resolve().parents[2] / 'examples'
 OTHERS_SECRET = base64.b64encode(bytes(32)).decode()
 
@@ -64,7 +66,7 @@ def test_the_example_in_python_plays_a_shift(served):
     play(served, sys.executable, EXAMPLES / 'wms.py', cwd=EXAMPLES)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.skipif(not (MODULES.exists() and shutil.which('node')),
                     reason='TypeScript is not installed: run .ci/clients')
 def test_the_example_in_typescript_plays_a_shift(served, tmp_path):

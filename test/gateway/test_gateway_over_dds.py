@@ -15,7 +15,7 @@ from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noq
 from robot_swarm_orch.gateway.middleware.tokens import issue  # noqa: E402
 from webhook_rig import is_signed, Receiver, webhooks_file  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
 class Client:
@@ -129,7 +129,7 @@ def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arr
     assert set(kinds.values()) == {'sequence'}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(served, tmp_path):
     fleet, (one, _), client = served
     wms, port = Receiver(), fleet.free_port()

@@ -21,9 +21,11 @@ from served_gateway import Served
 from virtual_fleet import SITE
 
 SOURCES = Path(__file__).with_name('clients')
-pytestmark = pytest.mark.skipif(
-    not (PYTHON.exists() and MODULES.exists() and shutil.which('node')),
-    reason='the generators of clients are not installed: run .ci/clients')
+pytestmark = [
+    pytest.mark.tier('commit'),
+    pytest.mark.skipif(
+        not (PYTHON.exists() and MODULES.exists() and shutil.which('node')),
+        reason='the generators of clients are not installed: run .ci/clients')]
 ORDERED = {'state': 'accepted', 'done': True, 'priority': 7,
            'deadline': '2036-01-31T18:00:00.000Z', 'problem': '/docs#not-found'}
 
@@ -39,7 +41,7 @@ def served(tmp_path):
     rig.close()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_description_is_a_valid_openapi_document(served, tmp_path):
     run(PYTHON, '-m', 'openapi_spec_validator', 'openapi.json', cwd=tmp_path)
 
@@ -55,7 +57,7 @@ def test_a_python_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     assert json.loads(said) == ORDERED
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_typescript_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     (tmp_path / 'node_modules').symlink_to(MODULES)
     (tmp_path / 'package.json').write_text('{"type": "module"}')

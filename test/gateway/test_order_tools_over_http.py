@@ -14,6 +14,8 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.sheet_worker import SheetWorker
 from virtual_fleet import VirtualFleet
 
+pytestmark = pytest.mark.tier('commit')
+
 LATER = '2036-01-31T18:00:00Z'
 
 

@@ -174,7 +174,7 @@ def test_a_deadline_without_a_zone_is_refused_and_one_with_a_zone_is_kept(rig):
     assert rig.order('wms-2', deadline='2027-01-01T00:00:00.250Z').status_code == 200
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_outbox_that_is_replayed_too_late_moves_nothing_twice_if_it_says_when_orders_were_made(
         tmp_path):
     rig = GatewayRig(tmp_path, VirtualFleet(order_memory_s=60.0))

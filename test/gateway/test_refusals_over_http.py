@@ -16,6 +16,8 @@ import pytest
 from robot_swarm_orch.gateway.middleware.keys import make_key, public_part
 from virtual_fleet import SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 JSON = (b'content-type', b'application/json')
 ORDER = json.dumps({'kind': 'go', 'drop': SITE.stations[0]}).encode()
 

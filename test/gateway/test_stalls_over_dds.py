@@ -9,7 +9,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.slow]
+pytestmark = [pytest.mark.dds, pytest.mark.tier('rotation')]
 
 
 def test_a_robot_behind_a_paused_one_is_reported_everywhere_until_that_resumes(new_fleet):

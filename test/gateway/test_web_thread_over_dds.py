@@ -12,7 +12,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import PATIENCE_S  # noqa: E402,I100
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 
 FAILING_ONCE = """
 from robot_swarm_orch.gateway.server import QuietLoop
@@ -44,7 +44,7 @@ def test_a_web_thread_that_fails_is_logged_counted_and_restarted(new_fleet):
     assert 'the web server failed' in fleet.said('gateway') and 'planted' in fleet.said('gateway')
 
 
-@pytest.mark.extended(but='15')
+@pytest.mark.tier('commit', but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_a_gateway_closes_its_open_streams_and_ends(new_fleet, number):
     fleet = new_fleet(0, forked=False, gateway=True).start()

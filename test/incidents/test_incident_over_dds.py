@@ -10,10 +10,10 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from incident_fleet import assert_complete, stopped_fleet  # noqa: E402,I100
 from planted_secrets import files_in  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_command_exports_a_recording_that_replays_exactly(new_fleet, tmp_path):
     reader = pytest.importorskip('mcap.reader', reason='mcap is not installed')
     fleet = stopped_fleet(new_fleet, tmp_path)
@@ -26,7 +26,7 @@ def test_the_command_exports_a_recording_that_replays_exactly(new_fleet, tmp_pat
         BytesIO(recording)).iter_messages()} == {'/decision', '/scan'}
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_gateway_exports_the_same_and_its_own_files(new_fleet, tmp_path):
     fleet = stopped_fleet(new_fleet, tmp_path)
     files = files_in(fleet.http.get('/admin/incident').content)

@@ -2,9 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """A robot before a door or conveyor: `swarm why` names it, and what it says of itself."""
 
+import pytest
 from robot_swarm_orch.site import load_site
 
 from staged_fleet import Staged
+
+pytestmark = pytest.mark.tier('commit')
 
 HALL = load_site({
     'name': 'hall', 'nodes': {'p': [-3, 0], 'a': [0, 0], 'd1': [4, 0], 'b': [8, 0], 's': [11, 0]},

@@ -17,6 +17,8 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.types import Pose
 
+pytestmark = pytest.mark.tier('commit')
+
 ALERT_S = 70.0
 NAMES = [f'n{index}' for index in range(7)]
 SITE = {'name': 'corridor',

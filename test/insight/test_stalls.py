@@ -4,6 +4,7 @@
 
 from dataclasses import replace
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.insight import top
 from robot_swarm_orch.insight.orders import explain_order
@@ -14,6 +15,8 @@ from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, Pause
 from staged_fleet import Staged
+
+pytestmark = pytest.mark.tier('commit')
 
 ROBOT = RobotConfig(scan_required=False)
 

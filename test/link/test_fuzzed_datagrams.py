@@ -19,6 +19,8 @@ from robot_swarm_orch.link.dtls import certificates, records
 from robot_swarm_orch.link.dtls.association import Association
 from test_sessions import Air, rings, SECRETS
 
+pytestmark = pytest.mark.tier('commit')
+
 LINES_MAX, MEMORY_MAX = 20_000, 8 << 20
 seeded = pytest.mark.parametrize('seed', SEEDS)
 

@@ -16,6 +16,8 @@ from robot_swarm_orch.nodes.messages.packed.codec import (  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from sensor_msgs.msg import BatteryState, Image, LaserScan  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 LINES_MAX, MEMORY_MAX, NATIVE_KB_MAX = 50_000, 8 << 20, 128 << 10
 READERS = {
     msg.RobotReport: Wire.read_report_bytes, msg.FleetLease: Wire.read_lease_bytes,

@@ -24,6 +24,8 @@ from robot_swarm_orch.sim.verification.seed_records import read_records  # noqa:
 from robot_swarm_orch.stops.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.stops.stop_set import StopSet  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 HALL = {
     'site': {
         'name': 'hall', 'nodes': {'p': [0, 2], 'west': [0, 3.8], 'east': [6, 3.8], 'q': [6, -16]},
@@ -117,7 +119,7 @@ def test_a_mistake_is_explained(relays, event, text):
         load_scenario({**HALL, 'relays': relays, 'events': [{'at_s': 1, **event}]})
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_seed_of_swarm_verify_pairs_its_features_with_relays(tmp_path):
     assert main(['verify', '--relays', '--seeds', '1', '--workers', '1', '--first-seed', '5',
                  '--failures', str(tmp_path), '--results', str(tmp_path / 'r')]) == 0
@@ -137,7 +139,7 @@ def test_generated_histories_find_a_planted_bug(plant, finding, first, monkeypat
     assert any(finding in str(History(seed).run()) for seed in range(first, first + 2000))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant, finding, first', [
     (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 9),
     (release_erases_later_stops, 'lacks the stop', 9),

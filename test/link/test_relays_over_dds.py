@@ -75,7 +75,8 @@ class RelayedFleet:
                            f'{robots} are stopped')
 
 
-@pytest.fixture(scope='module', params=['keys', pytest.param('open', marks=pytest.mark.extended)])
+@pytest.fixture(scope='module', params=[
+    'keys', pytest.param('open', marks=pytest.mark.tier('commit'))])
 def fleet(request, new_module_fleet, tmp_path_factory):
     """Return a fleet whose robots have joined."""
     keys = ''

@@ -23,6 +23,8 @@ from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 OUTAGE = {path for relay in 'ab' for path in ((relay, ROBOT), (ROBOT, relay))}
 ANY_SEQ = pytest.mark.parametrize('seq', [None, 1], ids=['unique', 'counter'])
 

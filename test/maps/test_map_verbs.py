@@ -95,7 +95,7 @@ def test_nodes_that_lie_too_near_are_named_and_drawn(tmp_path, capsys):
     assert Path('near.png').is_file()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_show_draws_a_warehouse(capsys):
     status, text = said(capsys, 'show', default_site_file(), '--out', 'hall.png')
     assert status == 0 and 'written to hall.png' in text

@@ -17,7 +17,7 @@ from robot_swarm_orch.raft import segments  # noqa: E402
 from robot_swarm_orch.srv import SubmitOrder  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
 @pytest.fixture(scope='module')
@@ -71,7 +71,7 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
     assert submit(stage, 'after-versions') == OrderState.ACCEPTED
 
 
-@pytest.mark.extended(but='c2')
+@pytest.mark.tier('commit', but='c2')
 @pytest.mark.parametrize('name, changes, words', [
     ('another fleet', {'cluster_id': 'other', 'voters': ['c1']},
      ["two fleets on site_id 'ring'", "cluster 'demo'", 'another site_id']),

@@ -15,7 +15,7 @@ from fleet_rig import Fleet, PATIENCE_S, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.raft import Entry, FileStore, HardState, segments  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 _PR_CAPBSET_DROP, _CAP_DAC_OVERRIDE = 24, 1
 KEPT = 5

@@ -23,7 +23,7 @@ from robot_swarm_orch.types import (  # noqa: E402
     LoadAction, Mode, Order, OrderKind, OrderState, Reason)
 from sensor_msgs.msg import Image  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 
 HOUR_S = 3600.0
 EDGE = '/r001/edge'

@@ -16,7 +16,7 @@ from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E40
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, Reason  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 GO_ON_S = 25.0
 

@@ -9,10 +9,10 @@ import pytest
 
 rclpy = pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
-@pytest.mark.extended(but='single')
+@pytest.mark.tier('commit', but='single')
 @pytest.mark.parametrize('executor', ['single', 'events'])
 @pytest.mark.parametrize('kind, parameters', [
     ('sim', ['robot_count:=2']), ('viz', []), ('action', []), ('gateway', ['port:=0']),

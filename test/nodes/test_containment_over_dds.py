@@ -13,7 +13,7 @@ from fleet_rig import LANE, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState, Reason  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 FAULTY_COORDINATOR = """
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces

@@ -66,7 +66,7 @@ sys.stdin.readline()
 """
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.skipif('fastrtps' not in os.environ.get('RMW_IMPLEMENTATION', 'rmw_fastrtps_cpp'),
                     reason='the profile under test is for Fast DDS')
 def test_a_process_that_joins_hears_those_that_run_before_long():

@@ -18,7 +18,7 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.robot.competing_publishers import has_two_voices  # noqa: E402
 from robot_swarm_orch.types import Reason  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 DEACTIVATE, CLEANUP = 4, 2
 SHUTDOWN = {'active': 7, 'inactive': 6, 'unconfigured': 5}
 
@@ -155,7 +155,7 @@ def test_a_running_robot_may_be_made_more_careful_and_nothing_else(robot):
     assert not weaker.successful and 'restart the node' in weaker.reason
 
 
-@pytest.mark.extended(but='^active')
+@pytest.mark.tier('commit', but='^active')
 @pytest.mark.parametrize('state', SHUTDOWN)
 def test_a_robot_that_its_manager_shuts_down_ends_well(tmp_path, state):
     """Launch starts nothing again that ends with 0."""

@@ -24,6 +24,8 @@ from std_msgs.msg import Header  # noqa: E402
 
 import wire_values as v  # noqa: E402,I100
 
+pytestmark = pytest.mark.tier('commit')
+
 SEEDED = settings(max_examples=200, deadline=None, derandomize=True)
 VOWS = st.lists(st.builds(Vow, v.node, v.numbers, v.node, st.one_of(st.just(inf), v.small)),
                 max_size=3).map(tuple)
@@ -83,7 +85,7 @@ def test_an_invalid_authority_is_rejected(wrong):
         wire.read_grant_bytes(wire.grant_to_send(replace(Grant('r1', 1, 1, 1, 1, 1, ()), **wrong)))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @settings(SEEDED, max_examples=1000)
 @given(STATES, st.data())
 def test_a_damaged_state_passes_only_if_its_message_does(state, draws):

@@ -40,7 +40,7 @@ def wait_for_drop(fleet, watcher, order_id):
                               for line in fleet.events()), 'the drop is in the ground truth')
 
 
-@pytest.mark.extended(but='15')
+@pytest.mark.tier('commit', but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
     """Exit code 0 and not a word, for both signals."""
@@ -96,7 +96,7 @@ def test_an_order_handed_in_by_service_is_answered_after_commit(watcher):
         watcher.until(lambda: watcher.ended('dds-2'), 'the order has ended')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_load_is_fetched_by_its_id_and_redirected_just_before_its_drop(fleet, watcher):
     """The robot waits for a person at each destination, so the change is always in time."""
     def swarm(line):

@@ -47,7 +47,7 @@ from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
 from robot_swarm_orch.telemetry.trail import CoordinatorTrail  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 SITE = 'warehouse'
 GROUPS = ('r001 r002 r003 r004 r005 r006',)
 

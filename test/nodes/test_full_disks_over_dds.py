@@ -163,7 +163,7 @@ class Trial:
 
 @pytest.mark.dds
 @pytest.mark.real_time
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_no_process_ends_and_nothing_is_lost_while_each_disk_is_filled_and_freed(tmp_path):
     with ExitStack() as stack:
         trial = Trial(tmp_path, stack)

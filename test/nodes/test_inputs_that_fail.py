@@ -38,6 +38,8 @@ from input_rig import BEAMS, InputRig  # noqa: E402,I100
 from test_broken_eyes import model  # noqa: E402,F401
 from test_camera_inputs import SeeingDepth  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'concepts' / 'safety.md'
 HEARERS = ('robots, coordinators',
            'edge', 'robot', 'robots', 'robots of the zone', 'everybody', 'all')
@@ -296,7 +298,8 @@ def outcome(key, kind, options, detector):
     return rig.agent.safety.reason.name if rig.base.v == 0.0 else None
 
 
-@pytest.mark.extended(only='look|news|site|view|bids|models|status|stops|robot_state|command')
+@pytest.mark.tier(
+    'commit', only='look|news|site|view|bids|models|status|stops|robot_state|command')
 @pytest.mark.parametrize('topic', HEARD, ids=lambda topic: topic.key)
 def test_a_robot_does_what_the_table_says_when_an_input_fails(topic, model):  # noqa: F811
     """Each reason of a cell is met, and none that it does not name."""

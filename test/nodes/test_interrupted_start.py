@@ -11,6 +11,8 @@ import sys
 import pytest
 from robot_swarm_orch.domain.node_kinds import KINDS
 
+pytestmark = pytest.mark.tier('commit')
+
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 # Sends Ctrl-C when a module is first imported, and then fails as extension modules do.

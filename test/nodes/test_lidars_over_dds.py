@@ -11,7 +11,7 @@ from robot_swarm_orch.sim.hardware.lidars import parse_lidars  # noqa: E402
 from robot_swarm_orch.site.vehicles.footprints import rectangle  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 # The desk is round a corner, because a forklift needs both of its lidars to turn.
 ROOM = {**LANE, 'nodes': {'p': [0, 0], 'a': [2, 0], 'b': [2, 2]},

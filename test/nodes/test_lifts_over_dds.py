@@ -8,7 +8,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 HOUSE = {
     'name': 'house', 'nodes': {'p': [0, -3], 'a': [0, 0], 'l0': [4, 0],

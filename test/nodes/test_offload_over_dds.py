@@ -18,7 +18,7 @@ from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
 
 from test_detector import model_file  # noqa: E402,I100
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 PATIENCE_S = 120.0
 
 
@@ -67,13 +67,13 @@ def test_a_robot_does_without_a_perception_node_that_dies_lags_or_talks_nonsense
     assert rig.go_on(PATIENCE_S, lambda: rig.figure('lanes_blocked') > blocked)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_of_a_ray_cluster_look_too(start):
     start(ray='local', ray_cpu_workers=1)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('ray', ['', 'local'])
 def test_detr_finds_the_person_of_whom_the_robot_is_unsure(start, detr, tmp_path,  # noqa: F811
                                                            ray):

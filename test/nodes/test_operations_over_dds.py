@@ -19,7 +19,7 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.site.loading import unpacked  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
 def table(fleet):
@@ -90,7 +90,7 @@ def test_who_comes_late_hears_the_present_leader_alone(fleet):
     assert {view.leader_id for view in told} == {heir}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     """The leader answers once it is in the log, and refuses what is no street."""
     status, blocked = fleet.swarm('block', '2', '0-1', '--one-way')
@@ -123,7 +123,7 @@ def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path, request):
     assert status == 0 and f'{dead} is not in the group' in said  # asked once more
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
     """Three coordinators and two robots; all coordinators are lost but for one old copy."""
     fleet = Fleet(tmp_path, coordinators=VOTERS, simulation_time=False,
@@ -154,7 +154,7 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
         assert status == 0 and 'after done' in said, said
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_diverged_coordinators_exit_naming_the_command_that_brings_them_back(tmp_path):
     """The files are those of a group in which eb45212d made two of three diverge."""
     shutil.unpack_archive(Path(__file__).parents[1] / 'coordinator/stored/stranded.tar.xz',

@@ -11,7 +11,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.domain.robot_states import Passing  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 SITE = Path(__file__).resolve().parents[2] / 'examples' / 'passing' / 'site.yaml'
 # These also close the left side, where the robot could pass without a further node.

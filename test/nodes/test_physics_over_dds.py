@@ -21,7 +21,7 @@ from robot_swarm_orch.nodes.messages.robot_wire import read_odometry, read_pose 
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_robot_ends_its_order_though_its_wheels_slip(tmp_path):
     """Its odometry is in a frame of its own; the bound on its pose grows only between poses."""
     fleet = Fleet(tmp_path, robots=1, simulation_time=False)

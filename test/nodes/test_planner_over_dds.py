@@ -13,7 +13,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes.coordinator import planner_worker  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, Reason  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 CROSS = {'name': 'cross',
          'nodes': {'x': [0, 0], 'w': [-2, 0], 'e': [2, 0], 'n': [0, 2], 's': [0, -2]},

@@ -22,6 +22,8 @@ from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.versions import first_drawing, next_drawing, site_of, Ways
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 PATIENCE_S = 300.0  # the first start may compile, on a busy machine
 

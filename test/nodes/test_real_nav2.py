@@ -14,7 +14,7 @@ pytest.importorskip('nav2_msgs', reason='nav2_msgs is not installed: it comes wi
 from nav2_rig import IS_INSTALLED, Nav2Fleet, SERVERS  # noqa: E402,I100
 from robot_swarm_orch.types import EmergencyStop, OrderState, Reason  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.extended,
+pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit'),
               pytest.mark.skipif(not IS_INSTALLED, reason='nav2_bringup comes with Nav2')]
 
 
@@ -44,7 +44,7 @@ def test_the_check_measures_a_robot_under_amcl(tmp_path):
     assert 3.0 * found['localisation_error_m'] < found['pose_spread_max_m']
 
 
-@pytest.mark.parametrize('count', [2, pytest.param(50, marks=pytest.mark.slow)])
+@pytest.mark.parametrize('count', [2, pytest.param(50, marks=pytest.mark.tier('rotation'))])
 @pytest.mark.parametrize('driver', ['cmd_vel', 'nav2'])
 def test_two_robots_carry_loads_between_all_docks(tmp_path, driver, count):
     with Nav2Fleet(tmp_path, ('r101', 'r102')) as fleet:
@@ -125,7 +125,7 @@ def phase(fleet):
     return 'driving' if report.speed_mps > 0.3 else ''
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('trouble', TROUBLES)
 def test_orders_end_though_they_are_interrupted_at_ten_moments(tmp_path, trouble):
     with Nav2Fleet(tmp_path) as fleet:

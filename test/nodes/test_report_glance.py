@@ -15,6 +15,8 @@ from robot_swarm_orch.nodes.messages.packed.report_glance import glance, head  #
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 NODES = st.lists(st.integers(0, 4999), max_size=12).map(tuple)
 WORD = st.text('abcdefghijklmnopqrstuvwxyz0123456789_', min_size=1, max_size=20)
 LARGE = st.integers(0, 2 ** 62 - 1)

@@ -11,6 +11,8 @@ import sys
 import pytest
 from robot_swarm_orch.util.exit_deadline import SHUTDOWN_S
 
+pytestmark = pytest.mark.tier('commit')
+
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
 PROGRAM = """

@@ -35,7 +35,7 @@ from tf2_msgs.msg import TFMessage  # noqa: E402
 from visualization_msgs.msg import Marker, MarkerArray  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config'
 DETAILS = 'Route, reserved area, detections'

@@ -15,7 +15,7 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion  # noqa: E402
 from robot_swarm_orch.simtime.state import Command  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 LEASE_S = CoordinatorConfig(node_id='c1', voters=('c1',)).lease_s
 
 
@@ -83,7 +83,7 @@ def test_after_a_reset_the_fleet_works_from_the_start_and_old_data_is_kept(opera
         assert any((fleet.folder / folder).glob('segment-*.log'))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.order('first')
     operator.reasons.clear()
@@ -98,7 +98,7 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.fleet.until_said('coordinator_c1', 'following', 'reason=stalled for')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_robots_stop_when_the_simulator_is_killed(operator):
     topic = topics.CMD_VEL.of_a_robot
     commands = {robot: operator.endpoints.inbox(operator.node, topic, robot=robot)

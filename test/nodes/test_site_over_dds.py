@@ -13,7 +13,7 @@ from fleet_rig import PATIENCE_S, SITE  # noqa: E402,I100
 from robot_swarm_orch.site import load_site  # noqa: E402
 from websockets.sync.client import connect  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 LARGER = {**SITE, 'nodes': {**SITE['nodes'], 'r': [4, 6]}, 'edges': [*SITE['edges'], ['g', 'r']],
           'places': {**SITE['places'], 'dock': ['station', 'r']}}
@@ -67,7 +67,7 @@ def test_a_new_station_is_served_without_a_restart(fleet):
     assert 'a dock' in fleet.swarm('site', 'history')[1]
 
 
-@pytest.mark.extended(but='edge')
+@pytest.mark.tier('commit', but='edge')
 @pytest.mark.parametrize('name', ['coordinator_c1', 'edge'])
 def test_who_starts_with_the_old_file_gets_the_site_from_the_fleet(fleet, name):
     fleet.end(name)

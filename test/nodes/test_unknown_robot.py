@@ -24,6 +24,8 @@ from scipy.spatial.transform import Rotation  # noqa: E402
 from input_rig import InputRig  # noqa: E402,I100
 from test_inputs_that_fail import changed  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 BOX_X_M, BOX_RADIUS_M = 9.0, 0.2
 
 

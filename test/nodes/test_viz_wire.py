@@ -91,7 +91,7 @@ def hundred():
     return drawing
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_scene_of_a_hundred_robots_is_of_bounded_size(hundred):
     """A megabyte a second and a half at 5 Hz, which a wireless link still carries."""
     msg = MarkerWriter(HEADER, 2.4).write(hundred)
@@ -100,7 +100,7 @@ def test_a_scene_of_a_hundred_robots_is_of_bounded_size(hundred):
     assert len(serialize_message(msg)) < 350_000
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_every_marker_is_one_that_rviz_accepts(hundred):
     """Unit quaternions, sizes without zeros, pairs of points, finite numbers, opaque enough."""
     markers = MarkerWriter(HEADER, 2.4).write(hundred).markers

@@ -16,6 +16,8 @@ pytest.importorskip('colcon_core', reason='colcon is not installed')
 from rclpy.serialization import deserialize_message  # noqa: E402,I100
 from robot_swarm_orch.msg import RobotState  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 CONSUMER = Path(__file__).resolve().parents[1] / 'consumer'
 
 

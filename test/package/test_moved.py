@@ -50,7 +50,7 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     assert "No such file or directory: 'none.md'" in done.stderr
 
 
-@pytest.mark.extended(only='^bench|^coordinator|^edge')
+@pytest.mark.tier('commit', only='^bench|^coordinator|^edge')
 @pytest.mark.parametrize('module, name, now', [
     ('edge.allegiance', 'Allegiance', 'edge.cluster_binding:ClusterBinding'),
     ('edge.agent', 'Gear', 'edge.control.driving_direction:DrivingDirection'),

@@ -64,7 +64,7 @@ def test_the_whole_suite_gets_every_tool_and_the_rest_is_named_in_one_line(swarm
 @pytest.mark.parametrize('arguments', [(), ('-n', '0', '-x'), ('--quick', 'test/deploy')])
 def test_the_quick_tier_installs_nothing_and_names_the_flag_for_the_rest(swarm, arguments):
     notice, runs = prepare(swarm, *arguments)
-    assert runs == [] and './swarm test --all' in notice
+    assert runs == [] and './swarm test --ci' in notice
 
 
 def test_tests_that_need_no_tool_start_without_installation_or_notice(swarm):
@@ -72,7 +72,7 @@ def test_tests_that_need_no_tool_start_without_installation_or_notice(swarm):
 
 
 def test_a_selection_by_keyword_installs_nothing_but_names_the_command(swarm):
-    notice, runs = prepare(swarm, '-k', 'authority')
+    notice, runs = prepare(swarm, '--ci', '-k', 'authority')
     assert runs == [] and './swarm setup desk clients vda5050 docs mermaid;' in notice
 
 

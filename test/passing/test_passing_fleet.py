@@ -14,6 +14,8 @@ from robot_swarm_orch.sim.hardware.walking import Walk
 from robot_swarm_orch.sim.process_delays import RandomDelays
 from robot_swarm_orch.types import Reason
 
+pytestmark = pytest.mark.tier('commit')
+
 LEFT_ONLY = (3.0, 0.9)
 MID_PASS_S = 11.5
 PASSES = {
@@ -38,7 +40,8 @@ VARIANTS = ('carton at the right edge', 'one long lane', 'just wide enough', 're
 
 
 @pytest.mark.parametrize('case', [
-    pytest.param(case, marks=[pytest.mark.slow] * (case in VARIANTS)) for case in PASSES])
+    pytest.param(case, marks=[pytest.mark.tier('rotation')] * (case in VARIANTS))
+    for case in PASSES])
 def test_robot_passes_and_loses_only_seconds(case):
     trip = Trip(**PASSES[case])
     assert trip.finish() < 30.0  # 20 s on an empty floor
@@ -92,7 +95,7 @@ def test_robot_that_is_refused_a_node_gives_up_and_passes_when_it_is_free():
     trip.finish()
 
 
-@pytest.mark.parametrize('scheduled', [20, pytest.param(0, marks=pytest.mark.slow)])
+@pytest.mark.parametrize('scheduled', [20, pytest.param(0, marks=pytest.mark.tier('rotation'))])
 def test_robots_from_both_sides_pass_one_after_the_other(scheduled):
     Trip(trips=[('W', 'E2'), ('E', 'W2')],
          coordinator={'schedule_robots_max': scheduled}).finish()
@@ -112,7 +115,7 @@ def test_robots_on_parallel_lanes_take_turns_on_the_floor_between_them():
     parallel_lanes(events=[{'at_s': 0, 'pause': 'r2'}, {'at_s': 7, 'resume': 'r2'}]).finish()
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_robots_that_need_each_others_nodes_to_pass_give_up_without_a_deadlock():
     trip = parallel_lanes()
     trip.advance(25)
@@ -137,7 +140,7 @@ def test_robot_stops_for_a_person_who_steps_into_the_gap_and_then_goes_on():
     assert trip.finish() < 32.0
 
 
-@pytest.mark.parametrize('keys', [pytest.param({}, marks=pytest.mark.slow), POLYGON],
+@pytest.mark.parametrize('keys', [pytest.param({}, marks=pytest.mark.tier('rotation')), POLYGON],
                          ids=['round', 'polygon'])
 def test_robot_returns_to_its_lane_if_the_gap_stays_closed(keys):
     trip = Trip(site=aisle(free_m=LEFT_ONLY, **keys)).into_the_pass(0.3)
@@ -175,7 +178,7 @@ def test_site_change_waits_for_the_end_of_a_pass():
     trip.finish()
 
 
-@pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.slow)])
+@pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.tier('rotation'))])
 def test_late_ticks_and_lost_messages_keep_the_robot_inside_a_narrow_reservation(seed):
     trip = Trip(site=aisle(free_m=(2.2, 0.9)), seed=seed, step_s=0.05, network={'loss_ratio': 0.1})
     trip.advance(7)

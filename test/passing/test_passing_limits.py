@@ -12,6 +12,8 @@ from robot_swarm_orch.edge.passing.surroundings import Surroundings
 from robot_swarm_orch.edge.tick.passing import interrupted_pass
 from robot_swarm_orch.types import Mode, Odometry, Pose, Reason, Sight, STANDSTILL
 
+pytestmark = pytest.mark.tier('commit')
+
 WALLS = [[-6, -6, 26, -5], [-6, 3.2, 26, 4]]
 
 
@@ -91,7 +93,7 @@ def test_walls_beside_a_free_lane_are_not_tracked(monkeypatch):
     assert trip.advance(15, lambda: trip.at.real > 4.0)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('lidars, keys', [
     ('lds01', {}), (['microscan3 front_left', 'microscan3 rear_right'], POLYGON)])
 def test_robot_passes_with_a_short_range_lidar_and_with_two_on_its_corners(lidars, keys):

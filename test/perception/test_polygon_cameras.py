@@ -133,7 +133,7 @@ def test_a_polygon_robot_is_drawn_as_long_and_as_wide_as_it_is():
     assert sizes_m == pytest.approx([0.6, 1.7], abs=0.15)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_long_forklift_stops_with_its_front_short_of_a_person():
     try:
         result = run_scenario(load_scenario({

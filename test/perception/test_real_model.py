@@ -14,7 +14,7 @@ from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.output_decoding import overlap_of
 from robot_swarm_orch.types import Image
 
-pytestmark = pytest.mark.extended
+pytestmark = pytest.mark.tier('commit')
 
 
 def test_it_finds_the_person_where_she_is_and_nobody_without_her(detr):  # noqa: F811

@@ -27,6 +27,8 @@ from robot_swarm_orch.types import Reason
 import stop_causes
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).parents[2]
 FORKLIFTS = yaml.safe_load((ROOT / 'examples/scenarios/forklift_warehouse.yaml').read_text())
 SQUARE = yaml.safe_load((ROOT / 'config/free_zone_site.yaml').read_text())
@@ -78,7 +80,7 @@ def state_of(agent, outside):
             if type(one) in (int, float)}
 
 
-@pytest.mark.extended(but='obstacle')
+@pytest.mark.tier('commit', but='obstacle')
 @pytest.mark.parametrize('cause', stop_causes.CAUSES)
 def test_each_cause_of_a_stop_gives_an_mcap_file_that_replays_exactly(cause, monkeypatch):
     reader = pytest.importorskip('mcap.reader', reason='mcap is not installed')

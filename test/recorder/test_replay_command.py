@@ -23,6 +23,8 @@ from robot_swarm_orch.recorder.replay import Decision, recorded
 from robot_swarm_orch.recorder.what_if import what_if
 from robot_swarm_orch.types import Motion
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def replay(tmp_path, capsys, monkeypatch):

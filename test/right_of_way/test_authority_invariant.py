@@ -14,6 +14,8 @@ z3 = pytest.importorskip('z3', reason='z3-solver is not installed')
 import authority_proof as proof  # noqa: E402,I100
 from smt import verdict  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def broken_claims(step):
     """Return the claims that may not hold after a step, with the solver's verdict."""
@@ -60,7 +62,7 @@ def test_the_invariant_allows_two_robots_that_drive():
             state.body(robot, node), state.lacks(robot, state.last(robot), far)))) == 'sat'
 
 
-@pytest.mark.extended(but='^clear')
+@pytest.mark.tier('commit', but='^clear')
 @pytest.mark.parametrize('name', proof.BROKEN)
 def test_a_step_with_a_rule_left_out_breaks_the_invariant(name):
     assert 'sat' in broken_claims(proof.BROKEN[name]).values()

@@ -128,19 +128,20 @@ def assert_never_collides(size):
     assert (found.states, found.depth) == (size.states, size.depth)
 
 
-@pytest.mark.extended(only='all of these|and a clearance|a hand push and a|second thoughts betw')
+@pytest.mark.tier(
+    'commit', only='all of these|and a clearance|a hand push and a|second thoughts betw')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_no_two_robots_meet_and_the_invariant_holds_in_every_state_with(name):
     assert_never_collides(SEARCHES[name])
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('name', LARGE)
 def test_no_two_robots_meet_and_the_invariant_holds_in_every_large_search_with(name):
     assert_never_collides(LARGE[name])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_forgetting_overtaken_words_leaves_out_nothing_that_can_happen():
     for robots in ((Budget(3), Budget(1)), (Budget(2, boots=1), Budget(1)),
                    (Budget(1, boots=1, clears=1), Budget(1))):
@@ -156,7 +157,7 @@ def test_forgetting_overtaken_words_leaves_out_nothing_that_can_happen():
         assert reached[0] == reached[1]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_leader_that_is_late_has_nothing_to_say_that_was_not_said():
     model = Model(Rules(), (Budget(2, boots=1, clears=1), Budget(1)))
     stale = []

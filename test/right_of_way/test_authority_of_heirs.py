@@ -10,6 +10,8 @@ from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.clearance_guarantees import ClearanceGuarantees
 from succession_model import Model, Parts
 
+pytestmark = pytest.mark.tier('commit')
+
 SEARCHES = {
     'the heir changes its mind': (Budget(0), Budget(3)),
     'the owner wants its node again': (Budget(2), Budget(1)),
@@ -136,7 +138,7 @@ MUTANTS = {
 }
 
 
-@pytest.mark.extended(only='both')
+@pytest.mark.tier('commit', only='both')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_two_bodies_share_a_node_and_never_meet_when(name):
     model, shared = Model(Parts(), SEARCHES[name]), set()
@@ -146,7 +148,7 @@ def test_two_bodies_share_a_node_and_never_meet_when(name):
     assert True in shared
 
 
-@pytest.mark.extended(but='^Joins|^Passes|StartAnew')
+@pytest.mark.tier('commit', but='^Joins|^Passes|StartAnew')
 @pytest.mark.parametrize('mutant', MUTANTS, ids=lambda mutant: mutant.__name__)
 def test_two_bodies_meet_by_code_that(mutant):
     parts = Parts(*(mutant if issubclass(mutant, part) else part for part in Parts()))

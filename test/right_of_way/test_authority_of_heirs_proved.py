@@ -16,6 +16,8 @@ z3 = pytest.importorskip('z3', reason='z3-solver is not installed')
 from authority_proof import BOOL, INT, put, R, Robot  # noqa: E402,I100
 from smt import verdict  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 REAL = z3.RealSort()
 Q, E, D = z3.Int('Q'), z3.Int('E'), z3.Real('D')
 SHAPES = {

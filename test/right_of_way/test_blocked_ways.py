@@ -13,6 +13,8 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.named_areas import part_named, ways_in
 from robot_swarm_orch.types import Blockage
 
+pytestmark = pytest.mark.tier('commit')
+
 COLUMNS, PITCH_M = 5, 2.0
 BAD = NetworkOptions(delay_s_min=0.1, loss_ratio=0.3)
 
@@ -74,7 +76,7 @@ class Aisle:
         return len(self.errands.reached)
 
 
-@pytest.mark.extended(but='street')
+@pytest.mark.tier('commit', but='street')
 @pytest.mark.parametrize('nodes, both_ways, room', [
     (['2,0'], [], (2, 0)), ([], [('1,0', '2,0'), ('2,0', '1,0')], (1.5, 0))],
     ids=['node', 'street'])

@@ -71,7 +71,7 @@ def test_a_robot_at_a_broken_conveyor_makes_way():
     assert result.passed, result.summary()
 
 
-@pytest.mark.extended(only='slow')
+@pytest.mark.tier('commit', only='slow')
 @pytest.mark.parametrize('more', [
     {}, {'r2': {'speed_mps': 0.3, 'yaw_rate_radps': 0.3}},
     {'r1': {'vda5050': True}, 'r2': {'vda5050': True}}], ids=['default', 'slow', 'vda5050'])
@@ -81,7 +81,7 @@ def test_one_plan_lets_two_robots_pass(plans, more):
     assert len(plans) == 1
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_new_leader_plans_again_and_loss_only_delays(plans):
     result = swap(coordinators=3, step_s=0.01, network={'loss_ratio': 0.3},
                   events=[{'at_s': 6, 'kill': 'leader'}])

@@ -44,7 +44,7 @@ def headway_s(fleet):
     return (passed[-1] - passed[0]) / 5.0
 
 
-@pytest.mark.extended(but='network1')
+@pytest.mark.tier('commit', but='network1')
 @pytest.mark.parametrize('network, most_s', [(NetworkOptions(), 2.5), (BAD, 3.0)])
 def test_a_convoy_passes_sooner_than_one_that_waits_for_whole_nodes(network, most_s):
     close_s = headway_s(convoy(6, 30, network=network))
@@ -116,7 +116,7 @@ def test_an_heir_that_a_person_drove_to_another_node_goes_on_from_there(x_m):
     assert len(fleet.errands.reached) == 2
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_nobody_vows_a_node_that_it_needs_again_behind_a_sharp_bend():
     way = [(-2, 0), (-1, 0), (0, 0), (2, 0), (3, 0), (2.1, 1.5), (1.5, 2.5), (1.5, 4), (1.5, 5)]
     close_s, far_s = (Fleet(way, [(way[2 - n], way[8 - n]) for n in range(3)],
@@ -158,7 +158,7 @@ def test_no_heir_is_named_while_a_coordinator_could_not_read_that(monkeypatch):
     assert not fleet.keeper.heirs
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_convoy_that_meets_a_box_backs_out_and_goes_round():
     fleet = Fleet(street(12) + street(12, 2) + [(0, 1), (11, 1)],
                   [((3 - number, 0), (10 - number, 0)) for number in range(3)],
@@ -175,8 +175,8 @@ def test_a_convoy_lets_a_robot_cross_that_cannot_follow():
     assert fleet.world.x[4] < 9 * PITCH_M
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(2, 21))])
 def test_a_crowd_keeps_its_clearance_while_words_come_late_and_robots_start_anew(seed):
     rng, cells = random.Random(seed), [(x, y) for x in range(7) for y in range(7)]

@@ -23,6 +23,8 @@ from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 
+pytestmark = pytest.mark.tier('commit')
+
 SCENARIOS = sorted((Path(__file__).parent / 'scenarios').glob('*.txt'))
 PITCH_M = 1.75
 QUIET = NetworkOptions()
@@ -87,9 +89,9 @@ def run(path, network, seed=1, scheduled=0):
     return cluster, errands, going, within_s
 
 
-@pytest.mark.extended(only='corridor|shared_lane|dead_end|crossing|broken_down')
+@pytest.mark.tier('commit', only='corridor|shared_lane|dead_end|crossing|broken_down')
 @pytest.mark.parametrize('network, scheduled', [
-    pytest.param(QUIET, 0, marks=pytest.mark.slow), (BAD, 0), (BAD, 20)],
+    pytest.param(QUIET, 0, marks=pytest.mark.tier('rotation')), (BAD, 0), (BAD, 20)],
     ids=['quiet', 'bad', 'scheduled'])
 @pytest.mark.parametrize('path', SCENARIOS, ids=lambda path: path.stem)
 def test_everybody_gets_where_they_go(path, network, scheduled):
@@ -102,8 +104,8 @@ def test_everybody_gets_where_they_go(path, network, scheduled):
         assert arrived == sorted(going)
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.slow)])
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.tier('rotation'))])
 def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
     rng = random.Random(seed)
 

@@ -95,7 +95,7 @@ def haunted(monkeypatch):
     return fleet
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_changes_its_mind_only_when_it_has_got_nearer_and_so_arrives(monkeypatch):
     fleet, way, left_s = haunted(monkeypatch), LookAhead.way, []
 
@@ -110,7 +110,7 @@ def test_a_robot_changes_its_mind_only_when_it_has_got_nearer_and_so_arrives(mon
     assert all(before - after > 2.0 for before, after in zip(left_s, left_s[1:]))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatch):
     fleet, sideways = haunted(monkeypatch), set()
     fleet.until(lambda: fleet.world.x[0] > 3.0)

@@ -18,13 +18,15 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import FloorNews, Sighting
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 SCENARIOS = Path(__file__).parent / 'obstacle_scenarios'
 UNSCHEDULED = {'coordinator': {'schedule_robots_max': 0}}
 MIDDLE = 13.9, 0.0  # between b4 and b5
 
 
 def slow(*values):
-    return pytest.param(*values, marks=pytest.mark.slow)
+    return pytest.param(*values, marks=pytest.mark.tier('rotation'))
 
 
 def announce(trial, what, lane=('b4', 'b5'), position=MIDDLE):
@@ -129,14 +131,14 @@ def test_all_robots_get_round_an_obstacle_that_stays(layout, traffic, keys):
     assert trial.until(130.0, trial.is_done)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('stop_m', [0.0, 0.1, 0.7, 1.28, 1.3, 1.7, 1.72, 2.9, 2.96])
 def test_a_robot_turns_back_wherever_in_the_lane_it_has_stopped(stop_m):
     trial = Trial(corridor('ring', 5), 'alone', (10.2 + stop_m, 0.0))
     assert trial.until(80.0, trial.is_done)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('layout, traffic, at, keys', [
     *(('single', traffic, MIDDLE, UNSCHEDULED) for traffic in TRAFFIC),
     ('single', 'both_sides', MIDDLE, {}), ('door', 'both_sides', (12.0, 0.0), {}),

@@ -10,6 +10,8 @@ from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop
 
+pytestmark = pytest.mark.tier('commit')
+
 # A short route along row a and a long one along row c; a node's name is its row and column.
 SHORT, LONG = 'a0 a1 a2 a3 a4 a5', 'a1 b1 c1 c2 c3 c4 c5 b5 a5'
 BACK = 'c3 d3 d2 d1 d0 c0 b0 a0'

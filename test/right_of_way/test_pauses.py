@@ -11,6 +11,8 @@ from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Pause
 
+pytestmark = pytest.mark.tier('commit')
+
 COUNT, PITCH_M = 12, 2.0
 """Nodes of a one-way ring, and the distance between two of them [m]."""
 
@@ -114,7 +116,7 @@ def test_what_keeps_a_robot_is_told():
     assert waits['A'] == 'paused'
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_all_between_two_nodes_is_paused_by_that_name():
     ring_ = Ring()
     dock = ring_.site.areas[0].nodes

@@ -16,6 +16,8 @@ from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.site import load_site
 from small_graphs import one_way_graphs, Reference, restricted_site, site_of, two_way_graphs
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def finish(work):
     """Run a search to its end, and return its result."""
@@ -123,18 +125,18 @@ def test_the_solver_answers_on_one_way_roadmaps():
     assert check_solver(plain_cases((3, 4), one_way_graphs), most=12) > 1500
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_solver_answers_with_close_lanes_areas_robot_types_and_doors():
     assert check_solver(restricted_cases(range(40)), most=8) > 600
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_the_guarantee_is_true_on_larger_roadmaps():
     assert check_guarantee(plain_cases((5,), one_way_graphs))
     assert check_guarantee(restricted_cases(range(100, 1000)))
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_the_solver_answers_every_question_on_all_two_way_roadmaps_of_six_nodes():
     assert check_solver(plain_cases((6,)))
 

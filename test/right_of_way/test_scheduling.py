@@ -304,7 +304,7 @@ def test_an_order_goes_to_the_nearest_robot_although_its_route_passes_a_station(
     assert result.driven_m == pytest.approx(10.0, abs=0.5)
 
 
-@pytest.mark.extended(but='169')
+@pytest.mark.tier('commit', but='169')
 @pytest.mark.parametrize('seed', [23, 65, 169])
 def test_fleets_on_the_tightest_sites_beat_one_robot(seed):
     outcome = run_seed(seed)

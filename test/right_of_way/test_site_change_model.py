@@ -24,6 +24,8 @@ from robot_swarm_orch.edge.site_versions import SiteVersion, VersionCache
 from robot_swarm_orch.site.versions import Drawing
 from robot_swarm_orch.types import Mode
 
+pytestmark = pytest.mark.tier('commit')
+
 OLD, SHARED, NEW = (SimpleNamespace(name=name, hash=number)
                     for name, number in (('old', 1), ('shared', 2), ('new', 2)))
 NAMES = ('r0', 'r1')

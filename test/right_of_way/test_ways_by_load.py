@@ -12,6 +12,8 @@ from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import load_site
 
+pytestmark = pytest.mark.tier('commit')
+
 # Two ways of one length from a to d, by b or by c; from x and y others join them.
 SITE = load_site({
     'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [0, 4], 'd': [4, 4], 'x': [4, -4], 'y': [-4, 4]},
@@ -63,14 +65,14 @@ def leavers(**options):
     return len(left)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_nobody_leaves_a_queue_that_moves_since_the_leader_says_so(monkeypatch):
     assert leavers() == 0
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [])
     assert leavers() >= 5
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_nor_do_robots_that_look_ahead():
     assert leavers(against_cost_s=20) == 0
 

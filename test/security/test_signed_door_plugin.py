@@ -20,7 +20,7 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E40
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.types import DeviceState, OPEN, Order, OrderKind  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.extended]
+pytestmark = [pytest.mark.dds, pytest.mark.tier('commit')]
 PAGE = Path(__file__).resolve().parents[2] / 'docs' / 'how_to' / 'write_a_plugin.md'
 SITE = {'name': 'gated', 'nodes': {'p': [0, 0], 'a': [2, 0], 'd': [4, 0], 'b': [6, 0]},
         'edges': [['p', 'a'], ['a', 'd'], ['d', 'b']], 'devices': {'gate_3': {'nodes': ['d']}},

@@ -34,7 +34,7 @@ from robot_swarm_orch.types import (  # noqa: E402
     Command, CommandKind, EmergencyStop, Grant, GrantStatus, Lease, Mode, Order, OrderKind, Reason)
 from shared_fixtures import discard_after  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 ROBOTS = ('r001', 'r002')
 MUCH = 10 ** 6
 """What an intruder adds to the term, so that a fleet that believes it would never come back."""

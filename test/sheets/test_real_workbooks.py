@@ -13,6 +13,8 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sheets.orders import read_orders, Settings
 from robot_swarm_orch.sheets.reading import FILE_MAX_BYTES
 
+pytestmark = pytest.mark.tier('commit')
+
 openpyxl = pytest.importorskip('openpyxl', reason='openpyxl is not installed')
 xlsxwriter = pytest.importorskip('xlsxwriter', reason='XlsxWriter is not installed')
 

@@ -81,8 +81,8 @@ class Fleet(Cluster):
         return self.judges.violations()
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', (1, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', (1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(2, 8))))
 def test_escape_routes_get_clear_though_words_are_lost_and_the_leader_dies(seed, capsys):
     fleet = Fleet(30, seed, loss_ratio=0.1)

@@ -80,7 +80,7 @@ def told(run, command):
     return answers[0]
 
 
-@pytest.mark.extended(only='upper')
+@pytest.mark.tier('commit', only='upper')
 @pytest.mark.parametrize('site, area', [(hall(), 'east'), (house(), 'upper')],
                          ids=['east', 'upper'])
 def test_work_goes_on_outside_and_waits_inside_without_a_time_out(site, area):
@@ -94,7 +94,7 @@ def test_work_goes_on_outside_and_waits_inside_without_a_time_out(site, area):
     assert ended_s['outside'] < 60 < min(ended_s['inside'], ended_s['in'])
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_loaded_robot_keeps_out_and_takes_another_place_of_its_group():
     site = hall(place_groups={'docks': ['C', 'A']})
     run = run_of(site, [move('o', 'M', 'docks', robot='r1')], [smoke(20, 'east')], duration_s=60,
@@ -102,7 +102,7 @@ def test_a_loaded_robot_keeps_out_and_takes_another_place_of_its_group():
     assert ends_s(run)['o'] and alarms_of(run).robots == {'r2'}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_an_order_whose_route_crosses_the_area_waits_with_its_robot_parked():
     ended_s = ends_s(run_of(
         hall(), [move('across', 'A', 'C', robot='r1'), move('beyond', 'D', 'C', 16)],
@@ -112,7 +112,7 @@ def test_an_order_whose_route_crosses_the_area_waits_with_its_robot_parked():
     assert ended_s['beyond'] < 64 < ended_s['across']
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_whose_refuge_is_outside_works_on():
     site = hall(escape={'refuges': ['p1', 'p3', 'p2']})
     run = run_of(site, [move('o', 'A', 'B', 3)], [smoke(1, 'middle')], robots={'r1': {'at': 'M'}})
@@ -122,7 +122,7 @@ def test_a_robot_whose_refuge_is_outside_works_on():
     assert ends_s(run)['o'] and not alarms_of(run).robots
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_two_alarms_outlast_their_leader_and_end_one_by_one():
     ended_s = ends_s(run_of(
         hall(), [move('middle', 'A', 'M', 3), move('east', 'D', 'C', 3)],

@@ -40,8 +40,8 @@ def mend(fleet, name, faults):
         fleet.restart_robot(name)
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(2, 13))])
 def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
     """While vehicles do wrong, safety is asked; afterwards that all work again."""
@@ -86,8 +86,8 @@ def test_a_disabled_vehicle_is_assigned_no_order():
     assert fleet.robots['r001'].report.order_id
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(2, 8))])
 def test_verify_draws_quirks_and_faults_of_vehicles(seed):
     outcome = run_trial(Trial(seed, 5, FaultOptions(profile='vehicles')))

@@ -12,6 +12,8 @@ from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
+pytestmark = pytest.mark.tier('commit')
+
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 
 
@@ -36,7 +38,7 @@ def run_until(cluster, holds, patience_s):
     return cluster.now_s - start
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_ten_robots_work_without_touching_through_a_killed_leader():
     cluster = Cluster(SITE, 10, seed=3)
     cluster.run(50.0)
@@ -54,7 +56,7 @@ def test_ten_robots_work_without_touching_through_a_killed_leader():
     assert {s.order_id for s in done} == set(cluster.judges.order.dropped)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_it_was():
     def driven(lag_s):
         """Return (reports heard, words heard by neighbours, orders done, distance [m])."""
@@ -79,7 +81,7 @@ def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_
     assert abs(pressed[2] - calm[2]) <= 1 and pressed[3] > 0.95 * calm[3]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_loss_and_delay_cost_time_and_nothing_else():
     network = NetworkOptions(delay_s_mean=0.1, loss_ratio=0.3, duplicate_ratio=0.05,
                              resend_s=0.02)
@@ -113,7 +115,7 @@ def test_without_a_majority_all_robots_come_to_rest_and_go_on_later():
     assert judged(cluster) == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_killed_robot_stops_by_its_watchdog_and_rejoins():
     cluster = Cluster(SITE, 6, seed=11)
     index = cluster.world.index_of['r003']
@@ -137,8 +139,8 @@ def test_one_seed_replays_everything():
     assert end() == end()
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [1, pytest.param(2, marks=pytest.mark.tier('rotation'))])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
     cluster = Cluster(SITE, 1, seed, ClusterOptions(
         backlog=1, coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))

@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """A fleet in virtual time on a ring of curves, with a winding street across."""
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.site.loading import site_in
 from test_site_changes import judged, propose, versions
+
+pytestmark = pytest.mark.tier('commit')
 
 TEXT = """\
 nodes: {a: [0, 0], b: [4, 0], c: [8, 0], d: [12, 0], e: [12, 12], f: [8, 12], g: [4, 12],

@@ -67,7 +67,7 @@ class Fleet:
         return [kind for kind in self.events if kind in ONCE]
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('after_s', [0.0, 1.5])
 @pytest.mark.parametrize('event', ['dock_started', 'dock', 'pick', 'undock_started', 'undock'])
 def test_each_step_completes_once_across_a_crash_of_the_robot(event, after_s):
@@ -83,7 +83,7 @@ def test_each_step_completes_once_across_a_crash_of_the_robot(event, after_s):
     assert done[done.index('dock'):] == ONCE
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('fault, why', [('dock', 'not detected'), ('hang', 'within 6 s')])
 def test_an_order_fails_with_place_and_cause(fault, why):
     fleet = Fleet(fault)
@@ -104,7 +104,7 @@ def test_a_failed_docking_at_the_drop_is_named():
                       why='docking at desk failed (the dock was not detected): check the dock')
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_robot_that_cannot_undock_stays():
     fleet = Fleet('undock')
     fleet.until('pick')
@@ -120,7 +120,7 @@ def test_a_robot_is_stopped_at_the_edge_of_its_space():
     assert 3.5 < fleet.cluster.world.y[0] < 3.65 and 'pick_started' not in fleet.events
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_lost_lease_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -132,7 +132,7 @@ def test_a_lost_lease_cancels_the_maneuver():
     assert fleet.completed() == ['undock', *ONCE]
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
     site = load_site({
         **DRAWING, 'places': {**DRAWING['places'], 'shelf': ['charger', 's'],
@@ -149,7 +149,7 @@ def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
     assert world.battery[0] > 0.201 and world.x[0] == pytest.approx(6.5, abs=0.01)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_two_robots_share_the_same_docks():
     site = load_site({**DRAWING, 'places': {**DRAWING['places'], 'spare': ['parking', 'v']}})
     cluster = Cluster(site, 2, 1, ClusterOptions(
@@ -167,7 +167,7 @@ def test_two_robots_share_the_same_docks():
     assert not cluster.judges.violations()
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_pause_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -179,7 +179,7 @@ def test_a_pause_cancels_the_maneuver():
 
 
 @pytest.mark.parametrize('event', [
-    'dock_started', pytest.param('undock_started', marks=pytest.mark.slow)])
+    'dock_started', pytest.param('undock_started', marks=pytest.mark.tier('rotation'))])
 def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
     fleet = Fleet()
     cluster = fleet.cluster
@@ -194,7 +194,7 @@ def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
     assert fleet.completed()[-len(ONCE):] == ONCE
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('back_m', [0.0, 0.3])
 def test_a_takeover_halts_the_maneuver_and_the_robot_docks_anew_afterwards(back_m):
     fleet = Fleet()
@@ -258,7 +258,7 @@ def test_a_scenario_breaks_a_dock_and_swarm_why_names_place_and_cause():
     assert result.passed, result.summary()
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_swarm_why_says_how_to_free_a_robot_that_cannot_undock():
     scenario = load_scenario({
         'site': DRAWING, 'robots': {'r1': {'at': 'shelf'}}, 'duration_s': 60,
@@ -271,7 +271,7 @@ def test_swarm_why_says_how_to_free_a_robot_that_cannot_undock():
     assert 'cannot undock at shelf: the latch does not open' in why and 'take it over' in why
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_forklift_that_backs_into_an_aisle_docks_there():
     result = run_scenario(load_scenario({
         'site': {**DRAWING, 'robots': {'forklift': {

@@ -49,7 +49,7 @@ def two_halls(doors, is_lock=False):
                       'devices': devices})
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_all_orders_pass_through_a_door_that_shuts_behind_them():
     cluster = Cluster(two_halls({'gate': 1}), 4, 1, OPTIONS)
     seen = set()
@@ -62,7 +62,7 @@ def test_all_orders_pass_through_a_door_that_shuts_behind_them():
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass():
     cluster = Cluster(two_halls({'gate': 1}), 3, 2, OPTIONS)
     cluster.doors.doors['gate'].faults.sticks_until_s = 30.0
@@ -73,7 +73,7 @@ def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_robots_take_the_other_door_while_one_is_out_of_order():
     cluster = Cluster(two_halls({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.doors['north'].faults.sticks_until_s = 1e9
@@ -94,8 +94,8 @@ def test_robots_pass_an_airlock_of_which_one_door_at_most_is_not_shut():
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_door_whatever_fails_and_whoever_leads(seed):
     fail_and_check(Cluster(two_halls({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 150.0)

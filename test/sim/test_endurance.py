@@ -15,7 +15,7 @@ FEW = Endurance(
     warehouse=(('columns', 4), ('blocks', 1), ('charger_every', 9)))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_few_robots_take_turns_at_chargers_and_none_runs_empty_or_waits_too_long():
     result = run(FEW)
     print(result)
@@ -23,7 +23,7 @@ def test_few_robots_take_turns_at_chargers_and_none_runs_empty_or_waits_too_long
     assert min(result.charges) >= 1 and 0.0 < result.least < 0.5 and result.done >= 3
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_thirty_robots_share_four_chargers_over_several_charges_and_outlive_their_leader():
     what = Endurance(duration_s=1800.0, drive_h=0.25, charge_h=0.025, kill_leader_at_s=900.0)
     small = run(what)

@@ -32,7 +32,7 @@ def test_seven_seeds_are_a_covering_array(array):
         assert len(set(values)) == 4 and values.count((True, True)) >= 2
 
 
-@pytest.mark.extended(but='1')
+@pytest.mark.tier('commit', but='1')
 @pytest.mark.parametrize('seed', range(1, ROWS))
 def test_a_row_passes_under_faults_and_uses_its_features(seed):
     outcome = run_combination(seed)
@@ -60,7 +60,7 @@ def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
     assert lines[-1] == '1 of 91 pairs covered, each in at least 2 seeds; 1 refused'
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_product_refuses_only_vehicles_in_free_zones_or_with_lidars():
     assert [name for name, pair in PAIRS.items() if refusal_of(pair)] == [
         'vda5050 + free_zone', 'vda5050 + lidars']
@@ -98,7 +98,7 @@ def test_the_plant_loads_for_a_whole_shift():
     assert scenario.duration_s == 8 * 3600 and scenario.script.orders[-1].at_s > 7.75 * 3600
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_plant_works_through_a_site_change_an_alarm_and_a_dead_robot(monkeypatch):
     monkeypatch.chdir(PLANT)
     shift = yaml.safe_load(Path('shift.yaml').read_text())

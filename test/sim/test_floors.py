@@ -16,7 +16,7 @@ def test_the_example_is_the_site_of_the_trial():
         'write it anew: python -m robot_swarm_orch.sim.floors --write config/two_floors_site.yaml')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_orders_between_floors_end_under_faults_and_nobody_touches_anybody():
     result = run(FloorsTrial(robots=4, duration_s=90.0, across=1.0, backlog=1),
                  {**MEASURES, 'columns': 4})
@@ -25,7 +25,7 @@ def test_orders_between_floors_end_under_faults_and_nobody_touches_anybody():
     assert result.across >= 4 and result.rides >= 4
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_forty_robots_work_on_two_floors_for_half_an_hour_under_faults():
     result = run()
     print(result)

@@ -21,6 +21,8 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import LoadAction, LoadRequest, Motion
 from robot_swarm_orch.viz.shapes import IDLE, MODES, SEVERE
 
+pytestmark = pytest.mark.tier('commit')
+
 SITE = {'nodes': {'a': [0, 0], 'b': [30, 0]}, 'edges': [['a', 'b']]}
 DOOR = {'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0]}, 'edges': [['a', 'b'], ['b', 'c']],
         'places': {'shelf': ['storage', 'a'], 'park': ['parking', 'c']},

@@ -22,6 +22,8 @@ from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Pose
 
+pytestmark = pytest.mark.tier('commit')
+
 EXAMPLE = (Path(__file__).parents[2] / 'examples' / 'gazebo_robots.sdf').read_text()
 MODEL = re.search(r'<model name="r101">.*?</model>', EXAMPLE, re.DOTALL)[0]
 HALL = {'name': 's', 'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [4, 4], 'd': [0, 4]},

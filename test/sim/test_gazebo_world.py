@@ -45,7 +45,7 @@ def sites(folder):
             ROOT / 'config' / 'free_zone_site.yaml', ROOT / 'config' / 'two_floors_site.yaml']
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_worlds_of_seven_sites_are_valid_sdformat(tmp_path):
     command = checker()
     for site in sites(tmp_path):

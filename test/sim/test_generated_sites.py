@@ -21,6 +21,8 @@ from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.verification import generated_trial
 from robot_swarm_orch.sim.verification.generated_trial import run_generated, run_seed
 
+pytestmark = pytest.mark.tier('commit')
+
 SAMPLE = (6, 7, 8, 9, 10, 12, 13, 19)  # a short run of each family, three with faults
 LANE = {'name': 'lane', 'nodes': {'a': [0, 0], 'b': [2, 0], 'c': [4, 0]},
         'edges': [['a', 'b'], ['b', 'c']],
@@ -49,7 +51,7 @@ def verify(monkeypatch, tmp_path, capsys):
     return run
 
 
-@pytest.mark.extended(but='19')
+@pytest.mark.tier('commit', but='19')
 @pytest.mark.parametrize('seed', SAMPLE)
 def test_a_sample_of_seeds_passes(seed):
     outcome = run_seed(seed)
@@ -58,8 +60,8 @@ def test_a_sample_of_seeds_passes(seed):
     assert outcome.record.leader_step_ms > 0.0
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [998, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [998, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                          for seed in (507, 521, 665, 904, 9097, 9250, 11078))])
 def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
     run = Run(load_scenario(generate(seed).scenario), checkers=generated_trial.LivenessCheckers)
@@ -76,7 +78,7 @@ def test_a_lift_rides_although_the_lane_out_of_it_locks_a_station_beside_it():
     assert result.passed, result.summary()
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
     """The leader is made to grant a locked node as if it were a step of the route."""
     edges_ahead = NextUnits.edges_ahead

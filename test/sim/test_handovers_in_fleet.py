@@ -59,7 +59,7 @@ def test_a_load_for_a_conveyor_that_does_not_get_ready_goes_to_the_alternate():
     assert [place for _, place, _ in floor.happened] == [SHELF, OTHER, OTHER]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_without_an_alternate_it_is_put_back_and_the_conveyor_named():
     floor = Floor()
     floor.belt.faults.sticks_until_s = 1e9

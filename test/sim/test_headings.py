@@ -112,7 +112,7 @@ def test_a_path_for_nav2_ends_in_the_yaw_that_comes_next(rules, end):
     assert (last.x_m, last.y_m, last.yaw_rad) == pytest.approx(end)
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_robots_make_way_without_a_lane_that_is_closed_to_them():
     result = run_scenario(load_scenario({
         'site': {'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0], 'd': [9, 0], 'bay': [3, 3],

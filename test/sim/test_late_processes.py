@@ -102,7 +102,7 @@ def test_without_the_fix_a_late_velocity_restarts_the_watchdog(monkeypatch):
     assert overshoot_m({TickPoint.DECIDED: 0.35}) > 0.35
 
 
-@pytest.mark.extended(but='(READ|CHECKED)-default')
+@pytest.mark.tier('commit', but='(READ|CHECKED)-default')
 @pytest.mark.parametrize('config', [DEFAULT, AGILE, HEAVY], ids=['default', 'agile', 'heavy'])
 @pytest.mark.parametrize('point', [TickPoint.READ, TickPoint.DECIDED, TickPoint.CHECKED,
                                    TickPoint.PUBLISHED])
@@ -111,7 +111,7 @@ def test_a_delay_at_any_point_leaves_the_stopping_distance(point, config):
         assert overshoot_m({point: delay_s}, config=config) < config.position_error_m, delay_s
 
 
-@pytest.mark.extended(but='default')
+@pytest.mark.tier('commit', but='default')
 @pytest.mark.parametrize('config', [DEFAULT, AGILE], ids=['default', 'agile'])
 def test_a_watchdog_that_counts_from_the_stamp_bounds_the_harm_of_delays_around_a_publish(config):
     bound_m = overshoot_m({}, config=config) + config.brake_mps2 * config.watchdog_s ** 2 / 4.0
@@ -223,7 +223,7 @@ def episode(seed, duration_s=300.0):
     return _scenario_episode(generate(seed).scenario, seed, duration_s)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_busy_fleet_stays_inside_under_random_delays_but_not_without_the_fix(monkeypatch):
     cluster, _ = episode(10, 45.0)
     assert not cluster.judges.violations() and cluster.world.truth.driven_m > 300.0
@@ -232,7 +232,7 @@ def test_a_busy_fleet_stays_inside_under_random_delays_but_not_without_the_fix(m
     assert cluster.judges.overshoot.violations
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_no_robot_leaves_its_reservation_in_a_long_run():
     wanted_s, done_s = float(os.environ.get('LATE_ROBOT_SECONDS', 50_000)), 0.0
     delays, farthest_m, driven_m = Counter(), 0.0, 0.0

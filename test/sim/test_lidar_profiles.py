@@ -58,7 +58,7 @@ def fault(action, target='r001'):
 
 
 @pytest.mark.parametrize('profile', PROFILES)
-@pytest.mark.extended(but='lds02')
+@pytest.mark.tier('commit', but='lds02')
 def test_a_healthy_lidar_never_stops_a_robot_with_the_right_parameters(profile):
     result, speeds = drive(profile)
     assert result.passed, result.summary()
@@ -73,7 +73,7 @@ def test_quirks_hold_a_robot_whose_parameters_do_not_state_them(profile):
 
 @pytest.mark.parametrize('action', FAULTS)
 @pytest.mark.parametrize('profile', PROFILES)
-@pytest.mark.extended(but='lds02-cover_lidar')
+@pytest.mark.tier('commit', but='lds02-cover_lidar')
 def test_a_failed_lidar_stops_the_robot_until_it_is_repaired(profile, action):
     result, speeds = drive(profile, events=fault(action), duration_s=9)
     assert not result.violations
@@ -89,7 +89,7 @@ def test_a_cover_that_reads_as_inf_is_missed_unless_stated_and_the_checker_finds
 
 @pytest.mark.parametrize('action', FAULTS)
 @pytest.mark.parametrize('position, drives_on', [('front_left', False), ('rear_right', True)])
-@pytest.mark.extended(but='rear_right-True-unplug_lidar')
+@pytest.mark.tier('commit', but='rear_right-True-unplug_lidar')
 def test_a_lidar_that_fails_blinds_only_what_it_alone_covers(position, drives_on, action):
     result, speeds = drive(CORNERS, site=FORKLIFT, events=fault(action, f'r001 {position}'))
     assert result.passed, result.summary()
@@ -110,7 +110,7 @@ def test_a_forklift_that_cannot_see_one_side_does_not_turn_and_says_why():
 @pytest.mark.parametrize('lidars, keys', [
     *((profile, {}) for profile in PROFILES),
     (CORNERS, {'site': FORKLIFT, 'events': [{'at_s': 3, 'unplug_lidar': 'r001 rear_right'}]})])
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_robot_stops_before_a_person(lidars, keys):
     run = prepare(lidars, people=[{'at': [5, -0.2], 'radius_m': 0.1}], duration_s=12, **keys)
     assert not run.finish().violations

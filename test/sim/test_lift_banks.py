@@ -68,14 +68,15 @@ def test_each_lift_of_a_lobby_is_a_passage():
     assert site.passages[ends] == ways[0]
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('cabins', [pytest.param(AROUND, marks=pytest.mark.slow), IN_A_ROW])
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('cabins', [
+    pytest.param(AROUND, marks=pytest.mark.tier('rotation')), IN_A_ROW])
 def test_robots_ride_up_and_down_a_tall_building(cabins):
     site = tower(cabins, floors=12)
     assert travel(site, [('a0', 'desk_a11'), ('b9', 'desk_b2')])[1] == set()
 
 
-@pytest.mark.extended(but='cabins1')
+@pytest.mark.tier('commit', but='cabins1')
 @pytest.mark.parametrize('cabins', [AROUND, IN_A_ROW])
 def test_a_robot_takes_the_one_lift_of_a_lobby_that_works(cabins):
     stuck = {f'lift{number}' for number in range(len(cabins))} - {'lift2'}
@@ -83,7 +84,7 @@ def test_a_robot_takes_the_one_lift_of_a_lobby_that_works(cabins):
     assert used == {'lift2'} and failed <= stuck
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_a_lift_waits_for_a_slow_robot_on_a_lane_that_passes_the_cabin_of_another_level():
     site = tower([(20.0, 0.0)], apart_m=-12.0)
     assert travel(site, [('a0', 'desk_a1')], within_s=250.0, speed_mps=0.3) == ({'lift0'}, set())

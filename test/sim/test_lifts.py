@@ -40,7 +40,7 @@ def house(lifts):
                           'ground': f'{name}_g', 'upper': f'{name}_u'}} for name in lifts}})
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_all_orders_ride_to_the_other_level():
     cluster = Cluster(house({'lift': 1}), 4, 1, OPTIONS)
     cluster.run(300.0, until=lambda: len(cluster.client.done_s) >= 2)
@@ -48,7 +48,7 @@ def test_all_orders_ride_to_the_other_level():
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_robots_take_the_other_lift_while_one_is_out_of_order():
     cluster = Cluster(house({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.lifts['north'].faults.sticks_until_s = 1e9
@@ -70,8 +70,8 @@ def test_a_robot_whose_program_starts_anew_in_the_cabin_rides_on():
     assert cluster.client.done_s and cluster.judges.violations() == []
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.slow)
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_lift_whatever_fails_and_whoever_leads(seed):
     fail_and_check(Cluster(house({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 200.0)

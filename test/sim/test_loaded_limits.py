@@ -16,6 +16,8 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Reason
 from robot_swarm_orch.vda5050.load_actions import LoadActions
 
+pytestmark = pytest.mark.tier('commit')
+
 LIMITS = {'loaded_speed_mps': 1.2, 'loaded_brake_mps2': 0.4}
 MOVE = {'order_id': 'o', 'kind': 'move', 'pick': 'A', 'drop': 'B'}
 

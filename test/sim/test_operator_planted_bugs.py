@@ -94,8 +94,7 @@ BUGS = {
 }
 
 
-@pytest.mark.slow
-@pytest.mark.planted_bugs
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant', BUGS, ids=lambda plant: plant.__name__)
 def test_the_random_operator_finds_a_planted_bug(plant, monkeypatch):
     plant(monkeypatch)

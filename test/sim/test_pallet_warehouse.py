@@ -9,6 +9,8 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'pallet_warehouse'
 SHIFT = {**yaml.safe_load((EXAMPLE / 'shift.yaml').read_text()),
          'site': str(EXAMPLE / 'site.yaml')}
@@ -22,8 +24,8 @@ def test_replicated_coordinators_take_a_coarse_step_only_with_slow_raft_timers()
 
 
 @pytest.mark.parametrize('part', [
-    pytest.param({**OPENING, 'duration_s': 400}, id='opening', marks=pytest.mark.extended),
-    pytest.param({'duration_s': 1000}, id='flows', marks=pytest.mark.slow)])
+    pytest.param({**OPENING, 'duration_s': 400}, id='opening', marks=pytest.mark.tier('commit')),
+    pytest.param({'duration_s': 1000}, id='flows', marks=pytest.mark.tier('rotation'))])
 def test_the_warehouse_works_through_an_amendment_a_failover_and_a_recovery(part):
     result = run_scenario(load_scenario({**SHIFT, **part}))
     assert result.passed and not result.events_skipped, result.summary()

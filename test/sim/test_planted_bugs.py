@@ -33,6 +33,8 @@ from robot_swarm_orch.sim.verification.faults import FaultOptions
 from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.types import Motion, OrderState, OrderStatus
 
+pytestmark = pytest.mark.tier('commit')
+
 SEEDS = 200
 MASK = (1 << 32) - 1
 
@@ -284,9 +286,8 @@ FIRST_SEED = {node_freed_too_early: 3, vote_not_persisted: 24, stale_command_acc
               **dict.fromkeys(IN_RECOVERY, 4)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize('plant', [
-    pytest.param(plant, marks=[pytest.mark.planted_bugs] if plant in SAMPLE else [])
+    pytest.param(plant, marks=pytest.mark.tier('commit' if plant in SAMPLE else 'rotation'))
     for plant in BUGS], ids=lambda plant: plant.__name__)
 def test_a_planted_bug_is_found_for_what_it_is(plant, monkeypatch):
     plant(monkeypatch)

@@ -45,7 +45,7 @@ def world(options, configs=None, **poses):
     return made
 
 
-@pytest.mark.extended(only='gazebo')
+@pytest.mark.tier('commit', only='gazebo')
 @pytest.mark.parametrize('yaw_rad, speed_mps, end_m', [(0.0, 1.0, FRONT_M), (pi, -1.0, REAR_M)])
 def test_a_forklift_fits_an_aisle_and_is_stopped_at_its_own_end(options, yaw_rad, speed_mps,
                                                                 end_m):
@@ -54,7 +54,7 @@ def test_a_forklift_fits_an_aisle_and_is_stopped_at_its_own_end(options, yaw_rad
     assert (made.x[0], made.y[0]) == pytest.approx((5.0 - end_m, 0.0), abs=0.05)
 
 
-@pytest.mark.extended(only='gazebo')
+@pytest.mark.tier('commit', only='gazebo')
 def test_a_forklift_cannot_turn_in_an_aisle_where_a_small_robot_can(options):
     made = world(options, FL=(3.9, 0.0, 0.0), small=(2.3, 0.0, 0.0))
     for _ in range(20):
@@ -63,7 +63,7 @@ def test_a_forklift_cannot_turn_in_an_aisle_where_a_small_robot_can(options):
     assert 0.15 < made.yaw[0] < 0.3 and made.yaw[1] == pytest.approx(1.78, abs=0.05)
 
 
-@pytest.mark.extended(only='gazebo')
+@pytest.mark.tier('commit', only='gazebo')
 @pytest.mark.parametrize('pusher, pushed, apart_m', [
     ('FL', 'small', FRONT_M + SMALL_M), ('FL', 'FL2', FRONT_M + SIDE_M),
     ('large', 'small', LARGE_M + SMALL_M)])
@@ -73,7 +73,7 @@ def test_robots_meet_at_their_true_outlines(options, pusher, pushed, apart_m):
     assert made.x[1] - made.x[0] == pytest.approx(apart_m, abs=0.04)
 
 
-@pytest.mark.extended(only='gazebo')
+@pytest.mark.tier('commit', only='gazebo')
 def test_a_forklift_passes_an_obstacle_within_its_circle_and_is_stopped_by_one_ahead(options):
     made = world(options, FL=(0.0, 10.0, 0.0))
     made.obstacles = Obstacle(1.5, 10.65, 0.2, 'box'), Obstacle(4.0, 10.0, 0.2, 'box')
@@ -93,7 +93,7 @@ def test_a_load_collides_in_mujoco_while_it_is_aboard():
     assert made.x[0] == pytest.approx(5.0 - FRONT_M, abs=0.05)
 
 
-@pytest.mark.extended(only='gazebo')
+@pytest.mark.tier('commit', only='gazebo')
 def test_each_robot_has_its_own_limits(options):
     made = world(options, {'small': replace(RobotConfig(), acceleration_mps2=0.5)},
                  FL=(0.0, 10.0, 0.0), small=(0.0, 15.0, 0.0))
@@ -103,7 +103,7 @@ def test_each_robot_has_its_own_limits(options):
     assert made.v == pytest.approx([0.95, 0.475], abs=0.03)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_forklifts_and_small_robots_do_their_orders(options):
     result = run_scenario(with_physics(load_scenario(FORKLIFTS), **options))
     assert result.passed, result.summary()

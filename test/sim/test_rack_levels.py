@@ -7,6 +7,8 @@ from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.types import LoadAction, OrderState
 
+pytestmark = pytest.mark.tier('commit')
+
 POCKETS = ('west', 'desk', 'bay', 'east')
 SITE = {
     'nodes': {name: [2 * index, y_m] for index, place in enumerate(POCKETS)

@@ -27,6 +27,8 @@ from robot_swarm_orch.sim.verification.random_operator.values import Values
 from robot_swarm_orch.sim.verification.shrinking import shrink
 from robot_swarm_orch.util.sections import Section
 
+pytestmark = pytest.mark.tier('commit')
+
 FINDINGS = sorted((Path(__file__).parent / 'operator_findings').glob('*.yaml'))
 SITE = hall(place_groups={'racks': 'rack_*'})
 

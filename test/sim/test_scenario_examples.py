@@ -13,9 +13,9 @@ SLOW = {'head_on_long_lanes', 'lift_opposite_ways_in_area', 'long_patrol', 'shor
         'narrow_aisles', 'stuck_dispenser', 'person_in_aisle'}
 
 
-@pytest.mark.extended(but='dead_robot|forklift')
+@pytest.mark.tier('commit', but='dead_robot|forklift')
 @pytest.mark.parametrize('path', [
-    pytest.param(path, id=path.stem, marks=[pytest.mark.slow] * (path.stem in SLOW))
+    pytest.param(path, id=path.stem, marks=[pytest.mark.tier('rotation')] * (path.stem in SLOW))
     for path in sorted(EXAMPLES.glob('*.yaml'))])
 def test_the_example_passes(path):
     result = run_scenario(load_scenario(path))

@@ -54,7 +54,7 @@ def ordered(cluster):
             for place in (order.pick, order.drop)}
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [2])
 def test_a_fleet_goes_over_to_a_changed_site_while_it_works(seed):
     cluster = Cluster(SITE, 10, seed)

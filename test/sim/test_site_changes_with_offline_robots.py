@@ -7,6 +7,8 @@ from robot_swarm_orch.coordinator.state.keeper import ABSENT
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
+pytestmark = pytest.mark.tier('commit')
+
 POCKETS = {'P1': ('parking', 0, -3), 'A': ('station', 4, -3), 'P2': ('parking', 0, 3),
            'B': ('station', 16, -3)}
 

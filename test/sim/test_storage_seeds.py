@@ -13,6 +13,8 @@ from robot_swarm_orch.sim.verification.random_operator import trial
 from robot_swarm_orch.sim.verification.seed_records import read_records
 from robot_swarm_orch.site import Site
 
+pytestmark = pytest.mark.tier('commit')
+
 PLAIN_ROW = 7
 
 
@@ -28,7 +30,7 @@ def test_a_combination_moves_pallets_through_both_lanes_and_the_rack(tmp_path, c
     assert main(command) == 0 and '1 of 1 seeds are already' in capsys.readouterr().out
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('owner, name, mutant, finding', [
     (publishing, 'with_position', lambda site, place, parameters: parameters, 'miss'),
     (Site, 'deep_lane_of', lambda *_: None, 'runs into')])

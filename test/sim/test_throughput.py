@@ -13,7 +13,7 @@ FLEET = ['--site', str(Path(__file__).parents[2] / 'config' / 'site.yaml'), '--r
 CHEAP = [*FLEET, '--coordinators', '1', '--no-lasers']
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_fleet_without_lasers_and_with_one_coordinator_does_orders(capsys):
     assert throughput.main([*CHEAP, '--duration', '200', '--settle', '0']) == 0
     assert int(re.search(r'orders/h (\d+)', capsys.readouterr().out)[1]) > 0

@@ -79,7 +79,7 @@ def test_a_robot_backs_out_at_the_end_where_it_came_in(site, start, pick, drop):
     assert drive(site, {'FL1': start}, [{'kind': 'move', 'pick': pick, 'drop': drop}]) < -0.2
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('site', (AISLE, ROUND), ids=('polygon', 'round'))
 def test_robots_that_meet_in_the_aisle_get_past_each_other_and_scheduled_ones_do_not_meet(site):
     work = site, {'FL1': 'SW', 'FL2': 'NW'}, [

@@ -10,6 +10,8 @@ from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from test_scenario_operator import document, LARGER, passed, SITE
 
+pytestmark = pytest.mark.tier('commit')
+
 AGV = {'r1': {'at': 'p1', 'vda5050': True}}
 TWO_FLOORS = {
     'name': 'floors',

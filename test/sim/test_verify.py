@@ -35,7 +35,7 @@ print(json.dumps([out.digest, out.log, out.violations]))
 """
 
 
-@pytest.mark.extended(but='mixed')
+@pytest.mark.tier('commit', but='mixed')
 @pytest.mark.parametrize(('seed', 'profile'), [
     (3, 'mixed'), (5, 'elections'), (7, 'late_words'), (11, 'disks')])
 def test_a_seed_of_each_kind_passes(seed, profile):
@@ -44,8 +44,8 @@ def test_a_seed_of_each_kind_passes(seed, profile):
     assert outcome.faults >= 3 and outcome.orders_done + outcome.orders_cancelled >= 5
 
 
-@pytest.mark.extended
-@pytest.mark.parametrize('runs', [1, pytest.param(2, marks=pytest.mark.slow)])
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('runs', [1, pytest.param(2, marks=pytest.mark.tier('rotation'))])
 def test_a_seed_with_plugins_passes_and_replays_exactly(runs):
     first, *others = (run_trial(Trial(19, 4, QUICK)) for _ in range(runs))
     assert first.violations == [] and all(other.digest == first.digest for other in others)
@@ -58,7 +58,7 @@ def test_a_plugin_failure_that_is_not_reported_is_a_violation():
     assert not plugins.violations(2) and 'but 1 failures' in plugins.violations(1)[0]
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_the_seeds_exercise_every_dispatch_feature():
     missing = set(FEATURES)
     for seed in (19, 44, 49, 4, 9, 14, 29):
@@ -68,14 +68,14 @@ def test_the_seeds_exercise_every_dispatch_feature():
     assert not missing
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', range(1, 41))
 def test_forty_seeds_pass_with_all_faults(seed):
     outcome = run_trial(Trial(seed))
     assert outcome.violations == [], failure_text(outcome, VerifyOptions(), 'test')
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_one_seed_replays_exactly_in_another_process():
     """Two interpreters with different hash seeds, so that no order of a set can matter."""
     def replay(hash_seed):
@@ -157,7 +157,7 @@ def faultless():
     return run_trial(Trial(1, 4, FaultOptions(profile='none', phase_s=(8.0, 9.0))))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_without_faults_nothing_is_hit_and_everything_ends(faultless):
     assert faultless.violations == [] and faultless.faults == 0 and faultless.leader_changes == 0
 
@@ -171,7 +171,7 @@ def test_a_failure_says_how_to_replay_it():
     assert '--faults my.yaml' in replay_command(1, VerifyOptions(faults_file='my.yaml'))
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_failing_seed_makes_the_exit_status_1(monkeypatch, faultless):
     monkeypatch.setattr('robot_swarm_orch.sim.verification.verify.run_trial',
                         lambda trial: replace(faultless, violations=['a thing']))
@@ -201,7 +201,7 @@ def test_impossible_faults_are_refused(wrong):
         FaultOptions(**wrong)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_for_whom_a_ray_cluster_has_no_core_keep_nobody_waiting():
     workers = 2 * os.cpu_count()
@@ -209,7 +209,7 @@ def test_workers_for_whom_a_ray_cluster_has_no_core_keep_nobody_waiting():
     assert list(shared_out(abs, jobs, workers, 'local')) == [-job for job in jobs]
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_the_checkers_read_a_disk_that_is_full():
     outcome = run_trial(Trial(73, 10))
     assert 'full_disk' in outcome.schedule and not outcome.violations

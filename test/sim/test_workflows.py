@@ -73,7 +73,7 @@ def test_a_waiting_robot_is_neither_pushed_away_nor_a_stall():
     assert not fleet.replicas['c1'].stalls()
 
 
-@pytest.mark.extended(only='^drop')
+@pytest.mark.tier('commit', only='^drop')
 @pytest.mark.parametrize('at, then, state, drops', [
     ('pick', 'fail', 'FAILED', None), ('drop', 'fail', 'FAILED', 'storage_01_1_01'),
     ('both', 'continue', 'DONE', 'station_01')])
@@ -98,7 +98,7 @@ def test_after_an_alarm_a_wait_has_its_full_time_again():
     assert run.fleet.statuses['o'].state == OrderState.FAILED
 
 
-@pytest.mark.extended(but='True')
+@pytest.mark.tier('commit', but='True')
 @pytest.mark.parametrize('trigger_s, is_confirmed, state', [
     (2, False, 'DONE'), (500, True, 'DONE'), (500, False, 'FAILED')])
 def test_a_vda5050_vehicle_waits_for_its_trigger_a_confirmation_or_the_time_out(

@@ -9,11 +9,14 @@ import random
 
 from hypothesis import given, settings, strategies as st
 import numpy as np
+import pytest
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import packed, unpacked
 from robot_swarm_orch.site.lock_sets import point_segment_m, segment_segment_m
 from robot_swarm_orch.site.versions import first_drawing, next_drawing, site_of, Ways
+
+pytestmark = pytest.mark.tier('commit')
 
 SIZES = {'footprint_radius_m': 0.5, 'pose_error_m': 0.1}
 RING = {**SIZES, 'name': 'ring', 'nodes': {

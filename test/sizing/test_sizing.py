@@ -161,7 +161,7 @@ def test_every_robot_is_of_the_chosen_type():
         make_study(site, SizingSettings())
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_a_slow_drop_is_measured_as_the_bottleneck():
     settings = SizingSettings(rate=10.0, pick_s=0.0, drop_s=10.0, quick=True)
     measured = measure(make_study(LOOP, settings), Run(COARSE, 2))
@@ -180,7 +180,7 @@ def test_results_are_kept_up_to_a_limit_and_damaged_ones_are_left_out(tmp_path):
     assert len(files.results()) == RESULTS_MAX - 2
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_the_command_gives_the_same_result_on_ray_and_keeps_both(tmp_path):
     path = tmp_path / 'loop.yaml'

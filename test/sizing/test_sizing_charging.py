@@ -36,7 +36,7 @@ def test_a_fleet_starts_spread_over_the_cycle_with_the_chargers_that_it_lacks():
     assert len(SizedFleet(study(charge_h=8.0), 4, adds_chargers=False).chargers) == 1
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_one_slow_charger_limits_how_many_robots_work():
     # It supplies one driving robot: use * working + (2 - working) / 5 = 1. A robot at work stands
     # now and then, so its use is 0.9 to 1.
@@ -45,7 +45,7 @@ def test_one_slow_charger_limits_how_many_robots_work():
     assert 0.6 / 0.8 <= scarce.working <= 0.6 / 0.7
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_orders_wait_while_the_only_robot_charges():
     one = study(battery_h=0.1)
     one = replace(one, demand=replace(one.demand, listed=(('rack', 'dock'),) * 6,
@@ -60,7 +60,7 @@ def write_factsheet(tmp_path, content):
     return path
 
 
-@pytest.mark.slow
+@pytest.mark.tier('rotation')
 def test_vehicles_are_sized_by_their_factsheet(tmp_path):
     path = write_factsheet(tmp_path, {'version': '2.1.0', 'physicalParameters': {
         'speedMax': 0.7, 'accelerationMax': 0.5, 'angularSpeedMax': 0.7}})

@@ -16,6 +16,8 @@ from robot_swarm_orch.standstills.wording import sentence  # noqa: E402
 from stop_causes import CAUSES, provoke, ROBOT  # noqa: E402
 from stop_record_rig import EPOCH_S, recorded_cluster  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def cluster(tmp_path):

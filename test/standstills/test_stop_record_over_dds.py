@@ -14,7 +14,7 @@ from robot_swarm_orch.nodes.messages.standstill_wire import read_page  # noqa: E
 from robot_swarm_orch.srv import GetStandstills  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
 def test_a_stop_is_explained_after_the_coordinator_was_killed(new_fleet):

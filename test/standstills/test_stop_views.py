@@ -20,6 +20,8 @@ from stop_causes import CAUSES, HELD_S, ORDER, ROBOT  # noqa: E402
 from stop_record_rig import answer_from, EPOCH_S, week_old_record, WEEK_S  # noqa: E402
 from virtual_fleet import VirtualFleet  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture(params=CAUSES)
 def truth(request):

@@ -19,6 +19,8 @@ from robot_swarm_orch.sim.verification.stop_operators import StopOperators
 from robot_swarm_orch.stops import stop_set
 from robot_swarm_orch.stops.stop_latch import StopLatch
 
+pytestmark = pytest.mark.tier('commit')
+
 ROBOTS, COORDINATORS = ('r1', 'r2', 'r3'), ('c1', 'c2')
 TICK_S, ACTS_S, LATE_S = 0.1, 5.0, 4.0
 
@@ -104,7 +106,7 @@ def violations(seed):
     return history.judge.violations + found
 
 
-@pytest.mark.parametrize('count', [200, pytest.param(10_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize('count', [200, pytest.param(10_000, marks=pytest.mark.tier('rotation'))])
 def test_no_release_ends_a_stop_that_it_was_not_meant_for(count):
     assert {seed: found for seed in range(count) if (found := violations(seed))} == {}
 

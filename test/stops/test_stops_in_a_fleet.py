@@ -167,7 +167,7 @@ def test_a_stop_in_a_journal_of_format_1_becomes_the_robots_own(tmp_path):
     assert latch.by == '' == StopLatch(journal.load().latch).by
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_swarm_verify_stops_and_releases_a_fleet_under_faults():
     outcome = run_trial(Trial(1, 4, FaultOptions(profile='stops', phase_s=(12.0, 12.0))))
     assert outcome.violations == [] and outcome.stop_acts > 3 and outcome.orders_done > 0

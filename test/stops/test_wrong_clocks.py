@@ -250,7 +250,7 @@ class History:
             f'{name} cannot be released' for name, latch in self.latches.items() if latch.stops]
 
 
-@pytest.mark.parametrize('seeds', [100, pytest.param(10_000, marks=pytest.mark.slow)])
+@pytest.mark.parametrize('seeds', [100, pytest.param(10_000, marks=pytest.mark.tier('rotation'))])
 def test_no_stop_is_ignored_whatever_the_clocks_show(seeds):
     assert {seed: found for seed in range(seeds) if (found := History(seed).run())} == {}
 

@@ -1,12 +1,9 @@
-# The skips that .ci/run accepts (pytest --strict-skips). Any other skip fails the run.
+# The skips that .ci/run accepts (pytest --strict-skips). Any other skip fails the run,
+# but for those of tests in another tier.
 #   tests:   shell pattern for the test id, or for the path of a module that is skipped as a whole
 #   message: a part of the skip's message
 #   why:     why CI cannot or need not run it
 #   when:    always (the default), not x86_64, or not root
-
-- tests: '*'
-  message: 'slow: run it with --slow'
-  why: More seeds and larger searches of tests that do run; together they take an hour.
 
 # The ROS 2 wheels lack these packages. The workflow's jobs in ROS containers have a full ROS 2.
 - tests: test/launch/*

@@ -1,21 +1,27 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 
-"""The suite's rules on retries, skips and slow tests, tried on a small suite with its conftest."""
+"""The suite's rules on retries, skips and tiers, tried on a small suite with its conftest."""
 
+import ast
 from collections import Counter
 from importlib.util import find_spec
 import os
 from pathlib import Path
+import random
+import re
 import shutil
 import subprocess
 import sys
 
 from bootstrap.costs import read_costs
+from bootstrap.rotation import BUDGET_S, divide
 import pytest
-from suite_quick import QuickTier, read_patterns
 from suite_retries import Retries
 from suite_skips import CONDITIONS, read_expected_skips
+from suite_tiers import QUICK, tier_of_file
+
+pytestmark = pytest.mark.tier('commit')
 
 TESTS = Path(__file__).resolve().parents[1]
 XDIST = ('-p', 'xdist.plugin', '-n', '2')
@@ -30,14 +36,23 @@ def test_other():
     runs.append('other')
     assert runs.count('other') > 1
 """
-SKIPS = """
+PASSES = 'def test_it(): pass\n'
+TIERS = """
 import pytest
-@pytest.mark.slow
-def test_slow(): assert False
-@pytest.mark.slow
-@pytest.mark.planted_bugs
-def test_sampled(): pass
+def test_quick(): pass
+@pytest.mark.tier('commit')
+def test_commit(): pass
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('seed', range(4))
+def test_sweep(seed): pass
 """
+# Like ROS's launch_testing, this plugin imports each test file while its folder is listed.
+IMPORTS_EARLY = """
+import runpy
+def pytest_pycollect_makemodule(module_path):
+    runpy.run_path(str(module_path))
+"""
+SKIPS_ITSELF = 'import pytest\npytest.importorskip("absent", reason="no module")'
 
 
 @pytest.fixture
@@ -74,21 +89,18 @@ def test_a_flaky_mark_outside_the_list_is_rejected(run):
     assert status != 0 and 'test/test_a.py::test_a is marked flaky' in output
 
 
-def test_expected_skips_pass_and_the_sample_runs_and_durations_are_written(run, tmp_path):
-    status, output = run('--strict-skips', '--planted-bugs', '--durations-file=out/times.tsv',
-                         test_a=SKIPS)
-    assert status == 0 and '1 passed, 1 skipped' in output, output
+def test_skips_of_other_tiers_are_expected_and_durations_are_written(run, tmp_path):
+    status, output = run('--strict-skips', '--durations-file=out/times.tsv', test_a=TIERS)
+    assert status == 0 and '1 passed, 5 skipped' in output, output
     rows = [line.split('\t') for line in (tmp_path / 'out/times.tsv').read_text().splitlines()]
-    assert {test for wall_s, cpu_s, test in rows if float(wall_s) >= 0.0 <= float(cpu_s)} == {
-        'test/test_a.py::test_slow', 'test/test_a.py::test_sampled'}
+    assert len({test for wall_s, cpu_s, test in rows if float(wall_s) >= 0.0 <= float(cpu_s)}) == 6
 
 
 @pytest.mark.parametrize('workers', [(), pytest.param(XDIST, marks=needs_xdist)],
                          ids=['alone', 'xdist'])
 def test_an_unexpected_skip_of_a_test_or_module_fails_the_run(run, workers):
     status, output = run(
-        '--strict-skips', *workers, test_a=SKIPS,
-        test_b='import pytest\npytest.importorskip("absent", reason="no module")',
+        '--strict-skips', *workers, test_a=TIERS, test_b=SKIPS_ITSELF,
         # This message is expected, but of other tests.
         test_c='import pytest\ndef test_c(): pytest.skip("pypibt is not installed")\n'
                '@pytest.mark.xfail(reason="broken")\ndef test_d(): assert False')
@@ -113,14 +125,47 @@ def test_real_time_tests_share_one_worker_and_the_others_run_at_a_lower_priority
     assert int(a[1]) == int(c[1]) == max(5, os.nice(0))
 
 
-def test_extended_tests_run_only_when_asked_for(run):
-    test = 'import pytest\ndef test_a(): pass\n@pytest.mark.extended\ndef test_b(): pass'
-    assert '1 passed, 1 deselected' in run('--strict-skips', test_a=test)[1]
-    assert '2 passed' in run('--extended')[1]
-    cases = ('import pytest\n@pytest.mark.extended({})\n'
-             '@pytest.mark.parametrize("x", "abc")\ndef test_a(x): assert x != "b"')
-    assert '1 passed, 2 deselected' in run(test_a=cases.format('but="a"'))[1]
-    assert '2 passed, 1 deselected' in run(test_a=cases.format('only="b"'))[1]
+@pytest.mark.parametrize('arguments, passed', [
+    (('--quick', 'test'), 1), (('test',), 2), (('--extended',), 2), (('--full',), 6),
+    (('test/test_a.py::test_sweep',), 4)])
+def test_flags_and_paths_choose_the_tiers(run, arguments, passed):
+    status, output = run(*arguments, test_a=TIERS)
+    assert status == 0 and f'\n{passed} passed' in output, output
+
+
+@pytest.mark.parametrize('option, counts', [
+    ('but="a"', '1 passed, 2 skipped'), ('only="b"', '2 passed, 1 skipped')])
+def test_a_mark_chooses_among_cases(run, option, counts):
+    assert counts in run(test_a=(
+        f'import pytest\n@pytest.mark.tier("commit", {option})\n'
+        '@pytest.mark.parametrize("x", "abc")\ndef test_a(x): assert x != "b"'))[1]
+
+
+def test_a_misspelt_tier_is_rejected(run):
+    status, output = run(test_a=f'import pytest\n@pytest.mark.tier("comit")\n{PASSES}')
+    assert status != 0 and "test/test_a.py::test_it: write tier('commit') or" in output
+
+
+def test_the_turns_run_every_rotating_test_once_and_can_be_repeated(run, tmp_path, monkeypatch):
+    (tmp_path / 'test/suite/costs.tsv').write_text(''.join(
+        f'{BUDGET_S / 2}\ttest/test_a.py::test_sweep[{seed}]\n' for seed in range(4)))
+    seeds = []
+    for turn in '12':
+        monkeypatch.setenv('SWARM_TURN', turn)
+        status, output = run('--ci', '-rp', test_a=TIERS)
+        assert status == 0 and '4 passed, 2 skipped' in output, output
+        assert f'SWARM_TURN={turn} repeats it' in output
+        seeds.append(re.findall(r'PASSED .*test_sweep\[(\d)', output))
+    assert seeds == [['2', '3'], ['0', '1']]
+
+
+@pytest.mark.parametrize('seed', range(5))
+def test_every_test_is_in_one_turn_and_only_a_single_test_exceeds_the_budget(seed):
+    draw = random.Random(seed)
+    costs_s = {f'test_{number}': draw.expovariate(1 / 40) for number in range(200)}
+    groups = divide(costs_s, budget_s=100.0)
+    assert sorted(test for group in groups for test in group) == sorted(costs_s)
+    assert all(len(group) == 1 or sum(map(costs_s.get, group)) <= 100.0 for group in groups)
 
 
 @needs_xdist
@@ -129,25 +174,52 @@ def test_costs_are_recorded_from_workers_and_the_most_expensive_file_starts_firs
     costs.write_text('9\ttest/test_a.py\n7\ttest/test_gone.py\n')
     busy = ('import time\ndef test_it():\n    end_s = time.process_time() + 1.6\n'
             '    while time.process_time() < end_s: pass')
-    status, output = run(*XDIST, '--record-costs', test_a='def test_it(): pass', test_b=busy)
-    assert status == 0 and list(read_costs(tmp_path)) == ['test/test_b.py'], output
+    status, output = run(*XDIST, '--record-costs', test_a=PASSES, test_b=busy)
+    assert status == 0, output
+    assert list(read_costs(tmp_path)) == ['test/test_a.py', 'test/test_b.py']
     assert run('--collect-only')[1].startswith('test/test_b.py::test_it\ntest/test_a.py')
 
 
-def test_the_quick_tier_says_what_it_left_out_and_one_flag_runs_that(run, tmp_path):
-    (tmp_path / 'test' / 'suite' / 'not_quick.yaml').write_text('need a crane: {.: [b]}')
-    status, output = run('--quick', test_a=f'{SKIPS}def test_a(): pass',
-                         test_b='import pytest\n@pytest.mark.extended\ndef test_b(): pass')
-    assert status == 0 and '1 passed, 2 deselected' in output, output
-    assert '1 files that need a crane' in output
-    assert '3 passed, 1 skipped' in run('--all')[1]
+def test_a_file_of_another_tier_is_not_imported_and_is_counted_as_skipped(run, tmp_path):
+    marked = "import pytest\npytestmark = [\n    pytest.mark.tier('commit')]\nimport absent"
+    status, output = run('--junit-xml=result.xml', test_a=TIERS, test_b=marked)
+    assert status == 0 and '1 passed, 6 skipped' in output, output
+    assert '2  tier commit: longer' in output and '4  tier rotation: takes turns' in output
+    assert 'skipped="6" tests="7"' in (tmp_path / 'result.xml').read_text()
+
+
+def test_a_skipped_file_ends_no_run_beside_a_plugin_that_imports_files_early(run, tmp_path):
+    (tmp_path / 'imports_early.py').write_text(IMPORTS_EARLY)
+    status, output = run('-p', 'imports_early', test_a=SKIPS_ITSELF, test_b=PASSES)
+    assert status == 0 and '1 passed, 1 skipped' in output, output
+
+
+def test_no_conftest_skips_while_it_is_imported():
+    """With pytest 7, that skips the whole run."""
+    for path in TESTS.rglob('conftest.py'):
+        for statement in ast.parse(path.read_text(encoding='utf-8')).body:
+            if not isinstance(statement, ast.FunctionDef):
+                assert not re.search(r'skip\(', ast.unparse(statement)), path
+
+
+@pytest.mark.parametrize('workers', [(), pytest.param(XDIST, marks=needs_xdist)],
+                         ids=['alone', 'xdist'])
+def test_a_run_without_tests_fails_with_a_status_that_colcon_does_not_ignore(run, workers):
+    status, output = run(*workers, test_a=SKIPS_ITSELF)
+    assert status == pytest.ExitCode.USAGE_ERROR and 'No test was collected' in output, output
+
+
+def test_a_seed_gives_one_order_within_each_file(run):
+    def order(*arguments):
+        return re.findall(r'test/.*::.*', run('--co', *arguments, test_a=TIERS, test_b=TIERS)[1])
+    plain, shuffled = order(), order('--shuffle=1')
+    assert plain != shuffled == order('--shuffle=1')
+    assert sorted(shuffled[:6]) == sorted(plain[:6])
 
 
 def test_the_quick_tier_has_tests_of_every_package_and_fleets_over_dds():
-    assert [pattern for patterns in read_patterns().values() for pattern in patterns
-            if not any(TESTS.glob(pattern))] == []
     files = set(TESTS.glob('*/test_*.py'))
-    quick = files.difference(*QuickTier().left_out.values())
+    quick = {file for file in files if tier_of_file(file) == QUICK}
     assert {file.parent.name for file in files} - {file.parent.name for file in quick} == {
         'desk'}
     assert {'test_smoke.py', 'test_fleet_over_dds.py'} <= {file.name for file in quick}

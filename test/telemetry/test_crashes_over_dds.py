@@ -13,7 +13,7 @@ from fleet_rig import PATIENCE_S  # noqa: E402,I100
 from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.cli.verbs import insight_verbs  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 BROKEN = """
 import sys

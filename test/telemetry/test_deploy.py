@@ -9,6 +9,8 @@ import subprocess
 import pytest
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 DEPLOY = ROOT / 'deploy'
 

@@ -28,7 +28,7 @@ from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 import yaml  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 ROOT = Path(__file__).resolve().parents[2]
 PROMISED = (

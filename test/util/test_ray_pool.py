@@ -11,6 +11,8 @@ import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.util.ray_pool import LOCAL, shared_out
 
+pytestmark = pytest.mark.tier('commit')
+
 
 def test_without_ray_the_command_that_installs_it_is_named(monkeypatch):
     monkeypatch.setitem(sys.modules, 'ray', None)

@@ -33,7 +33,8 @@ def test_a_vehicle_docks_by_fine_positioning():
 
 
 @pytest.mark.parametrize('is_listed, answers, count', [
-    (False, True, 0), pytest.param(True, True, 3, marks=pytest.mark.slow), (True, False, 3)])
+    (False, True, 0), pytest.param(True, True, 3, marks=pytest.mark.tier('rotation')),
+    (True, False, 3)])
 def test_a_vehicle_that_does_not_take_start_charging_is_left_alone_and_works(
         is_listed, answers, count):
     rig = VdaRig(load_site({**DRAWING, 'places': {'here': ['charger', 'a']}}))

@@ -16,6 +16,7 @@ from robot_swarm_orch.sim.checkers.checks import HoldJudge  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 
 pytestmark = [
+    pytest.mark.tier('commit'),
     pytest.mark.dds,
     pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed'),
     pytest.mark.skipif(not MODULES.exists(),

@@ -23,6 +23,8 @@ from robot_swarm_orch.vda5050.roster import read_roster  # noqa: E402
 from robot_swarm_orch.vda5050.settings import MasterConfig  # noqa: E402
 from robot_swarm_orch.vda5050.state_messages import factsheet  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 MOSQUITTO = shutil.which('mosquitto') or shutil.which('mosquitto', path='/usr/sbin')
 SECURITY = glob('/usr/lib/*/mosquitto_dynamic_security.so')
 needs_mosquitto = pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed')

@@ -15,6 +15,7 @@ from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.evaluation.demo.truth import read_truth  # noqa: E402
 
 pytestmark = [
+    pytest.mark.tier('commit'),
     pytest.mark.dds,
     pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed'),
     pytest.mark.skipif(not MODULES.exists(),

@@ -25,7 +25,7 @@ from test_broker import Server  # noqa: E402
 from test_library_peers import LibraryRig, OPTIONS, pytestmark as needs_library  # noqa: E402
 from test_library_peers import Script  # noqa: E402
 
-pytestmark = [*needs_library, pytest.mark.slow]
+pytestmark = [*needs_library, pytest.mark.tier('rotation')]
 
 VEHICLES, ORDERS_EACH = 5, 10
 ACTIONS = {3: (CommandKind.PICK,), 6: (CommandKind.DROP,)}  # at the end of these orders

@@ -39,6 +39,7 @@ OPTIONS = VehicleOptions(parameters=('stationType=floor', 'loadType=EPAL'))
 PATIENCE_S = 90.0
 
 pytestmark = [
+    pytest.mark.tier('commit'),
     pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed'),
     pytest.mark.skipif(not MODULES.exists() or not shutil.which('node'),
                        reason='the vehicles are not installed: run .ci/vda5050')]

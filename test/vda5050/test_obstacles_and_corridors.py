@@ -12,6 +12,8 @@ from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from test_schemas import schema
 
+pytestmark = pytest.mark.tier('commit')
+
 CARTON = Obstacle(7.0, -0.5, 0.2, 'box')
 TRUCK = [[0.6, 0.3], [-0.4, 0.3], [-0.4, -0.3], [0.6, -0.3]]
 

@@ -16,6 +16,8 @@ from robot_swarm_orch.vda5050.virtual import Faults
 from robot_swarm_orch.vda5050.virtual_body import VirtualForks
 from test_vehicle import driving, joined, words
 
+pytestmark = pytest.mark.tier('commit')
+
 STOP, RELEASE = EmergencyStop('panel', 1, True), EmergencyStop('panel', 2, False)
 SLOW = {'name': 'hall', 'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0]},
         'edges': [['a', 'b'], ['b', 'c', 'both', 0.4]]}

@@ -16,7 +16,7 @@ from fleet_rig import Fleet, PATIENT  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 from test_vehicles_in_scenarios import TWO_FLOORS  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.extended,
+pytestmark = [pytest.mark.dds, pytest.mark.tier('commit'),
               pytest.mark.skipif(MOSQUITTO is None, reason='mosquitto is not installed')]
 
 

@@ -272,7 +272,7 @@ def film():
     return drawings, list(cluster.robots)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_in_a_driving_fleet_every_robot_is_drawn_once_in_every_scene(film):
     drawings, robots = film
     for drawing in drawings[5:]:
