@@ -130,6 +130,8 @@ class KeyFiles:
 
         Files that do not fit together change nothing: `trouble` says so, until they do.
         """
+        if now_s + SETTLES_S < self._due_s < inf:  # the clock was set back
+            self._due_s = now_s + SETTLES_S
         seen = self._looks()
         if seen == self._seen and now_s < self._due_s:
             return False

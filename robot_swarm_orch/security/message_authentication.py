@@ -22,6 +22,11 @@ each session, so nothing counts twice; what was sealed before it listened, or is
 `WINDOW_S`, does not count either. Only words that are kept for who comes later (`Rule.kept`) may
 be old: of some each counts, of others the latest alone (`Rule.latest`). Messages that do no harm
 when they are replayed, such as stops, count whatever the clocks show (`Rule.timeless`).
+
+Clocks may step. A sender whose clock is set back goes on in the session that follows its own,
+which ends the one before. A listener measures the time since it subscribed on a monotonic clock,
+so that moment stays right when its Unix time is corrected. What it remembers of sessions is in
+their senders' time, and no step changes that.
 """
 
 from enum import IntEnum
@@ -42,6 +47,8 @@ _FOOT = Struct('<4sIQIB3s')
 _TAG_SIZE, _ID_SIZE = 8, 4
 _ENTRY = _ID_SIZE + _TAG_SIZE
 _SESSIONS_MAX = 4096
+_STEP_NS = 1_000_000_000  # a sender bridges a smaller step back within its session
+_SESSION_STRIDE = 0x9e3779b9  # large, so that sessions which are numbered 1, 2, 3 are unrelated
 
 
 class Proof(IntEnum):
@@ -100,6 +107,28 @@ def _digest_of(ring: Keyring, topic: str) -> 'blake2b':
     return blake2b(f'{ring.fleet}\0{topic}\0'.encode(), digest_size=32, person=b'swarm word')
 
 
+def _next_session(session: int) -> int:
+    """Return the session in which a sender goes on after its clock was set back."""
+    return (session + _SESSION_STRIDE) & 0xffffffff
+
+
+class _Cutoff(NamedTuple):
+    """A sender's time that earlier messages are rejected by, and when a listener noted it."""
+
+    signed_ns: int = 0
+    elapsed_ns: int = 0  # since the subscription
+
+    def unix_ns(self, since_ns: int) -> int:
+        """Return the cutoff, or when it was noted if a corrected clock shows that it was ahead."""
+        noted_ns = since_ns + self.elapsed_ns
+        return self.signed_ns if self.signed_ns <= noted_ns + _WINDOW_NS else noted_ns
+
+    def raised_to(self, signed_ns: int, since_ns: int, now_ns: int) -> '_Cutoff':
+        """Return the later of this cutoff and a new one."""
+        new = _Cutoff(signed_ns, now_ns - since_ns)
+        return new if new.unix_ns(since_ns) >= self.unix_ns(since_ns) else self
+
+
 class Signer:
     """Seals the words of one publisher."""
 
@@ -113,8 +142,8 @@ class Signer:
 
     def seal(self, data: bytes, now_ns: int) -> bytes:
         """Return a word with its seal; now_ns: Unix time."""
-        if now_ns <= self._last_ns - _WINDOW_NS:  # the clock was set back
-            self._session = (self._session + 1) & 0xffffffff
+        if now_ns <= self._last_ns - _STEP_NS:  # the clock was set back
+            self._session = _next_session(self._session)
         else:
             now_ns = max(now_ns, self._last_ns + 1)
         self._last_ns = now_ns
@@ -156,10 +185,15 @@ class Verifier:
         self._ring, self._rule, self._kind, self._since_ns = ring, rule, kind, since_ns
         self._begun = _digest_of(ring, topic)
         self._newest: Dict[Tuple[bytes, int], int] = {}
-        self._latest_ns = 0
+        self._latest = self._forgotten = _Cutoff()
 
-    def open(self, data: bytes, now_ns: int) -> bytes:
-        """Return the word within a seal; raises Refused, and remembers nothing of it."""
+    def open(self, data: bytes, now_ns: int, elapsed_ns: Optional[int] = None) -> bytes:
+        """
+        Return the content of a signed message; raises Refused.
+
+        now_ns: Unix time. elapsed_ns: the time since the subscription on a monotonic clock; None
+        where Unix time cannot step.
+        """
         at = len(data) - _FOOT.size
         if at < 0 or data[-3:] != SEAL:
             raise self._refusal('unsigned', 'the message is not signed: give its sender a key '
@@ -184,12 +218,18 @@ class Verifier:
         if sealed_ns <= self._newest.get((member.id, session), -1):
             raise self._refusal('replayed', f'a message from {member.name} was replayed or '
                                 'arrived out of order')
+        since_ns = self._since_ns if elapsed_ns is None else now_ns - elapsed_ns
         if not (self._rule.timeless and self._rule.timeless(word)):
-            self._check_time(member, sealed_ns, now_ns)
+            try:
+                self._check_time(member, session, sealed_ns, since_ns, now_ns)
+            except Refused:
+                if not self._rule.kept:  # or a replay would count once a clock matches its time
+                    self._note((sender, session), sealed_ns, since_ns, now_ns)
+                raise
         if self._rule.speaker and self._rule.speaker(word) != member.name:
             raise self._refusal('speaker', f'{member.name} claims to be '
                                 f'{self._rule.speaker(word)!r}')
-        self._note((sender, session), sealed_ns, now_ns)
+        self._note((sender, session), sealed_ns, since_ns, now_ns)
         return word
 
     def _refusal(self, reason: str, text: str) -> Refused:
@@ -211,29 +251,34 @@ class Verifier:
                 at = proofs.find(own.id, at + 1)
         return False
 
-    def _check_time(self, member: Member, sealed_ns: int, now_ns: int) -> None:
+    def _check_time(self, member: Member, session: int, sealed_ns: int, since_ns: int,
+                    now_ns: int) -> None:
         """Raise Refused for a message that may be a replay, judging by its time."""
+        if (member.id, _next_session(session)) in self._newest:
+            raise self._refusal('replayed', f'{member.name} signed it before its clock was set '
+                                'back, and a later message was already received')
         age_ns, is_kept = now_ns - sealed_ns, self._rule.kept
         if age_ns < -_WINDOW_NS or age_ns > _WINDOW_NS and not is_kept:
             raise self._refusal('old', f'{member.name} signed it {age_ns * 1e-9:.0f} s ago by its '
                                 'own clock: the message is old, or the clocks are not '
                                 'synchronized (chrony)')
-        if self._rule.latest and sealed_ns < self._latest_ns - _WINDOW_NS:
+        if self._rule.latest and sealed_ns < self._latest.unix_ns(since_ns) - _WINDOW_NS:
             raise self._refusal('old', f'{member.name} signed it before a message that was '
                                 'already received')
-        if sealed_ns < self._since_ns and not is_kept:
+        if not is_kept and (sealed_ns < since_ns or sealed_ns < self._forgotten.unix_ns(since_ns)):
             raise SignedEarlier(f'{self._kind}.before: {member.name} signed it before this '
                                 'process subscribed')
 
-    def _note(self, who: Tuple[bytes, int], sealed_ns: int, now_ns: int) -> None:
+    def _note(self, who: Tuple[bytes, int], sealed_ns: int, since_ns: int, now_ns: int) -> None:
         """Remember the newest word of a session, and forget sessions that ended long ago."""
         if who not in self._newest and len(self._newest) >= _SESSIONS_MAX:
             kept = sorted(self._newest.items(), key=lambda item: item[1])[_SESSIONS_MAX // 2:]
             self._newest = dict(kept)
             # What is forgotten could come again; so nothing counts that is as old.
-            self._since_ns = max(self._since_ns, min(kept[0][1], now_ns))
+            self._forgotten = self._forgotten.raised_to(kept[0][1], since_ns, now_ns)
         self._newest[who] = sealed_ns
-        self._latest_ns = max(self._latest_ns, sealed_ns)
+        if self._rule.latest:
+            self._latest = self._latest.raised_to(sealed_ns, since_ns, now_ns)
 
 
 def _is_tag(tag: bytes, digest: bytes, key: bytes) -> bool:

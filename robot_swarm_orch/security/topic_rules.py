@@ -14,7 +14,7 @@ from robot_swarm_orch.security.roster import ROLES
 
 
 def _always(data: bytes) -> bool:
-    """Return True, for topics that carry only stops, alarms and releases of named stops."""
+    """Return True, for topics on which no message does harm when it comes late."""
     return True
 
 
@@ -43,7 +43,7 @@ TOPIC_RULES: Mapping[str, Rule] = MappingProxyType({
     'floor_news': Rule(Proof.COMMON, _ROBOTS | _COORDINATORS, _ROBOTS | _COORDINATORS),
     'tracked_vehicles': Rule(Proof.TAGS, _DEVICES | _CLIENTS, _COORDINATORS),
     'models': Rule(Proof.SIGNED, _ROBOTS | _OPERATORS, _ROBOTS | _OPERATORS | _RELAYS,
-                   kept=True),
+                   kept=True, timeless=_always),  # sent once, and ordered by the plan's number
     'look_request': Rule(Proof.TAGS, _ROBOTS, _DEVICES),
     'look_answer': Rule(Proof.TAGS, _DEVICES, _ROBOTS),
     'sensor_view_request': Rule(Proof.TAGS, _CLIENTS, _ROBOTS),

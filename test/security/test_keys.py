@@ -104,6 +104,14 @@ def test_a_new_key_speaks_once_the_others_know_it(folder):
     assert not files.look(100.0)
 
 
+def test_a_clock_that_is_set_back_does_not_delay_a_new_key(folder):
+    files = KeyFiles(str(folder), 'hall', ['r1'])
+    old = files.ring.own[0].id
+    KeyAuthority(folder).rotate(['r1'], until_s=10_000.0)
+    assert files.look(7200.0) and not files.look(10.0)
+    assert files.look(10.0 + SETTLES_S) and files.ring.own[0].id != old
+
+
 def test_a_revoked_member_is_unknown_to_the_others_and_says_so_itself(folder):
     others, thief = (KeyFiles(str(folder), 'hall', [name]) for name in ('c1', 'r2'))
     shutil.copy(folder / 'r2.key', folder / 'kept')

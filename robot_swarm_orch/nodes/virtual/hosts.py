@@ -60,7 +60,8 @@ class Hosts:
     def guard(self, member: str, wire: Wire) -> Optional[Guard]:
         """Return what signs and verifies messages for a member."""
         files: Any = SimpleNamespace(ring=self._rings.get(member))
-        return Guard(files, wire, self.domain.unix_ns) if self._rings else None
+        clock = self.domain.unix_ns  # it never steps
+        return Guard(files, wire, clock, clock) if self._rings else None
 
     def link_keys(self, member: str, peer_role: str) -> LinkKeys:
         """Return the keys of a member's link."""
