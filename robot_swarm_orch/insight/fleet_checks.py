@@ -17,12 +17,13 @@ from robot_swarm_orch.insight.picture import Picture
 from robot_swarm_orch.insight.robot_causes import no_lease
 from robot_swarm_orch.insight.stalls import stalls_in
 from robot_swarm_orch.site.named_areas import closed_parts
-from robot_swarm_orch.util.clock_skew import ALIKE, SIMULATED_S
+from robot_swarm_orch.util.clock_skew import ALIKE, SET_CLOCK, SIMULATED_S
 from robot_swarm_orch.util.wording import counted
 
 # Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
 CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
 QUEUE_BOUND, QUEUE_SHARE = 1000, 0.8
+_YEAR_S = 365.25 * 86_400
 _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
 _RELIEVE = ('the process is short of CPU time: if this persists, stop other programs on its '
             'machine, give it a dedicated core, or host fewer robots per process')
@@ -150,7 +151,9 @@ def one_name_each(facts: Facts) -> List[Finding]:
 def clocks(facts: Facts) -> List[Finding]:
     """Compare the stamps of robots and coordinators with when their messages came."""
     offsets, than = facts.picture.offsets_s, 'this machine'
-    simulated = {name for name, offset in offsets.items() if abs(offset) > SIMULATED_S}
+    # There are offsets only while nothing publishes /clock, so simulated time stands still.
+    simulated = {name for name, offset in offsets.items()
+                 if offset > SIMULATED_S and name not in facts.picture.running_clocks}
     if simulated and len(simulated) < len(offsets):
         return [Finding(Level.ERROR, f'{listed(simulated)} use simulated time, the others real '
                         'time', ALIKE)]
@@ -176,6 +179,11 @@ def _alike(offsets: Mapping[str, float], common: float) -> bool:
 def _clock(whose: str, behind_s: float, than: str) -> Finding:
     """Return the finding that a clock is behind that of others, or ahead."""
     way = 'behind' if behind_s > 0.0 else 'ahead of'
+    if abs(behind_s) > SIMULATED_S:
+        return Finding(
+            Level.ERROR,
+            f'the clock of {whose} is {abs(behind_s) / _YEAR_S:.0f} years {way} that of {than}',
+            f'compare `date` on these computers, and {SET_CLOCK}')
     return Finding(
         Level.ERROR if abs(behind_s) >= CLOCK_ERROR_S else Level.WARN,
         f'the clock of {whose} is {abs(behind_s):.1f} s {way} that of {than}, or its messages '

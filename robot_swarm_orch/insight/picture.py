@@ -80,6 +80,7 @@ class Picture:
     coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
     stops: the emergency stops in force. leading_s: for how long the leader has led, if known.
     all_obstacles: also people and new obstacles, if the leader was asked for them.
+    running_clocks: the senders whose stamps were seen to advance.
     """
 
     site_id: str
@@ -113,6 +114,7 @@ class Picture:
     links: Links = field(default_factory=Links)
     leading_s: float = inf
     all_obstacles: Tuple[ReportedObstacle, ...] = ()
+    running_clocks: FrozenSet[str] = frozenset()
 
     @property
     def is_paused(self) -> bool:

@@ -3,8 +3,8 @@
 """
 Error messages for timestamps that do not match the receiver's clock.
 
-Clocks that run apart are set alike by NTP. But no clock is wrong by years: then one side has
-simulated time (`use_sim_time`) and the other one has not, and no NTP helps.
+Clocks that run apart are set alike by NTP. A difference of years has two causes, which one stamp
+cannot tell apart: a clock that was never set, or simulated time (`use_sim_time`) on one side only.
 """
 
 SIMULATED_S = 1e8
@@ -19,18 +19,21 @@ NO_SIMULATOR = ('simulation_time is true, but no simulator of this site publishe
 ALIKE = ('set use_sim_time to the same value on both sides, and if it is true, make sure that '
          '/clock is published')
 
+SET_CLOCK = ('set the wrong clock with chrony (`chronyc makestep`); without a clock battery, a '
+             'computer starts in 1970')
+
 
 def ahead_words(ahead_s: float) -> str:
     """Return how a stamp stands to the clock, such as `1.5 s in the future`."""
     if ahead_s > SIMULATED_S:
-        return 'in real time, but this node uses simulated time (use_sim_time)'
+        return 'years in the future: the clock here was never set, or use_sim_time is true here'
     if ahead_s < -SIMULATED_S:
-        return 'in simulated time, but this node uses real time (use_sim_time)'
+        return "years in the past: the sender's clock was never set, or it has use_sim_time true"
     return f'{abs(ahead_s):.1f} s in the {"future" if ahead_s > 0.0 else "past"}'
 
 
 def remedy(ahead_s: float) -> str:
     """Return what to do about a stamp that far ahead."""
     if abs(ahead_s) > SIMULATED_S:
-        return ALIKE
+        return f'{SET_CLOCK}. In a simulation, {ALIKE}'
     return 'synchronize the clocks of both computers (NTP, chrony)'

@@ -58,6 +58,17 @@ def test_simulated_time_is_told_from_a_wrong_clock():
     assert 'r2 use simulated time' in finding.text and 'use_sim_time' in finding.remedy
 
 
+@pytest.mark.parametrize('offsets_s, text', [
+    ({'r1': 0.0, 'r2': 1.8e9, 'c1': 0.0}, 'clock of r2 is 57 years behind'),
+    (dict.fromkeys(('r1', 'r2', 'c1'), -1.8e9), 'clock of this machine is 57 years behind'),
+    (dict.fromkeys(('r1', 'r2', 'c1'), 1.8e9), 'clock of this machine is 57 years ahead')])
+def test_a_running_clock_in_1970_is_not_taken_for_simulated_time(offsets_s, text):
+    finding = found('clocks', healthy(picture=picture(
+        report('r1'), offsets_s=offsets_s, running_clocks=frozenset(offsets_s))))
+    assert text in finding.text and 'chronyc' in finding.remedy
+    assert 'use_sim_time' not in finding.text + finding.remedy
+
+
 @pytest.mark.parametrize('environment, words', [
     ({'ROS_AUTOMATIC_DISCOVERY_RANGE': 'OFF'}, 'is OFF'),
     ({'ROS_LOCALHOST_ONLY': '1'}, 'ROS_LOCALHOST_ONLY is set'),

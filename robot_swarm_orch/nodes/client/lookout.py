@@ -95,6 +95,7 @@ class Lookout:
         self._presence_in = self._inbox(topics.PRESENCE) if presence else None
         self._safety_in, self._grants_in = {}, {}
         self._reports, self._offsets, self._boots = {}, {}, {}
+        self._first_stamps, self._running_clocks = {}, set()
         self._safeties, self._grants, self._statuses = {}, {}, {}
         self._lacks, self._members = {}, {}
         self._processes, self._leaders, self._logs = {}, [], set()
@@ -209,14 +210,16 @@ class Lookout:
             return
         stamp_s, robot, boot_id = found
         self._reports[robot] = (data, now_s)
-        self._note_offset(robot, ros_s - stamp_s)
+        self._note_stamp(robot, stamp_s, ros_s)
         boots = self._boots.setdefault(robot, [])
         if (not boots or boots[-1] != boot_id) and len(boots) < _CHANGES_MAX:
             boots.append(boot_id)
 
-    def _note_offset(self, name, offset_s):
-        """Keep the offset that is nearest to none: the others had to wait somewhere."""
-        known = self._offsets.get(name)
+    def _note_stamp(self, name, stamp_s, ros_s):
+        """Note whether a sender's clock runs, and its least offset: the others include waits."""
+        if stamp_s > self._first_stamps.setdefault(name, stamp_s):
+            self._running_clocks.add(name)
+        known, offset_s = self._offsets.get(name), ros_s - stamp_s
         if known is None or offset_s < known:
             self._offsets[name] = offset_s
 
@@ -227,7 +230,7 @@ class Lookout:
         self._lease, self._lease_s = lease, now_s
         self._reign.hear_lease(lease)
         self._alive.add(lease.leader_id)
-        self._note_offset(lease.leader_id, ros_s - seconds_of(msg.header.stamp))
+        self._note_stamp(lease.leader_id, seconds_of(msg.header.stamp), ros_s)
         if lease.group_id and lease.term < self._terms.get(lease.group_id, 0):
             return  # a deposed leader's last leases are no second fleet
         self._terms[lease.group_id] = lease.term
@@ -313,7 +316,8 @@ class Lookout:
              if now_s - heard_s < _PROCESS_GONE_S}, doors if fresh else {}, simulation,
             {name: word for name, (word, heard_s) in self._members.items()
              if now_s - heard_s < _PROCESS_GONE_S}, self._rejected(),
-            tuple(self._stops.held(fleet_s)), self._links.links(now_s), self._leading_s)
+            tuple(self._stops.held(fleet_s)), self._links.links(now_s), self._leading_s,
+            running_clocks=frozenset(self._running_clocks))
 
     def _rejected(self) -> dict:
         """Return why robots and the leader reject each other, by robot."""
