@@ -9,11 +9,14 @@ It never changes the fleet state: it proposes batches, and speaks after they are
 
 One batch of decisions is in flight at a time, so each decision sees the outcome of the one before.
 Orders that come in are facts, not decisions: they are proposed at once.
+
+Its parts refer back to it only weakly, so that the state of a term is freed when the term ends.
 """
 
 from dataclasses import replace
 from itertools import chain
 from math import inf
+from weakref import proxy
 
 from robot_swarm_orch.coordinator import amendments
 from robot_swarm_orch.coordinator.assignment.availability import Availability
@@ -62,6 +65,7 @@ from robot_swarm_orch.site.node_names import lane_name
 from robot_swarm_orch.types import (
     ButtonPress, content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind,
     OrderState)
+from robot_swarm_orch.util.weak_methods import weakly
 from robot_swarm_orch.util.wording import first_few
 
 # Robots wait at a door until all have heard of them, so that is told so often, for so long [s].
@@ -88,7 +92,8 @@ class Leader:
         self.handovers = Handovers(parts.site, term, parts.config, now_s)
         self.traffic = self._new_traffic()
         self.commanding = RobotCommands(parts, state, self.reports, self.handovers,
-                                        self._is_paused, term, now_s, self._is_out_of_turn)
+                                        weakly(self._is_paused), term, now_s,
+                                        weakly(self._is_out_of_turn))
         self._watch_stalls()
         self.questions = Questions(state, term)
         self.back_pressure = BackPressure(parts.robot.report_period_s,
@@ -104,7 +109,7 @@ class Leader:
         self._orders_proposed = {}
         self._in_flight = 0
         self._stranding = 0  # the entry that last proposed to strand a load
-        self._grants = GrantSending(self._is_lossy)
+        self._grants = GrantSending(weakly(self._is_lossy))
         self._digest_due = 0
         self._memory = IdRetention(parts.config, state)
         self._mileage = Mileage(state.time_ms)
@@ -118,35 +123,35 @@ class Leader:
         self.panels = FirePanels(state, self.node_id, term, now_s)
         self._clearing = ObstacleClearing(parts.floor, term)
         self.requests = Requests(parts, state, self.reports, self.changing, self.panels,
-                                 self.questions, self.commanding.to_place, self._is_coming,
-                                 self._lane_guard)
-        self.buttons = Buttons(parts, state, term, self.submit, self.operate)
+                                 self.questions, self.commanding.to_place, weakly(self._is_coming),
+                                 weakly(self._lane_guard))
+        self.buttons = Buttons(parts, state, term, weakly(self.submit), weakly(self.operate))
         self._timeouts = ConfirmationTimeouts(state)
         self._take_over()
 
     def _new_traffic(self):
-        parts = self._parts
+        parts, state = self._parts, self.state
         schedule = parts.timed_moves and ScheduleInputs(
-            parts.timed_moves,
-            lambda number: itinerary_of(self.availability, self.dispatch.fleet.charging.plan,
-                                        number),
-            parts.config.schedule_robots_max, parts.plan_runner, lambda: bool(self.state.alarms),
-            parts.show_life)
+            parts.timed_moves, weakly(self._itinerary), parts.config.schedule_robots_max,
+            parts.plan_runner, lambda: bool(state.alarms), parts.show_life)
         self.lane_access = LaneAccess(parts.site, self.state)
         return Traffic(parts.site, parts.robot, parts.config, self.keeper, travel=parts.travel,
                        pauses=self.state.pauses, devices=self.devices, units=parts.units,
                        obstacles=parts.floor, schedule=schedule, containment=parts.containment,
                        lane_access=self.lane_access if parts.site.deep_lanes else None)
 
+    def _itinerary(self, number):
+        return itinerary_of(self.availability, self.dispatch.fleet.charging.plan, number)
+
     def _watch_stalls(self):
         parts = self._parts
-        self.stall_monitor = StallMonitor(self, parts.planner, parts.floor,
+        self.stall_monitor = StallMonitor(proxy(self), parts.planner, parts.floor,
                                           parts.config.obstacle_alert_s)
 
     def _begin_dispatch(self):
         self.availability = Availability(self._parts, self.state, self.reports, self.batteries,
                                          self.commanding.why_not_begin)
-        self.availability.waits = ExpectedWaits(self.availability, self.traffic.scheduling)
+        self.availability.waits = ExpectedWaits(proxy(self.availability), self.traffic.scheduling)
         self.dispatch = Dispatch(self.availability, self.commanding.to_place, self.term)
         self.evacuation = Evacuation(self.availability)
         self._needs_new_dispatch = False

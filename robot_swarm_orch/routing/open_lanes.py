@@ -17,6 +17,7 @@ from scipy.sparse import csr_matrix
 from scipy.sparse.csgraph import breadth_first_order, connected_components
 
 _GOALS_KEPT = 64
+_SETS_KEPT = 8
 _LARGE_NODES, _LARGE_OF_SITE, _LARGE_OF_LARGEST = 5, 0.2, 0.5
 """A large component has this many nodes, and these shares of the site and of the largest one."""
 
@@ -32,7 +33,8 @@ class OpenLanes:
         self._back = csr_matrix((np.ones(len(lanes)), (lanes[:, 1], lanes[:, 0])),
                                 shape=(node_count, node_count))
         self._used = len(np.unique(lanes))
-        self._cut_off: Dict[int, FrozenSet[int]] = {}
+        self._source_bits: Dict[int, bytes] = {}
+        self._cut_off: BoundedDict[int, FrozenSet[int]] = BoundedDict(_SETS_KEPT)
         self._following: BoundedDict[int, np.ndarray] = BoundedDict(_GOALS_KEPT)
 
     @cached_property
@@ -67,11 +69,20 @@ class OpenLanes:
         """Return for each node whether a route leads to a component of at least some size."""
         return self.sources(np.flatnonzero(self.sizes >= least).tolist())
 
+    def is_cut_off(self, node: int, goal: int) -> bool:
+        """Return whether no route leads from a node to a goal; keeps a bit per node and goal."""
+        component = self.component(goal)
+        if component not in self._source_bits:
+            bits = np.packbits(self.sources([goal]), bitorder='little')
+            self._source_bits[component] = bits.tobytes()
+        return not self._source_bits[component][node // 8] & (1 << node % 8)
+
     def cut_off_from(self, goal: int) -> FrozenSet[int]:
-        """Return the nodes from which no route leads to a goal."""
+        """Return the nodes from which no route leads to a goal, which can be nearly all."""
         component = self.component(goal)
         if component not in self._cut_off:
             self._cut_off[component] = frozenset(np.flatnonzero(~self.sources([goal])).tolist())
+        self._cut_off.move_to_end(component)
         return self._cut_off[component]
 
     @cached_property

@@ -15,6 +15,7 @@ from math import inf
 from typing import (
     Any, Collection, Dict, FrozenSet, Iterable, Iterator, List, Mapping, Optional, Protocol,
     Sequence, Tuple)
+from weakref import proxy
 
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
@@ -112,7 +113,7 @@ class Availability(RobotFacts):
         """Take the arguments of RobotFacts, and start with nothing closed."""
         super().__init__(*facts)
         self.stays = Stays(self.state, self.site)
-        self.deep_lanes = DeepLanes(self)
+        self.deep_lanes = DeepLanes(proxy(self))  # a cycle would outlive the leader
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
         self.waits: Optional[Waits] = None

@@ -20,6 +20,7 @@ from robot_swarm_orch.coordinator.right_of_way.units import Units
 from robot_swarm_orch.routing.planning import turn_cost_s
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import Nodes, Reason
+from robot_swarm_orch.util.weak_methods import weakly
 
 _QUEUE_S = 0.1
 """Allowance for queues between two processes on a busy machine [s]."""
@@ -54,7 +55,7 @@ class GrantTiming:
         self._lookahead_m = lookahead_m
         self._xy: List[List[float]] = site.xy.tolist()
         self.hurried: Container[int] = ()
-        self._turns_on = lru_cache(_BASES_KEPT)(self._find_turns)
+        self._turns_on = lru_cache(_BASES_KEPT)(weakly(self._find_turns))
 
     def is_short(self, request: ReservationRequest) -> bool:
         """Return whether a robot wants more than it has, and will soon need it."""

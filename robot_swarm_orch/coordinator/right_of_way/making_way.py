@@ -24,6 +24,7 @@ from robot_swarm_orch.coordinator.right_of_way.situation import Situation
 from robot_swarm_orch.coordinator.right_of_way.wait_graph import deadlocked, WaitGraph
 from robot_swarm_orch.routing.move_graph import MoveGraph
 from robot_swarm_orch.types import Nodes, Reason
+from robot_swarm_orch.util.weak_methods import weakly
 
 ADVICE = 'deadlock resolution'
 """The name of this part in `coordinator/containment.py`."""
@@ -51,7 +52,7 @@ class MakingWay:
         self._situation, self._scheduling = situation, scheduling
         self._watch = ProgressWatch(requests, waits, lambda robot: (
             situation.waits_with_reason(robot) or scheduling.awaits_route(robot)))
-        self.advisor = Advisor(graph.site, self._neighbours, cost_s, admit,
+        self.advisor = Advisor(graph.site, weakly(self._neighbours), cost_s, admit,
                                situation.obstructions.barred_to, restrictions.closed_to)
         self.resolution = DeadlockResolution(graph, requests, situation, self._watch, cost_s)
         self._due_s = 0.0

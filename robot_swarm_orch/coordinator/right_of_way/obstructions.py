@@ -108,7 +108,7 @@ class Obstructions:
         robot, goal, site = request.number, request.report.goal, self._site
         if (not self.nodes or not site.is_point(goal)
                 or request.end in site.guards or request.end in site.escape  # no place to wait
-                or node not in self.open_to(robot).cut_off_from(goal)):
+                or not self.open_to(robot).is_cut_off(node, goal)):
             return None
         if robot not in self._causes or self._causes[robot][0] != goal:
             self._causes[robot] = goal, next((
@@ -124,6 +124,8 @@ class Obstructions:
         if not self.nodes:
             return barred
         lanes = self.open_to(robot)
-        traps = (lanes.cut_off_from(request.goal) if self._site.is_point(request.goal)
-                 else lanes.traps)
+        has_goal = self._site.is_point(request.goal)
+        if has_goal and lanes.is_cut_off(request.end, request.goal):
+            return barred
+        traps = lanes.cut_off_from(request.goal) if has_goal else lanes.traps
         return barred if request.end in traps else barred | traps if barred else traps
