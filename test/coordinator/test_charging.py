@@ -19,6 +19,7 @@ from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind
 from view_rig import CONFIG, View
+from work_counts import count_calls
 
 
 @lru_cache
@@ -104,6 +105,14 @@ def test_no_charger_is_given_twice_or_while_somebody_stands_there_and_the_lowest
     trip = 0.003  # the trip to a charger counts too, and costs at most this
     assert all(low[name] <= low[other] + trip for name in sent for other in set(low) - sent
                if low[other] > trip), 'one that cannot reach a free charger waits for its nearest'
+
+
+def test_chargers_that_robots_are_leaving_cost_one_scan_of_the_fleet():
+    site = hall()
+    forecast = Forecast(View(site, range(4)))
+    none, one, every = (count_calls(lambda: forecast.note_clearing(chargers))['consumption']
+                        for chargers in ((), site.chargers[:1], site.chargers))
+    assert len(site.chargers) > 1 and none == 0 < one == every
 
 
 def test_robots_keep_what_traffic_has_cost_on_the_way_to_a_charger():

@@ -196,8 +196,11 @@ class Forecast:
     def note_clearing(self, chargers: Sequence[str]) -> List[str]:
         """Take in the chargers that robots are driving off; return those where it takes long."""
         self._clearing_s = {name: self._clearing_s.get(name, self.view.now_s) for name in chargers}
+        if not chargers:
+            return []
+        limit_s = SWAP_S * self.view.batteries.slowest_pace()  # this scans the fleet
         return [name for name, since_s in self._clearing_s.items()
-                if self.view.now_s - since_s > SWAP_S * self.view.batteries.slowest_pace()]
+                if self.view.now_s - since_s > limit_s]
 
     def swap_s(self, robot: str) -> float:
         """Return how long a charger is unused when a robot takes it over [s]."""
