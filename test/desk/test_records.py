@@ -109,9 +109,13 @@ def test_a_paused_robot_and_one_that_waits_for_a_person_say_so(page, served):
     expect(page.locator('.robot .history')).to_contain_text('Done: Send a robot: station_02')
 
 
-def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_path):
+def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_path, request):
     served.do(lambda: served.fleet.cluster.stop_all(1, True))  # as from ROS, by kim
     visit(page, served, 'Audit')
+    request.addfinalizer(lambda: page.evaluate("""async () => {
+        await desk.link.call('POST', '/emergency-stop/release', {});
+        await desk.link.call('POST', '/acts', { verb: 'open', area: 'aisle_01' });
+    }"""))
     rows = page.locator('.audit tbody tr')
     expect(rows.first.locator('td')).to_contain_text(['kim', 'Stopped all robots', 'fire drill'])
     page.evaluate("() => desk.link.call('POST', '/acts', { verb: 'close', area: 'aisle_01' })")
@@ -125,8 +129,6 @@ def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_pa
     with open(exported(page, tmp_path, 'Export CSV'), encoding='utf-8-sig', newline='') as file:
         assert [(row['Who'], row['Reason']) for row in csv.DictReader(file)] == [
             ('local', "'" + MARKUP)]
-    page.evaluate("() => desk.link.call('POST', '/acts', { verb: 'open', area: 'aisle_01' })")
-    page.evaluate("() => desk.link.call('POST', '/emergency-stop/release', {})")
 
 
 @pytest.mark.tier('commit')
