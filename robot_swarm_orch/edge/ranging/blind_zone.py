@@ -25,7 +25,7 @@ def low_obstacle_warning(xyz: np.ndarray, pose: Transform, footprint_m: float) -
             'inside the minimum range as it comes closer, and can drive into it')
     some = xyz[np.linspace(0, len(xyz) - 1, min(len(xyz), _POINTS_MAX)).astype(int)]
     some = some[np.isfinite(some).all(axis=1) & some.any(axis=1)].astype(float)
-    x_m, y_m, z_m = compose(pose, (*some.T, 0.0, 0.0, 0.0, 1.0))[:3]
+    x_m, y_m, z_m = np.array(compose(pose, (*some.T, 0.0, 0.0, 0.0, 1.0))[:3])
     ahead_m, left_m, down_m = x_m - pose[0], y_m - pose[1], pose[2] - z_m
     is_ahead = (np.abs(left_m) < tan(_AHEAD_RAD) * ahead_m) & (np.hypot(x_m, y_m) > footprint_m)
     if not is_ahead.any():
