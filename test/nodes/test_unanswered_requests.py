@@ -141,7 +141,7 @@ def test_a_request_for_a_result_waits_as_long_as_its_goal(watcher, clock):
     caller.close(watcher.node)
 
 
-@pytest.mark.extended
+@pytest.mark.tier('commit')
 def test_every_coordinator_responds_and_a_released_client_gets_the_leaders_answer(
         new_fleet, tmp_path):
     old = tmp_path / 'old'
