@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The options, the narration and the summary of `swarm demo --quick`."""
 
+from types import SimpleNamespace
+
 from bootstrap.packages import DEMO, needed_set
 import demo_evidence as made
 import pytest
@@ -10,7 +12,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.narration import narration
 from robot_swarm_orch.evaluation.demo.options import DemoOptions, QUICK_DURATION_S, QUICK_FAULTS
 from robot_swarm_orch.evaluation.demo.report import build_report
-from robot_swarm_orch.evaluation.demo.run import Demo
+from robot_swarm_orch.evaluation.demo.run import Demo, StartFailed
 from robot_swarm_orch.evaluation.demo.text import summary_text
 from robot_swarm_orch.types import Lease
 
@@ -33,6 +35,18 @@ def test_a_mistyped_fault_leaves_the_last_report(tmp_path):
     with pytest.raises(ConfigError, match='leeder'):
         Demo(DemoOptions(robots=2, out=str(tmp_path), faults='leeder@10'), None)
     assert (tmp_path / 'report.txt').read_text() == 'PASSED'
+
+
+@pytest.mark.parametrize('used, idle, waits_s', [
+    (0.1, 1.5, 90.0), (0.25, 0.25, 180.0), (0.0, 0.0, 900.0)])
+def test_the_start_gets_more_time_on_a_busy_machine(tmp_path, monkeypatch, used, idle, waits_s):
+    demo, clock = Demo(DemoOptions(robots=2, out=str(tmp_path)), None), SimpleNamespace(now_s=0.0)
+    demo._turn = lambda: setattr(clock, 'now_s', clock.now_s + 1.0)
+    demo._unpaused_s, demo._cpu_s = lambda: clock.now_s, lambda: used * clock.now_s
+    monkeypatch.setattr('robot_swarm_orch.evaluation.demo.run.idle_cores', lambda *_: idle)
+    with pytest.raises(StartFailed, match='no leader'):
+        demo._wait_until_ready()
+    assert clock.now_s == waits_s + 1.0
 
 
 def test_the_narration_announces_nothing_before_it_was_observed():

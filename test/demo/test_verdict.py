@@ -311,6 +311,27 @@ def test_an_observer_found_late_learns_of_the_new_lease_from_the_robots():
     assert report['resume_s_max'] == pytest.approx(0.2)
 
 
+def test_an_observer_that_missed_the_first_leases_blames_no_robot_for_moving():
+    evidence, truth = majority(stop_s=2.2, lease_s=8.9, resume_s=8.7)
+    record = evidence.faults[0]
+    assert any('under the old term' in text for text in verdict(evidence, truth)['failures'])
+    renewed = replace(made.report('r001', away_m=0.9, seq=2), term=2, lease_seq=1)
+    evidence.observation.hear_report(record.begun_s + 8.6, 1.0, renewed)
+    report = verdict(evidence, truth)
+    assert report['passed'] and report['resume_s_max'] == pytest.approx(0.1)
+
+
+@pytest.mark.parametrize('late, passes', [(0, True), (200, False)])
+def test_late_ticks_of_the_start_can_be_left_out(late, passes):
+    evidence = made.evidence('none')
+    metrics = evidence.observation.metrics['edge']
+    metrics.count('tick_overruns', 500)
+    evidence.observation.skip_ticks_so_far()
+    metrics.count('ticks', 10_000)
+    metrics.count('tick_overruns', late)
+    assert verdict(evidence)['passed'] == passes
+
+
 def test_a_stop_beyond_the_bound_fails_the_run():
     report = verdict(*majority(stop_s=made.BOUND_S + 0.1))
     assert any('safe_stop_s_max' in failure for failure in report['failures'])

@@ -47,6 +47,7 @@ class Observation:
         self.metrics: Dict[str, Metrics] = {}  # process -> its newest figures
         self.metrics_s: Dict[str, float] = {}
         self._ended_metrics: List[Metrics] = []
+        self._skipped_ticks = Metrics()  # negative counts
         self.reports_heard = 0
         self._inside_due: Dict[str, float] = {}
 
@@ -63,11 +64,12 @@ class Observation:
     def _note_term(self, now_s: float, term: int) -> None:
         """Note when a term was first leased in, and what the robots said last before."""
         if term not in self.first_lease_s:
-            self.first_lease_s[term] = now_s
             self.at_first_lease[term] = dict(self.reports)
+        # The observer may miss the first leases, and then reads of them in a report.
+        self.first_lease_s[term] = min(now_s, self.first_lease_s.get(term, now_s))
 
     def hear_report(self, now_s: float, made_s: float, report: Report) -> None:
-        """Take a robot's report in; `made_s` is its stamp [ROS time]."""
+        """Take in a robot's report that was sent at `now_s`; `made_s` is its stamp [ROS time]."""
         self.reports_heard += 1
         if report.lease_seq > 0:
             # A restarted coordinator may have found the robots sooner than it found the observer.
@@ -131,9 +133,15 @@ class Observation:
                     for metrics in (*self._ended_metrics, *self.metrics.values())
                     if histogram in metrics.histograms), default=None)
 
+    def skip_ticks_so_far(self) -> None:
+        """Leave out the start of a simulated fleet, in which time does not wait for all yet."""
+        self._skipped_ticks = Metrics()
+        for name in ('ticks', 'tick_overruns'):
+            self._skipped_ticks.count(name, -self.all_metrics().counters.get(name, 0))
+
     def late_ticks(self) -> Optional[float]:
         """Return which part of the robots' control ticks overran so far."""
-        return late_share(*self._ended_metrics, *self.metrics.values())
+        return late_share(*self._ended_metrics, *self.metrics.values(), self._skipped_ticks)
 
     def new_lease_after(self, time_s: float) -> Tuple[Optional[int], Optional[float]]:
         """Return the first term that began to lease after a time, and when."""

@@ -51,6 +51,7 @@ FAULT_NEAR_S = 10.0
 SETTLE_S = 2.5  # for statuses under way, before the leader's counts are compared with ours
 AUDIT_S = 10.0  # for the leader to vouch for each open order
 REPAIR_S = 60.0  # real time that a run waits at its end for coordinators to rejoin
+CORES_MIN = 0.1  # a busy machine stretches the timeout of the start tenfold at most
 
 
 class StartFailed(SwarmError):
@@ -202,6 +203,8 @@ class Demo:
             self._wait_until_ready()
             evidence.start_s, cores = self._now_s(), psutil.cpu_times()
             real_s, cpu_s = self._unpaused_s(), self._cpu_s()
+            if self.options.simulation_time:
+                evidence.observation.skip_ticks_so_far()
             self._go_on()
             evidence.end_s, cores_now = self._now_s(), psutil.cpu_times()
             evidence.real_s, evidence.cpu_s = self._unpaused_s() - real_s, self._cpu_s() - cpu_s
@@ -300,11 +303,16 @@ class Demo:
     def _wait_until_ready(self) -> None:
         """Wait until all robots are under way, and all coordinators have joined their group."""
         observation = self.evidence.observation
-        until_s = self._unpaused_s() + self._start_timeout_s()
+        begun_s, cpu_s, cores = self._unpaused_s(), self._cpu_s(), psutil.cpu_times()
+        until_s = begun_s + self._start_timeout_s()
         while observation.missing() or not observation.leader or self._not_joined():
             self._turn()
-            if self._unpaused_s() > until_s:
-                raise StartFailed(self._what_is_missing())
+            if (now_s := self._unpaused_s()) > until_s:
+                waited_s = now_s - begun_s
+                free = (self._cpu_s() - cpu_s) / waited_s + idle_cores(cores, psutil.cpu_times())
+                until_s = begun_s + stretched_s(self._start_timeout_s(), free)
+                if now_s > until_s:
+                    raise StartFailed(self._what_is_missing())
 
     def _not_joined(self) -> List[str]:
         """Return the coordinators without a committed entry; a fault could cost the quorum."""
@@ -388,6 +396,11 @@ class Demo:
         while desk.unheard_since(asked, asked_s) and self._turn() < asked_s + AUDIT_S:
             self._client.send(desk.due(self._now_s()))
         evidence.vouched = asked - desk.unheard_since(asked, asked_s)
+
+
+def stretched_s(timeout_s: float, cores: float) -> float:
+    """Return a timeout for a fleet to which other programs leave only so many cores [s]."""
+    return timeout_s / min(1.0, max(cores, CORES_MIN))
 
 
 def prepare_folder(folder: Path) -> Path:

@@ -21,12 +21,13 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.wire import Wire
+from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
 from robot_swarm_orch.nodes.process.clock import FollowerClock, SteadyClock
 from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.types import Order
 from robot_swarm_orch.util.metrics import Metrics
 
-LOOK_EVERY_S = 0.2  # leases and statuses bear their own times
+LOOK_EVERY_S = 0.2  # leases, reports and statuses bear their own times
 REPORTS_EVERY_S = 0.05  # their queue holds a fleet's reports of a longer time
 SLACK_S = 0.2  # simulation time waits for the checkers when they lag by this much
 
@@ -140,7 +141,7 @@ class DemoClient:
         for msg in wire.lease_messages(self._leases):
             lease = wire.hear(wire.read_lease, msg)
             if lease is not None and self._is_of_this_run(msg.header.stamp):
-                observation.hear_lease(self._sent_s(msg.header.stamp, now_s), lease)
+                observation.hear_lease(self._sent_s(seconds_of(msg.header.stamp), now_s), lease)
         if now_s < self._reports_due_s:
             return
         self._reports_due_s = now_s + 0.9 * REPORTS_EVERY_S
@@ -156,7 +157,7 @@ class DemoClient:
             status = wire.hear(wire.read_status, msg)
             if status is not None:
                 self._desk.hear(now_s, status)
-                self.hear_sent(self._sent_s(msg.header.stamp, now_s), status)
+                self.hear_sent(self._sent_s(seconds_of(msg.header.stamp), now_s), status)
         if self._goals is not None and self._desk.workflows is not None:
             for status in self._goals.take():
                 self._desk.hear(now_s, status)
@@ -168,7 +169,7 @@ class DemoClient:
                 stamp_s, report = glance(data)
             except WireError:
                 continue
-            observation.hear_report(now_s, stamp_s, report)
+            observation.hear_report(self._sent_s(stamp_s, now_s), stamp_s, report)
         for msg in self._diagnostics.all():
             self._read_diagnostics(now_s, msg)
 
@@ -181,9 +182,9 @@ class DemoClient:
         """
         return not self.clock.run or stamp.sec * 1_000_000_000 + stamp.nanosec > self._joined_ns
 
-    def _sent_s(self, stamp, now_s: float) -> float:
+    def _sent_s(self, stamp_s: float, now_s: float) -> float:
         """Return when a message was sent [s, as `now_s`]; never later than it was heard."""
-        age_s = 1e-9 * (self.clock.ros_ns() - stamp.sec * 1_000_000_000 - stamp.nanosec)
+        age_s = 1e-9 * self.clock.ros_ns() - stamp_s
         return min(now_s, self.clock.now_s() - age_s)
 
     def _read_diagnostics(self, now_s: float, msg) -> None:
