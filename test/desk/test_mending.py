@@ -238,7 +238,9 @@ def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
     served.do(lambda: charge_to(1.0))
 
 
-def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):
+def test_a_robot_with_a_load_of_no_order_brings_it_away(page, fresh):
+    desk, served = page, fresh
+    open_desk(desk, served)
     device = served.fleet.cluster.world._payloads[robot(served, LADEN).index]
     served.until(lambda: robot(served, LADEN).report.goal < 0)
 
@@ -249,10 +251,6 @@ def test_a_robot_with_a_load_of_no_order_brings_it_away(desk, served):
     reads(desk, 'belongs to no order')
     recover(desk, f'Recover {LADEN}', 'On the robot', HALL.stations[1])
     served.until(lambda: [one.drop for one in served.orders()] == [HALL.stations[1]])
-
-    def take_off():
-        device._carrying = False
-    served.do(take_off)
 
 
 @pytest.mark.tier('commit')

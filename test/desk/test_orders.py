@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.confirmations import Confirm
 from robot_swarm_orch.domain.operator_commands import Stranding
 from robot_swarm_orch.domain.orders import OrderEvent, OrderKind
+from shared_fixtures import discard_after
 from virtual_fleet import read
 
 pytestmark = pytest.mark.tier('commit')
@@ -137,20 +138,6 @@ def test_an_order_has_a_timeline(page, served):
     served.until(lambda: 'traced' in served.state().ended)
     expect(page.locator('.timeline b')).to_have_text(
         ['Submitted', 'On the way', 'Picking up', 'Carrying', 'Setting down', 'Done'])
-
-
-@pytest.mark.tier('commit')
-def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served):
-    free_the_robot(page, served)
-    place(served, 'lifted', pick='storage_01_1_02')
-    served.until(lambda: served.state().order('lifted').state == State.TO_DROP)
-    served.do(lambda: served.fleet.cluster.act(1, Stranding(
-        served.state().order('lifted').robot, 'storage_01_1_03', 'anna')))
-    served.until(lambda: 'lifted' in served.state().ended)
-    page.evaluate("location.hash = '#/orders/lifted'")
-    detail = page.locator('.order-detail')
-    expect(detail.get_by_role('link', name='lifted.r1')).to_be_visible()
-    expect(detail.get_by_role('button', name='Copy')).to_have_count(0)
 
 
 def test_clicks_on_the_map_fill_the_form_and_submit_nothing(page, served):
@@ -337,3 +324,18 @@ def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, 
     assert_usable(page)
     page.get_by_role('button', name='Apply').click()
     expect(page.locator('.order-detail dl')).to_contain_text('P-9 → docks')
+
+
+@pytest.mark.tier('commit')
+def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served, request):
+    discard_after(request, 'served')
+    free_the_robot(page, served)
+    place(served, 'lifted', pick='storage_01_1_02')
+    served.until(lambda: served.state().order('lifted').state == State.TO_DROP)
+    served.do(lambda: served.fleet.cluster.act(1, Stranding(
+        served.state().order('lifted').robot, 'storage_01_1_03', 'anna')))
+    served.until(lambda: 'lifted' in served.state().ended)
+    page.evaluate("location.hash = '#/orders/lifted'")
+    detail = page.locator('.order-detail')
+    expect(detail.get_by_role('link', name='lifted.r1')).to_be_visible()
+    expect(detail.get_by_role('button', name='Copy')).to_have_count(0)
