@@ -184,7 +184,8 @@ class Verifier:
         """Listen on a topic from a moment on; kind: the message, for refusals."""
         self._ring, self._rule, self._kind, self._since_ns = ring, rule, kind, since_ns
         self._begun = _digest_of(ring, topic)
-        self._newest: Dict[Tuple[bytes, int], int] = {}
+        # By sender and session: the newest time, and the name of the common key that proved it.
+        self._newest: Dict[Tuple[bytes, int], Tuple[int, bytes]] = {}
         self._latest = self._forgotten = _Cutoff()
 
     def open(self, data: bytes, now_ns: int, elapsed_ns: Optional[int] = None) -> bytes:
@@ -215,21 +216,22 @@ class Verifier:
                 member, state.digest(), data[at - size:at], now_ns):
             raise self._refusal('forged', f'the signature of {member.name} is invalid for this '
                                 'message and receiver; if its roster is outdated, update it')
-        if sealed_ns <= self._newest.get((member.id, session), -1):
+        if self._has_received((sender, session), sealed_ns, now_ns):
             raise self._refusal('replayed', f'a message from {member.name} was replayed or '
                                 'arrived out of order')
         since_ns = self._since_ns if elapsed_ns is None else now_ns - elapsed_ns
+        common = data[at - size:at - size + _ID_SIZE] if proof == Proof.COMMON else b''
         if not (self._rule.timeless and self._rule.timeless(word)):
             try:
                 self._check_time(member, session, sealed_ns, since_ns, now_ns)
             except Refused:
                 if not self._rule.kept:  # or a replay would count once a clock matches its time
-                    self._note((sender, session), sealed_ns, since_ns, now_ns)
+                    self._note((sender, session), sealed_ns, common, since_ns, now_ns)
                 raise
         if self._rule.speaker and self._rule.speaker(word) != member.name:
             raise self._refusal('speaker', f'{member.name} claims to be '
                                 f'{self._rule.speaker(word)!r}')
-        self._note((sender, session), sealed_ns, since_ns, now_ns)
+        self._note((sender, session), sealed_ns, common, since_ns, now_ns)
         return word
 
     def _refusal(self, reason: str, text: str) -> Refused:
@@ -251,10 +253,20 @@ class Verifier:
                 at = proofs.find(own.id, at + 1)
         return False
 
+    def _has_received(self, who: Tuple[bytes, int], from_ns: int, now_ns: int) -> bool:
+        """
+        Return whether a session has sent a message with this time or a later one.
+
+        Whoever has a common key can send in any session, so what it proved expires with it.
+        """
+        newest_ns, common = self._newest.get(who, (-1, b''))
+        return from_ns <= newest_ns and (
+            not common or self._ring.common(common, now_ns * 1e-9) is not None)
+
     def _check_time(self, member: Member, session: int, sealed_ns: int, since_ns: int,
                     now_ns: int) -> None:
         """Raise Refused for a message that may be a replay, judging by its time."""
-        if (member.id, _next_session(session)) in self._newest:
+        if self._has_received((member.id, _next_session(session)), 0, now_ns):
             raise self._refusal('replayed', f'{member.name} signed it before its clock was set '
                                 'back, and a later message was already received')
         age_ns, is_kept = now_ns - sealed_ns, self._rule.kept
@@ -269,14 +281,16 @@ class Verifier:
             raise SignedEarlier(f'{self._kind}.before: {member.name} signed it before this '
                                 'process subscribed')
 
-    def _note(self, who: Tuple[bytes, int], sealed_ns: int, since_ns: int, now_ns: int) -> None:
+    def _note(self, who: Tuple[bytes, int], sealed_ns: int, common: bytes, since_ns: int,
+              now_ns: int) -> None:
         """Remember the newest word of a session, and forget sessions that ended long ago."""
         if who not in self._newest and len(self._newest) >= _SESSIONS_MAX:
             kept = sorted(self._newest.items(), key=lambda item: item[1])[_SESSIONS_MAX // 2:]
             self._newest = dict(kept)
             # What is forgotten could come again; so nothing counts that is as old.
-            self._forgotten = self._forgotten.raised_to(kept[0][1], since_ns, now_ns)
-        self._newest[who] = sealed_ns
+            _, (oldest_ns, _) = kept[0]
+            self._forgotten = self._forgotten.raised_to(oldest_ns, since_ns, now_ns)
+        self._newest[who] = sealed_ns, common
         if self._rule.latest:
             self._latest = self._latest.raised_to(sealed_ns, since_ns, now_ns)
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from random import Random
 from types import SimpleNamespace
 
-from members import NOW_NS, ring
+from members import NOW_NS, opener, ring, sealer
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
@@ -15,7 +15,9 @@ from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard  # noqa: E402
 from robot_swarm_orch.security import message_authentication  # noqa: E402
-from robot_swarm_orch.security.message_authentication import signed_ns, WINDOW_S  # noqa: E402
+from robot_swarm_orch.security.keyring import COMMON_OVERLAPS_S  # noqa: E402
+from robot_swarm_orch.security.message_authentication import (  # noqa: E402
+    Refused, signed_ns, WINDOW_S)
 
 SECOND_NS = 10 ** 9
 ERRORS_S = (0, 0, 0, 20, -20, 45, -45, 7200, -7200, 10 ** 8, -NOW_NS // SECOND_NS)
@@ -154,3 +156,22 @@ def test_forgotten_sessions_keep_out_replays_only(monkeypatch, errors_s):
         link.accepts(tape[-1])
     link.errors_s[:] = 0, 0
     assert not any(map(link.accepts, tape)) and link.accepts(link.sign())
+
+
+@pytest.mark.parametrize('is_successor', (False, True), ids=('far ahead', 'successor'))
+def test_a_session_that_was_ended_with_a_common_key_counts_again_with_the_next(is_successor):
+    change_ns = 1000 * SECOND_NS  # from the roster's first common key to its second
+    robot, neighbor = sealer(ring('r1'), 'state'), opener(ring('r2'), 'state')
+    impostor = sealer(SimpleNamespace(
+        fleet=ring('r1').fleet, version=0, speaking_as=ring('r1').speaking_as,
+        common_now=lambda now_s: ring('r1').common_now(0.0)), 'state')
+    forged = impostor.seal(b'here', NOW_NS)
+    with pytest.raises(Refused, match='old'):
+        neighbor.open(impostor.seal(b'here', 1) if is_successor else forged, change_ns - 1)
+    with pytest.raises(Refused, match='replayed'):
+        neighbor.open(robot.seal(b'here', change_ns), change_ns)
+    now_ns = change_ns + round(COMMON_OVERLAPS_S + 1) * SECOND_NS
+    new = robot.seal(b'here', now_ns)
+    assert neighbor.open(new, now_ns) == b'here'
+    with pytest.raises(Refused, match='replayed'):
+        neighbor.open(new, now_ns)
