@@ -33,7 +33,7 @@ class OpenLanes:
         self._back = csr_matrix((np.ones(len(lanes)), (lanes[:, 1], lanes[:, 0])),
                                 shape=(node_count, node_count))
         self._used = len(np.unique(lanes))
-        self._source_bits: Dict[int, bytes] = {}
+        self._bits: Dict[int, bytes] = {}
         self._cut_off: BoundedDict[int, FrozenSet[int]] = BoundedDict(_SETS_KEPT)
         self._following: BoundedDict[int, np.ndarray] = BoundedDict(_GOALS_KEPT)
 
@@ -69,19 +69,25 @@ class OpenLanes:
         """Return for each node whether a route leads to a component of at least some size."""
         return self.sources(np.flatnonzero(self.sizes >= least).tolist())
 
-    def is_cut_off(self, node: int, goal: int) -> bool:
-        """Return whether no route leads from a node to a goal; keeps a bit per node and goal."""
+    def _cut_off_bits(self, goal: int) -> bytes:
+        """Return a bit for each node, which is set if no route leads from there to a goal."""
         component = self.component(goal)
-        if component not in self._source_bits:
-            bits = np.packbits(self.sources([goal]), bitorder='little')
-            self._source_bits[component] = bits.tobytes()
-        return not self._source_bits[component][node // 8] & (1 << node % 8)
+        if component not in self._bits:
+            bits = np.packbits(~self.sources([goal]), bitorder='little')
+            self._bits[component] = bits.tobytes()
+        return self._bits[component]
+
+    def is_cut_off(self, node: int, goal: int) -> bool:
+        """Return whether no route leads from a node to a goal; False for -1, which is no node."""
+        return node >= 0 and bool(self._cut_off_bits(goal)[node // 8] & (1 << node % 8))
 
     def cut_off_from(self, goal: int) -> FrozenSet[int]:
         """Return the nodes from which no route leads to a goal, which can be nearly all."""
         component = self.component(goal)
         if component not in self._cut_off:
-            self._cut_off[component] = frozenset(np.flatnonzero(~self.sources([goal])).tolist())
+            bits = np.frombuffer(self._cut_off_bits(goal), np.uint8)
+            nodes = np.flatnonzero(np.unpackbits(bits, bitorder='little'))
+            self._cut_off[component] = frozenset(nodes.tolist())
         self._cut_off.move_to_end(component)
         return self._cut_off[component]
 

@@ -12,6 +12,7 @@ import pytest
 from robot_swarm_orch.coordinator.right_of_way.obstructions import Obstructions
 from robot_swarm_orch.routing.open_lanes import OpenLanes
 from robot_swarm_orch.types import OrderState
+from work_counts import count_calls
 
 
 @pytest.fixture
@@ -79,5 +80,10 @@ def test_robots_that_cannot_drive_cost_less_than_a_set_of_nodes_for_each_goal(en
 def test_a_node_is_cut_off_exactly_if_no_route_leads_to_the_goal():
     lanes = one_way_aisle(19)
     for goal in (*range(19), 0):
-        cut_off = {node for node in range(19) if lanes.is_cut_off(node, goal)}
+        cut_off = {node for node in range(-1, 19) if lanes.is_cut_off(node, goal)}  # -1: no node
         assert cut_off == lanes.cut_off_from(goal) == set(range(goal + 1, 19))
+
+
+def test_many_goals_cost_one_search_each_however_often_they_are_asked_for():
+    lanes, goals = one_way_aisle(19), [*range(19)] * 3
+    assert count_calls(lambda: [lanes.cut_off_from(goal) for goal in goals])['sources'] == 19
