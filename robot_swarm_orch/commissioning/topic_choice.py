@@ -72,8 +72,8 @@ def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace
         return names, list(dict.fromkeys(map(absolute, listed)))
     scans = of_type(SCAN, 'scan')
     lidars = ([name for name in scans if name not in rings]
-              or [rings[name] for name in scans if rings[name]]
-              or scans or of_type(CLOUD, 'points') or [absolute('scan')])
+              or [rings[name] or name for name in scans]
+              or of_type(CLOUD, 'points') or [absolute('scan')])
     if not frames and absolute('scan') in lidars:
         return names, [absolute('scan')]
     by_frame: Dict[str, str] = {}  # a second topic in a frame is a filtered copy

@@ -262,7 +262,9 @@ def test_the_cloud_of_a_3d_lidar_is_used_instead_of_its_ring(check, sensors):
 
 @pytest.mark.parametrize('sensors, more, remedy', [
     (lidar_3d('scan', 'velodyne'), ('--scan-topic', 'scan'), '--scan-topic /points'),
-    (lidar_3d()[:1], (), 'record its point cloud too')], ids=['named', 'without its cloud'])
+    (lidar_3d()[:1], (), 'record its point cloud too'),
+    ((*lidar_3d(), Sensor(topic='rear', frame='rear/os_lidar')), (), 'record its point cloud')],
+    ids=['named', 'without its cloud', 'the second without its cloud'])
 def test_a_ring_of_a_3d_lidar_fails(check, sensors, more, remedy):
     done = check(tour(REST, *sensors), *more)
     assert done.code == 1 and not done.written and remedy in done.text
