@@ -133,8 +133,10 @@ class RoadmapPosition:
         if not nodes and self.was_brought:
             nodes = node_below(self.roadmap, seen.pose)
         if nodes:
-            track = self.begin(nodes)
+            before, track = track, self.begin(nodes)
             if isinstance(track, RoundTrack):
+                if not self.was_brought:
+                    track.take_over(before)
                 track.stands_in_curve(held, seen.pose,
                                       self._config.position_error_m - seen.pose_error_m)
             self.is_inside = (self.zone() is not None

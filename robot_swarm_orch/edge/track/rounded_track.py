@@ -10,7 +10,7 @@ of the two edges, and goes on by that. So it gets to the node, if the way behind
 """
 
 from math import inf, nan
-from typing import FrozenSet, Iterable, Optional, Tuple
+from typing import FrozenSet, Iterable, List, Optional, Tuple
 
 import numpy as np
 
@@ -142,6 +142,8 @@ class RoundTrack(Track):
         if self._stands_s < _STANDS_S and spot.way_m < corner.end_m:
             return False
         self._corner = None
+        if spot.way_m < corner.end_m:
+            self._way_back = corner.nodes[1], corner.nodes[0]
         if spot.way_m < corner.middle_m:
             return False
         self.nodes = self.nodes[1:]
@@ -168,9 +170,19 @@ class RoundTrack(Track):
         found = self._found(x_m, y_m)
         return Track.touched(self, x_m, y_m) if found is None else found[0].touched
 
+    def just_left(self, x_m: float, y_m: float) -> List[int]:
+        """Add the node before a curve in which the robot stopped, until it is back on its lane."""
+        nodes = Track.just_left(self, x_m, y_m)
+        if (self._way_back is not None and self._way_back[1] not in nodes
+                and self.is_marginal(x_m, y_m)):
+            return [self._way_back[1], *nodes]
+        return nodes
+
     def inside(self, held: FrozenSet[int], x_m: float, y_m: float, tolerance_m: float,
                speed_mps: float = inf) -> bool:
         """Return whether a body centred here is inside the nodes held."""
+        if self._way_back is not None and self._way_back[0] not in held:
+            self._way_back = None  # others may enter that lane from now on
         found = self._found(x_m, y_m)
         if found is None:
             return Track.inside(self, held, x_m, y_m, tolerance_m, speed_mps)
@@ -190,9 +202,13 @@ class RoundTrack(Track):
 
         It held both ends of that lane when it entered it, and nobody can have entered since.
         """
-        if self._way_back is not None and self._way_back[0] not in held:
-            self._way_back = None
-        return self._way_back
+        way_back = self._way_back
+        return way_back if way_back is not None and way_back[0] in held else None
+
+    def take_over(self, before: Track) -> None:
+        """Keep what the robot's previous track knew of the way back."""
+        if isinstance(before, RoundTrack):
+            self._way_back = before._way_back
 
     def base(self, held: FrozenSet[int], x_m: float, y_m: float, leaving: Nodes = ()) -> Base:
         """Return the run under the nodes held, round its first bend if that is a corner."""

@@ -256,10 +256,15 @@ class Track:
         if edge is None:
             return []
         along_m = edge.along_m(x_m, y_m)
-        is_marginal = abs(edge.left_m(x_m, y_m)) > _MARGINAL_SHARE * self.config.position_error_m
-        behind_m = STRAY_M if is_marginal else self.config.arrive_m
+        behind_m = STRAY_M if self.is_marginal(x_m, y_m) else self.config.arrive_m
         return [node for node, release_m in edge.release_m
                 if 0.0 <= along_m - release_m < behind_m]
+
+    def is_marginal(self, x_m: float, y_m: float) -> bool:
+        """Return whether the body is beside the edge ahead, or pose noise can put it there."""
+        edge = self.first
+        return edge is not None and (
+            abs(edge.left_m(x_m, y_m)) > _MARGINAL_SHARE * self.config.position_error_m)
 
     def is_near_fork(self, x_m: float, y_m: float) -> bool:
         """
