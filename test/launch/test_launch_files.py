@@ -10,6 +10,7 @@ import pytest
 from robot_swarm_orch.bringup import default_site_file, processes, ProcessSpec, simulated_fleet
 from robot_swarm_orch.bringup.shards import read_shards
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway import packages
 
 launch = pytest.importorskip(
     'launch', reason='launch comes with a ROS installation, not with the wheels')
@@ -160,6 +161,7 @@ def test_shards_start_the_processes_of_each_site_on_its_own_domain(tmp_path):
     assert [variables['ROS_DOMAIN_ID'] for variables in given] == list(map(str, domains))
 
 
+@pytest.mark.skipif(not packages.are_installed(), reason=packages.HOW_TO_GET)
 def test_a_gateway_comes_alone_or_with_a_fleet(tmp_path):
     assert executables(started('gateway.launch.py')) == ['gateway_node']
     for name in ('fleet.launch.py', 'warehouse.launch.py'):

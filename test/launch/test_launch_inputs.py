@@ -7,11 +7,14 @@ import socket
 import pytest
 from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway import packages
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.nodes.launch_checks import judge  # noqa: E402,I100
 from robot_swarm_orch.nodes.launch_inputs import check_inputs  # noqa: E402
+
+needs_gateway = pytest.mark.skipif(not packages.are_installed(), reason=packages.HOW_TO_GET)
 
 
 def check(kind, **parameters):
@@ -30,7 +33,8 @@ def check(kind, **parameters):
     ('edge', {'fleet_keys': '/no/keys'}, 'no such folder'),
     ('coordinator', {'data_dir': f'{__file__}/log'}, 'can write to'),
     ('gateway', {'tls_cert_file': '/no/cert.pem', 'tls_key_file': '/no/key.pem'}, 'no such file'),
-    ('gateway', {'keys_file': __file__}, 'not a JSON Web Key Set')])
+    pytest.param('gateway', {'keys_file': __file__}, 'not a JSON Web Key Set',
+                 marks=needs_gateway)])
 def test_an_unusable_input_is_rejected_with_the_name_of_the_process(kind, parameters, reason):
     with pytest.raises(ConfigError, match=f'^{kind}: .*{reason}'):
         check(kind, **parameters)
@@ -59,6 +63,7 @@ def test_an_including_launch_file_may_supply_the_table_of_doors():
         check_inputs('device', values)
 
 
+@needs_gateway
 def test_a_gateway_port_in_use_is_rejected():
     with socket.create_server(('127.0.0.1', 0)) as other:
         port = other.getsockname()[1]
