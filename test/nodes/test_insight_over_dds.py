@@ -143,6 +143,9 @@ def test_a_healthy_fleet_has_no_finding_and_an_idle_robot_says_so(ask, fleet, wa
     assert 'authentication is off' in str(remark)
 
     # Only now does a robot leave: its order says which one has it, and why that one.
+    watcher.reports.clear()
+    watcher.until(lambda: [report.safety for report in watcher.reports.values()]
+                  == [Reason.NONE] * 2, 'both robots may move')
     code, _ = ask('order', 'desk', '--pick', 'shelf', '--id', 'w1', '--no-follow', '--timeout',
                   '20')
     assert code == 0
