@@ -7,19 +7,20 @@ Run a small fleet on each platform that docs/installation.md names as tested.
 ./swarm builds the messages for the platform's ROS 2 and Python. The tests then run in a second
 virtual environment, which has the platform's library versions. Both are kept below .swarm/, or the
 second in SWARM_CACHE.
+
+The platform `ubuntu` instead runs the manual's own commands: rosdep, colcon build, colcon test,
+pip, ros2 launch and ros2 run (bootstrap/ubuntu/).
 """
 
 import argparse
 from dataclasses import dataclass
 import os
 from pathlib import Path
-import re
-import shlex
 import shutil
 import subprocess
 import sys
 import time
-from typing import Callable, Iterator, List, Sequence
+from typing import Callable, Iterator, List, Optional, Sequence
 
 from bootstrap import fast_install
 from bootstrap.environment import (
@@ -28,6 +29,8 @@ from bootstrap.package_modules import util_module
 from bootstrap.packages import groups
 from bootstrap.pythons import find_or_install, Version
 from bootstrap.steps import run_steps, SetupError, Step
+from bootstrap.ubuntu import installation
+from bootstrap.ubuntu.machine import Machine
 
 ROOT = Path(__file__).resolve().parents[1]
 CACHE = Path(os.environ.get('SWARM_CACHE') or ROOT / '.swarm').resolve()
@@ -37,33 +40,21 @@ TESTS = ('test/platforms/small_fleet.py', 'test/package/test_old_pyjwt.py',
 _table = util_module('dependencies')
 # All but Numba, Ray and training, which are large and run on no robot.
 _PACKAGES = _table.needed_for(*_table.FULL, *set(_table.extras()) - {'planner', 'ray', 'training'})
-# The arguments of each `pip install`, in order.
-Installs = List[List[str]]
 
 
-def oldest_libraries() -> Installs:
+def oldest_libraries() -> List[str]:
     """Return the stated minimum of each package."""
     others = {'cryptography': '',  # Authlib needs a newer one; `ubuntu` has the minimum
               'pyopenssl': '',  # each version needs the cryptography of its time
               'xacro': '==2.1.0',  # the oldest of PyPI
               'opencv-python-headless': '==4.6.0.66'}  # with the number of the build
     pins = [one.name + others.get(one.name, f'=={one.minimum}') for one in _PACKAGES]
-    return [[*pins, *groups(REQUIREMENTS / 'ubuntu.txt')['Used to test']]]
+    return [*pins, *groups(REQUIREMENTS / 'ubuntu.txt')['Used to test']]
 
 
-def newest_libraries() -> Installs:
+def newest_libraries() -> List[str]:
     """Return the versions of upper.txt."""
-    return [['-r', str(REQUIREMENTS / 'upper.txt'), *(one.requirement for one in _PACKAGES)]]
-
-
-def ubuntu_libraries() -> Installs:
-    """Return Ubuntu's versions, and then the commands that the manual gives for Ubuntu."""
-    page = (ROOT / 'docs' / 'installation.md').read_text(encoding='utf-8').replace('\\\n', ' ')
-    commands = re.findall(r'(?m)^python3 -m pip install --user --break-system-packages (.*)', page)
-    if not commands:
-        raise SetupError('docs/installation.md has no pip commands for Ubuntu')
-    return [['-r', str(REQUIREMENTS / 'ubuntu.txt')],
-            *(shlex.split(command, comments=True) for command in commands)]
+    return ['-r', str(REQUIREMENTS / 'upper.txt'), *(one.requirement for one in _PACKAGES)]
 
 
 @dataclass(frozen=True)
@@ -73,7 +64,7 @@ class Platform:
     name: str
     distro: str
     python: Version
-    libraries: Callable[[], Installs]
+    libraries: Optional[Callable[[], List[str]]]  # arguments for pip; None: as the manual says
     more_tests: Sequence[str] = ()
     cpp_messages: bool = False  # they do not depend on Python, and the suite builds Jazzy's
 
@@ -83,16 +74,10 @@ class Platform:
         place.venv = CACHE / 'platforms' / self.name
         return place
 
-    def installs(self) -> Installs:
-        """Return all that pip installs; the ROS wheels come with the first libraries."""
-        pins = REQUIREMENTS / f'ros-{self.distro}.txt'
-        first, *others = self.libraries()
-        return [['-c', str(pins), *groups(pins)['Used by the package'], *first], *others]
-
 
 PLATFORMS = (
     Platform('oldest', 'jazzy', (3, 10), oldest_libraries),
-    Platform('ubuntu', 'jazzy', (3, 12), ubuntu_libraries),
+    Platform('ubuntu', 'jazzy', (3, 12), None),
     Platform('newest', 'kilted', (3, 14), newest_libraries, ['test/platforms/grown_messages.py'],
              cpp_messages=True),
 )
@@ -100,29 +85,25 @@ PLATFORMS = (
 
 def install_steps(platform: Platform, python: str, environment: Environment) -> Iterator[Step]:
     """Yield the steps that create a platform's virtual environment, unless it is up to date."""
-    venv, installs = platform.folders().venv, platform.installs()
-    wanted = repr([python, str(venv), *(
-        [Path(word).read_text(encoding='utf-8') if word.endswith('.txt') else word
-         for word in arguments] for arguments in installs)])
+    assert platform.libraries
+    venv, pins = platform.folders().venv, REQUIREMENTS / f'ros-{platform.distro}.txt'
+    arguments = ['-c', str(pins), *groups(pins)['Used by the package'], *platform.libraries()]
+    wanted = repr([python, str(venv), [
+        Path(word).read_text(encoding='utf-8') if word.endswith('.txt') else word
+        for word in arguments]])
     stamp, log = venv / 'made_from', venv.with_suffix('.log')
     if stamp.is_file() and stamp.read_text(encoding='utf-8') == wanted:
         return
     shutil.rmtree(venv, ignore_errors=True)
     venv.parent.mkdir(parents=True, exist_ok=True)
     yield Step('virtual environment', [python, '-m', 'venv', str(venv)], log, environment)
-    # msgpack 1.0.3 has no wheel for Python 3.12, and its C source does not compile there.
-    environment = dict(environment, MSGPACK_PUREPYTHON='1')
-    for number, arguments in enumerate(installs, 1):
-        # The later ones are the manual's commands, which must work with pip itself.
-        installer = [fast_install.__file__] if number == 1 else fast_install.PIP_INSTALL[1:]
-        yield Step(f'libraries {number}/{len(installs)}',
-                   [str(venv / 'bin' / 'python'), *installer, *arguments], log, environment)
+    yield Step('libraries', [str(venv / 'bin' / 'python'), fast_install.__file__, *arguments], log,
+               dict(environment, MSGPACK_PUREPYTHON='1'))  # 1.0.3 may have no wheel
     stamp.write_text(wanted, encoding='utf-8')
 
 
-def set_up(platform: Platform) -> None:
+def set_up(platform: Platform, python: str) -> None:
     """Build the messages and install the libraries, side by side; raise SetupError."""
-    python = find_or_install(platform.python, CACHE / 'pythons')
     place = platform.folders()
     place.folder.mkdir(parents=True, exist_ok=True)
     environment = install_environment()
@@ -133,33 +114,42 @@ def set_up(platform: Platform) -> None:
     run_steps([build], install_steps(platform, python, environment))
 
 
-def passes(platform: Platform, tests: Sequence[str]) -> bool:
+def passes(platform: Platform, tests: Sequence[str], colcon_tests: Optional[str] = None) -> bool:
     """Set up a platform and run tests on it; return whether they pass."""
-    print(f'=== platform {platform.name}: ROS 2 {platform.distro.title()}, Python %d.%d'
-          % platform.python, flush=True)
+    version = '%d.%d' % platform.python
+    print(f'=== platform {platform.name}: ROS 2 {platform.distro.title()}, Python {version}',
+          flush=True)
+    # A skipped test would hide a library that does not import.
+    fleet_tests = ['--strict-skips', *TESTS, *platform.more_tests]
     place = platform.folders()
     try:
-        set_up(platform)
+        python = find_or_install(platform.python, CACHE / 'pythons')
+        if platform.libraries is None:
+            return installation.passes(Machine(python, version, CACHE), fleet_tests, tests,
+                                       colcon_tests)
+        set_up(platform, python)
         environment = run_environment(place, base_environment(place, sourced=False))
     except SetupError as error:
         print(f'swarm: {error}', file=sys.stderr, flush=True)
         return False
-    # A skipped test would hide a library that does not import.
-    arguments = tests or ['--strict-skips', *TESTS, *platform.more_tests]
-    return subprocess.call([str(place.venv / 'bin' / 'python'), '-m', 'pytest', '-q',
-                            '-p', 'no:cacheprovider', *arguments], cwd=ROOT, env=environment) == 0
+    command = [str(place.venv / 'bin' / 'python'), '-m', 'pytest', '-q', '-p', 'no:cacheprovider']
+    return subprocess.call([*command, *(tests or fleet_tests)], cwd=ROOT, env=environment) == 0
 
 
 def main(arguments: Sequence[str]) -> int:
     """Test the chosen platforms, print a summary like pytest's, and return the exit status."""
     parser = argparse.ArgumentParser(prog='.ci/platforms', description=__doc__)
+    parser.add_argument('--colcon-tests', metavar='PATH',
+                        help='on ubuntu, narrow `colcon test` to a file or folder; '
+                        f'{installation.NO_TESTS}: leave it out. Put this before the platform')
     parser.add_argument('platform', nargs='?', default='all',
                         choices=['all', *(platform.name for platform in PLATFORMS)])
     parser.add_argument('tests', nargs=argparse.REMAINDER,
                         help='arguments for pytest, to run other tests than the small fleet')
     options, began_s = parser.parse_args(arguments), time.monotonic()
     chosen = [platform for platform in PLATFORMS if options.platform in ('all', platform.name)]
-    failed = [platform.name for platform in chosen if not passes(platform, options.tests)]
+    failed = [platform.name for platform in chosen
+              if not passes(platform, options.tests, options.colcon_tests)]
     print('=== platforms', *(f'FAILED platform {name}' for name in failed), sep='\n')
     print(f'{len(failed)} failed, ' * bool(failed)
           + f'{len(chosen) - len(failed)} passed in {time.monotonic() - began_s:.2f}s')

@@ -6,6 +6,7 @@
 from importlib import import_module
 from pathlib import Path
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -36,8 +37,9 @@ def test_the_jobs_that_run_the_suite_have_the_history_and_the_packages_of_the_ma
     jobs = yaml.safe_load((ROOT / '.github' / 'workflows' / 'ci.yml').read_text())['jobs']
     assert [jobs[name]['steps'][0]['with']['fetch-depth'] for name in ('ros', 'no_ros')] == [0, 0]
     installed = jobs['ros']['steps'][1]['run'].replace('"', '').split()
-    assert {name for names in platforms.ubuntu_libraries()[1:] for name in names
-            if 'authlib>=1.9' not in names} <= set(installed)
+    commands = import_module('bootstrap.ubuntu.commands').read_commands(ROOT)
+    assert {word for line in commands.user_pip if 'authlib' not in line
+            for word in shlex.split(line)} <= set(installed)
 
 
 def test_the_workflow_runs_the_suite_with_each_supported_python(platforms):
@@ -54,15 +56,8 @@ def test_each_distribution_and_the_oldest_and_newest_python_have_a_platform(plat
     assert {min(versions), max(versions)} <= {one.python for one in platforms.PLATFORMS}
 
 
-def test_the_commands_for_ubuntu_install_the_camera_and_the_gateway(platforms):
-    words = {word for command in platforms.ubuntu_libraries()[1:] for word in command}
-    assert 'onnxruntime' in words
-    assert {one.requirement for one in import_module(
-        'robot_swarm_orch.util.dependencies').needed_for('gateway')} <= words
-
-
 def test_all_platforms_run_and_one_failure_fails_the_run(platforms, monkeypatch, capsys):
-    monkeypatch.setattr(platforms, 'passes', lambda platform, tests: platform.name != 'oldest')
+    monkeypatch.setattr(platforms, 'passes', lambda platform, *tests: platform.name != 'oldest')
     assert platforms.main([]) == 1
     assert capsys.readouterr().out.splitlines()[-1].startswith('1 failed, 2 passed in ')
     assert platforms.main(['newest']) == 0

@@ -1,0 +1,7 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""A stand-in for `launch_ros.parameter_descriptions`."""
+
+from collections import namedtuple
+
+Parameter = namedtuple('Parameter', 'name value value_type')
