@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import DefaultDict, Mapping
 
 COSTS_FILE = Path('test/suite/costs.tsv')
-HEADER = '# Seconds for each test file, and for each rotating test: ./swarm test --record-costs\n'
+HEADER = '# Seconds for each test file and rotating test: ./swarm test --full --record-costs\n'
 UNLISTED_S = 1.0
 UNLISTED_ROTATING_S = 20.0
 

@@ -4,8 +4,7 @@
 """
 Tests and platforms that are too long for every commit take turns.
 
-The turn is the number of commits, so a commit gets the same tests on every machine. SWARM_TURN
-chooses another.
+The turn is the number of commits, so a run can be repeated. SWARM_TURN chooses another.
 """
 
 import os

@@ -89,6 +89,9 @@ def pytest_configure(config):
     config.addinivalue_line('markers', 'dds: talks over DDS')
     config.addinivalue_line('markers', 'real_time: its subject is real time; runs in one lane')
     config.addinivalue_line('markers', 'flaky: set from test/suite/retried_tests.yaml only')
+    option = config.option
+    if option.record_costs and (option.keyword or option.markexpr or '::' in str(config.args)):
+        raise pytest.UsageError('--record-costs measures whole files: leave out -k, -m and ids')
     config.pluginmanager.import_plugin('fleet_fixtures')
     config.pluginmanager.register(Retries())
     config.pluginmanager.register(Durations())

@@ -47,7 +47,7 @@ def has_paths(config: pytest.Config) -> bool:
 def last_tier(config: pytest.Config) -> str:
     """Return the last tier of which every test runs."""
     option = config.option
-    if option.full or any('::' in argument for argument in option.file_or_dir):
+    if option.full:
         return ROTATION
     if option.ci or option.commit or option.record_costs:
         return COMMIT
@@ -81,6 +81,9 @@ class Tiers:
         """Read the flags."""
         self._root = config.rootpath
         self._chosen = TIERS[:TIERS.index(last_tier(config)) + 1]
+        # A test that is named by its id runs in any tier.
+        self._named_files = {Path(argument.partition('::')[0]).resolve()
+                             for argument in config.option.file_or_dir if '::' in argument}
         takes_turn = config.getoption('ci') and ROTATION not in self._chosen
         self._turn = current_turn(self._root) if takes_turn else None
 
@@ -90,7 +93,7 @@ class Tiers:
         if not isinstance(collector, pytest.Module) or self._turn is not None:
             return None
         tier = tier_of_file(collector.path)
-        return None if tier in self._chosen else skipped_file(collector, REASONS[tier])
+        return None if self._runs(collector.path, tier) else skipped_file(collector, REASONS[tier])
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_collection_modifyitems(self, items: List[pytest.Item]) -> None:
@@ -99,7 +102,7 @@ class Tiers:
         in_turn = self._in_turn([test for test, tier in tiers.items() if tier == ROTATION])
         for item in items:
             tier = tiers[item.nodeid]
-            if tier not in self._chosen and item.nodeid not in in_turn:
+            if not self._runs(item.path, tier) and item.nodeid not in in_turn:
                 item.add_marker(pytest.mark.skip(reason=REASONS[tier]))
 
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
@@ -107,6 +110,9 @@ class Tiers:
         if self._turn is not None:
             terminalreporter.line(f'The rotation was at turn {self._turn}; '
                                   f'SWARM_TURN={self._turn} repeats it.')
+
+    def _runs(self, file: Path, tier: str) -> bool:
+        return tier in self._chosen or file.resolve() in self._named_files
 
     def _in_turn(self, rotating: List[str]) -> Set[str]:
         if self._turn is None or not rotating:
