@@ -28,6 +28,7 @@ from bootstrap.environment import (
 from bootstrap.package_modules import util_module
 from bootstrap.packages import groups
 from bootstrap.pythons import find_or_install, Version
+from bootstrap.rotation import current_turn
 from bootstrap.steps import run_steps, SetupError, Step
 from bootstrap.ubuntu import installation
 from bootstrap.ubuntu.machine import Machine
@@ -136,6 +137,14 @@ def passes(platform: Platform, tests: Sequence[str], colcon_tests: Optional[str]
     return subprocess.call([*command, *(tests or fleet_tests)], cwd=ROOT, env=environment) == 0
 
 
+def named_platforms(name: str) -> List[Platform]:
+    """Return one platform, `all`, or those of `ci`: the manual's, and the one whose turn it is."""
+    if name != 'ci':
+        return [platform for platform in PLATFORMS if name in ('all', platform.name)]
+    others = [platform for platform in PLATFORMS if platform.name != 'ubuntu']
+    return [*named_platforms('ubuntu'), others[current_turn(ROOT) % len(others)]]
+
+
 def main(arguments: Sequence[str]) -> int:
     """Test the chosen platforms, print a summary like pytest's, and return the exit status."""
     parser = argparse.ArgumentParser(prog='.ci/platforms', description=__doc__)
@@ -143,11 +152,12 @@ def main(arguments: Sequence[str]) -> int:
                         help='on ubuntu, narrow `colcon test` to a file or folder; '
                         f'{installation.NO_TESTS}: leave it out. Put this before the platform')
     parser.add_argument('platform', nargs='?', default='all',
-                        choices=['all', *(platform.name for platform in PLATFORMS)])
+                        choices=['all', 'ci', *(platform.name for platform in PLATFORMS)],
+                        help='ci: ubuntu, and one of the others in turn')
     parser.add_argument('tests', nargs=argparse.REMAINDER,
                         help='arguments for pytest, to run other tests than the small fleet')
     options, began_s = parser.parse_args(arguments), time.monotonic()
-    chosen = [platform for platform in PLATFORMS if options.platform in ('all', platform.name)]
+    chosen = named_platforms(options.platform)
     failed = [platform.name for platform in chosen
               if not passes(platform, options.tests, options.colcon_tests)]
     print('=== platforms', *(f'FAILED platform {name}' for name in failed), sep='\n')

@@ -12,7 +12,7 @@ from pathlib import Path
 import subprocess
 from typing import List, Mapping
 
-BUDGET_S = 300.0
+BUDGET_S = 240.0
 """What the tests of one turn may cost together, in the seconds of `costs.py`."""
 
 

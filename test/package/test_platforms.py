@@ -63,6 +63,12 @@ def test_all_platforms_run_and_one_failure_fails_the_run(platforms, monkeypatch,
     assert platforms.main(['newest']) == 0
 
 
+def test_ci_has_ubuntu_in_every_turn_and_the_other_platforms_in_turns(platforms, monkeypatch):
+    for turn, other in (('10', 'oldest'), ('11', 'newest')):
+        monkeypatch.setenv('SWARM_TURN', turn)
+        assert [one.name for one in platforms.named_platforms('ci')] == ['ubuntu', other]
+
+
 @pytest.mark.parametrize('status, last_line', [(0, 'suite'), (1, 'platforms')])
 def test_ci_fails_with_a_platform(tmp_path, status, last_line):
     (tmp_path / '.ci').mkdir()

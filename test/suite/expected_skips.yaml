@@ -23,6 +23,10 @@
   message: name their folder in VDA5050_SCHEMAS
   why: No pinned package ships the schemas of VDA 5050 2.0 and 3.0. Those of 2.1 are checked.
 
+- tests: test/deploy/*
+  message: .ci/deploy --slow
+  why: Building the image and booting the units take many minutes; .ci/run --full installs the tools.
+
 # conda-forge has fewer packages for Arm.
 - tests: test/sim/*
   message: azebo
