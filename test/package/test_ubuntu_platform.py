@@ -69,7 +69,8 @@ def test_the_pip_commands_install_the_camera_the_gateway_and_the_planner():
     user = {word for line in COMMANDS.user_pip for word in shlex.split(line)}
     assert {'onnxruntime', *(one.requirement for one in needed_for('gateway'))} <= user
     target = {word for line in COMMANDS.target_pip for word in shlex.split(line)}
-    assert {one.name for one in needed_for('camera', 'brokers', 'oidc', 'planner')} <= target
+    features = needed_for('brokers', 'camera', 'doors', 'oidc', 'planner')
+    assert {one.name for one in features} <= target
     assert 'fastapi' in target and 'numba' in ' '.join(COMMANDS.system_pip)
 
 
