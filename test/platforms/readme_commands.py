@@ -45,7 +45,9 @@ class Terminals:
         with open(log, 'w') as output:
             process = subprocess.Popen(
                 [*LAUNCHES[name], *arguments], cwd=self._folder, env=self._environment,
-                stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True)
+                stdin=subprocess.DEVNULL, stdout=output, stderr=output, start_new_session=True,
+                # A shell's background job ignores SIGINT, and `ros2 launch` would inherit that.
+                preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
         self._logs[process] = log
 
     def run(self, words):
