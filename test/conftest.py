@@ -11,6 +11,7 @@ from importlib.util import find_spec
 import os
 from pathlib import Path
 import random
+import signal
 import sys
 
 import pytest
@@ -36,6 +37,9 @@ os.environ.setdefault('OPENBLAS_NUM_THREADS', '1')
 # colcon forbids bytecode; every process that a test starts would then compile the package.
 os.environ.pop('PYTHONDONTWRITEBYTECODE', None)
 sys.dont_write_bytecode = False
+# A shell's background job ignores SIGINT, and so would the processes that tests interrupt.
+if signal.getsignal(signal.SIGINT) == signal.SIG_IGN:
+    signal.signal(signal.SIGINT, signal.default_int_handler)
 # With Python's default of 700, a third of the time for collecting the tests is spent in the
 # garbage collector. Older generations keep their defaults, so that dead fleets are still freed.
 GC_THRESHOLD = 50_000
