@@ -32,7 +32,7 @@ from robot_swarm_orch.evaluation.trials.action_orders import ActionOrders  # noq
 from robot_swarm_orch.msg import TaskOrder  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 BOTH = pytest.mark.parametrize('over', ['http', 'ros'])
 
 

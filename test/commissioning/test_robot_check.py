@@ -24,6 +24,8 @@ from robot_swarm_orch.nodes.messages.wire_checks import type_name  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from robot_swarm_orch.types import Motion  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOM = room()
 KEYS = {'amcl_pose': 'pose', 'map': 'robot_map', 'tf_static': 'robot_tf_static'}
 

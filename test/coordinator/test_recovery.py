@@ -146,6 +146,7 @@ def test_wrong_answers_say_what_to_do_and_get_no_confirmation(fleet):
         assert words in plan.problem and not plan.confirmation
 
 
+@pytest.mark.tier('commit')
 def test_a_cancellation_and_a_pause_outlast_the_recovery(fleet):
     fleet.cluster.operate(Cancellation('a'))
     fleet.cluster.operate(Pause(DEAD))
@@ -155,6 +156,7 @@ def test_a_cancellation_and_a_pause_outlast_the_recovery(fleet):
     assert not fleet.state.live and fleet.state.pauses.holds(DEAD)
 
 
+@pytest.mark.tier('commit')
 def test_of_two_people_at_once_only_the_first_changes_anything(fleet):
     fleet.push(None)
     second = fleet.command(*BACK, 'on_robot')
@@ -172,7 +174,7 @@ def test_a_preview_is_void_when_the_robot_comes_back(fleet):
     fleet.until_done('a')
 
 
-@pytest.mark.tier('commit', but='^1]')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('steps', [0, 1, 2, 10])
 def test_a_leader_that_dies_leaves_all_steps_or_none(fleet, steps):
     cluster = fleet.cluster

@@ -17,7 +17,7 @@ from robot_swarm_orch.evaluation.demo import namespaces
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 
 PATIENCE_S = 240.0
 
@@ -71,7 +71,7 @@ def test_words_that_arrive_late_are_refused_in_calm_and_after_a_change_of_leader
     assert late[2]['refused_for_their_term'] > 0
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_no_robot_moves_without_a_majority_though_words_of_its_dead_leader_arrive(tmp_path):
     _, kinds = chaos(tmp_path, 'majority-loss', 24)
     fault, = kinds['majority']
@@ -79,7 +79,7 @@ def test_no_robot_moves_without_a_majority_though_words_of_its_dead_leader_arriv
     assert fault['safe_stop_s'] > 0.0
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_coordinators_are_restarted_one_after_another(tmp_path):
     report, kinds = chaos(tmp_path, 'rolling', 40)
     assert [fault['exit_status'] for fault in kinds['restart']] == [0, 0, 0]
@@ -87,14 +87,14 @@ def test_coordinators_are_restarted_one_after_another(tmp_path):
                if process['name'].startswith('coordinator'))
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_a_dead_coordinator_is_replaced_and_an_emptied_one_catches_up(tmp_path):
     _, kinds = chaos(tmp_path, 'replace', 50)
     assert kinds['replace'][0]['group_changed_s'] > 0.0
     assert kinds['wipe'][0]['caught_up_s'] > 0.0
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_a_leader_that_is_cut_off_in_any_way_is_succeeded_and_steps_down(tmp_path):
     reason = namespaces.why_not()
     if reason:

@@ -18,7 +18,7 @@ from robot_swarm_orch.bringup import one_host_environment
 pytest.importorskip('rclpy', reason='ROS 2 is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 PATIENCE_S = 400.0  # a busy machine slows simulation time down
 

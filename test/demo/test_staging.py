@@ -48,6 +48,7 @@ def test_a_scenario_that_empties_disks_is_for_fleets_of_its_own():
         staged_faults('replace', VOTERS, 1)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.dds
 def test_a_running_fleet_is_harmed_after_two_answers_and_not_before(new_fleet):
     fleet = new_fleet(0, forked=False)  # coordinators are found by their command lines

@@ -168,7 +168,7 @@ def test_a_robot_that_was_cleared_away_no_longer_keeps_others_from_moving():
     assert 'r001' not in company.neighbours(SQUARE).names
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_robots_without_a_lease_for_long_join_anew_in_the_zone_and_go_on():
     """Others may have been told that they stand; so they are known anew before they move."""
     cluster = fleet(2, seed=8, at=('pad_1', 'pad_4'))

@@ -15,7 +15,7 @@ from robot_swarm_orch.gateway.audit.trail import read_trail  # noqa: E402
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient  # noqa: E402
 from robot_swarm_orch.nodes.client.queries import QUERIES  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 QUERY = AuditQuery(0, (END_OF_TIME_MS, 0, 0), who='ann')
 
 

@@ -18,6 +18,8 @@ pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
 from robot_swarm_orch.benchmarks.services.brokers import BROKERS  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 WHOLE = ['order.accepted', 'order.assigned', 'order.done']
 
 

@@ -10,6 +10,8 @@ schemathesis = pytest.importorskip('schemathesis', reason='schemathesis is not i
 from schemathesis.checks import not_a_server_error  # noqa: E402,I100
 from schemathesis.specs.openapi import checks  # noqa: E402
 
+pytestmark = pytest.mark.tier('commit')
+
 CHECKS = [not_a_server_error, checks.status_code_conformance, checks.content_type_conformance,
           checks.response_schema_conformance]
 GOOD, BAD = schemathesis.GenerationMode.POSITIVE, schemathesis.GenerationMode.NEGATIVE

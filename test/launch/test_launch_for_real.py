@@ -33,6 +33,7 @@ def environment(tmp_path):
                 PYTHONUNBUFFERED='1')
 
 
+@pytest.mark.tier('commit')
 def test_a_launched_warehouse_works_mends_itself_and_ends_clean(environment):
     """The cases are in warehouse_launch_cases.py."""
     pytest.importorskip('launch_testing', reason='launch_testing comes with a ROS installation, '
@@ -56,6 +57,7 @@ def processes_of(group):
     return found
 
 
+@pytest.mark.tier('commit', but='terminal')
 @pytest.mark.parametrize('whom', ['terminal', 'launch'])
 def test_ctrl_c_ends_ros2_launch_and_leaves_no_process(environment, tmp_path, whom):
     """A terminal interrupts all processes at once, a process manager only `ros2 launch`."""

@@ -24,7 +24,7 @@ from robot_swarm_orch.link.quality import LinkState, read_peers  # noqa: E402
 from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, Reason  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.tier('rotation')]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 ROBOTS, RELAYS = ('r001', 'r002'), {'relay_a': 'c1', 'relay_b': 'c2'}
 SITE = {**LANE, 'nodes': {**LANE['nodes'], 'q': [2, -2]}, 'edges': [*LANE['edges'], ['q', 'a']],
         'places': {**LANE['places'], 'park_2': ['parking', 'q']}}

@@ -18,7 +18,7 @@ from robot_swarm_orch.security.key_authority import found  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, Order, OrderKind, Reason  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 ROBOTS = ('r001', 'r002')
 
 

@@ -41,6 +41,7 @@ import yaml
 sys.path.append(str(Path(__file__).resolve().parents[1] / 'suite'))  # scripts use this module too
 from fork_server import ForkedProcess  # noqa: E402,I100
 from free_domains import free_domain  # noqa: E402
+from suite_skips import GATEWAY_MODULES, skip_without  # noqa: E402
 
 # A one-way ring of 6 by 4 m with a shelf, a desk and two parking pockets.
 SITE = {
@@ -102,6 +103,7 @@ class Fleet:
         self.site = load_site(plan['site_file'])
         plan = {'data_dir': str(folder), 'coordinators': ('c1',), **plan}
         if plan.get('gateway'):
+            skip_without(*GATEWAY_MODULES)
             plan['gateway_parameters'] = {'port': self.free_port(),
                                           **plan.get('gateway_parameters', {})}
             self.url = f'http://127.0.0.1:{plan["gateway_parameters"]["port"]}'

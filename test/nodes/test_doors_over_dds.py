@@ -9,7 +9,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import LANE  # noqa: E402,I100
 from robot_swarm_orch.types import Order, OrderKind, OrderState  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 GATED = {**LANE, 'nodes': {**LANE['nodes'], 'c': [6, 0]}, 'edges': [*LANE['edges'], ['b', 'c']],
          'places': {**LANE['places'], 'desk': ['station', 'c']},

@@ -13,7 +13,7 @@ from fleet_rig import LANE, VOTERS  # noqa: E402,I100
 from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.tier('rotation')]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 SITE = {**LANE, 'nodes': {**LANE['nodes'], 'c': [6, 0], 'd': [8, 0]},
         'edges': [*LANE['edges'], ['b', 'c'], ['c', 'd']],

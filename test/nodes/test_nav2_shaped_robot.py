@@ -22,7 +22,7 @@ from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E
 from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402
 from tutorial_runner import TutorialRunner  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time]
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 
 EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.py'
 # AMCL vouches for less than a simulation does; the robot is smaller than the site allows for.

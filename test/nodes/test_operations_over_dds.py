@@ -154,7 +154,7 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
         assert status == 0 and 'after done' in said, said
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_diverged_coordinators_exit_naming_the_command_that_brings_them_back(tmp_path):
     """The files are those of a group in which eb45212d made two of three diverge."""
     shutil.unpack_archive(Path(__file__).parents[1] / 'coordinator/stored/stranded.tar.xz',

@@ -13,7 +13,7 @@ from robot_swarm_orch.msg import LoadCommand  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.types import Leg, Order, OrderKind, OrderState  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 ORDER = Order('o', '', OrderKind.SEQUENCE, '', '', legs=(
     Leg(OrderKind.MOVE, 'shelf', 'desk', work=Work(

@@ -45,6 +45,7 @@ def live_through(cluster, ticks=600):
     cluster.settle()
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('size', [2, 3, 5])
 @pytest.mark.parametrize('day', sorted(BAD_DAYS))
 def test_the_group_keeps_its_promises_and_recovers(day, size):
@@ -59,6 +60,7 @@ def test_the_group_keeps_its_promises_and_recovers(day, size):
         assert len(cluster.judge.decided) > 20, f'seed {seed} decided next to nothing'
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('day', sorted(CHANGING_DAYS))
 def test_a_changing_group_keeps_its_promises_and_recovers(day):
     # Thesis, chapter 4; the rule for empty disks is that of raft/amnesia.py.
@@ -193,6 +195,7 @@ def test_an_isolated_replica_disturbs_nobody_when_it_returns():
     assert {node.raft.term for node in cluster.nodes.values()} == {term}
 
 
+@pytest.mark.tier('commit')
 def test_a_healthy_group_holds_one_election_in_an_hour():
     cluster = Cluster(6, 3)
     cluster.elect()

@@ -128,8 +128,7 @@ def assert_never_collides(size):
     assert (found.states, found.depth) == (size.states, size.depth)
 
 
-@pytest.mark.tier(
-    'commit', only='all of these|and a clearance|a hand push and a|second thoughts betw')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_no_two_robots_meet_and_the_invariant_holds_in_every_state_with(name):
     assert_never_collides(SEARCHES[name])

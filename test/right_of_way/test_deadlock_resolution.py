@@ -54,6 +54,7 @@ def plans(monkeypatch):
     return begun
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_waits_for_its_conveyor_is_not_moved_away():
     site = {**CORRIDOR, 'devices': {'belt': {'kind': 'conveyor', 'place': 'east', 'opens_s': 6}}}
     orders = [{'kind': 'move', 'pick': 'east', 'drop': 'west', 'robot': name}
@@ -62,6 +63,7 @@ def test_a_robot_that_waits_for_its_conveyor_is_not_moved_away():
     assert result.passed, result.summary()
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_at_a_broken_conveyor_makes_way():
     site = {**CORRIDOR, 'devices': {'belt': {'kind': 'conveyor', 'place': 'east'}}}
     result = run(site, {'r1': {'at': 'n5'}, 'r2': {'at': 'bay'}},
@@ -71,7 +73,7 @@ def test_a_robot_at_a_broken_conveyor_makes_way():
     assert result.passed, result.summary()
 
 
-@pytest.mark.tier('commit', only='slow')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('more', [
     {}, {'r2': {'speed_mps': 0.3, 'yaw_rate_radps': 0.3}},
     {'r1': {'vda5050': True}, 'r2': {'vda5050': True}}], ids=['default', 'slow', 'vda5050'])
@@ -89,11 +91,13 @@ def test_a_new_leader_plans_again_and_loss_only_delays(plans):
     assert plans[0][0] < 6 < plans[-1][0]
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_restarts_during_a_plan_gets_a_new_one(plans):
     result = swap(events=[{'at_s': 5, 'for_s': 3, 'kill': 'r2'}])
     assert result.passed, result.summary()
 
 
+@pytest.mark.tier('commit')
 def test_a_search_that_needs_many_slices_gets_them(plans, monkeypatch):
     monkeypatch.setattr(deadlock_resolution, 'SLICE', 1)
     result = swap()
@@ -101,6 +105,7 @@ def test_a_search_that_needs_many_slices_gets_them(plans, monkeypatch):
     assert plans[0][0] > 6
 
 
+@pytest.mark.tier('commit')
 def test_a_plan_ends_with_the_order_that_it_was_made_for(plans):
     result = run(CORRIDOR, {'r1': {'at': 'west'}, 'r2': {'at': 'n5'}}, [go('r1', 'east')],
                  robot={'speed_mps': 0.5}, events=[{'at_s': 20, 'cancel': 'r1_east'}],
@@ -109,6 +114,7 @@ def test_a_plan_ends_with_the_order_that_it_was_made_for(plans):
     assert plans and result.robots[0].near != 'east'
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_with_a_low_battery_goes_first(plans):
     site = {**CORRIDOR, 'places': {'west': ['charger', 'n0'], 'east': ['station', 'n6']}}
     result = run(site, {'r1': {'at': 'n1'}, 'r2': {'at': 'n5', 'battery': 0.15}},
@@ -117,6 +123,7 @@ def test_a_robot_with_a_low_battery_goes_first(plans):
     assert plans[0][1] == 1
 
 
+@pytest.mark.tier('commit')
 def test_robots_on_their_way_into_and_out_of_a_free_zone_pass_in_its_only_corridor(plans):
     site = load_site({**CORRIDOR, 'free_zones': {'hall': {
         'polygon': [[12.9, -4], [20, -4], [20, 4], [12.9, 4]], 'doors': ['n6']}},
@@ -137,6 +144,7 @@ def occupied_goal():
     return run(RING, {'r1': {'at': 'a'}, 'r2': {'at': 'goal'}}, [go('r1', 'goal')], 30)
 
 
+@pytest.mark.tier('commit')
 def test_a_stall_away_from_bridges_is_found_by_its_lack_of_progress(plans, monkeypatch):
     assert occupied_goal().passed
     monkeypatch.setattr(ProgressWatch, 'stalled', lambda *arguments: [])
@@ -149,6 +157,7 @@ def two_visits():
                [go('r1', 'west'), go('r2', 'east')])
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_waits_in_its_bay_for_one_that_comes_the_other_way(plans, monkeypatch):
     assert two_visits().passed and not plans
     monkeypatch.setattr(Oncoming, 'obstacle', lambda *arguments: None)

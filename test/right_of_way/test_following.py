@@ -44,7 +44,7 @@ def headway_s(fleet):
     return (passed[-1] - passed[0]) / 5.0
 
 
-@pytest.mark.tier('commit', but='network1')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('network, most_s', [(NetworkOptions(), 2.5), (BAD, 3.0)])
 def test_a_convoy_passes_sooner_than_one_that_waits_for_whole_nodes(network, most_s):
     close_s = headway_s(convoy(6, 30, network=network))
@@ -62,12 +62,14 @@ def stranded():
     return fleet
 
 
+@pytest.mark.tier('commit')
 def test_an_heir_goes_back_to_its_node_and_declines_when_the_robot_ahead_has_died():
     fleet = stranded()
     fleet.until(lambda: not fleet.keeper.heirs, 15.0)
     assert abs(fleet.world.x[1]) < 0.1
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('robots', [['r0'], ['r0', 'r1']])
 def test_robots_that_start_anew_in_one_node_drive_on(robots):
     fleet = stranded()
@@ -76,6 +78,7 @@ def test_robots_that_start_anew_in_one_node_drive_on(robots):
     fleet.arrive()
 
 
+@pytest.mark.tier('commit')
 def test_an_heir_that_stood_does_not_go_by_the_vow_of_a_robot_that_was_pushed_back():
     fleet = convoy(2, 8)
     fleet.until(lambda: fleet.world.x[0] > PITCH_M + 0.6)
@@ -91,6 +94,7 @@ def test_an_heir_that_stood_does_not_go_by_the_vow_of_a_robot_that_was_pushed_ba
     fleet.until(lambda: not fleet.keeper.heirs)
 
 
+@pytest.mark.tier('commit')
 def test_a_convoy_stops_before_a_node_that_a_robot_driven_by_hand_touches():
     fleet = Fleet(street(16) + [(9, 1)],
                   [*(((4 - n, 0), (15 - n, 0)) for n in range(5)), [(9, 1)]])
@@ -101,6 +105,7 @@ def test_a_convoy_stops_before_a_node_that_a_robot_driven_by_hand_touches():
     assert fleet.world.x[2] < 8.1 * PITCH_M
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('x_m', [-0.04, 0.03])
 def test_an_heir_that_a_person_drove_to_another_node_goes_on_from_there(x_m):
     fleet = Fleet(street(10), [((3, 0), (9, 0)), ((2, 0), (8, 0))])
@@ -193,6 +198,7 @@ def test_a_crowd_keeps_its_clearance_while_words_come_late_and_robots_start_anew
     fleet.until(lambda: len({name for _, name, _ in fleet.errands.reached[before:]}) == 10, 240.0)
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=100, deadline=None)
 @given(st.integers(-150, 150), st.floats(0.0, 4.0))
 def test_the_room_behind_a_robot_ends_where_the_clearance_to_its_way_does(degrees, along_m):

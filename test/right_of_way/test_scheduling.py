@@ -62,11 +62,13 @@ def in_force(monkeypatch):
     return changes
 
 
+@pytest.mark.tier('commit')
 def test_robots_pass_at_the_bay_without_a_deadlock_or_backing_out(solver_plans, in_force):
     assert run(**SWAP).driven_m == pytest.approx(66.0, abs=1.0)
     assert not solver_plans and [state for _, state in in_force] == [False, True]
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_between_three_dead_ends_is_a_fifth_faster_than_without_a_schedule():
     site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'a': [5, -3], 'b': [25, -3]},
             'edges': [*CORRIDOR['edges'], ['n1', 'a'], ['n5', 'b']],
@@ -77,6 +79,7 @@ def test_a_fleet_between_three_dead_ends_is_a_fifth_faster_than_without_a_schedu
     assert run(site, **work).time_s < 0.8 * run(site, **work, **NO_SCHEDULE).time_s
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('first, second', [('east', 'west'), ('west', 'east')])
 def test_the_order_with_the_higher_priority_does_not_step_aside(first, second, monkeypatch):
     orders = [{**order, 'priority': 250 if order['order_id'] == first else 50}
@@ -91,6 +94,7 @@ def test_the_order_with_the_higher_priority_does_not_step_aside(first, second, m
     assert moves == {first: 6, second: 8} and times_s[first] < 31.0 < times_s[second]
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_on_its_way_to_charge_waits_for_an_order_in_a_single_lane():
     # Letting the order wait would cost it less than the other robot loses.
     site = {'nodes': {**{f'n{i}': [5 * i, 0] for i in range(7)}, 'w': [0, 3], 'c': [0, -3],
@@ -106,6 +110,7 @@ def test_a_robot_on_its_way_to_charge_waits_for_an_order_in_a_single_lane():
     assert together < alone + 2.0
 
 
+@pytest.mark.tier('commit')
 def test_the_lift_is_called_for_the_robot_that_is_scheduled_next(monkeypatch):
     site = {'nodes': {'low': [0, 0], 'l0': [3, 0], 'l1': [3, 20], 'p': [-3, 0],
                       **{f'n{i}': [-4 * i, 20] for i in range(8)}},
@@ -121,12 +126,14 @@ def test_the_lift_is_called_for_the_robot_that_is_scheduled_next(monkeypatch):
     assert called_s < ended_s(run(site, **work))['o'] - 7.0
 
 
+@pytest.mark.tier('commit')
 def test_a_schedule_outlasts_message_loss_and_a_new_leader_makes_its_own(solver_plans, in_force):
     run(**SWAP, coordinators=3, step_s=0.01, network={'loss_ratio': 0.3},
         events=[{'at_s': 4, 'for_s': 10, 'kill': 'leader'}])
     assert [state for _, state in in_force] == [False, True, False, True] and not solver_plans
 
 
+@pytest.mark.tier('commit')
 def test_robots_of_releases_without_advised_routes_end_the_schedule_and_still_arrive(
         monkeypatch, in_force):
     hear = Advice.hear
@@ -135,11 +142,13 @@ def test_robots_of_releases_without_advised_routes_end_the_schedule_and_still_ar
     assert [state for _, state in in_force[:3]] == [False, True, False]
 
 
+@pytest.mark.tier('commit')
 def test_a_larger_fleet_than_the_limit_plans_for_itself(in_force):
     run(**SWAP, coordinator={'schedule_robots_max': 1})
     assert in_force == [(0.0, False)]
 
 
+@pytest.mark.tier('commit')
 def test_the_schedule_goes_on_around_a_paused_robot(solver_plans, in_force):
     site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'other': [15, -3]},
             'edges': [*CORRIDOR['edges'], ['n3', 'other']]}
@@ -150,6 +159,7 @@ def test_the_schedule_goes_on_around_a_paused_robot(solver_plans, in_force):
     assert in_force[-1][0] < 8 and in_force[-1][1] and not solver_plans
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('event', [{'pause': 'r003'}, {'kill': 'r003'}, {'block': 's2'}])
 def test_a_robot_that_cannot_go_on_leaves_the_others_their_schedule(event, solver_plans, in_force):
     site = {**CORRIDOR, 'places': {**CORRIDOR['places'], 'south': ['station', 's3']},
@@ -169,6 +179,7 @@ YARD = {'free_zones': {'yard': {'polygon': [[-12, -5], [-0.9, -5], [-0.9, 5], [-
                    'e': ['station', 'n6']}}
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('rule', [YARD, {'escape': {'keep_clear': ['n1', 'n2']}}],
                          ids=['free_zone', 'escape_route'])
 def test_robots_keep_their_schedule_through_a_site_rule(rule, solver_plans, in_force):
@@ -176,6 +187,7 @@ def test_robots_keep_their_schedule_through_a_site_rule(rule, solver_plans, in_f
     assert not solver_plans and [state for _, state in in_force] == [False, True]
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_is_cut_off_in_an_escape_route_drives_out_of_it():
     site = {'nodes': {f'n{i}': [3 * i, 0] for i in range(13)},
             'edges': [[f'n{i}', f'n{i + 1}'] for i in range(12)],
@@ -197,12 +209,14 @@ def slow_down_planner(monkeypatch, answers):
                         lambda self: take(self) if answers(next(decisions)) else None)
 
 
+@pytest.mark.tier('commit')
 def test_plans_that_come_late_still_lead_the_fleet(monkeypatch, solver_plans, in_force):
     slow_down_planner(monkeypatch, lambda decision: decision % 7 == 0)
     assert run(**SWAP).driven_m == pytest.approx(66.0, abs=1.0)
     assert not solver_plans and [state for _, state in in_force] == [False, True]
 
 
+@pytest.mark.tier('commit')
 def test_late_plans_take_over_a_moving_fleet_and_never_miss_twice(monkeypatch, in_force):
     slow_down_planner(monkeypatch, lambda decision: decision > 40 and decision % 9 == 0)
     monkeypatch.setattr(Schedule, 'is_next', lambda *_: False)  # any grant contradicts a plan
@@ -222,6 +236,7 @@ def test_late_plans_take_over_a_moving_fleet_and_never_miss_twice(monkeypatch, i
     assert not all(fits) and all(map(any, pairwise(fits)))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('every', [40, 10_000])
 def test_robots_drive_by_the_rules_while_the_planner_is_too_slow(every, monkeypatch, in_force):
     slow_down_planner(monkeypatch, lambda decision: decision < 10 or decision % every == 0)
@@ -229,6 +244,7 @@ def test_robots_drive_by_the_rules_while_the_planner_is_too_slow(every, monkeypa
     assert [state for _, state in in_force] == [False, True, False]
 
 
+@pytest.mark.tier('commit')
 def test_a_charging_robot_is_not_moved_to_make_a_passing_bay_of_its_charger():
     site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'far': [5, 3]},
             'edges': [*CORRIDOR['edges'], ['n1', 'far']],
@@ -238,6 +254,7 @@ def test_a_charging_robot_is_not_moved_to_make_a_passing_bay_of_its_charger():
     assert result.driven_m == pytest.approx(66.0, abs=1.0)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('step_s', [0.01, 0.05, 0.1])
 def test_the_schedule_keeps_the_drop_while_the_pick_command_is_under_way(step_s, monkeypatch):
     """Otherwise the robot counts as idle for a moment, and others are sent into its way."""
@@ -260,18 +277,21 @@ def test_the_parts_of_a_split_inspection_are_allocated_under_a_schedule():
     assert result.driven_m == pytest.approx(10.0, abs=0.5)
 
 
+@pytest.mark.tier('commit')
 def test_swarm_why_names_the_robot_that_is_scheduled_first():
     run(robots={'r001': {'at': 'side'}, 'r002': {'at': 'e'}}, orders=SWAP['orders'], expect=[
         {'robot': 'r001', 'by_s': 12,
          'why_contains': 'waiting for r002, which is scheduled to pass n3 first'}])
 
 
+@pytest.mark.tier('commit')
 def test_swarm_why_says_when_a_robot_waits_for_the_planner(monkeypatch):
     slow_down_planner(monkeypatch, lambda decision: not 18 < decision < 36)
     run(**SWAP, expect=[
         {'robot': 'r001', 'from_s': 3.2, 'by_s': 3.6, 'why_contains': 'the traffic planner'}])
 
 
+@pytest.mark.tier('commit')
 def test_a_site_change_may_remove_the_goal_that_a_robot_still_reports():
     site = {**CORRIDOR, 'places': {**CORRIDOR['places'], 'bay': ['parking', 'side']}}
     without_bay = {**CORRIDOR, 'edges': CORRIDOR['edges'][:-1],
@@ -281,6 +301,7 @@ def test_a_site_change_may_remove_the_goal_that_a_robot_still_reports():
     assert all(robot.near != 'bay' for robot in result.robots)
 
 
+@pytest.mark.tier('commit')
 def test_of_two_equal_orders_a_robot_first_takes_the_one_without_oncoming_traffic():
     """r002 stands between two corridors, and r001 comes down the eastern one."""
     site = {'name': 'two_ways', 'places': {'w': ['station', 'n0'], 'e': ['station', 'n8'],
@@ -304,7 +325,7 @@ def test_an_order_goes_to_the_nearest_robot_although_its_route_passes_a_station(
     assert result.driven_m == pytest.approx(10.0, abs=0.5)
 
 
-@pytest.mark.tier('commit', but='169')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [23, 65, 169])
 def test_fleets_on_the_tightest_sites_beat_one_robot(seed):
     outcome = run_seed(seed)

@@ -183,6 +183,7 @@ def tight_fleet(seed):
     return moves, errands, before
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(3))
 def test_on_a_tight_site_an_urgent_robot_overtakes_routes_that_the_solver_made(seed, monkeypatch):
     moves, errands, before = tight_fleet(seed)
@@ -207,6 +208,7 @@ def test_a_restart_leaves_no_robot_in_an_escape_route(name, is_adopted):
     assert route_of(search, moves, 1) == ['bay'] * is_adopted
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(3))
 def test_a_restart_keeps_the_moves_that_are_about_to_be_granted(seed):
     moves, errands, before = tight_fleet(seed)
@@ -247,6 +249,7 @@ def test_an_idle_robot_leaves_an_area_only_if_another_needs_its_room(robots_max,
     assert sum(bool(visited[robot]) for robot in (1, 2)) == leaving
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('robots_max', [1, 2, 3])
 def test_an_area_is_never_overfull_in_the_plan_nor_in_any_order_of_arrivals(robots_max):
     moves, at = hall(robots_max)
@@ -329,6 +332,7 @@ def random_fleet(seed):
                    for robot, node in enumerate(starts)}
 
 
+@pytest.mark.tier('commit')
 def test_routes_never_overlap_and_reach_their_stops_in_any_order_of_arrivals():
     complete = 0
     for seed in range(48):
@@ -348,6 +352,7 @@ def test_routes_never_overlap_and_reach_their_stops_in_any_order_of_arrivals():
     assert complete >= 36
 
 
+@pytest.mark.tier('commit')
 def test_improving_never_makes_the_weighted_sum_of_arrivals_worse():
     for seed in range(16):
         moves, errands = random_fleet(seed)
@@ -361,6 +366,7 @@ def test_improving_never_makes_the_weighted_sum_of_arrivals_worse():
             before = now
 
 
+@pytest.mark.tier('commit')
 def test_without_traffic_the_search_finds_the_cheapest_of_all_short_routes():
     for seed in range(16):
         moves, errands = random_fleet(seed)
@@ -386,6 +392,7 @@ def cost_s(moves, route):
         for before, move in pairwise(route))
 
 
+@pytest.mark.tier('commit')
 def test_a_plan_depends_neither_on_cached_tables_nor_on_numba(monkeypatch):
     cases = [(OpenMoves(moves), Snapshot(errands))
              for moves, errands in map(random_fleet, range(8))]

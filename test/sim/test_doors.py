@@ -82,6 +82,7 @@ def test_robots_take_the_other_door_while_one_is_out_of_order():
     assert cluster.judges.violations() == []
 
 
+@pytest.mark.tier('commit')
 def test_robots_pass_an_airlock_of_which_one_door_at_most_is_not_shut():
     cluster = Cluster(two_halls({'lock': 1}, is_lock=True), 2, 5, OPTIONS)
     doors, both = cluster.doors.doors, []

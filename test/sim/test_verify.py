@@ -35,7 +35,7 @@ print(json.dumps([out.digest, out.log, out.violations]))
 """
 
 
-@pytest.mark.tier('commit', but='mixed')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize(('seed', 'profile'), [
     (3, 'mixed'), (5, 'elections'), (7, 'late_words'), (11, 'disks')])
 def test_a_seed_of_each_kind_passes(seed, profile):
@@ -118,6 +118,7 @@ def test_every_kind_of_fault_has_somebody_who_does_it():
     assert set(sum(PROFILES.values(), ())) == set(KINDS)
 
 
+@pytest.mark.tier('commit')
 def test_every_operator_command_is_exercised(monkeypatch):
     """A new command fails here until a routine of `simulated_operator.py` sends it."""
     kinds = ('change_site', 'replace', 'alarm', 'load_by_hand', 'manual', 'block', 'occupy',

@@ -43,6 +43,7 @@ def confirm(run, wait):
     return answers[0]
 
 
+@pytest.mark.tier('commit')
 def test_a_call_button_pressed_without_a_leader_places_one_order():
     run = Run(load_scenario(Path(__file__).parents[2] / 'examples/scenarios/workbench.yaml'))
     assert run.finish().passed
@@ -62,6 +63,7 @@ def test_a_repeated_confirmation_does_not_end_the_next_wait_at_the_same_place():
     assert run.fleet.statuses['o'].state == OrderState.DONE
 
 
+@pytest.mark.tier('commit')
 def test_a_waiting_robot_is_neither_pushed_away_nor_a_stall():
     run = run_of([{'order_id': 'o', 'kind': 'go', 'drop': 'station_01', 'confirm': {}},
                   {'at_s': 30, 'kind': 'go', 'drop': 'station_01'}])
@@ -73,7 +75,7 @@ def test_a_waiting_robot_is_neither_pushed_away_nor_a_stall():
     assert not fleet.replicas['c1'].stalls()
 
 
-@pytest.mark.tier('commit', only='^drop')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('at, then, state, drops', [
     ('pick', 'fail', 'FAILED', None), ('drop', 'fail', 'FAILED', 'storage_01_1_01'),
     ('both', 'continue', 'DONE', 'station_01')])
@@ -85,6 +87,7 @@ def test_after_a_time_out_an_order_fails_or_continues(at, then, state, drops):
     assert run.fleet.judges.order.dropped.get('o', (None,))[0] == drops
 
 
+@pytest.mark.tier('commit')
 def test_after_an_alarm_a_wait_has_its_full_time_again():
     run = run_of([{'order_id': 'o', 'kind': 'go', 'drop': 'station_01',
                    'confirm': {'timeout_s': 10}}], 1)
@@ -98,7 +101,7 @@ def test_after_an_alarm_a_wait_has_its_full_time_again():
     assert run.fleet.statuses['o'].state == OrderState.FAILED
 
 
-@pytest.mark.tier('commit', but='True')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('trigger_s, is_confirmed, state', [
     (2, False, 'DONE'), (500, True, 'DONE'), (500, False, 'FAILED')])
 def test_a_vda5050_vehicle_waits_for_its_trigger_a_confirmation_or_the_time_out(
@@ -116,6 +119,7 @@ def test_a_vda5050_vehicle_waits_for_its_trigger_a_confirmation_or_the_time_out(
     assert result.passed, result.orders
 
 
+@pytest.mark.tier('commit')
 def test_two_orders_get_the_two_places_of_a_group_and_the_third_fails():
     run = run_of([{'kind': 'move', 'pick': 'docks', 'drop': 'racks', 'at_s': at_s}
                   for at_s in (0, 0, 5)], 3, coordinator={'drop_wait_s': 5},
@@ -126,6 +130,7 @@ def test_two_orders_get_the_two_places_of_a_group_and_the_third_fails():
     assert run.fleet.statuses['order-3'].reason == OrderReason.GROUP_FULL(group='racks')
 
 
+@pytest.mark.tier('commit')
 def test_another_place_is_chosen_when_the_first_becomes_occupied():
     run = run_of([{'order_id': 'o', 'kind': 'move', 'pick': 'station_01', 'drop': 'racks'}], 1)
     while 'drop at' not in getattr(run.fleet.statuses.get('o'), 'reason', ''):

@@ -32,6 +32,13 @@ def skipped_file(collector: pytest.Collector, reason: str) -> pytest.CollectRepo
     return pytest.CollectReport(collector.nodeid, 'skipped', where_and_why, [])
 
 
+def skip_without(*modules: str) -> None:
+    """Skip the running test if a module is missing."""
+    for name in modules:
+        if not find_spec(name):
+            pytest.skip(f'{name} is not installed')
+
+
 def skip_file_without(collector: pytest.Collector, *modules: str) -> Optional[Any]:
     """
     Skip a test file if a module is missing: the `pytest_make_collect_report` of a folder.
