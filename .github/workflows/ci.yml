@@ -33,7 +33,7 @@ jobs:
       - name: Install the dependencies
         run: |
           apt-get update
-          apt-get install -qy --no-install-recommends python3-pip prometheus
+          apt-get install -qy --no-install-recommends python3-openssl python3-pip prometheus
           rosdep update --include-eol-distros --rosdistro "$ROS_DISTRO"
           rosdep install --from-paths src --ignore-src --default-yes
           git config --global --add safe.directory "$PWD/src/robot_swarm_orch"
@@ -54,6 +54,8 @@ jobs:
           source install/setup.bash
           colcon test --event-handlers console_direct+ --return-code-on-test-failure
           colcon test-result --verbose
+          # The longer tests of the launch files, which the wheels cannot run.
+          colcon test --return-code-on-test-failure --pytest-args test/launch
       - name: Look at it as a user
         run: |
           source install/setup.bash
@@ -105,9 +107,9 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: ${{ matrix.python }}
-      - name: A small fleet
+      - name: A small fleet, and on ubuntu the manual's installation
         run: .ci/platforms ${{ matrix.platform }}
       - name: The tests that need no DDS
         run: >-
-          .ci/platforms ${{ matrix.platform }} -m 'not dds' test/util test/coordinator test/edge
+          .ci/platforms ${{ matrix.platform }} --quick -m 'not dds' test/util test/coordinator test/edge
           test/routing test/raft test/sim test/site test/right_of_way

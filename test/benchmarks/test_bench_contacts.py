@@ -49,7 +49,6 @@ def test_a_seed_replays_and_its_network_is_within_what_is_promised(options):
     assert conditions(1) != conditions(2) and conditions(1) == conditions(1)
 
 
-@pytest.mark.tier('commit')
 def test_with_long_delays_leases_outlast_them_so_that_robots_drive_on_old_words(options):
     for seed in range(300):
         delay_s = conditions(seed).delay_s_min + conditions(seed).delay_s_mean
@@ -101,7 +100,6 @@ def test_a_ledger_with_a_line_that_is_none_is_refused_before_anything_runs(optio
         run_bench(options)
 
 
-@pytest.mark.tier('commit')
 def test_robots_that_believe_every_old_word_are_found_out(options, monkeypatch):
     """Without the rule of `ack_seq` a late authority gives a node that was given back."""
     hear = AuthorityBook.hear

@@ -16,6 +16,7 @@ pytestmark = pytest.mark.tier('commit')
 RUN = DayRun('loop', 'passing', 2, 1, 4, 5.0, 0.0, 0.0, True)
 
 
+@pytest.mark.tier('rotation')
 def test_results_are_kept_resumed_and_judged(tmp_path):
     path = tmp_path / 'days.jsonl'
     options = DayOptions(('loop',), ('passing',), (2,), 1, 4, late=0.001, results=str(path))

@@ -10,7 +10,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.benchmarks.catalog import LidarBenchOptions  # noqa: E402,I100
 from robot_swarm_orch.benchmarks.fleet.lidars import build_report  # noqa: E402
 
-pytestmark = pytest.mark.tier('commit')
+pytestmark = pytest.mark.tier('rotation')
 
 
 def test_the_robot_drives_with_both_sets_of_sensors():

@@ -113,7 +113,7 @@ def test_the_verdict_names_every_missed_limit(tmp_path):
         'relays-100-lossy against_clean.orders: not reached, must be at least 0.95']
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.dds
 @pytest.mark.real_time
 def test_a_small_fleet_survives_an_outage_and_a_changed_interface(tmp_path):

@@ -14,7 +14,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 
-pytestmark = [pytest.mark.dds, pytest.mark.real_time, pytest.mark.tier('commit')]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds, pytest.mark.real_time]
 
 
 def test_two_leaders_are_killed_and_the_report_says_how_long_it_took(tmp_path):

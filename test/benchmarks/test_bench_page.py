@@ -37,7 +37,7 @@ def test_a_section_gets_its_figures_and_command_and_a_long_one_stays(checkout, c
     assert main(['bench', 'page', '--reuse']) == 0 and '7 orders' in PAGE.read_text()
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_section_that_fails_or_is_unknown_leaves_the_page_as_it_was(checkout, capsys):
     assert main(['bench', 'page', 'b']) == 1 and 'none.map' in capsys.readouterr().out
     assert main(['bench', 'page', 'c']) == 2 and 'choose from a, b' in capsys.readouterr().err

@@ -21,6 +21,7 @@ ROOT = Path(__file__).resolve().parents[2]
 pytestmark = pytest.mark.tier('commit')
 
 
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('command, module, smaller, key', [
     ('parking', 'parking', {'ROBOTS': (10,), 'QUARTER_S': 15.0, '_SETTLE_S': -1.0},
      'seed 1, 10 robots'),
@@ -40,6 +41,7 @@ def test_in_virtual_time(command, module, smaller, key, monkeypatch, capsys):
     assert key in json.loads(capsys.readouterr().out)
 
 
+@pytest.mark.tier('rotation')
 def test_dispatch_compares_each_load_with_the_baseline(monkeypatch, capsys):
     monkeypatch.setattr(dispatch, 'SETTLE_S', 0)
     monkeypatch.setitem(dispatch.SITES, 'small', (*dispatch.SITES['small'][:2], 200))
@@ -55,6 +57,7 @@ def test_a_function_runs_on_the_code_of_a_checkout(tmp_path):
         in_checkout(str(tmp_path), quantile, [1], 0.5)
 
 
+@pytest.mark.tier('rotation')
 @pytest.mark.dds
 @pytest.mark.real_time
 @pytest.mark.parametrize('command, key', [

@@ -19,7 +19,7 @@ def test_jobs_in_other_processes_return_their_results_in_order():
     assert side_by_side(pow, [(2, 3), (3, 2)]) == [8, 9]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_it_counts_orders_on_the_changed_site_beside_a_fleet_that_began_with_it(
         tmp_path, monkeypatch):
     """One coordinator is enough here: test_site_changes.py changes a site under three."""

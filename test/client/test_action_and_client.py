@@ -254,7 +254,6 @@ def test_goals_of_the_chaos_client_report_their_results(fleet):
     assert {status.state for status in orders.take()} == {OrderState.REFUSED}
 
 
-@pytest.mark.tier('commit')
 def test_goals_waits_and_events_survive_the_leader_a_server_and_the_gateway(fleet, caller):
     handle = caller.send(int(time.time()) + 9000, order_id='survivor', drop='desk')
     result = handle.get_result_async()

@@ -24,8 +24,6 @@ from robot_swarm_orch.nodes.messages.wire_checks import type_name  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from robot_swarm_orch.types import Motion  # noqa: E402
 
-pytestmark = pytest.mark.tier('commit')
-
 ROOM = room()
 KEYS = {'amcl_pose': 'pose', 'map': 'robot_map', 'tf_static': 'robot_tf_static'}
 
@@ -74,7 +72,7 @@ def troubles(report):
     return {check: one.level for check, one in report.findings.items() if one.level != Level.OK}
 
 
-@pytest.mark.tier('commit', but='good|skid')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('hardware, speed_mps', [
     pytest.param(Hardware(), 0.5, id='good'),
     pytest.param(Hardware(body_deg=(80, 100)), 0.3, id='rear post'),
@@ -97,6 +95,7 @@ def test_braking_is_measured_closely_and_never_too_optimistically(hardware, spee
         settings(**{one.name: found[one.name] for one in fields(settings) if one.name in found})
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('check, hardware', [
     ('direction', Hardware(lidar_turn_rad=0.5 * pi)),
     ('direction', Hardware(lidar_turn_rad=0.1)),
@@ -110,8 +109,8 @@ def test_braking_is_measured_closely_and_never_too_optimistically(hardware, spee
     ('scan', Hardware(has_tf=False)),
     ('area', Hardware(blind_deg=(-110, -70))),
     ('body', Hardware(body_deg=(-95, -85))),
-    pytest.param('odometry', Hardware(wheel_scale=0.85), marks=pytest.mark.tier('commit')),
-    pytest.param('pose_error', Hardware(localizer_bias_m=1.5), marks=pytest.mark.tier('commit'))])
+    ('odometry', Hardware(wheel_scale=0.85)),
+    ('pose_error', Hardware(localizer_bias_m=1.5))])
 def test_a_planted_fault_is_found_for_what_it_is(check, hardware):
     report, _ = checked(hardware)
     assert troubles(report).get(check) == Level.ERROR, report.findings
@@ -140,6 +139,7 @@ def test_a_drive_ends_when_something_appears_ahead_however_near(range_m):
     assert bench.robot.speed == 0.0 and bench.robot.true[0] < -1.85
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_does_not_begin_a_run_that_is_too_long_for_the_room():
     report, robot = checked(Hardware(), 2.0, pose=(0.0, 0.0, 0.0), floor=room(7.0, 8.0))
     assert 'lower --speed' in report.findings['area'].remedy and abs(robot.true[0]) < 3.0

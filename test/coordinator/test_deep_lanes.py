@@ -70,7 +70,6 @@ def test_a_drop_does_not_wait_for_a_deeper_one_that_depends_on_it():
              store('Q', 'A3', after=['out'])], robots=1).passed()
 
 
-@pytest.mark.tier('commit', only='by_id')
 @pytest.mark.parametrize('orders', [[ship('P', 'A3', 'B'), ship('Q', 'B3', 'A')],
                                     [move('a', 'A', 'B'), move('b', 'B', 'A')]],
                          ids=['by_id', 'any_load'])

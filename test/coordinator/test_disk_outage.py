@@ -170,7 +170,6 @@ def test_a_lone_coordinator_acknowledges_nothing_that_is_not_on_its_disk():
     assert outcomes == {True, False}
 
 
-@pytest.mark.tier('commit')
 def test_a_disk_that_fills_up_during_a_snapshot_silences_too():
     met = 0
     for room in range(500, 3500, 500):

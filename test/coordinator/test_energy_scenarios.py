@@ -77,7 +77,7 @@ def test_a_robot_at_a_dead_dispenser_charges_and_its_order_is_done_once_afterwar
     assert robots_of(result) == ['r001']
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('trouble, more', [
     ({'block': ['t1']}, UNRELIABLE), pytest.param({'fail': 'belt'}, {}, marks=slow)])
 def test_a_loaded_robot_that_has_to_wait_charges_with_its_load_and_then_delivers(trouble, more):

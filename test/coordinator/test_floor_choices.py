@@ -52,7 +52,6 @@ def test_a_charger_behind_an_offline_robot_is_not_chosen():
         expect=[{'robot': 'r1', 'at': 'C1'}, {'robot': 'r1', 'battery_above': 0.35}])
 
 
-@pytest.mark.tier('commit', but='kill')
 @pytest.mark.parametrize('fault', ['kill', 'pause'])
 def test_an_order_does_not_stay_with_a_robot_that_is_boxed_in(fault):
     orders = run(hall('T@t3 R2@t4 P1@b0 P3@b4'), 170, {'r1': 'P3', 'r2': 'P1', 'r3': 'b4'},
@@ -72,7 +71,6 @@ def test_an_order_behind_an_offline_robot_names_it_and_outlasts_its_time_out():
         coordinator={'drop_wait_s': 5})
 
 
-@pytest.mark.tier('commit')
 def test_a_loaded_robot_that_is_cut_off_parks_and_later_puts_its_load_back_to_work_on():
     orders = run(
         hall('S@t1 T@b1 R2@t4 P1@b0 P3@b4'), 260, {'r1': 'R2', 'r2': 'T'},
@@ -98,7 +96,6 @@ def test_the_nearest_robot_is_that_by_open_lanes():
             for events in ([], [{'block': 'b2-b1'}])] == ['r1', 'r2']
 
 
-@pytest.mark.tier('commit', but='cleared')
 @pytest.mark.parametrize('event', [
     {'clear': {'robot': 'r2', 'occupied': ['T_n']}}, {'pause': 'fleet'},
     {'kill': 'leader', 'for_s': 1}], ids=['cleared', 'fleet_paused', 'new_leader'])
@@ -110,7 +107,6 @@ def test_an_order_goes_on_waiting_for_a_recovery(event):
     assert not any(robot for _, _, robot in orders['a'].history)
 
 
-@pytest.mark.tier('commit')
 def test_an_outage_of_all_robots_sends_no_load_to_its_alternate():
     run(hall('S@t3 T@b1 R2@t4 P1@b0'), 90, {'r1': 'R2', 'r2': 'T'},
         [move('a', 'R2', 'T', alternates=['S'])],
@@ -148,7 +144,6 @@ def test_a_robot_takes_another_parking_place_when_its_own_is_closed_on_the_way()
         expect=[{'robot': 'r1', 'at': 'P2'}])
 
 
-@pytest.mark.tier('commit', but='on_the_way')
 @pytest.mark.parametrize('start, at_s', [('P3', 0), ('R2', 6)], ids=['before', 'on_the_way'])
 def test_a_load_avoids_the_station_of_a_group_where_a_robot_waits_for_a_person(start, at_s):
     run(loop('S@t1 T@t3 R2@t4 P3@b4', place_groups={'docks': ['S', 'T']}), 120,
@@ -159,7 +154,6 @@ def test_a_load_avoids_the_station_of_a_group_where_a_robot_waits_for_a_person(s
         coordinator={'park_after_s': 100})
 
 
-@pytest.mark.tier('commit')
 def test_a_failed_robot_gives_up_the_station_of_a_group_and_gets_one_again_later():
     orders = run(hall('S@b0 T@t0 R@b4 P@b1', place_groups={'docks': ['S']}), 120,
                  {'r1': 'R', 'r2': 'P'},
@@ -170,7 +164,6 @@ def test_a_failed_robot_gives_up_the_station_of_a_group_and_gets_one_again_later
 
 # Starvation, appointments and time-outs
 
-@pytest.mark.tier('commit')
 def test_a_stream_of_high_priorities_starves_no_order():
     high = [move(f'h{number}', *('TS', 'ST')[number % 2], priority=200, at_s=20 * number)
             for number in range(30)]
@@ -179,7 +172,6 @@ def test_a_stream_of_high_priorities_starves_no_order():
         expect=[{'order': order['order_id'], 'state': 'any'} for order in high])
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('places, order, early_s', [
     ('S@t1 P1@b0', {'kind': 'go'}, 30), ('S@t1 P1@b0 P2@t2', {'kind': 'go'}, 18),
     ('S@t1 R@b1 P1@b0 P2@t2', {'kind': 'move', 'pick': 'R'}, 18)],
@@ -197,14 +189,12 @@ def test_one_robot_keeps_two_close_appointments_by_being_early():
         expect=[{'state': 'done', 'by_s': 200}])
 
 
-@pytest.mark.tier('commit')
 def test_a_loaded_robot_does_not_wait_while_the_next_appointment_needs_it():
     run(loop('S@t1 T@t3 R@b1 P1@b0 P2@t2'), 321, {'r1': 'P1'},
         [move('a', 'R', 'S', appointment=300), {'kind': 'go', 'drop': 'T', 'appointment': 320}],
         expect=[{'state': 'done', 'by_s': 320}])
 
 
-@pytest.mark.tier('commit')
 def test_the_appointment_of_a_paused_robot_does_not_hurry_another_robot():
     run(loop('S@t1 T@t3 P1@b0 P2@b1'), 151, {'r1': 'P1', 'r2': 'P2'},
         [{'kind': 'go', 'drop': 'S', 'appointment': 150},
@@ -213,7 +203,6 @@ def test_the_appointment_of_a_paused_robot_does_not_hurry_another_robot():
         [{'order': 'b', 'state': 'any'}, {'robot': 'r1', 'at': 'S', 'from_s': 149}])
 
 
-@pytest.mark.tier('commit')
 def test_a_trip_to_the_charger_does_not_start_a_confirmation_time_out_again():
     orders = run(
         hall('S@b0 C@b1'), 330, {'r1': ('S', 0.6)},
@@ -226,7 +215,6 @@ def test_a_trip_to_the_charger_does_not_start_a_confirmation_time_out_again():
 
 # Loads
 
-@pytest.mark.tier('commit', but='R-load0')
 @pytest.mark.parametrize('pick, load', [('R', {}), ('R', {'load_id': 'x'}),
                                         ('S0', {'load_id': 'x'})])
 def test_two_orders_do_not_pick_the_same_load(pick, load):
@@ -239,7 +227,6 @@ def test_two_orders_do_not_pick_the_same_load(pick, load):
     assert 'order a has already taken the load' in orders['b'].why
 
 
-@pytest.mark.tier('commit')
 def test_a_new_leader_knows_that_the_load_of_a_held_order_is_gone():
     run(hall('R@b1 S@t1 T@t3 P1@b0 P2@b3'), 90, {'r1': 'P1', 'r2': 'P2'},
         [move('a', 'R', 'S', at_s=2), move('b', 'R', 'T', at_s=3)],
@@ -247,7 +234,6 @@ def test_a_new_leader_knows_that_the_load_of_a_held_order_is_gone():
         [{'order': 'b', 'state': 'failed'}], coordinator={'drop_wait_s': 5})
 
 
-@pytest.mark.tier('commit')
 def test_the_second_order_for_a_load_gets_it_if_the_first_is_cancelled():
     run(hall('R@b1 S@t1 T@t3 P1@b0 P2@b3'), 120, {'r1': 'P1', 'r2': 'P2'},
         [move('a', 'R', 'S', load_id='x'), move('b', 'R', 'T', at_s=3, load_id='x')],

@@ -112,7 +112,6 @@ def test_a_drop_that_never_ends_holds_no_order():
     assert second_of(45, world={'drop_s': 900}).robot == 'idle'
 
 
-@pytest.mark.tier('commit')
 def test_a_new_leader_plans_the_same():
     second = second_of(step_s=0.01, coordinators=3, events=[{'at_s': 14, 'kill': 'leader'}])
     assert second.state == 'DONE'

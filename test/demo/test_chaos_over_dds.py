@@ -48,7 +48,6 @@ def chaos(out, scenario, duration_s):
     return report, kinds
 
 
-@pytest.mark.tier('commit')
 def test_a_leader_frozen_for_ten_seconds_does_no_harm_and_its_words_are_refused(tmp_path):
     report, kinds = chaos(tmp_path, 'frozen-leader', 23)
     fault, = kinds['freeze']
@@ -59,7 +58,6 @@ def test_a_leader_frozen_for_ten_seconds_does_no_harm_and_its_words_are_refused(
     assert report['leaders_per_term_max'] == 1
 
 
-@pytest.mark.tier('commit')
 def test_words_that_arrive_late_are_refused_in_calm_and_after_a_change_of_leader(tmp_path):
     _, kinds = chaos(tmp_path, 'delayed', 23)
     late = kinds['late']
@@ -71,7 +69,6 @@ def test_words_that_arrive_late_are_refused_in_calm_and_after_a_change_of_leader
     assert late[2]['refused_for_their_term'] > 0
 
 
-@pytest.mark.tier('commit')
 def test_no_robot_moves_without_a_majority_though_words_of_its_dead_leader_arrive(tmp_path):
     _, kinds = chaos(tmp_path, 'majority-loss', 24)
     fault, = kinds['majority']
@@ -79,7 +76,6 @@ def test_no_robot_moves_without_a_majority_though_words_of_its_dead_leader_arriv
     assert fault['safe_stop_s'] > 0.0
 
 
-@pytest.mark.tier('commit')
 def test_coordinators_are_restarted_one_after_another(tmp_path):
     report, kinds = chaos(tmp_path, 'rolling', 40)
     assert [fault['exit_status'] for fault in kinds['restart']] == [0, 0, 0]
@@ -87,14 +83,12 @@ def test_coordinators_are_restarted_one_after_another(tmp_path):
                if process['name'].startswith('coordinator'))
 
 
-@pytest.mark.tier('commit')
 def test_a_dead_coordinator_is_replaced_and_an_emptied_one_catches_up(tmp_path):
     _, kinds = chaos(tmp_path, 'replace', 50)
     assert kinds['replace'][0]['group_changed_s'] > 0.0
     assert kinds['wipe'][0]['caught_up_s'] > 0.0
 
 
-@pytest.mark.tier('commit')
 def test_a_leader_that_is_cut_off_in_any_way_is_succeeded_and_steps_down(tmp_path):
     reason = namespaces.why_not()
     if reason:

@@ -121,7 +121,6 @@ def test_pods_and_units_make_one_fleet(tmp_path):
             process.process.kill()
 
 
-@pytest.mark.tier('commit')
 def test_the_unit_of_a_robot_reaches_the_relays_of_a_unit_and_a_pod(tmp_path, monkeypatch):
     """Either relay alone serves it."""
     ports, started = (free_port(), free_port()), []

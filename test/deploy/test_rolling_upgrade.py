@@ -144,19 +144,17 @@ def test_no_second_coordinator_is_stopped_while_one_is_down(site):
     site.roll('coordinator-1', 'coordinator-3', 'coordinator-2')
 
 
-@pytest.mark.tier('commit')
 def test_a_change_for_gateways_restarts_no_coordinator(site):
     site.change('gateway.yaml', 'log_format: json', 'log_format: text')
     site.roll('gateway-2', 'gateway-1')
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_action_servers_are_replaced_one_at_a_time(site):
     site.change('action.yaml', 'log_format: json', 'log_format: text')
     site.roll('action-2', 'action-1')
 
 
-@pytest.mark.tier('commit')
 def test_a_rollout_ends_at_a_pod_that_does_not_become_ready(site, request):
     """As with a bad configuration: the other two keep their quorum."""
     discard_after(request, 'site')

@@ -154,7 +154,6 @@ def test_an_aisle_is_closed_with_a_reason_and_shown_on_the_map(desk):
     map_shows(desk, place, 'grey', 0.5)
 
 
-@pytest.mark.tier('commit')
 def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk):
     desk.locator('[data-tool=block]').click()
     desk.locator('#hint input').fill('Aisle 4')
@@ -177,7 +176,6 @@ def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk
     post(desk, '/ways/unblock', {'nodes': desk.evaluate('desk.view.blocked_nodes')})
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_out_of_service_shows_its_reason_and_is_counted_during_a_stop(desk):
     post(desk, '/robots/r002/drain', {'reason': 'wheel squeaks'})
     expect(desk.locator('#list tr', has_text='Out of service by local')).to_contain_text('squeaks')

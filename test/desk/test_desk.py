@@ -94,7 +94,6 @@ def test_all_robots_stop_without_a_leader_and_go_on_when_released(page, served):
     served.until(lambda: not any(robot.agent.latch.by for robot in robots))
 
 
-@pytest.mark.tier('commit')
 def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, served):
     open_desk(page, served)
     robots = served.fleet.cluster.robots
@@ -111,7 +110,6 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     served.until(lambda: [one for one, robot in robots.items() if robot.agent.latch.by] == [name])
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, served):
     open_desk(page, served)
     name = served.fleet.cluster.world.robots[0]
@@ -124,7 +122,6 @@ def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, ser
     served.until(lambda: not served.fleet.cluster.robots[name].agent.latch.by)
 
 
-@pytest.mark.tier('commit')
 def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     open_desk(page, served)
     first, last = SITE.storage[0], SITE.storage[1]
@@ -157,7 +154,6 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
         assert page.evaluate('desk.fleet.time') > before
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('served', [True], ids=['replicated'], indirect=True)
 def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)
@@ -172,7 +168,6 @@ def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     expect(page.locator('#leader')).to_have_text('Running')
 
 
-@pytest.mark.tier('commit')
 def test_the_slider_shows_the_fleet_as_it_was_and_comes_back(page, served):
     open_desk(page, served)
     served.until(lambda: served.fleet.clock() > 25.0)
@@ -210,7 +205,6 @@ def test_a_viewer_signs_in_and_is_offered_nothing_that_its_role_forbids(page, tm
         expect(page.get_by_role('button', name='Stop robot')).to_be_disabled()
 
 
-@pytest.mark.tier('commit')
 def test_a_token_that_expires_is_asked_for_anew(page, tmp_path):
     key, keys_file = key_set(tmp_path)
     with ServedFleet(keys_file=keys_file, clock_leeway_s=0.0) as served:

@@ -55,7 +55,6 @@ def test_the_tutorial_leads_from_an_empty_page_to_a_hall_with_twelve_stations(pa
     assert page.complaints == []
 
 
-@pytest.mark.tier('commit')
 def test_a_new_hall_takes_the_place_of_the_old_one_only_when_it_is_begun(page, small):
     small.draw('Lane', (4, 4), (4, 8))
     small.press('New …')
@@ -69,7 +68,7 @@ def test_a_new_hall_takes_the_place_of_the_old_one_only_when_it_is_begun(page, s
     assert page.evaluate('editor.drawing.parts.facts.get("name")') == 'next'
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_lanes_run_from_street_to_street_and_leave_these_as_they_are(page, tmp_path):
     with Hand(page, tmp_path / 'hall.yaml') as hand:
         hand.press('Create')
@@ -118,7 +117,7 @@ def test_what_is_wrong_is_said_and_shown_and_undone(page, small):
     assert small.saved().real_count == 4 and small.path.read_text() == SMALL
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_street_is_turned_and_a_point_becomes_a_station_with_a_name(page, small):
     small.click(2, 0)
     small.press('One-way')
@@ -135,7 +134,7 @@ def test_a_street_is_turned_and_a_point_becomes_a_station_with_a_name(page, smal
     assert '  - [b, a, oneway, 0.4]\n' in small.path.read_text()
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_double_click_chooses_a_street_from_end_to_end(page, small):
     small.draw('Lane', (4, 0), (8, 0))
     small.take('Select')
@@ -172,7 +171,6 @@ def test_a_hall_is_drawn_without_a_pointer(page, tmp_path):
         assert load_site(hand.path).real_count == 30
 
 
-@pytest.mark.tier('commit')
 def test_everybody_can_use_the_editor(page, small):
     """As test_for_everybody.py has it for the desk."""
     if not AXE.is_file():

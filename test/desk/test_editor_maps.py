@@ -75,7 +75,6 @@ def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
         assert page.complaints == []
 
 
-@pytest.mark.tier('commit')
 def test_a_new_site_starts_from_uploaded_files_and_gets_a_mask(page, tmp_path):
     with Hand(page, tmp_path / 'site.yaml') as hand:
         with page.expect_file_chooser() as chooser:
@@ -100,7 +99,6 @@ def test_a_new_site_starts_from_uploaded_files_and_gets_a_mask(page, tmp_path):
         assert page.complaints == []
 
 
-@pytest.mark.tier('commit')
 def test_a_gateway_downloads_the_map_with_the_site_and_takes_a_pose_from_a_robot(page, tmp_path):
     with ServedFleet(1) as served:
         hand, downloads = Hand(page, tmp_path / 'site.yaml'), []

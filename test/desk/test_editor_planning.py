@@ -113,7 +113,7 @@ def test_the_editor_and_its_dialogs_fit_and_are_accessible(page, hand):
         hand.press('Back')
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_second_trial_leaves_the_first_running_and_its_result_is_kept(page, hand):
     hand.press('Simulate …')
     fill(page, robots=1, minutes=3, label='first try')
@@ -188,7 +188,6 @@ def test_an_escape_route_and_a_refuge_are_drawn_renamed_and_deleted(page, hand):
     assert page.evaluate('editor.drawing.site().escape') == {'keep_clear': ['east']}
 
 
-@pytest.mark.tier('commit')
 def test_groups_assignments_and_buttons_follow_a_renamed_or_deleted_place(page, hand):
     for spot, name in (((2, 0), 'shelf'), ((0, 2), 'bench'), ((-2, 0), 'home')):
         hand.click(*spot)

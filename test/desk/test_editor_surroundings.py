@@ -74,7 +74,6 @@ def test_a_dxf_is_drawn_and_what_is_left_out_is_said(page, hand, tmp_path):
     expect(page.locator('#note')).to_contain_text('Not a DXF file: line 1 is no such thing')
 
 
-@pytest.mark.tier('commit')
 def test_the_site_of_a_fleet_is_drawn_on_and_handed_over(page):
     with ServedFleet(2) as served:
         page.goto(served.url)

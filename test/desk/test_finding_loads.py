@@ -11,7 +11,6 @@ from virtual_fleet import SITE
 pytestmark = pytest.mark.tier('commit')
 
 
-@pytest.mark.tier('commit')
 def test_a_pallet_is_shown_where_it_stands_however_its_name_is_typed(page):
     place = SITE.storage[0]
     with ServedFleet() as served:

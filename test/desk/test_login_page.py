@@ -244,7 +244,6 @@ def test_api_tokens_of_the_provider_need_the_right_audience_and_expire(page, pla
     assert api(plant, token).json()['detail'] == 'the token has expired'
 
 
-@pytest.mark.tier('commit')
 def test_a_rotated_key_counts_and_an_outage_prevents_no_stop(page, plant):
     provider = plant.provider
     old_token = provider.api_token(AUDIENCE)

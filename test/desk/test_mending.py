@@ -121,7 +121,7 @@ def is_at_rest(report):
     return report.speed_mps == 0.0 and hypot(report.pose.x_m - x_m, report.pose.y_m - y_m) < 0.1
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_blocked_aisle_is_opened(desk, served):
     shelf = HALL.storage[12]
     around = [HALL.node_names[node] for node in (
@@ -199,7 +199,7 @@ def test_an_aisle_is_closed_by_its_name_and_opened_where_an_order_waits_for_it(d
     served.until(lambda: not served.state().keeper.shut_edges)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_drained_robot_that_was_forgotten_is_found_and_gets_orders_again(desk, served):
     tell(desk, f'/robots/{OTHER}/drain')
     now(desk, OTHER)
@@ -208,7 +208,7 @@ def test_a_drained_robot_that_was_forgotten_is_found_and_gets_orders_again(desk,
     served.until(lambda: not served.state().pauses.drained)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_robot_that_was_driven_by_hand_and_forgotten_is_given_back(desk, served):
     served.until(lambda: is_at_rest(robot(served, OTHER).report))
     tell(desk, f'/robots/{OTHER}/manual')
@@ -218,7 +218,7 @@ def test_a_robot_that_was_driven_by_hand_and_forgotten_is_given_back(desk, serve
     served.until(lambda: robot(served, OTHER).report.mode == Mode.AUTOMATIC)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_an_empty_battery_with_no_way_to_a_charger(desk, served):
     chargers = [place.name for place in HALL.places.values() if place.kind.name == 'CHARGER']
     tell(desk, '/ways/block', {'nodes': chargers})
@@ -253,7 +253,6 @@ def test_a_robot_with_a_load_of_no_order_brings_it_away(page, fresh):
     served.until(lambda: [one.drop for one in served.orders()] == [HALL.stations[1]])
 
 
-@pytest.mark.tier('commit')
 def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     desk, served = page, fresh
     open_desk(desk, served)
@@ -275,7 +274,6 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     recover(desk, f'Recover {DOUBTFUL}', f'Still at {HALL.storage[0]}')
 
 
-@pytest.mark.tier('commit')
 def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, monkeypatch):
     cluster = served.fleet.cluster
     served.until(lambda: is_at_rest(robot(served, DEAD).report))
@@ -320,7 +318,6 @@ def test_an_order_that_a_dead_robot_holds_up_leads_to_its_recovery(page, fresh):
     expect(page.locator('#recovery')).to_contain_text(f'Where is {DEAD} now?')
 
 
-@pytest.mark.tier('commit')
 def test_an_uncertain_pose_is_not_shown_as_offline_and_an_operator_learns_who_may_act(page):
     with ServedFleet(1, local_role='operator') as served:
         world = served.fleet.cluster.world
@@ -364,7 +361,6 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(pag
     expect_leader(desk)
 
 
-@pytest.mark.tier('commit')
 def test_a_stall_needs_attention_until_the_robot_in_the_way_is_resumed(page, fresh):
     open_desk(page, fresh)
     shelf = HALL.storage[3]

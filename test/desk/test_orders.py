@@ -128,7 +128,6 @@ def free_the_robot(page, served):
                       one.order_id)
 
 
-@pytest.mark.tier('commit')
 def test_an_order_has_a_timeline(page, served):
     free_the_robot(page, served)
     place(served, 'traced', pick='storage_01_1_01', load_id=MARKUP)
@@ -276,7 +275,6 @@ def test_late_orders_are_one_click_away_and_can_be_exported_and_changed_together
     page.get_by_label('Filter orders').fill('')
 
 
-@pytest.mark.tier('commit')
 def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice(page, served):
     def upload(data, name='monday.csv'):
         page.locator('#page-orders input[type=file]').set_input_files(
@@ -310,7 +308,6 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
         datetime(2036, 1, 1, tzinfo=timezone.utc).timestamp()]
 
 
-@pytest.mark.tier('commit')
 def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, served):
     form = new_form(page, To='station_03', Load='P-9', Start='Appointment: arrive at …',
                     Arrive_at='2036-01-01T09:00')
@@ -326,7 +323,6 @@ def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, 
     expect(page.locator('.order-detail dl')).to_contain_text('P-9 → docks')
 
 
-@pytest.mark.tier('commit')
 def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served, request):
     discard_after(request, 'served')
     free_the_robot(page, served)

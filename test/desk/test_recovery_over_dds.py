@@ -69,7 +69,6 @@ def plan_the_recovery(page, floor):
     check(page)
 
 
-@pytest.mark.tier('commit')
 def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet):
     """Every step up to the confirmation is done on a laptop, and again on a phone."""
     floor = FailingFloor(new_fleet)
@@ -108,7 +107,7 @@ def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet):
     assert not [one for one in page.complaints if 'Failed to load resource' not in one]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_the_command_line_does_the_same(new_fleet):
     floor = FailingFloor(new_fleet, robots=1)
     fleet = floor.fleet

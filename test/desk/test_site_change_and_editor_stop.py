@@ -22,7 +22,6 @@ def test_the_editor_stops_all_robots_even_before_it_has_read_the_site(page):
                                  for robot in served.fleet.cluster.robots.values()))
 
 
-@pytest.mark.tier('commit')
 def test_a_viewer_cannot_stop_and_an_editor_without_a_fleet_has_no_button(page, tmp_path):
     with ServedFleet(2, local_role='viewer') as served:
         page.goto(f'{served.url}editor/')
@@ -32,7 +31,6 @@ def test_a_viewer_cannot_stop_and_an_editor_without_a_fleet_has_no_button(page, 
         expect(page.locator('#stop')).to_be_hidden()
 
 
-@pytest.mark.tier('commit')
 def test_the_console_follows_a_site_change_without_a_reload(page):
     drawing = written_out(drawing_in(unpacked(HALL.source)))
     old = HALL.storage[0]

@@ -76,7 +76,6 @@ def test_each_question_finds_its_page_first(built, page):
     assert page.evaluate(TOP_RESULT, 'how is the xylophone?') is None
 
 
-@pytest.mark.tier('commit')
 def test_every_diagram_is_drawn(built, page):
     if not (ROOT / '.swarm/mermaid/mermaid.installed').exists():
         pytest.skip('Mermaid is not installed: ./swarm setup mermaid')

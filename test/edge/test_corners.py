@@ -251,7 +251,6 @@ def worst_death_m(drive):
     return worst
 
 
-@pytest.mark.tier('commit')
 @settings(max_examples=20, deadline=None, derandomize=True)
 @given(OBTUSE, st.sampled_from((SimulatedBase, TurningBase)), st.sampled_from((
     CONFIG, replace(CONFIG, speed_mps=2.5, brake_mps2=2.0), replace(CONFIG, brake_mps2=0.5))))
@@ -265,7 +264,6 @@ def test_a_robot_that_is_too_fast_in_an_obtuse_bend_is_found_out(monkeypatch):
     assert worst_death_m(Drive(path([(4.0, 0), (4.0, 0.6)]), range(3), track=RoundTrack)) > 0.0
 
 
-@pytest.mark.tier('commit')
 @settings(max_examples=20, deadline=None, derandomize=True)
 @given(OBTUSE, st.floats(-0.05, 0.05), st.floats(-0.05, 0.05), st.integers(0, 2 ** 32))
 def test_on_slippery_obtuse_bends_the_body_stays_in_the_lanes(legs, left, right, seed):

@@ -61,7 +61,6 @@ def test_a_robot_backs_out_of_dead_ends_and_turns_on_the_street():
     assert aside_m > 5.0 and ring_m < 0.2 * aside_m and done
 
 
-@pytest.mark.tier('commit')
 def test_robots_that_cannot_drive_backwards_never_do():
     assert drives(0.0)[:2] == (0.0, 0.0)
 

@@ -84,7 +84,6 @@ def test_a_base_that_acts_early_is_not_trimmed_when_it_brakes_out_of_acceleratio
         assert cut_mps(drive) < ROUNDING_MPS
 
 
-@pytest.mark.tier('commit', but='^0.05-')
 @pytest.mark.parametrize('delay_s, exact_m', [(0.05, 0.007), (0.025, 0.015), (0.0, 0.02)])
 def test_the_stop_is_exact_and_a_base_that_acts_sooner_than_it_may_stops_short(delay_s, exact_m):
     @QUICK

@@ -149,7 +149,7 @@ def test_the_edge_node_does_not_turn_a_docking_polygon_into_unseen_floor(beside_
     assert limiter.steer(Motion(-0.1, 0.05), 0.0, scan) == Motion(-0.1, 0.05)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_two_forklifts_dock_side_by_side():
     result = run_scenario(load_scenario({
         'site': bays(), 'robots': {'one': {'at': 'shelf'}, 'two': {'at': 'desk'}},

@@ -29,7 +29,7 @@ def all_arrive(scene, network, seed=1, until_s=600.0):
     return outcome
 
 
-@pytest.mark.tier('commit', only='corridor|random')
+@pytest.mark.tier('rotation', only='corridor|random')
 @pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.tier('rotation')), 0.5))
 @pytest.mark.parametrize('scene', (head_on(), crossing_streams(), corridor(), random_swap(8, 1)),
                          ids=lambda scene: scene.name)
@@ -38,7 +38,7 @@ def test_small_scenes_end_well_with_and_without_loss(scene, loss):
     all_arrive(scene, bad_network(loss), until_s=200.0)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation', but='0.5')
 @pytest.mark.parametrize('loss', (0.0, 0.5))
 def test_twenty_robots_swap_sides_of_a_circle(loss):
     """No contact, and all arrive, with words late by 100 ms and every other one lost."""

@@ -234,7 +234,7 @@ def test_a_malformed_order_is_rejected_and_blocks_no_other(server, gateways, mon
     assert len({name for name, _, _ in server.heard}) == 2, 'other bodies have other ids'
 
 
-@pytest.mark.tier('commit', only='Amqp')
+@pytest.mark.tier('rotation', only='Amqp')
 @every_broker
 def test_intake_goes_on_after_a_restart_during_an_acknowledgement(server, gateways):
     post, fleet = gateways.subscribed(server), gateways.fleet

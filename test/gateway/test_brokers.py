@@ -40,7 +40,7 @@ def fleet(tmp_path):
     made.fold.chronicle.close()
 
 
-@pytest.mark.tier('commit', only='Amqp')
+@pytest.mark.tier('rotation', only='Amqp')
 def test_a_broker_that_is_killed_misses_nothing_and_gets_each_event_in_turn(
         server, fleet, tmp_path):
     post = Post(fleet, tmp_path, wms={

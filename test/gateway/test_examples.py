@@ -66,7 +66,7 @@ def test_the_example_in_python_plays_a_shift(served):
     play(served, sys.executable, EXAMPLES / 'wms.py', cwd=EXAMPLES)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.skipif(not (MODULES.exists() and shutil.which('node')),
                     reason='TypeScript is not installed: run .ci/clients')
 def test_the_example_in_typescript_plays_a_shift(served, tmp_path):

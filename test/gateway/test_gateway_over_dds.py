@@ -129,7 +129,6 @@ def test_a_large_batch_is_serialized_in_the_background_and_all_of_its_events_arr
     assert set(kinds.values()) == {'sequence'}
 
 
-@pytest.mark.tier('commit')
 def test_a_webhook_tells_all_that_events_tell_though_its_gateway_is_killed(served, tmp_path):
     fleet, (one, _), client = served
     wms, port = Receiver(), fleet.free_port()

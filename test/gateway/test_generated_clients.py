@@ -41,7 +41,6 @@ def served(tmp_path):
     rig.close()
 
 
-@pytest.mark.tier('commit')
 def test_the_description_is_a_valid_openapi_document(served, tmp_path):
     run(PYTHON, '-m', 'openapi_spec_validator', 'openapi.json', cwd=tmp_path)
 
@@ -57,7 +56,6 @@ def test_a_python_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     assert json.loads(said) == ORDERED
 
 
-@pytest.mark.tier('commit')
 def test_a_typescript_client_hands_in_changes_and_reads_an_order(served, tmp_path):
     (tmp_path / 'node_modules').symlink_to(MODULES)
     (tmp_path / 'package.json').write_text('{"type": "module"}')

@@ -68,7 +68,7 @@ def met_by(rig, operation, mode):
     return met
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_requests_that_fit_the_document_are_answered_as_it_says(rig):
     met = {operation.label: met_by(rig, operation, GOOD) for operation in operations(rig)}
     assert len(met) >= 25
@@ -76,7 +76,6 @@ def test_requests_that_fit_the_document_are_answered_as_it_says(rig):
     assert rig.order('after-all').status_code == 201, 'the fleet takes orders after all that'
 
 
-@pytest.mark.tier('commit')
 def test_requests_that_do_not_fit_the_document_are_refused_as_it_says(rig):
     met = {operation.label: met_by(rig, operation, BAD) for operation in operations(rig)
            if operation.body or operation.query or operation.path_parameters}

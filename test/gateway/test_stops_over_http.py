@@ -198,7 +198,6 @@ def test_a_note_of_a_stop_without_a_reason_reads_well(rig):
     assert noted(rig, 2)[1].what == 'release of the emergency stop of all robots'
 
 
-@pytest.mark.tier('commit', but='pause')
 @pytest.mark.parametrize('status, body', [
     (400, b'{'), (422, b'{"robot":"r001"}'), (422, b'[]'), (422, b'null'), (400, b'{"a":NaN}')])
 @pytest.mark.parametrize('path', ['/fleet/pause', '/fleet/resume', '/robots/r001/drain'])

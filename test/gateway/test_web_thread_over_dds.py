@@ -44,7 +44,6 @@ def test_a_web_thread_that_fails_is_logged_counted_and_restarted(new_fleet):
     assert 'the web server failed' in fleet.said('gateway') and 'planted' in fleet.said('gateway')
 
 
-@pytest.mark.tier('commit', but='15')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_a_gateway_closes_its_open_streams_and_ends(new_fleet, number):
     fleet = new_fleet(0, forked=False, gateway=True).start()

@@ -13,7 +13,6 @@ from planted_secrets import files_in  # noqa: E402
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
-@pytest.mark.tier('commit')
 def test_the_command_exports_a_recording_that_replays_exactly(new_fleet, tmp_path):
     reader = pytest.importorskip('mcap.reader', reason='mcap is not installed')
     fleet = stopped_fleet(new_fleet, tmp_path)

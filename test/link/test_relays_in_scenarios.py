@@ -119,7 +119,6 @@ def test_a_mistake_is_explained(relays, event, text):
         load_scenario({**HALL, 'relays': relays, 'events': [{'at_s': 1, **event}]})
 
 
-@pytest.mark.tier('commit')
 def test_a_seed_of_swarm_verify_pairs_its_features_with_relays(tmp_path):
     assert main(['verify', '--relays', '--seeds', '1', '--workers', '1', '--first-seed', '5',
                  '--failures', str(tmp_path), '--results', str(tmp_path / 'r')]) == 0
@@ -139,7 +138,6 @@ def test_generated_histories_find_a_planted_bug(plant, finding, first, monkeypat
     assert any(finding in str(History(seed).run()) for seed in range(first, first + 2000))
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant, finding, first', [
     (stops_only_for_robots_that_use_the_relay, 'lacks the stop', 9),
     (release_erases_later_stops, 'lacks the stop', 9),

@@ -75,8 +75,7 @@ class RelayedFleet:
                            f'{robots} are stopped')
 
 
-@pytest.fixture(scope='module', params=[
-    'keys', pytest.param('open', marks=pytest.mark.tier('commit'))])
+@pytest.fixture(scope='module', params=['keys', 'open'])
 def fleet(request, new_module_fleet, tmp_path_factory):
     """Return a fleet whose robots have joined."""
     keys = ''

@@ -71,7 +71,6 @@ def test_a_message_of_another_release_is_refused_and_said_once(fleet, stage):
     assert submit(stage, 'after-versions') == OrderState.ACCEPTED
 
 
-@pytest.mark.tier('commit', but='c2')
 @pytest.mark.parametrize('name, changes, words', [
     ('another fleet', {'cluster_id': 'other', 'voters': ['c1']},
      ["two fleets on site_id 'ring'", "cluster 'demo'", 'another site_id']),

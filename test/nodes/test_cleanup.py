@@ -12,7 +12,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 
-@pytest.mark.tier('commit', but='single')
 @pytest.mark.parametrize('executor', ['single', 'events'])
 @pytest.mark.parametrize('kind, parameters', [
     ('sim', ['robot_count:=2']), ('viz', []), ('action', []), ('gateway', ['port:=0']),

@@ -21,7 +21,6 @@ def test_a_robot_passes_a_door_that_opens_for_it(new_fleet):
     new_fleet(1, GATED, sim_parameters={'doors': True}).start().watcher.carry_out(ORDER)
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_waits_before_a_door_that_is_silent(new_fleet):
     fleet = new_fleet(1, GATED, sim_parameters={'doors': False}).start()
     watcher = fleet.watcher.until_joined()

@@ -155,7 +155,7 @@ def test_a_running_robot_may_be_made_more_careful_and_nothing_else(robot):
     assert not weaker.successful and 'restart the node' in weaker.reason
 
 
-@pytest.mark.tier('commit', but='^active')
+@pytest.mark.tier('rotation', but='^active')
 @pytest.mark.parametrize('state', SHUTDOWN)
 def test_a_robot_that_its_manager_shuts_down_ends_well(tmp_path, state):
     """Launch starts nothing again that ends with 0."""

@@ -85,7 +85,6 @@ def test_an_invalid_authority_is_rejected(wrong):
         wire.read_grant_bytes(wire.grant_to_send(replace(Grant('r1', 1, 1, 1, 1, 1, ()), **wrong)))
 
 
-@pytest.mark.tier('commit')
 @settings(SEEDED, max_examples=1000)
 @given(STATES, st.data())
 def test_a_damaged_state_passes_only_if_its_message_does(state, draws):

@@ -298,8 +298,6 @@ def outcome(key, kind, options, detector):
     return rig.agent.safety.reason.name if rig.base.v == 0.0 else None
 
 
-@pytest.mark.tier(
-    'commit', only='look|news|site|view|bids|models|status|stops|robot_state|command')
 @pytest.mark.parametrize('topic', HEARD, ids=lambda topic: topic.key)
 def test_a_robot_does_what_the_table_says_when_an_input_fails(topic, model):  # noqa: F811
     """Each reason of a cell is met, and none that it does not name."""

@@ -185,7 +185,6 @@ def test_a_wrong_domain_is_told_with_the_right_one(ask, fleet):
                               f'but it is on domain {fleet.domain}']
 
 
-@pytest.mark.tier('commit')
 def test_a_clock_that_is_ten_seconds_off_is_found(ask, fleet, watcher):
     late = Report('r009', 77, 1, Mode.JOINING, fleet.site.hash, (), (), Pose(0.0, 0.0, 0.0),
                   safety=Reason.JOINING)
@@ -205,7 +204,6 @@ def test_a_base_that_falls_silent_is_told_from_a_dead_robot(ask, fleet, watcher)
                               for report in watcher.reports.values()), 'the base is back')
 
 
-@pytest.mark.tier('commit')
 def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watcher):
     for name in ('c1', 'c2'):
         fleet.end(f'coordinator_{name}', signal.SIGKILL)
@@ -221,7 +219,6 @@ def test_without_a_majority_the_missing_coordinators_are_named(ask, fleet, watch
                               for report in watcher.reports.values()), 'the robots go on')
 
 
-@pytest.mark.tier('commit')
 def test_two_robots_of_one_name_are_found(ask, fleet, watcher, request):
     """The twin may be admitted in place of the real r002, which then stays fenced."""
     discard_after(request, 'new_module_fleet')

@@ -80,7 +80,6 @@ def gap_m(watcher):
                for robot, other in watcher.reports.items() if robot != 'r101')
 
 
-@pytest.mark.tier('commit')
 def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_path):
     """Follow docs/tutorials/nav2_robot.md, then submit two more orders."""
     steps, gaps = tutorial_steps(), []

@@ -67,13 +67,13 @@ def test_a_robot_does_without_a_perception_node_that_dies_lags_or_talks_nonsense
     assert rig.go_on(PATIENCE_S, lambda: rig.figure('lanes_blocked') > blocked)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.skipif(not find_spec('ray'), reason='Ray is not installed: ./swarm setup ray')
 def test_workers_of_a_ray_cluster_look_too(start):
     start(ray='local', ray_cpu_workers=1)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('ray', ['', 'local'])
 def test_detr_finds_the_person_of_whom_the_robot_is_unsure(start, detr, tmp_path,  # noqa: F811
                                                            ray):

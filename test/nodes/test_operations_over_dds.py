@@ -90,7 +90,6 @@ def test_who_comes_late_hears_the_present_leader_alone(fleet):
     assert {view.leader_id for view in told} == {heir}
 
 
-@pytest.mark.tier('commit')
 def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     """The leader answers once it is in the log, and refuses what is no street."""
     status, blocked = fleet.swarm('block', '2', '0-1', '--one-way')
@@ -154,7 +153,6 @@ def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
         assert status == 0 and 'after done' in said, said
 
 
-@pytest.mark.tier('commit')
 def test_diverged_coordinators_exit_naming_the_command_that_brings_them_back(tmp_path):
     """The files are those of a group in which eb45212d made two of three diverge."""
     shutil.unpack_archive(Path(__file__).parents[1] / 'coordinator/stored/stranded.tar.xz',

@@ -83,7 +83,6 @@ def test_after_a_reset_the_fleet_works_from_the_start_and_old_data_is_kept(opera
         assert any((fleet.folder / folder).glob('segment-*.log'))
 
 
-@pytest.mark.tier('commit')
 def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.order('first')
     operator.reasons.clear()
@@ -98,7 +97,6 @@ def test_time_does_not_wait_for_a_frozen_coordinator_so_leases_expire(operator):
     operator.fleet.until_said('coordinator_c1', 'following', 'reason=stalled for')
 
 
-@pytest.mark.tier('commit')
 def test_robots_stop_when_the_simulator_is_killed(operator):
     topic = topics.CMD_VEL.of_a_robot
     commands = {robot: operator.endpoints.inbox(operator.node, topic, robot=robot)

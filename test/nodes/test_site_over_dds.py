@@ -67,7 +67,7 @@ def test_a_new_station_is_served_without_a_restart(fleet):
     assert 'a dock' in fleet.swarm('site', 'history')[1]
 
 
-@pytest.mark.tier('commit', but='edge')
+@pytest.mark.tier('rotation', but='edge')
 @pytest.mark.parametrize('name', ['coordinator_c1', 'edge'])
 def test_who_starts_with_the_old_file_gets_the_site_from_the_fleet(fleet, name):
     fleet.end(name)

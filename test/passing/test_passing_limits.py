@@ -93,7 +93,6 @@ def test_walls_beside_a_free_lane_are_not_tracked(monkeypatch):
     assert trip.advance(15, lambda: trip.at.real > 4.0)
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('lidars, keys', [
     ('lds01', {}), (['microscan3 front_left', 'microscan3 rear_right'], POLYGON)])
 def test_robot_passes_with_a_short_range_lidar_and_with_two_on_its_corners(lidars, keys):

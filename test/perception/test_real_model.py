@@ -25,6 +25,7 @@ def test_it_finds_the_person_where_she_is_and_nobody_without_her(detr):  # noqa:
     assert not model.look(Image(pixels[180:280, 192:250], 'bgr8', 0.0))  # only the flag
 
 
+@pytest.mark.tier('rotation')
 def test_a_wrong_scale_is_refused_with_the_right_one(detr, tmp_path, capsys):  # noqa: F811
     shutil.copy(detr, tmp_path)
     text = detr.with_suffix('.yaml').read_text().replace('scale: imagenet', 'scale: none')
@@ -35,6 +36,7 @@ def test_a_wrong_scale_is_refused_with_the_right_one(detr, tmp_path, capsys):  #
     assert not (tmp_path / 'to').exists()
 
 
+@pytest.mark.tier('rotation')
 def test_it_labels_images_that_have_no_labels(detr, tmp_path, capsys):  # noqa: F811
     cv2.imwrite(str(tmp_path / 'one.png'), photograph())
     assert main(['model', 'score', str(detr), str(tmp_path), '--labeler', str(detr), '--json',

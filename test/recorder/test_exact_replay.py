@@ -80,7 +80,7 @@ def state_of(agent, outside):
             if type(one) in (int, float)}
 
 
-@pytest.mark.tier('commit', but='obstacle')
+@pytest.mark.tier('rotation', but='obstacle')
 @pytest.mark.parametrize('cause', stop_causes.CAUSES)
 def test_each_cause_of_a_stop_gives_an_mcap_file_that_replays_exactly(cause, monkeypatch):
     reader = pytest.importorskip('mcap.reader', reason='mcap is not installed')

@@ -62,7 +62,6 @@ def test_the_invariant_allows_two_robots_that_drive():
             state.body(robot, node), state.lacks(robot, state.last(robot), far)))) == 'sat'
 
 
-@pytest.mark.tier('commit', but='^clear')
 @pytest.mark.parametrize('name', proof.BROKEN)
 def test_a_step_with_a_rule_left_out_breaks_the_invariant(name):
     assert 'sat' in broken_claims(proof.BROKEN[name]).values()

@@ -138,7 +138,6 @@ MUTANTS = {
 }
 
 
-@pytest.mark.tier('commit', only='both')
 @pytest.mark.parametrize('name', SEARCHES)
 def test_two_bodies_share_a_node_and_never_meet_when(name):
     model, shared = Model(Parts(), SEARCHES[name]), set()
@@ -148,7 +147,6 @@ def test_two_bodies_share_a_node_and_never_meet_when(name):
     assert True in shared
 
 
-@pytest.mark.tier('commit', but='^Joins|^Passes|StartAnew')
 @pytest.mark.parametrize('mutant', MUTANTS, ids=lambda mutant: mutant.__name__)
 def test_two_bodies_meet_by_code_that(mutant):
     parts = Parts(*(mutant if issubclass(mutant, part) else part for part in Parts()))

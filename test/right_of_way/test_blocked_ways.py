@@ -76,7 +76,6 @@ class Aisle:
         return len(self.errands.reached)
 
 
-@pytest.mark.tier('commit', but='street')
 @pytest.mark.parametrize('nodes, both_ways, room', [
     (['2,0'], [], (2, 0)), ([], [('1,0', '2,0'), ('2,0', '1,0')], (1.5, 0))],
     ids=['node', 'street'])

@@ -44,6 +44,7 @@ def headway_s(fleet):
     return (passed[-1] - passed[0]) / 5.0
 
 
+@pytest.mark.tier('rotation', but='network1')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('network, most_s', [(NetworkOptions(), 2.5), (BAD, 3.0)])
 def test_a_convoy_passes_sooner_than_one_that_waits_for_whole_nodes(network, most_s):

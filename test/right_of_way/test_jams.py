@@ -89,7 +89,7 @@ def run(path, network, seed=1, scheduled=0):
     return cluster, errands, going, within_s
 
 
-@pytest.mark.tier('commit', only='corridor|shared_lane|dead_end|crossing|broken_down')
+@pytest.mark.tier('rotation', only='corridor|shared_lane|dead_end|crossing|broken_down')
 @pytest.mark.parametrize('network, scheduled', [
     pytest.param(QUIET, 0, marks=pytest.mark.tier('rotation')), (BAD, 0), (BAD, 20)],
     ids=['quiet', 'bad', 'scheduled'])
@@ -104,7 +104,6 @@ def test_everybody_gets_where_they_go(path, network, scheduled):
         assert arrived == sorted(going)
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.tier('rotation'))])
 def test_senseless_advice_costs_time_but_never_safety(seed, monkeypatch):
     rng = random.Random(seed)

@@ -116,7 +116,6 @@ def test_what_keeps_a_robot_is_told():
     assert waits['A'] == 'paused'
 
 
-@pytest.mark.tier('commit')
 def test_all_between_two_nodes_is_paused_by_that_name():
     ring_ = Ring()
     dock = ring_.site.areas[0].nodes

@@ -68,7 +68,7 @@ def test_robots_pass_at_the_bay_without_a_deadlock_or_backing_out(solver_plans, 
     assert not solver_plans and [state for _, state in in_force] == [False, True]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_fleet_between_three_dead_ends_is_a_fifth_faster_than_without_a_schedule():
     site = {**CORRIDOR, 'nodes': {**CORRIDOR['nodes'], 'a': [5, -3], 'b': [25, -3]},
             'edges': [*CORRIDOR['edges'], ['n1', 'a'], ['n5', 'b']],
@@ -325,6 +325,7 @@ def test_an_order_goes_to_the_nearest_robot_although_its_route_passes_a_station(
     assert result.driven_m == pytest.approx(10.0, abs=0.5)
 
 
+@pytest.mark.tier('rotation', but='169')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [23, 65, 169])
 def test_fleets_on_the_tightest_sites_beat_one_robot(seed):

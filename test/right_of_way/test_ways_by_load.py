@@ -65,14 +65,13 @@ def leavers(**options):
     return len(left)
 
 
-@pytest.mark.tier('commit')
 def test_nobody_leaves_a_queue_that_moves_since_the_leader_says_so(monkeypatch):
     assert leavers() == 0
     monkeypatch.setattr(Queues, 'to_tell', lambda self, now_s: [])
     assert leavers() >= 5
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_nor_do_robots_that_look_ahead():
     assert leavers(against_cost_s=20) == 0
 

@@ -99,7 +99,6 @@ def load(made, robot, mass_kg):
 
 # What every backend promises
 
-@pytest.mark.tier('commit', only='gazebo on')
 def test_a_base_obeys_after_its_delay_and_within_its_limits(physics):
     made = world(physics)
     made.command(0, Motion(1.5, 0.0))
@@ -114,7 +113,6 @@ def test_a_base_obeys_after_its_delay_and_within_its_limits(physics):
     assert speeds[-1] > 1.9
 
 
-@pytest.mark.tier('commit', only='gazebo')
 def test_a_silent_computer_stops_the_base_within_the_stop_distance(physics):
     made = world(physics)
     drive(made, Motion(1.5, 0.0), 3.0)
@@ -127,7 +125,7 @@ def test_a_silent_computer_stops_the_base_within_the_stop_distance(physics):
     assert [h.kind for h in made.drain()] == ['watchdog', 'rests']
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_a_turn_on_the_spot_ends_at_the_angle_asked_for(physics):
     made = world(physics)
     drive(made, Motion(0.0, 1.0), 2.0)
@@ -136,7 +134,7 @@ def test_a_turn_on_the_spot_ends_at_the_angle_asked_for(physics):
     assert hypot(made.x[0], made.y[0]) < 0.01
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_the_same_seed_gives_the_same_run(physics):
     def end():
         made = world(physics, 2, slippery_patches=50, wheel_error_ratio=0.01)
@@ -150,7 +148,7 @@ def test_the_same_seed_gives_the_same_run(physics):
         assert astuple(first.pose) == pytest.approx(astuple(second.pose), abs=0.005)
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_a_robot_put_elsewhere_stands_there(physics):
     made = world(physics)
     drive(made, Motion(1.0, 0.0), 1.0)
@@ -159,7 +157,7 @@ def test_a_robot_put_elsewhere_stands_there(physics):
     assert made.yaw[0] == pytest.approx(1.0)
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_odometry_of_wheels_that_roll_agrees_with_the_way(physics):
     made = world(physics)
     drive(made, Motion(1.0, 0.3), 4.0)
@@ -211,7 +209,6 @@ def test_nobody_can_push_what_has_no_mass():
 
 # What wheels, masses and contacts add
 
-@pytest.mark.tier('commit', only='gazebo')
 @pytest.mark.parametrize('load_kg', [0.0, 300.0])
 @pytest.mark.parametrize('oil', [False, True], ids=['clean', 'oil under one wheel'])
 def test_a_base_brakes_as_it_vouches_for(engine, load_kg, oil):
@@ -230,7 +227,7 @@ def test_a_base_brakes_as_it_vouches_for(engine, load_kg, oil):
     assert abs(made.v[0]) < 0.01
 
 
-@pytest.mark.tier('commit', but='mujoco')
+@pytest.mark.tier('rotation', but='mujoco')
 def test_wheels_that_slip_report_a_way_that_nobody_went(engine):
     made = world(engine, slippery_friction=0.02)
     made.bodies.spill([(x, y) for x in np.arange(-1.0, 4.0, 0.2) for y in (-0.3, 0.3)])
@@ -241,7 +238,7 @@ def test_wheels_that_slip_report_a_way_that_nobody_went(engine):
     assert made.odometry(0).pose.x_m == pytest.approx(made.x[0])
 
 
-@pytest.mark.tier('commit', but='mujoco')
+@pytest.mark.tier('rotation', but='mujoco')
 def test_unequal_wheels_make_a_base_veer(engine):
     made = world(engine, wheel_error_ratio=0.02)
     drive(made, Motion(1.0, 0.0), 5.0)
@@ -249,7 +246,6 @@ def test_unequal_wheels_make_a_base_veer(engine):
     assert abs(made.wheel_odometry(0).pose.y_m) < 0.02
 
 
-@pytest.mark.tier('commit', but='mujoco')
 def test_a_robot_driven_into_another_one_pushes_it_and_the_judge_says_so(engine):
     made = world(engine, 2)
     made.put(1, Pose(4.0, 0.05, pi / 2))
@@ -263,7 +259,7 @@ def test_a_robot_driven_into_another_one_pushes_it_and_the_judge_says_so(engine)
     assert gap > -0.1  # they do not pass through each other
 
 
-@pytest.mark.tier('commit', but='mujoco')
+@pytest.mark.tier('rotation', but='mujoco')
 def test_a_robot_that_is_bumped_weighs_what_it_carries(engine):
     ways = []
     for load_kg in (0.0, 300.0):
@@ -287,7 +283,6 @@ def test_a_rack_stops_a_robot(engine):
     assert made.wheel_odometry(0).pose.x_m > made.x[0] - 3.0 + 1.0  # the wheels go on turning
 
 
-@pytest.mark.tier('commit', but='mujoco')
 def test_an_obstacle_stops_a_robot_while_it_is_there(engine):
     made = world(engine)
     made.obstacles = (Obstacle(4.0, 0.0, 0.5, 'box', 0.0, 5.0),)
@@ -298,7 +293,7 @@ def test_an_obstacle_stops_a_robot_while_it_is_there(engine):
     assert made.x[0] > 5.0
 
 
-@pytest.mark.tier('commit', but='mujoco')
+@pytest.mark.tier('rotation', but='mujoco')
 def test_an_obstacle_that_appears_in_a_robot_does_not_fling_it_away(engine):
     made = world(engine)
     made.obstacles = (Obstacle(0.3, 0.0, 0.5, 'box'),)
@@ -317,7 +312,7 @@ def test_more_obstacles_than_the_model_has_room_for_are_refused():
         made.step(0.02)
 
 
-@pytest.mark.tier('commit', but='mujoco')
+@pytest.mark.tier('rotation', but='mujoco')
 def test_a_load_makes_a_robot_harder_to_push(engine):
     ways = []
     for loads in (0, 1):
@@ -386,7 +381,6 @@ def off_lanes_m(fleet):
     return float(max(map(off_m, np.stack([fleet.world.x, fleet.world.y], axis=1)))) - radius_m
 
 
-@pytest.mark.tier('commit', only='gazebo')
 @pytest.mark.parametrize('options', [{}, {'physics': 'gazebo', 'drive': 'wheels'}], ids=repr)
 def test_a_fleet_on_a_greasy_floor_touches_nothing_and_stays_inside_its_nodes(warehouse, options):
     fleet = fleet_of(5, 5, warehouse, slippery_patches=600, **options)
@@ -411,7 +405,7 @@ def step_in_the_way(made):
         made.obstacles = (Obstacle(x, y, 0.3, 'person', made.time_s, made.time_s + 10.0),)
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_ten_robots_among_oil_and_people_touch_nobody(engine, warehouse):
     # Who may have to stop with both wheels in oil vouches for what that leaves of the brakes.
     robot = replace(ROBOT, brake_mps2=0.6)

@@ -30,7 +30,7 @@ def test_every_seed_has_a_mixed_fleet_of_which_a_part_dies_for_good():
     assert generate_breakdowns(1) == generate_breakdowns(1)
 
 
-@pytest.mark.tier('commit', but='^[12]]')
+@pytest.mark.tier('rotation', but='^[12]]')
 @pytest.mark.parametrize('seed', [
     *range(1, 9), 120, 131, 186, 551, 608, 996,  # each family, and the seeds that found faults
     *(pytest.param(seed, marks=pytest.mark.tier('rotation')) for seed in range(9, 25))])

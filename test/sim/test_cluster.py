@@ -38,7 +38,6 @@ def run_until(cluster, holds, patience_s):
     return cluster.now_s - start
 
 
-@pytest.mark.tier('commit')
 def test_ten_robots_work_without_touching_through_a_killed_leader():
     cluster = Cluster(SITE, 10, seed=3)
     cluster.run(50.0)
@@ -56,7 +55,6 @@ def test_ten_robots_work_without_touching_through_a_killed_leader():
     assert {s.order_id for s in done} == set(cluster.judges.order.dropped)
 
 
-@pytest.mark.tier('commit')
 def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_it_was():
     def driven(lag_s):
         """Return (reports heard, words heard by neighbours, orders done, distance [m])."""
@@ -81,7 +79,7 @@ def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_
     assert abs(pressed[2] - calm[2]) <= 1 and pressed[3] > 0.95 * calm[3]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_loss_and_delay_cost_time_and_nothing_else():
     network = NetworkOptions(delay_s_mean=0.1, loss_ratio=0.3, duplicate_ratio=0.05,
                              resend_s=0.02)
@@ -115,7 +113,6 @@ def test_without_a_majority_all_robots_come_to_rest_and_go_on_later():
     assert judged(cluster) == []
 
 
-@pytest.mark.tier('commit')
 def test_a_killed_robot_stops_by_its_watchdog_and_rejoins():
     cluster = Cluster(SITE, 6, seed=11)
     index = cluster.world.index_of['r003']
@@ -139,7 +136,7 @@ def test_one_seed_replays_everything():
     assert end() == end()
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', [1, pytest.param(2, marks=pytest.mark.tier('rotation'))])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
     cluster = Cluster(SITE, 1, seed, ClusterOptions(

@@ -49,7 +49,7 @@ def two_halls(doors, is_lock=False):
                       'devices': devices})
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_all_orders_pass_through_a_door_that_shuts_behind_them():
     cluster = Cluster(two_halls({'gate': 1}), 4, 1, OPTIONS)
     seen = set()
@@ -73,7 +73,7 @@ def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_robots_take_the_other_door_while_one_is_out_of_order():
     cluster = Cluster(two_halls({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.doors['north'].faults.sticks_until_s = 1e9

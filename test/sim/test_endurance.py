@@ -15,7 +15,7 @@ FEW = Endurance(
     warehouse=(('columns', 4), ('blocks', 1), ('charger_every', 9)))
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_few_robots_take_turns_at_chargers_and_none_runs_empty_or_waits_too_long():
     result = run(FEW)
     print(result)

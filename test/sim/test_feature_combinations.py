@@ -32,7 +32,7 @@ def test_seven_seeds_are_a_covering_array(array):
         assert len(set(values)) == 4 and values.count((True, True)) >= 2
 
 
-@pytest.mark.tier('commit', but='1')
+@pytest.mark.tier('rotation', but='1')
 @pytest.mark.parametrize('seed', range(1, ROWS))
 def test_a_row_passes_under_faults_and_uses_its_features(seed):
     outcome = run_combination(seed)

@@ -51,7 +51,7 @@ def verify(monkeypatch, tmp_path, capsys):
     return run
 
 
-@pytest.mark.tier('commit', but='19')
+@pytest.mark.tier('rotation', but='19')
 @pytest.mark.parametrize('seed', SAMPLE)
 def test_a_sample_of_seeds_passes(seed):
     outcome = run_seed(seed)
@@ -60,7 +60,6 @@ def test_a_sample_of_seeds_passes(seed):
     assert outcome.record.leader_step_ms > 0.0
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [998, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                          for seed in (507, 521, 665, 904, 9097, 9250, 11078))])
 def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
@@ -78,7 +77,6 @@ def test_a_lift_rides_although_the_lane_out_of_it_locks_a_station_beside_it():
     assert result.passed, result.summary()
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_that_holds_a_part_of_a_diagonal_lane_releases_it(monkeypatch):
     """The leader is made to grant a locked node as if it were a step of the route."""
     edges_ahead = NextUnits.edges_ahead

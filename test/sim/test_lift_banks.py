@@ -76,6 +76,7 @@ def test_robots_ride_up_and_down_a_tall_building(cabins):
     assert travel(site, [('a0', 'desk_a11'), ('b9', 'desk_b2')])[1] == set()
 
 
+@pytest.mark.tier('rotation', but='cabins1')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('cabins', [AROUND, IN_A_ROW])
 def test_a_robot_takes_the_one_lift_of_a_lobby_that_works(cabins):

@@ -40,7 +40,7 @@ def house(lifts):
                           'ground': f'{name}_g', 'upper': f'{name}_u'}} for name in lifts}})
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_all_orders_ride_to_the_other_level():
     cluster = Cluster(house({'lift': 1}), 4, 1, OPTIONS)
     cluster.run(300.0, until=lambda: len(cluster.client.done_s) >= 2)
@@ -48,7 +48,7 @@ def test_all_orders_ride_to_the_other_level():
     assert cluster.judges.violations() == []
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_robots_take_the_other_lift_while_one_is_out_of_order():
     cluster = Cluster(house({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.lifts['north'].faults.sticks_until_s = 1e9

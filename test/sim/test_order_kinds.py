@@ -163,7 +163,6 @@ def test_a_repeated_order_is_done_at_its_moment_and_the_next_one_waits_for_its_o
     assert not floor.replica.state.live and not floor.cluster.judges.violations()
 
 
-@pytest.mark.tier('commit')
 def test_a_repeated_inspection_that_is_split_goes_on_the_next_day():
     floor = Floor(inspect_places_max=2)
     floor.submit(Order('tour', 't', OrderKind.INSPECT, '', '', places=SHELVES[:4],
@@ -183,7 +182,6 @@ def test_an_order_to_charge_is_done_when_the_battery_is_full_and_not_before():
     assert floor.cluster.world.battery[0] > 0.999
 
 
-@pytest.mark.tier('commit', but='11')
 @pytest.mark.parametrize('state', (OrderState.ASSIGNED, OrderState.WORKING))
 def test_a_cancelled_charge_ends_at_once_and_the_robot_takes_the_next_order(state):
     floor = Floor(robots=1)

@@ -24,7 +24,7 @@ def test_replicated_coordinators_take_a_coarse_step_only_with_slow_raft_timers()
 
 
 @pytest.mark.parametrize('part', [
-    pytest.param({**OPENING, 'duration_s': 400}, id='opening', marks=pytest.mark.tier('commit')),
+    pytest.param({**OPENING, 'duration_s': 400}, id='opening'),
     pytest.param({'duration_s': 1000}, id='flows', marks=pytest.mark.tier('rotation'))])
 def test_the_warehouse_works_through_an_amendment_a_failover_and_a_recovery(part):
     result = run_scenario(load_scenario({**SHIFT, **part}))

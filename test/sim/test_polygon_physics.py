@@ -54,7 +54,7 @@ def test_a_forklift_fits_an_aisle_and_is_stopped_at_its_own_end(options, yaw_rad
     assert (made.x[0], made.y[0]) == pytest.approx((5.0 - end_m, 0.0), abs=0.05)
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_a_forklift_cannot_turn_in_an_aisle_where_a_small_robot_can(options):
     made = world(options, FL=(3.9, 0.0, 0.0), small=(2.3, 0.0, 0.0))
     for _ in range(20):
@@ -93,7 +93,7 @@ def test_a_load_collides_in_mujoco_while_it_is_aboard():
     assert made.x[0] == pytest.approx(5.0 - FRONT_M, abs=0.05)
 
 
-@pytest.mark.tier('commit', only='gazebo')
+@pytest.mark.tier('rotation', only='gazebo')
 def test_each_robot_has_its_own_limits(options):
     made = world(options, {'small': replace(RobotConfig(), acceleration_mps2=0.5)},
                  FL=(0.0, 10.0, 0.0), small=(0.0, 15.0, 0.0))

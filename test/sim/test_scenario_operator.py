@@ -62,7 +62,6 @@ def test_a_bad_event_is_rejected_with_its_position(event, message):
     assert message in str(error.value)
 
 
-@pytest.mark.tier('commit', but='event[01]')
 @pytest.mark.parametrize('event, word', [
     ({'alarm': 'smoke'}, 'alarm'), ({'stop': 'r1'}, 'emergency'), ({'stop': 'fleet'}, 'emergency'),
     ({'manual': 'r1'}, 'manual')])
@@ -84,7 +83,6 @@ def test_driving_into_another_robot_is_a_violation():
     assert 'r1 and r2 overlap' in result.violations[0]
 
 
-@pytest.mark.tier('commit', only='dock-r2')
 @pytest.mark.parametrize('place, robot', [('bin', 'r2'), ('dock', 'r2'), ('belt', 'r1')])
 def test_a_stranded_order_ends_when_its_load_has_arrived(place, robot):
     result = passed((LOADED_S, {'kill': 'r1'}), (22, {'clear': 'r1'}),

@@ -101,6 +101,7 @@ def test_after_an_alarm_a_wait_has_its_full_time_again():
     assert run.fleet.statuses['o'].state == OrderState.FAILED
 
 
+@pytest.mark.tier('rotation', but='True')
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('trigger_s, is_confirmed, state', [
     (2, False, 'DONE'), (500, True, 'DONE'), (500, False, 'FAILED')])

@@ -161,7 +161,7 @@ def test_every_robot_is_of_the_chosen_type():
         make_study(site, SizingSettings())
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_slow_drop_is_measured_as_the_bottleneck():
     settings = SizingSettings(rate=10.0, pick_s=0.0, drop_s=10.0, quick=True)
     measured = measure(make_study(LOOP, settings), Run(COARSE, 2))

@@ -51,7 +51,6 @@ def test_releasing_the_fleet_leaves_a_robot_that_was_stopped_on_its_own(fleet, w
     until_stopped(watcher)
 
 
-@pytest.mark.tier('commit', only='one')
 @pytest.mark.parametrize('robots', [(), ('r002',)], ids=['all', 'one'])
 def test_a_stop_without_a_site_goes_to_the_only_site_that_runs(fleet, watcher, robots):
     done = fleet.cli('estop', *robots, '--timeout', 30)
@@ -88,7 +87,6 @@ def test_one_message_stops_a_robot_that_starts_later_and_no_history_releases_it(
     until_stopped(watcher)
 
 
-@pytest.mark.tier('commit')
 def test_a_restarted_panel_stops_again_and_the_earlier_release_does_not_end_that(fleet, watcher):
     topic, ends = '/fleet/ring/emergency_stop', None
     for _ in range(2):

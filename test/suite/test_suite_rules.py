@@ -36,6 +36,10 @@ def test_other():
     runs.append('other')
     assert runs.count('other') > 1
 """
+NEVER_ROTATE = (
+    'raft/*.py', 'stops/*.py', 'security/*.py', 'link/*.py', 'interfaces/*.py', 'package/*.py',
+    '*/test_*safety*.py', '*/test_authority*.py', '*/test_*_limits.py', '*/test_late_processes.py',
+    '*/test_inputs_that_fail.py', '*/test_l*_upgrade*.py', '*/test_earlier_*.py')
 PASSES = 'def test_it(): pass\n'
 TIERS = """
 import pytest
@@ -223,6 +227,24 @@ def test_the_quick_tier_has_tests_of_every_package_and_fleets_over_dds():
     assert {file.parent.name for file in files} - {file.parent.name for file in quick} == {
         'desk'}
     assert {'test_smoke.py', 'test_fleet_over_dds.py'} <= {file.name for file in quick}
+
+
+def test_tests_of_safety_consensus_and_compatibility_do_not_rotate():
+    """Only these longer searches do, each beside a short one."""
+    searches = {
+        'test_no_release_ends_a_stop_that_it_was_not_meant_for',
+        'test_no_stop_is_ignored_whatever_the_clocks_show',
+        'test_no_two_robots_meet_and_the_invariant_holds_in_every_large_search_with',
+        'test_no_robot_leaves_its_reservation_in_a_long_run'}
+    rotating = set()
+    for pattern in NEVER_ROTATE:
+        files = list(TESTS.glob(pattern))
+        assert files, pattern
+        for file in files:
+            for statement in ast.parse(file.read_text(encoding='utf-8')).body:
+                if "tier('rotation'" in ast.unparse(statement):
+                    rotating.add(getattr(statement, 'name', file.name))
+    assert rotating == searches
 
 
 @needs_xdist

@@ -45,7 +45,6 @@ def test_first_fleet(tmp_path):
 
 
 @needs_curl
-@pytest.mark.tier('commit')
 def test_failover(tmp_path):
     steps = parse_steps(read_page('failover'))
     index, = (index for index, step in enumerate(steps) if '"majority"' in step.command)
@@ -60,7 +59,6 @@ def test_failover(tmp_path):
     assert report['failover_s'] > 0.0 and report['safe_stop_s_max'] is not None
 
 
-@pytest.mark.tier('commit')
 def test_draw_a_site(tmp_path):
     """The demo warehouse stands in for the reader's drawing."""
     shutil.copy(ROOT / 'config' / 'site.yaml', tmp_path / 'my_site.yaml')
@@ -68,7 +66,6 @@ def test_draw_a_site(tmp_path):
     assert read_report(tmp_path)['orders_accepted'] > 0
 
 
-@pytest.mark.tier('commit')
 def test_from_a_map(tmp_path):
     """A generated site stands in for the reader's clicks."""
     path = 'examples/workshop_map/map.yaml'
@@ -82,7 +79,6 @@ def test_from_a_map(tmp_path):
 
 
 @needs_curl
-@pytest.mark.tier('commit')
 def test_http_orders(tmp_path):
     follow('http_orders', tmp_path)
     assert not (tmp_path / 'swarm-shards').exists()
