@@ -204,6 +204,7 @@ def test_every_cause_and_check_is_explained(capsys):
     assert sorted(explained) == sorted(check.name for check in CHECKS)
 
 
+@pytest.mark.tier('commit')
 def test_every_page_and_heading_that_a_file_names_exists():
     wrong = [f'{path.relative_to(ROOT)}: {name}' for path in CITING
              for name in missing_pages(path.read_text('utf-8', 'replace'))]

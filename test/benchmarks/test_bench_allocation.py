@@ -9,6 +9,8 @@ from robot_swarm_orch.benchmarks.driving import allocation, rack_allocation
 from robot_swarm_orch.benchmarks.driving.allocation import AllocationBenchOptions
 from robot_swarm_orch.cli import main
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def small(monkeypatch):

@@ -6,10 +6,14 @@ import asyncio
 from collections import Counter
 from urllib.request import Request, urlopen
 
-from robot_swarm_orch.benchmarks.services.gateway import GatewayBenchOptions, hand_in, Load, report
-from robot_swarm_orch.benchmarks.services.webhook_receivers import WebhookReceivers
-from robot_swarm_orch.benchmarks.text import report_lines
-from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+import pytest
+
+pytest.importorskip('fastapi', reason='fastapi is not installed')
+from robot_swarm_orch.benchmarks.services.gateway import (  # noqa: E402
+    GatewayBenchOptions, hand_in, Load, report)
+from robot_swarm_orch.benchmarks.services.webhook_receivers import WebhookReceivers  # noqa: E402
+from robot_swarm_orch.benchmarks.text import report_lines  # noqa: E402
+from robot_swarm_orch.gateway.webhooks.receivers import load_receivers  # noqa: E402
 
 OPTIONS = GatewayBenchOptions(rate_per_s=200.0, duration_s=0.5, connections=4, p99_max_s=0.1)
 

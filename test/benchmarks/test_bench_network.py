@@ -67,6 +67,7 @@ def test_robots_roam_at_different_times():
     assert len(first) == len(second) == 10 and first != second
 
 
+@pytest.mark.tier('commit')
 def test_sites_have_the_density_of_the_demo(tmp_path):
     small, demo = (area_m2(write_site(size, tmp_path / 'site.yaml')) / size for size in (25, 100))
     assert small == pytest.approx(demo, rel=0.1)

@@ -4,6 +4,7 @@
 
 import json
 
+import pytest
 from robot_swarm_orch.benchmarks.services import report_storage, snapshot_pause
 from robot_swarm_orch.cli import main
 
@@ -15,6 +16,7 @@ def test_memory_tells_what_finished_orders_cost(capsys):
     assert report['orders'] == row['remembered'] == 50 and 0.0 < row['pause_ms']
 
 
+@pytest.mark.tier('commit')
 def test_snapshots_tells_the_longest_pause_of_each_size(monkeypatch, tmp_path):
     monkeypatch.setattr(snapshot_pause, '_ENTRIES', 250)
     row, = snapshot_pause.measure_sizes(tmp_path, snapshot_pause.SnapshotBenchOptions((600,), 1))

@@ -28,6 +28,7 @@ def checkout(tmp_path, monkeypatch):
         path.write_text(text)
 
 
+@pytest.mark.tier('commit')
 def test_a_section_gets_its_figures_and_command_and_a_long_one_stays(checkout, capsys):
     assert main(['bench', 'page']) == 0
     new = PAGE.read_text()

@@ -60,6 +60,7 @@ def heading_number(site, a, b):
     return int(np.argmin(np.abs(np.array(HEADINGS) - np.arctan2(dy, dx))))
 
 
+@pytest.mark.tier('commit')
 def test_routes_cost_what_the_peers_search_over_nodes_and_headings_says(site, by_headings):
     assert not site.pass_cost_s.any(), 'the peer knows nothing of stations'
     planner, rng = Planner(site, ROBOT), random.Random(6)
@@ -87,6 +88,7 @@ def test_no_route_has_fewer_edges_than_the_breadth_first_one(site):
         assert len(fewest) <= len(planner.route(start, 0.0, goal))
 
 
+@pytest.mark.tier('commit')
 def test_a_report_has_every_group_and_the_peers():
     report = build_report(RouteBenchOptions('64x9', robots=5, orders=20))
     assert set(report['groups']) == {'new', 'known', 'blocked', 'all'}

@@ -112,6 +112,7 @@ def test_a_checkout_finds_the_benchmark_modules_that_it_lacks(tmp_path):
     assert in_checkout(str(tmp_path), quantile, list(range(1, 100_001)), 0.5) == 50_000
 
 
+@pytest.mark.tier('rotation')
 def test_one_robot_is_near_the_congestion_free_bound_and_its_time_is_told_apart(capsys):
     assert main(['bench', 'throughput', saved(floors()), '--robots', '1', '--duration', '280',
                  '--settle', '0', '--plot', '', '--json']) == 0

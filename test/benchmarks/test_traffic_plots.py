@@ -68,6 +68,7 @@ def test_a_file_that_is_no_report_is_named(tmp_path):
         read_reports(tmp_path)
 
 
+@pytest.mark.tier('commit')
 def test_a_run_leaves_its_report_and_two_small_pictures(tmp_path, capsys):
     pytest.importorskip('matplotlib', reason='pictures need matplotlib')
     from matplotlib.image import imread

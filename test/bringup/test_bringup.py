@@ -193,6 +193,7 @@ def test_another_middleware_stays_on_this_host_too():
     assert environment['ROS_AUTOMATIC_DISCOVERY_RANGE'] == 'LOCALHOST'
 
 
+@pytest.mark.tier('commit')
 def test_each_process_gets_a_metrics_port_of_its_own_if_one_is_asked_for():
     quiet = simulated_fleet(default_site_file(), 3, data_dir='/d')
     assert not any('metrics_port' in spec.parameters for spec in processes(quiet))

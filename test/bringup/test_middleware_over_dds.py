@@ -61,6 +61,7 @@ def isolated(script, program, variables):
     return done.stdout.split()[-1]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.skipif(middleware.middleware_of(os.environ) != middleware.FAST_DDS,
                     reason='these are settings of Fast DDS')
 @pytest.mark.parametrize('source', ['default', 'launch', 'unit', 'profile'])

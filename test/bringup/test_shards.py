@@ -33,6 +33,7 @@ def written(tmp_path):
     return write
 
 
+@pytest.mark.tier('commit')
 def test_the_example_starts_two_sites_that_share_nothing(tmp_path):
     north, south = read_shards(EXAMPLE, tmp_path)
     assert (north.site_id, north.domain, south.site_id, south.domain) == ('north', 21, 'south', 22)
@@ -45,6 +46,7 @@ def test_the_example_starts_two_sites_that_share_nothing(tmp_path):
     assert {spec.parameters['site_id'] for spec in other} == {'south'}
 
 
+@pytest.mark.tier('commit')
 def test_nodes_keep_the_names_that_they_have_alone(tmp_path):
     names = {spec.node_name for spec in shard_processes(read_shards(EXAMPLE, tmp_path)[0])}
     assert names == {'coordinator_c1', 'coordinator_c2', 'coordinator_c3', 'sim', 'edge',
@@ -103,6 +105,7 @@ def test_what_is_no_shards_file_is_refused(tmp_path, text):
         read_shards(path, tmp_path)
 
 
+@pytest.mark.tier('commit')
 def test_check_says_what_would_be_started(capsys, tmp_path):
     assert main(['shards', 'check', str(EXAMPLE), '--data-dir', str(tmp_path)]) == 0
     assert 'north: ROS domain 21, coordinators c1, c2, c3, 10 simulated robots, 6 processes' in (
@@ -115,6 +118,7 @@ def with_parameters(written, tmp_path, parameters, **shard):
             '--data-dir', str(tmp_path / 'data')]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('verb, parameters, words', [
     ('check', {'alocator': 'greedy'}, "did you mean 'allocator'"),
     ('check', {'allocator': 'gredy'}, "did you mean 'greedy'"),
@@ -144,7 +148,7 @@ def test_new_events_are_found_in_a_log_once(tmp_path, log_format):
     assert watch.new_reasons() == ['half']
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.dds
 def test_run_shows_a_plugin_failure_on_the_terminal(written, tmp_path):
     (tmp_path / 'mine.py').write_text('def allocate(robots, orders): return 1 / 0\n')

@@ -178,6 +178,7 @@ def test_processes_are_shielded_from_the_terminals_ctrl_c(tmp_path):
         supervisor.stop()
 
 
+@pytest.mark.tier('commit')
 def test_processes_end_when_their_supervisor_is_killed(tmp_path):
     root = Path(__file__).resolve().parents[2]
     program = (

@@ -209,6 +209,7 @@ def test_where_no_change_helps_the_reason_is_named():
     assert 'no single change gains' in lines[-1] and ('a_0' in lines[0]) != ('a_0' in lines[-1])
 
 
+@pytest.mark.tier('commit')
 def test_every_bundled_and_generated_site_has_a_bound():
     for source in (*ROOT.glob('config/*site.yaml'),
                    *(generate(seed).scenario['site'] for seed in range(16))):
@@ -216,7 +217,7 @@ def test_every_bundled_and_generated_site_has_a_bound():
         assert not demands_of(site) or 0 < found(source).per_hour < 20_000
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('drawing, robots', [
     (dead_end(10), 3), (floors(), 3), (conveyor(20), 2)],
     ids=['dead end', 'lift', 'station'])

@@ -99,6 +99,7 @@ def test_help_and_mistakes_are_answered_at_once(words):
     assert not heavy_modules_after(*words)
 
 
+@pytest.mark.tier('commit')
 def test_a_module_that_takes_long_is_noticed():
     """The judge can fail: whoever reads maps needs NumPy."""
     assert 'numpy' in heavy_modules_after('map', '--help')

@@ -14,6 +14,8 @@ from robot_swarm_orch.coordinator.event_log import report_store
 from robot_swarm_orch.coordinator.event_log.report_store import ReportWriter
 from robot_swarm_orch.coordinator.state import events as ev
 
+pytestmark = pytest.mark.tier('commit')
+
 NOW_S = 1_780_000_000.0 // 86_400 * 86_400 + 10.5 * 3600  # half past ten
 
 

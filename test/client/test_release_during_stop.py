@@ -5,11 +5,13 @@
 import asyncio
 from dataclasses import replace
 
-from live_fleet import LiveFleet
 import pytest
-from robot_swarm_orch.client.desk import Desk
-from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.types import EmergencyStop
+
+pytest.importorskip('fastapi', reason='fastapi is not installed')
+from live_fleet import LiveFleet  # noqa: E402,I100
+from robot_swarm_orch.client.desk import Desk  # noqa: E402
+from robot_swarm_orch.gateway.settings import GatewayConfig  # noqa: E402
+from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
 
 async def next_turn(_):

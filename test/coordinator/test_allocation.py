@@ -58,6 +58,7 @@ def test_an_order_that_waits_long_enough_beats_any_nearer_one():
                           now_ms) == {'r': chosen}
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=25, deadline=None)
 @given(st.integers(0, 2 ** 32), st.integers(0, 255), st.sampled_from(sorted(ALLOCATORS)))
 def test_no_order_starves_however_many_nearer_and_more_urgent_ones_keep_coming(

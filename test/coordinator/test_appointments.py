@@ -5,10 +5,12 @@
 from dataclasses import replace
 
 from coordinator_rig import Group, move
+import pytest
 from robot_swarm_orch.domain.order_reasons import Clause, OrderReason
 from robot_swarm_orch.types import CommandKind, Mode, OrderState
 
 
+@pytest.mark.tier('commit')
 def test_an_appointment_and_what_it_comes_after_go_before_all_that_have_waited_for_longer():
     group = Group(robots=1, has_clock=True, preempt_priority_gap=0)
     group.run(until=lambda: group.robots['r0'].book.mode == Mode.AUTOMATIC)

@@ -21,6 +21,7 @@ def rests_at(assigned, battery, orders=(), **site):
     return result.robots[0].near
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('assigned, battery, place', [
     ({}, 0.2, 'c1'), ({'c1': 'r2'}, 0.2, 'c2'), ({'c2': ['r2', 'r1']}, 0.2, 'c2'),
     ({'c*': 'r2'}, 0.2, 'c1'),  # it would otherwise run empty
@@ -29,11 +30,13 @@ def test_a_robot_prefers_its_own_places_and_avoids_those_of_others(assigned, bat
     assert rests_at(assigned, battery) == place
 
 
+@pytest.mark.tier('commit')
 def test_a_place_can_be_assigned_to_a_robot_type():
     types = {'tote': {'names': ['r*'], 'footprint_radius_m': 0.75}}
     assert rests_at({'c2': 'tote'}, 0.2, robots=types) == 'c2'
 
 
+@pytest.mark.tier('commit')
 def test_an_order_to_charge_avoids_the_chargers_of_others():
     assert rests_at({'c1': 'r2'}, 0.9, [{'order_id': 'o', 'kind': 'charge'}]) == 'c2'
 

@@ -3,6 +3,7 @@
 """A leader that falls behind asks for fewer repetitions, within what leases allow, and orders."""
 
 from hypothesis import given, strategies as st
+import pytest
 from robot_swarm_orch.coordinator.back_pressure import BackPressure, ORDERS_AT_ONCE
 
 
@@ -40,6 +41,7 @@ def test_when_the_reader_has_caught_up_robots_report_as_before_but_not_all_at_on
     assert calm[3] == 0.0
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.floats(0.0, 10.0), max_size=200))
 def test_what_is_asked_for_lies_within_bounds_whatever_the_lag(lags_s):
     asked_s = pressed(lags_s)

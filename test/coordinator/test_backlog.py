@@ -12,6 +12,7 @@ acts = st.lists(st.tuples(
     st.sampled_from((0.0, 500.0, 900.0))), max_size=120)
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=80, deadline=None)
 @given(acts, st.integers(0, 1000))
 def test_it_holds_what_was_put_and_not_dropped_with_the_most_urgent_first(steps, now_s):

@@ -4,6 +4,7 @@
 
 from math import inf, nan
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.bid_book import BidBook, FRESH_S
 from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX
@@ -102,6 +103,7 @@ def fleet(**options):
     return cluster, said, bids
 
 
+@pytest.mark.tier('commit')
 def test_free_robots_bid_while_orders_wait_and_there_is_silence_when_none_does():
     cluster, said, bids = fleet()
     cluster.run(3.0)

@@ -64,6 +64,7 @@ def test_an_order_to_charge_goes_to_no_charger_to_which_another_robot_is_sent():
     assert record(group, 'r1').open.place in set(CHARGERS) - {record(group, 'r0').parking}
 
 
+@pytest.mark.tier('commit')
 def test_two_orders_to_charge_at_one_charger_are_done_one_after_the_other():
     group = ready(CHARGERS, r0=0.8, r1=0.8)
     group.robots['r0'].busy.add(CommandKind.CHARGE)
@@ -90,6 +91,7 @@ def test_a_robot_that_could_not_finish_it_is_not_taken_away_for_an_urgent_order(
     assert group.status('urgent').state == OrderState.ACCEPTED
 
 
+@pytest.mark.tier('commit')
 def test_a_load_goes_to_another_robot_when_the_battery_does_not_reach_the_drop():
     group = ready(SLOTS, r0=0.9, r1=0.05)
     group.submit(move('o', 'shelf_0', 'shelf_1'))

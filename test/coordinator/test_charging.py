@@ -87,6 +87,7 @@ def test_a_fuller_robot_makes_room_for_one_that_could_not_wait_and_an_equal_one_
     assert not planned(site, [0.15, *others, 0.1], nodes, robot=small).leaving
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=60, deadline=None)
 @given(st.lists(st.one_of(st.floats(0.0, 1.0), st.just(nan)), max_size=12), st.randoms())
 def test_no_charger_is_given_twice_or_while_somebody_stands_there_and_the_lowest_go_first(

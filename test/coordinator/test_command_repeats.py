@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A command is repeated only while it, or its result, may have been lost."""
 
+import pytest
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -18,6 +19,7 @@ def times_sent():
     return sent_s
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_drives_to_its_goal_is_not_reminded():
     assert len(times_sent()) == 1
 

@@ -41,6 +41,7 @@ def test_a_held_order_that_no_robot_can_do_says_so():
     assert 'fork' in second.why and 'dead end' not in second.why
 
 
+@pytest.mark.tier('commit')
 def test_the_robot_that_is_in_the_dead_end_takes_the_next_order():
     first, second = run(60)
     assert (first.state, second.state) == ('DONE', 'DONE')
@@ -56,6 +57,7 @@ def test_orders_that_are_not_held(monkeypatch, more):
     assert (first.robot, second.robot) == ('r1', 'r2')
 
 
+@pytest.mark.tier('commit')
 def test_an_order_that_is_stuck_holds_back_no_other():
     first, second = run(70, world={'pick_s': 500})
     assert (first.state, second.robot) == ('PICKING', 'r2')

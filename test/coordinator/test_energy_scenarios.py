@@ -6,6 +6,8 @@ import pytest
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
+pytestmark = pytest.mark.tier('commit')
+
 slow = pytest.mark.tier('rotation')
 RING = ['b0', 'b1', 'b2', 'b3', 'b4', 't4', 't3', 't2', 't1', 't0']
 KINDS = {'c': 'charger', 'p': 'parking', 's': 'station'}
@@ -58,7 +60,6 @@ def test_a_slow_charger_fills_a_small_battery():
            expect=[{'robot': 'r001', 'battery_above': 0.26, 'by_s': 40}])
 
 
-@pytest.mark.tier('commit')
 def test_the_next_leader_knows_of_a_dead_charger():
     run, _ = passes(
         hall(ca='b1', cb='b3'), {'r001': {'at': 'ca', 'battery': 0.29}}, coordinators=3,

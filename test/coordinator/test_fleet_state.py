@@ -99,6 +99,7 @@ def picking():
     return state
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=120, deadline=None)
 @given(any_log)
 def test_any_log_is_folded_without_error_and_equally_everywhere(log):
@@ -115,6 +116,7 @@ def test_any_log_is_folded_without_error_and_equally_everywhere(log):
     assert not set(state.live) & set(state.ended)
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=80, deadline=None)
 @given(any_log, any_log)
 def test_a_restored_snapshot_goes_on_like_the_original(before, after):
@@ -265,6 +267,7 @@ def test_replicas_that_differ_halt():
         step(state, ev.StateDigest(DIGEST_EVERY, b'x' * 16))
 
 
+@pytest.mark.tier('commit')
 def test_a_waiting_order_that_differs_is_found_within_a_turn_of_all_that_wait():
     """Digests in the log look at some waiting orders at a time, and at all others always."""
     here, there = (fold([tuple(placed(f'o{number}') for number in range(2500))])

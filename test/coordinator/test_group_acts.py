@@ -8,6 +8,8 @@ from robot_swarm_orch.coordinator.replication.group import LEADER_CHANGED
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Cancellation, GroupAmendment, GroupCancellation
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture
 def group():

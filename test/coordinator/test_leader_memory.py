@@ -57,6 +57,7 @@ def one_way_aisle(count):
     return OpenLanes(count, np.array([(node, node + 1) for node in range(count - 1)]))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('end', (0, 999), ids=('free', 'cut_off'))
 def test_robots_that_cannot_drive_cost_less_than_a_set_of_nodes_for_each_goal(end):
     lanes, goals = one_way_aisle(1000), range(1, 201)

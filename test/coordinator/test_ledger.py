@@ -452,6 +452,7 @@ def check_law(state, before):
         reason and has_reason(reason, OrderReason.LOAD_AWAITED) for reason in reasons)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seeds', [
     range(6), pytest.param(range(6, 300), marks=pytest.mark.tier('rotation'))])
 def test_the_law_holds_under_random_orders_commands_and_reports(seeds, monkeypatch):

@@ -21,6 +21,8 @@ from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.types import Order, OrderKind
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 
 @pytest.fixture(scope='module')
 def old(tmp_path_factory):
@@ -125,7 +127,6 @@ class MixedGroup(Group):
         assert len({one.state.digest() for one in self.replicas.values()}) == 1
 
 
-@pytest.mark.tier('commit', but='leader_first')
 @pytest.mark.parametrize('leader_last', [False, True], ids=['leader_first', 'leader_last'])
 def test_in_a_rolling_upgrade_all_agree_and_the_ledger_opens_after_the_last(
         old, tmp_path, leader_last):

@@ -35,6 +35,7 @@ def test_a_loaded_robot_keeps_its_destination_if_the_new_one_is_unusable():
     assert store.finish() == ['B'] and store.order().priority == 100
 
 
+@pytest.mark.tier('commit')
 def test_a_rack_level_beyond_its_reach_takes_the_order_from_an_empty_robot_only():
     site = {**RACK, 'robots': {'low': {'names': 'r1', 'reach_m': 1}}}
     keys = {'site': site, 'robots': {'r1': {'at': 'p1'}, 'r2': {'at': 'p2'}}}
@@ -45,6 +46,7 @@ def test_a_rack_level_beyond_its_reach_takes_the_order_from_an_empty_robot_only(
     assert store.finish() == ['top'] and store.order().robot == 'r2'
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_inside_a_deep_lane_is_sent_to_another_lane_but_not_behind_a_load():
     store = Store(move('o', 'A'), site=lane_hall(), robots={'r1': {'at': 'park_3'}},
                   pallets={'stock': {'B3': 'P', 'F2': 'Q'}}, check_log=True)
@@ -80,6 +82,7 @@ def test_an_assignment_in_the_same_log_entry_does_not_restore_the_old_destinatio
     assert store.reach(State.PICKING, State.TO_DROP).order().place('drop') == 'C'
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('vda5050', [False, True])
 def test_a_robot_that_waits_at_a_rack_takes_another_level_after_a_new_confirmation(vda5050):
     store = Store(move('o', 'top', 'A', confirm={'at': 'drop'}), site=RACK, step_s=0.05,
@@ -89,6 +92,7 @@ def test_a_robot_that_waits_at_a_rack_takes_another_level_after_a_new_confirmati
     assert store.command(Confirmation('o', 2))[0] and store.finish() == ['C']
 
 
+@pytest.mark.tier('commit')
 def test_in_a_sequence_the_last_transport_gets_the_new_destination():
     store = Store({'order_id': 'o', 'kind': 'sequence', 'legs': [
         {'kind': 'move', 'load_id': 'P', 'drop': 'B'},
@@ -108,6 +112,7 @@ def test_an_order_that_is_cancelled_or_moves_no_load_gets_no_new_destination():
     assert store.finish() == ['A']
 
 
+@pytest.mark.tier('commit')
 def test_a_waiting_order_by_load_is_sent_to_where_its_load_is_only_if_another_moves_it():
     store = Store(move('o', 'B'), events=[{'drain': 'r1'}]).reach(State.WAITING)
     done, reason = store.amend('A')
@@ -116,6 +121,7 @@ def test_a_waiting_order_by_load_is_sent_to_where_its_load_is_only_if_another_mo
     assert store.amend('A')[0] and store.finish() == ['C', 'A']
 
 
+@pytest.mark.tier('commit')
 def test_a_scenario_file_changes_a_destination():
     result = Store(ORDER, expect=[{'pallet': 'P', 'at': 'C'}],
                    events=[{'at_s': 3, 'amend': {'order_id': 'o', 'drop': 'C'}}]).run.finish()
@@ -156,6 +162,7 @@ def sweep(fault, vda5050, offsets_s, delays_s, seed=1):
             for offset_s in offsets_s for delay_s in delays_s]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('fault, vda5050', [('leader loss', False), ('robot', False), ('', True)])
 def test_an_amendment_that_races_the_drop_ends_with_one_delivery(fault, vda5050):
     assert set(sweep(fault, vda5050, (-0.3, -0.02, 0.0), (0.1,))) == {'B', 'C'}

@@ -10,6 +10,8 @@ from robot_swarm_orch.coordinator.state import events as ev
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.types import Enrolment, GrantStatus, Mode, Pause
 
+pytestmark = pytest.mark.tier('commit')
+
 IN_THE_WAY = 3  # a node of the ring, where nobody is left to idle
 
 

@@ -56,6 +56,7 @@ def test_stores_of_an_earlier_release_open_whole_and_come_to_one_id(stored, orde
     assert group.status('fourth').state == OrderState.ACCEPTED
 
 
+@pytest.mark.tier('commit')
 def test_stores_of_an_earlier_release_take_a_change_of_the_site(stored):
     group = Group(robots=1, make_store=stored)
     group.run(until=lambda: group.leader)
@@ -170,12 +171,14 @@ def beside_a_new_group(stored, group_id, orders):
     return group, {voter: replica.group_word() for voter, replica in group.replicas.items()}
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('orders', [0, 100])
 def test_an_old_log_beside_a_group_that_release_6f2e686_founded_is_not_counted(stored, orders):
     _, members = beside_a_new_group(stored, 12, orders)
     assert '2 of 3 voters respond' in group_lines(members)[0]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('orders', [0, 100])
 def test_an_old_log_beside_a_group_that_two_empty_disks_founded_is_no_voter(stored, orders):
     group, members = beside_a_new_group(stored, FOUNDED | 12, orders)

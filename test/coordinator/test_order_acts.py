@@ -180,6 +180,7 @@ def test_a_sequence_is_carried_out_in_order_by_one_robot():
     assert told == sorted(told) and group.status('s').legs == 4
 
 
+@pytest.mark.tier('commit')
 def test_a_large_inspection_is_split_and_done_by_several_robots():
     group = ready(robots=2, inspect_places_max=2)
     places = ('shelf_0', 'shelf_1', 'shelf_2', 'shelf_3')
@@ -252,6 +253,7 @@ def test_a_drop_that_keeps_failing_is_put_back_after_the_bound():
     assert robot.node == group.site.places['shelf_0'].node
 
 
+@pytest.mark.tier('commit')
 def test_a_stranded_load_is_fetched_by_another_robot():
     group = ready(robots=2)
     group.submit(move('o'))
@@ -265,6 +267,7 @@ def test_a_stranded_load_is_fetched_by_another_robot():
     assert ask(group, Stranding(first, 'nowhere'))[1].startswith('unknown place')
 
 
+@pytest.mark.tier('commit')
 def test_an_order_that_arrives_while_a_stranding_commits_waits_for_the_rescue():
     group = ready(robots=2)
     group.submit(move('o'))
@@ -334,6 +337,7 @@ def test_a_paused_robot_gets_no_new_order():
         assert group.status(f'o{number}').robot == 'r1'
 
 
+@pytest.mark.tier('commit')
 def test_a_drained_robot_finishes_parks_and_gets_nothing_new():
     group = ready(robots=2, park_after_s=0.5)
     group.submit(move('o'))

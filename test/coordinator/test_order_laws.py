@@ -285,6 +285,7 @@ def frozen_while_acts_go_on(seed, keeps=True):
     return view.data, at_once
 
 
+@pytest.mark.tier('rotation')
 @settings(max_examples=40, deadline=None, suppress_health_check=[
     HealthCheck.function_scoped_fixture])
 @given(seed=seeds)

@@ -8,6 +8,7 @@ from types import SimpleNamespace
 
 from hypothesis import given, strategies as st
 from order_rig import Floor
+import pytest
 from reason_checks import has_reason
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.state import id_retention
@@ -76,6 +77,7 @@ steps = st.lists(st.one_of(
     st.just('end'), st.tuples(st.floats(1.0, 20.0 * DAY_S), st.booleans())), max_size=30)
 
 
+@pytest.mark.tier('commit')
 @given(steps, st.integers(1, 9))
 def test_an_order_that_may_have_been_forgotten_is_refused_whenever_it_was_made(history, most):
     """Whatever was forgotten was made before its end, so its repetition is refused."""
@@ -111,6 +113,7 @@ def test_an_order_is_new_however_long_the_fleet_had_nothing_to_do():
     assert '61.0 days ago' in reason and 'for 60.0 days' in reason
 
 
+@pytest.mark.tier('commit')
 def test_a_leader_forgets_a_few_at_a_time(monkeypatch):
     monkeypatch.setattr(id_retention, '_AT_ONCE', 10)
     fleet = Fleet(100)

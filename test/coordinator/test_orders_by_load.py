@@ -17,12 +17,14 @@ from robot_swarm_orch.types import Cancellation, Order, OrderKind, OrderState, S
 from small_store import move, SITE, Store
 
 
+@pytest.mark.tier('commit')
 def test_orders_for_one_load_run_as_they_were_submitted_whatever_their_priorities():
     store = Store(move('z', 'B', priority=0), move('y', 'dock', 'B'), move('x', 'A', priority=200),
                   move('o', 'far', priority=255), coordinator={'drop_wait_s': 2}, check_log=True)
     assert store.finish() == ['B', 'dock', 'A', 'C']
 
 
+@pytest.mark.tier('commit')
 def test_a_load_that_only_an_earlier_order_knows_is_fetched_from_the_place_chosen_for_it():
     store = Store(move('in', 'far', 'dock', 'N'), move('o', 'B', load_id='N'))
     assert store.finish() == ['C', 'B']
@@ -35,6 +37,7 @@ def test_an_order_whose_load_has_no_place_yet_says_where_the_other_order_picks_i
     assert store.order().reason.endswith('order in picks up the load at dock')
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('command, drops', [
     (Cancellation('first'), ['A', 'dock']), (Stranding('r1', 'C'), ['B', 'dock'])])
 def test_an_order_follows_a_load_whose_earlier_order_is_interrupted(command, drops):
@@ -43,18 +46,21 @@ def test_an_order_follows_a_load_whose_earlier_order_is_interrupted(command, dro
     assert store.finish() == drops
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_on_its_way_turns_to_where_a_person_has_reported_the_load():
     store = Store(move('o', 'dock'), robots={'r1': {'at': 'p2'}}).reach(State.TO_PICK)
     store.command(SlotWord('C', True, 'P'))
     assert store.finish() == ['dock'] and store.order().place('pick') == 'C'
 
 
+@pytest.mark.tier('commit')
 def test_orders_for_one_load_keep_their_turns_when_the_coordinator_restarts():
     store = Store(move('z', 'B'), move('y', 'C'), move('o', 'A'), check_log=True,
                   events=[{'at_s': 2, 'for_s': 1, 'kill': 'leader'}])
     assert store.finish() == ['B', 'C', 'A']
 
 
+@pytest.mark.tier('commit')
 def test_an_order_for_a_buried_load_waits_for_the_order_that_names_the_one_in_front():
     run = LaneRun([move('back', 'dock_1'), move('front', 'dock_1', load_id='Q')],
                   {'A3': 'P', 'A2': 'Q'}, robots=1, coordinator={'drop_wait_s': 2})
@@ -69,6 +75,7 @@ def test_a_spreadsheet_and_a_button_may_name_only_the_load_and_its_destination()
         assert (order.kind, order.pick, order.load_id) == (OrderKind.MOVE, '', 'P')
 
 
+@pytest.mark.tier('commit')
 def test_a_duplicate_fails_and_does_not_fetch_the_load_back():
     store = Store(move('first', 'B'), move('again', 'B'), move('o', 'A'))
     assert store.finish() == ['B', 'A']
@@ -97,6 +104,7 @@ def test_an_order_by_load_needs_the_open_ledger_and_a_place_that_the_site_still_
     assert 'is unknown' in why_not_located(order, ledger, site, lambda: [order])
 
 
+@pytest.mark.tier('commit')
 def test_a_missing_load_that_turns_up_is_still_picked_with_the_parameters_of_its_order():
     store = Store(move('o', 'B', at_s=3, pick_parameters={'clamp': 2}),
                   events=[{'at_s': 2.5, 'move_pallet': {'from': 'A', 'to': 'C'}}])

@@ -63,18 +63,21 @@ def run(duration_s=40, battery=0.95, full=False, **coordinator):
     return result
 
 
+@pytest.mark.tier('commit')
 def test_an_allocator_decides_and_why_names_it():
     order, = run(5, allocator='mine:last_robot').orders
     assert order.robot == 'r2' and 'chosen by mine:last_robot' in order.why
     assert 'plugin mine:nobody gave it no robot' in run(5, allocator='mine:nobody').orders[0].why
 
 
+@pytest.mark.tier('commit')
 def test_choosers_decide_where_robots_charge_and_park():
     result = run(70, 0.2, True, charger_chooser='mine:farthest', parking_chooser='mine:farthest')
     assert not result.plugin_failures
     assert result.robots[0].near in ('p1', 'p2') and result.robots[1].near == 'c2'
 
 
+@pytest.mark.tier('commit')
 def test_the_default_decides_when_plugins_fail():
     result = run(50, 0.2, True, allocator='mine:slow', charger_chooser='mine:unknown_place',
                  parking_chooser='mine:crashes')
@@ -128,7 +131,7 @@ def test_an_entry_point_names_a_plugin(tmp_path, monkeypatch):
     assert host.allocate(ROBOTS, ORDERS) == {'r2': 'o1'}
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_the_manual_writes_an_allocator_and_compares_it(tmp_path):
     page = (ROOT / 'docs' / 'how_to' / 'write_an_allocator.md').read_text('utf-8')
     (tmp_path / 'my_allocator.py').write_text(re.search(r'(?s)```python\n(.*?)```', page)[1])

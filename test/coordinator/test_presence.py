@@ -52,6 +52,7 @@ def live(parties, until_s, delays=None, from_s=0.0):
                 post.append((now_s + (next(delays) if delays else 0.001), party, word))
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=100, deadline=None)
 @given(st.floats(0.0, 3.0), st.lists(st.floats(0.0, 0.4), min_size=1), st.booleans())
 @example(0.36, [0.4] * 6, True)  # the first prompt message comes late

@@ -11,6 +11,8 @@ from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.types import Cancellation, Drain, Order, OrderKind, Pause, SlotWord
 
+pytestmark = pytest.mark.tier('commit')
+
 BACK, AWAY, STAYS = ('moved', 'park_3'), ('removed', ''), ('unmoved', '')
 AT_BIN = 'moved', 'bin'
 
@@ -38,7 +40,6 @@ def test_another_robot_delivers_the_load_and_the_robot_returns_later(fleet):
     fleet.cluster.until(lambda: fleet.state.is_idle(DEAD))
 
 
-@pytest.mark.tier('commit', only='answers(1|3|5|8|9|11)-')
 @pytest.mark.parametrize('state, answers, steps, result, stock', [
     (State.TO_PICK, BACK, 'clear enrol resume', State.WAITING, {'shelf'}),
     (State.PICKING, (*STAYS, 'not_picked'), 'clear settle', State.WAITING, {'shelf'}),
@@ -90,7 +91,6 @@ def test_the_plan_warns_if_the_robot_cuts_the_load_off_from_its_destination(flee
         assert ('blocks the route between bin and desk' in ' '.join(plan.warnings)) == is_cut_off
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet):
     fleet.push(None)
     fleet.recover(*AWAY, 'on_robot')
@@ -101,7 +101,6 @@ def test_a_robot_that_left_with_its_load_continues_when_it_is_brought_back(fleet
     fleet.until_done('a')
 
 
-@pytest.mark.tier('commit')
 def test_a_robot_that_was_pushed_and_switched_on_delivers_its_load(fleet):
     fleet.push('park_3')
     fleet.cluster.restart_robot(DEAD)
@@ -146,7 +145,6 @@ def test_wrong_answers_say_what_to_do_and_get_no_confirmation(fleet):
         assert words in plan.problem and not plan.confirmation
 
 
-@pytest.mark.tier('commit')
 def test_a_cancellation_and_a_pause_outlast_the_recovery(fleet):
     fleet.cluster.operate(Cancellation('a'))
     fleet.cluster.operate(Pause(DEAD))
@@ -156,7 +154,6 @@ def test_a_cancellation_and_a_pause_outlast_the_recovery(fleet):
     assert not fleet.state.live and fleet.state.pauses.holds(DEAD)
 
 
-@pytest.mark.tier('commit')
 def test_of_two_people_at_once_only_the_first_changes_anything(fleet):
     fleet.push(None)
     second = fleet.command(*BACK, 'on_robot')
@@ -165,7 +162,6 @@ def test_of_two_people_at_once_only_the_first_changes_anything(fleet):
     assert list(fleet.state.live) == ['a.r1'] and not fleet.state.keeper.enrolled[0]
 
 
-@pytest.mark.tier('commit')
 def test_a_preview_is_void_when_the_robot_comes_back(fleet):
     command = fleet.command(*AWAY, *AT_BIN)
     fleet.cluster.restart_robot(DEAD)
@@ -174,7 +170,6 @@ def test_a_preview_is_void_when_the_robot_comes_back(fleet):
     fleet.until_done('a')
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('steps', [0, 1, 2, 10])
 def test_a_leader_that_dies_leaves_all_steps_or_none(fleet, steps):
     cluster = fleet.cluster

@@ -3,6 +3,7 @@
 """A log that calls places as YAML read them is led on, with the names of the site file."""
 
 from coordinator_rig import Group, move, ring_site
+import pytest
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, OrderState, Pause, SlotWord
 from robot_swarm_orch.util.spelling import as_name
@@ -34,6 +35,7 @@ def reach(group, order_id, state):
                                 for status in group.statuses))
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_goes_on_where_it_was_under_the_names_of_its_site_file():
     group = Group(site_with(NAMES.get))
     group.run(until=lambda: all(robot.book.mode == Mode.AUTOMATIC

@@ -88,6 +88,7 @@ def test_a_leader_killed_at_any_stage_loses_and_repeats_nothing(state):
     assert actions(group) == {(CommandKind.PICK, 'precious'): 1, (CommandKind.DROP, 'precious'): 1}
 
 
+@pytest.mark.tier('commit')
 def test_leaders_killed_one_after_another_and_restarted_lose_nothing():
     group = ready(robots=3, seed=5)
     orders = [move(f'o{i}', f'shelf_{i % 4}', f'shelf_{(i + 1) % 4}') for i in range(9)]
@@ -135,6 +136,7 @@ def test_all_replicas_restarted_from_their_stores_remember_everything():
     assert all(count == 1 for count in actions(group).values())
 
 
+@pytest.mark.tier('commit')
 def test_a_replica_restarts_from_a_snapshot():
     group = ready(robots=2, snapshot_entries=40)
     orders = [move(f'o{i}', f'shelf_{i % 4}', f'shelf_{(i + 1) % 4}') for i in range(4)]
@@ -229,6 +231,7 @@ def test_a_pick_in_doubt_waits_for_a_person():
     assert actions(group)[CommandKind.PICK, 'doubtful'] == 1
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_without_a_payload_device_gets_one_order_to_move_and_then_another_robot_does_it():
     group = ready(robots=2, resend_max_s=0.4, resend_first_s=0.1)
     for number in range(3):

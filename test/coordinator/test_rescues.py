@@ -185,6 +185,7 @@ def an_event(rng, floor, rules):
         ev.DependenciesRepaired() if rng.random() < 0.2 else placed))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(8))
 def test_no_order_is_left_waiting_for_one_that_was_not_done(seed):
     """The twin checks each entry, also of earlier rules."""

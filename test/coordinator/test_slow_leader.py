@@ -124,6 +124,7 @@ def test_a_decision_during_which_the_lead_is_lost_is_dropped(monkeypatch):
     assert max(group.terms()) > term
 
 
+@pytest.mark.tier('commit')
 def test_a_slow_decision_leaves_orders_to_the_next_so_that_leases_go_on(monkeypatch):
     group, look, spent_s, decisions_s = SlowGroup(robots=6), OrderPlaces.destination, [0.0], []
     group.replicas[group.leader]._parts.clock = lambda: spent_s[0]

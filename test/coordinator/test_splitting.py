@@ -14,6 +14,7 @@ SITE = ring_site(count=24, places=12)
 PLACES = tuple(sorted(SITE.places))
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.sampled_from(PLACES), min_size=1, max_size=60), st.integers(1, 9))
 def test_parts_are_the_whole_none_too_large_and_nearly_alike(places, most):
     parts = parts_of(SITE, places, most)

@@ -9,6 +9,8 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.recovery import PlanRecovery
 
+pytestmark = pytest.mark.tier('commit')
+
 
 class Hall:
     """One robot, and the pallet P in rack_a."""

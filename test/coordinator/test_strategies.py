@@ -69,6 +69,7 @@ def check(market, lane_of):
     return len(at_work)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name', sorted(ALLOCATORS))
 @settings(max_examples=150, deadline=None)
 @given(markets())
@@ -78,6 +79,7 @@ def test_nobody_gets_what_it_cannot_do_or_what_another_has(name, market):
         assert given_to == min(len(market.times_s), len(market.bonus_s))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('strategy, off_s', [
     (over_lanes, 0.0), (by_scipy, 0.0), (auction, EPSILON_S)])
 @settings(max_examples=250, deadline=None)
@@ -113,6 +115,7 @@ def town(rng, robots, lanes, orders, spread_s, has_ties=False):
     return Market(times_s, bonus_s, first), times_s[:, lane] - bonus_s
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=40, deadline=None)
 @given(st.integers(0, 2 ** 32), st.integers(1, 40), st.integers(1, 30), st.integers(0, 400),
        st.sampled_from((0.0, 10.0, 100.0, 10_000.0)), st.booleans())
@@ -128,6 +131,7 @@ def test_over_lanes_the_total_is_that_of_the_whole_matrix(seed, robots, lanes, o
         assert of.total_s(found) == pytest.approx(least_s, abs=ALMOST_S)
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=60, deadline=None)
 @given(markets(robots=4, lanes=3, orders=6), st.integers(0, 3))
 def test_trimming_a_market_leaves_its_best_assignments(market, extra):

@@ -61,6 +61,7 @@ def test_an_urgent_order_whose_place_is_free_again_takes_a_robot():
         group, 'usual', OrderState.ACCEPTED)
 
 
+@pytest.mark.tier('commit')
 def test_the_time_that_a_place_was_free_does_not_count_against_an_order():
     group = ready(robots=1, drop_wait_s=4.0)
     robot = group.robots['r0']
@@ -81,6 +82,7 @@ def test_the_time_that_a_place_was_free_does_not_count_against_an_order():
     until(group, 'o', OrderState.FAILED)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('order', (
     go('urgent', 'shelf_2', 200), move('urgent', 'shelf_2', 'shelf_1', 200),
     move('urgent', 'shelf_0', 'shelf_2', 200),
@@ -132,7 +134,7 @@ def test_that_judge_finds_an_order_that_got_a_robot_only_to_lose_it():
     assert not lost_at_once([*placed, (100, assigned), (1100, taken)])
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @settings(max_examples=15)
 @given(st.lists(st.tuples(st.floats(0.0, 3.0), st.integers(0, 3), st.sampled_from((0, 100, 200)),
                           st.sampled_from((0.0, -500.0, 50.0))), min_size=8, max_size=16))

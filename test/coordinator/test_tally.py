@@ -51,6 +51,7 @@ def due(order_id, deadline_s):
     return Order(order_id, 't', OrderKind.MOVE, 'shelf_0', 'shelf_1', deadline_s=deadline_s)
 
 
+@pytest.mark.tier('commit')
 def test_each_order_is_counted_once_on_its_way():
     """Once accepted, assigned and done, whoever hands it in how often."""
     group = MeasuredGroup()
@@ -103,6 +104,7 @@ def test_a_deadline_is_counted_when_it_passes_not_when_the_order_ends():
     assert group.counted('deadline_misses.') == {'move': 1}
 
 
+@pytest.mark.tier('commit')
 def test_a_deadline_is_watched_on_by_the_next_leader():
     """What had passed before is not counted again."""
     group = MeasuredGroup(robots=1)

@@ -75,6 +75,7 @@ def test_the_parts_of_an_inspection_wait_and_end_with_it(floor):
     assert floor.at('i') == floor.at('i.p1') == State.CANCELLED
 
 
+@pytest.mark.tier('commit')
 def test_a_row_of_any_length_ends_with_its_first():
     floor = Floor()
     floor.place('o0')
@@ -98,6 +99,7 @@ def test_a_group_is_counted_while_it_lives_and_afterwards(floor):
         floor.state, 'W1')
 
 
+@pytest.mark.tier('commit')
 def test_of_groups_that_have_ended_the_newest_are_known():
     floor = Floor()
     for number in range(GROUPS_KEPT + 2):

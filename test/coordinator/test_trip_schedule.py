@@ -44,6 +44,7 @@ def test_an_order_against_oncoming_traffic_waits_and_says_why():
     assert 'r2 would meet r1 head-on in a single lane; order first goes first' in second.why
 
 
+@pytest.mark.tier('commit')
 def test_it_starts_once_the_lane_is_clear():
     assert [order.state for order in opposite(120)] == ['DONE', 'DONE']
 
@@ -53,11 +54,12 @@ def test_a_more_urgent_order_and_one_that_names_its_robot_do_not_wait(second):
     assert [order.robot for order in opposite(4, second)] == ['r1', 'r2']
 
 
+@pytest.mark.tier('commit')
 def test_an_order_does_not_wait_for_a_paused_robot():
     assert opposite(8, events=[{'at_s': 1, 'pause': 'r1'}])[1].robot == 'r2'
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_an_order_does_not_wait_for_a_robot_whose_pick_drags_on():
     first, second = opposite(45, world={'pick_s': 500})
     assert (first.state, second.robot) == ('PICKING', 'r2')
@@ -69,6 +71,7 @@ def test_robots_follow_each_other_through_the_lane():
     assert [order.robot for order in orders] == ['r1', 'r2']
 
 
+@pytest.mark.tier('commit')
 def test_a_busy_robot_gets_the_order_that_it_reaches_sooner_than_an_idle_one(monkeypatch):
     def orders(duration_s, look_ahead_s=0):
         return run({'r1': 'e1', 'r2': 'w1'},
@@ -81,6 +84,7 @@ def test_a_busy_robot_gets_the_order_that_it_reaches_sooner_than_an_idle_one(mon
     assert orders(7)[1].robot == 'r2'
 
 
+@pytest.mark.tier('commit')
 def test_an_idle_robot_does_not_go_to_park_against_an_order(monkeypatch):
     def near():
         return run({'r1': 'w1', 'r2': 'e2'}, [move('first', 'w1', 'e1')], 12,

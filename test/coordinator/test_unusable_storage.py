@@ -22,11 +22,13 @@ def after_a_drop_at_the_rack(**leg):
         robots={'r1': {'at': 'A'}, 'r2': {'at': 'p2'}}, coordinator={'allocation_period_s': 2})
 
 
+@pytest.mark.tier('commit')
 def test_a_later_leg_does_not_drop_at_an_alternate_beyond_the_reach_of_its_robot():
     store = after_a_drop_at_the_rack(load_id='P', drop='D', alternates=['top', 'B'])
     assert store.finish() == ['C', 'B']
 
 
+@pytest.mark.tier('commit')
 def test_a_later_leg_whose_load_was_put_beyond_reach_goes_to_a_taller_robot():
     store = after_a_drop_at_the_rack(load_id='Q', drop='dock')
     assert store.reach(State.TO_DROP).command(SlotWord('top', True, 'Q'))[0]

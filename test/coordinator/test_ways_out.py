@@ -82,6 +82,7 @@ def test_every_robot_can_be_put_to_work_again(state):
     assert walked >= 2 * len(TO_THE_ROBOT)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_with_a_load_of_no_order_brings_it_where_a_person_says():
     """It came back with a load that was said to stand elsewhere, so it gets no order."""
     group = ready(robots=2)

@@ -29,6 +29,7 @@ def test_a_demo_is_never_empty_and_never_crowded(monkeypatch, tick_s, expected):
     assert capacity.robots_for_this_machine() == expected
 
 
+@pytest.mark.tier('commit')
 def test_a_tick_is_measured():
     assert 0.0 < capacity.measured_tick_s() < 1.0
 

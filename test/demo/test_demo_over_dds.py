@@ -63,6 +63,7 @@ def test_a_killed_leader_changes_nothing_and_every_order_is_known(tmp_path):
     assert fleet_processes(tmp_path) == []
 
 
+@pytest.mark.tier('rotation')
 def test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late(tmp_path):
     domain = free_domain()
     process = demo(tmp_path, '--robots', '3', '--duration', '20', '--speed', 'max', '--no-gateway',

@@ -4,7 +4,10 @@
 
 import time
 
+import pytest
 from robot_swarm_orch.evaluation.demo.operator import Operator
+
+pytestmark = pytest.mark.tier('commit')
 
 PATIENCE_S = 60.0
 

@@ -29,6 +29,7 @@ def test_other_flags_override_the_quick_schedule(flags, duration_s, faults, monk
     assert chosen.quick and needed_set(arguments) == DEMO
 
 
+@pytest.mark.tier('commit')
 def test_a_mistyped_fault_leaves_the_last_report(tmp_path):
     Demo(DemoOptions(robots=2, out=str(tmp_path)), None)
     (tmp_path / 'report.txt').write_text('PASSED')
@@ -37,6 +38,7 @@ def test_a_mistyped_fault_leaves_the_last_report(tmp_path):
     assert (tmp_path / 'report.txt').read_text() == 'PASSED'
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('used, idle, waits_s', [
     (0.1, 1.5, 90.0), (0.25, 0.25, 180.0), (0.0, 0.0, 900.0)])
 def test_the_start_gets_more_time_on_a_busy_machine(tmp_path, monkeypatch, used, idle, waits_s):

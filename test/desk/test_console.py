@@ -154,6 +154,7 @@ def test_an_aisle_is_closed_with_a_reason_and_shown_on_the_map(desk):
     map_shows(desk, place, 'grey', 0.5)
 
 
+@pytest.mark.tier('rotation')
 def test_the_block_tool_closes_an_aisle_and_blocked_lanes_show_their_reason(desk):
     desk.locator('[data-tool=block]').click()
     desk.locator('#hint input').fill('Aisle 4')

@@ -29,6 +29,7 @@ def test_a_button_harms_the_fleet_of_a_demo_for_as_long_as_the_demo_offers_it(pa
         assert page.complaints == []
 
 
+@pytest.mark.tier('rotation')
 def test_the_page_of_another_fleet_has_no_such_buttons(page):
     with ServedFleet() as served:
         page.goto(served.url)

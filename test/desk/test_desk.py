@@ -110,6 +110,7 @@ def test_the_release_of_the_fleet_lists_and_leaves_the_stop_of_one_robot(page, s
     served.until(lambda: [one for one, robot in robots.items() if robot.agent.latch.by] == [name])
 
 
+@pytest.mark.tier('rotation')
 def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, served):
     open_desk(page, served)
     name = served.fleet.cluster.world.robots[0]
@@ -122,6 +123,7 @@ def test_a_robot_that_stands_says_why_and_has_the_button_that_mends_it(page, ser
     served.until(lambda: not served.fleet.cluster.robots[name].agent.latch.by)
 
 
+@pytest.mark.tier('rotation')
 def test_an_aisle_is_blocked_by_two_clicks_and_opened_again(page, served):
     open_desk(page, served)
     first, last = SITE.storage[0], SITE.storage[1]
@@ -154,6 +156,7 @@ def test_the_page_goes_on_by_itself_after_its_gateway_was_gone(page, served):
         assert page.evaluate('desk.fleet.time') > before
 
 
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('served', [True], ids=['replicated'], indirect=True)
 def test_a_dead_coordinator_is_shown_while_a_new_one_leads(page, served):
     open_desk(page, served)

@@ -55,6 +55,7 @@ def test_the_tutorial_leads_from_an_empty_page_to_a_hall_with_twelve_stations(pa
     assert page.complaints == []
 
 
+@pytest.mark.tier('rotation')
 def test_a_new_hall_takes_the_place_of_the_old_one_only_when_it_is_begun(page, small):
     small.draw('Lane', (4, 4), (4, 8))
     small.press('New …')

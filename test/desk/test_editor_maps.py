@@ -99,6 +99,7 @@ def test_a_new_site_starts_from_uploaded_files_and_gets_a_mask(page, tmp_path):
         assert page.complaints == []
 
 
+@pytest.mark.tier('rotation')
 def test_a_gateway_downloads_the_map_with_the_site_and_takes_a_pose_from_a_robot(page, tmp_path):
     with ServedFleet(1) as served:
         hand, downloads = Hand(page, tmp_path / 'site.yaml'), []

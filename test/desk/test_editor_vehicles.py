@@ -125,6 +125,7 @@ def test_a_dock_is_added_changed_and_removed(page, plant):
     assert plant.path.read_text() == PLANT.replace('plug_1, distance_m: 0.5', 'plug_1')
 
 
+@pytest.mark.tier('rotation')
 def test_rules_follow_lanes_that_are_split_redirected_or_copied(page, plant):
     plant.click(12, 0)
     plant.press('One-way')

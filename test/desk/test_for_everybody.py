@@ -128,6 +128,7 @@ def press(page, name):
     raise AssertionError(f'the tab key does not come to {name!r}')
 
 
+@pytest.mark.tier('rotation')
 def test_a_press_means_what_was_read_though_the_list_changes(page, served):
     """Who stands on a robot in the list stands on the same robot when others come before it."""
     open_desk(page, served)

@@ -253,6 +253,7 @@ def test_a_robot_with_a_load_of_no_order_brings_it_away(page, fresh):
     served.until(lambda: [one.drop for one in served.orders()] == [HALL.stations[1]])
 
 
+@pytest.mark.tier('rotation')
 def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     desk, served = page, fresh
     open_desk(desk, served)
@@ -274,6 +275,7 @@ def test_a_load_in_doubt_is_settled_by_who_has_looked(page, fresh):
     recover(desk, f'Recover {DOUBTFUL}', f'Still at {HALL.storage[0]}')
 
 
+@pytest.mark.tier('rotation')
 def test_a_dead_robot_is_cleared_and_enrolled_when_it_comes_back(desk, served, monkeypatch):
     cluster = served.fleet.cluster
     served.until(lambda: is_at_rest(robot(served, DEAD).report))
@@ -318,6 +320,7 @@ def test_an_order_that_a_dead_robot_holds_up_leads_to_its_recovery(page, fresh):
     expect(page.locator('#recovery')).to_contain_text(f'Where is {DEAD} now?')
 
 
+@pytest.mark.tier('rotation')
 def test_an_uncertain_pose_is_not_shown_as_offline_and_an_operator_learns_who_may_act(page):
     with ServedFleet(1, local_role='operator') as served:
         world = served.fleet.cluster.world
@@ -361,6 +364,7 @@ def test_without_consensus_the_page_says_who_is_missing_and_who_obeys_a_stop(pag
     expect_leader(desk)
 
 
+@pytest.mark.tier('rotation')
 def test_a_stall_needs_attention_until_the_robot_in_the_way_is_resumed(page, fresh):
     open_desk(page, fresh)
     shelf = HALL.storage[3]

@@ -308,6 +308,7 @@ def test_an_upload_shows_the_errors_of_each_row_and_never_creates_an_order_twice
         datetime(2036, 1, 1, tzinfo=timezone.utc).timestamp()]
 
 
+@pytest.mark.tier('rotation')
 def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, served):
     form = new_form(page, To='station_03', Load='P-9', Start='Appointment: arrive at …',
                     Arrive_at='2036-01-01T09:00')
@@ -323,6 +324,7 @@ def test_a_load_is_ordered_without_its_place_and_gets_another_destination(page, 
     expect(page.locator('.order-detail dl')).to_contain_text('P-9 → docks')
 
 
+@pytest.mark.tier('rotation')
 def test_a_stranded_order_leads_to_its_rescue_and_offers_no_copy(page, served, request):
     discard_after(request, 'served')
     free_the_robot(page, served)

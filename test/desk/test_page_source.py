@@ -34,6 +34,7 @@ def test_the_scripts_of_the_page_are_sound(checks, command):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.tier('rotation')
 def test_a_wrong_type_is_found(checks):
     """A check that cannot fail is none."""
     for script in (checks / 'page').rglob('*.js'):

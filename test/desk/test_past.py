@@ -52,6 +52,7 @@ def test_every_moment_of_twenty_minutes_is_found_by_the_slider(page):
         assert page.complaints == []
 
 
+@pytest.mark.tier('rotation')
 def test_the_slider_reaches_no_further_than_the_gateway_remembers(page):
     with ServedFleet(2) as served:
         open_desk(page, served)

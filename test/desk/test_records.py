@@ -91,6 +91,7 @@ def test_a_robot_is_taken_out_of_service_for_a_reason_and_returned(page, served)
     expect(page.locator('.robot .history')).to_contain_text('Returned r002 to service')
 
 
+@pytest.mark.tier('rotation')
 def test_a_paused_robot_and_one_that_waits_for_a_person_say_so(page, served):
     visit(page, served, 'Robots')
     page.get_by_role('link', name='r001').click()
@@ -130,6 +131,7 @@ def test_the_audit_trail_says_who_stopped_the_fleet_and_why(page, served, tmp_pa
             ('local', "'" + MARKUP)]
 
 
+@pytest.mark.tier('rotation')
 def test_a_report_counts_overdue_orders_and_exports_numbers_and_dates(
         page, served, tmp_path, request):
     discard_after(request, 'served')

@@ -101,6 +101,7 @@ def test_the_page_draws_points_and_area_over_the_map_until_the_viewer_leaves(fle
     assert len(views) <= (time.monotonic() - began_s) / PERIOD_S + 2
 
 
+@pytest.mark.tier('rotation')
 def test_the_page_explains_each_state_and_marks_a_view_that_is_not_renewed(fleet, page):
     live = fleet.until_served('/robots/r001/sensors', lambda body: body['status'] == 'live')
     answer = {'status': 'unsupported', 'view': None}

@@ -54,6 +54,7 @@ def test_a_viewer_sees_the_controls_but_cannot_use_them(page):
         expect(page.get_by_role('button', name='Pause simulation')).to_be_disabled()
 
 
+@pytest.mark.tier('rotation')
 def test_a_real_fleet_has_no_controls_and_reports_can_be_left_unread_without_viewers(page):
     with ServedFleet(3, record_always=False) as served:
         served.until(lambda: served.desk.view() is not None)

@@ -55,6 +55,7 @@ def test_the_site_and_the_device_tables_of_a_page_load(page):
     assert [read_table(str(path)) for path in tables]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('page, start', [
     ('devices', 'simulate door.yaml'), ('simulate', 'simulate closure.yaml'),
     ('sites', 'map check my_site.yaml --robots 2'),

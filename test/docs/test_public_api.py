@@ -65,6 +65,7 @@ def test_a_private_import_is_noticed():
     ) == [f'{PACKAGE}.types.dataclass', f'{PACKAGE}.util.codec', f'{PACKAGE}.msg.Nothing']
 
 
+@pytest.mark.tier('commit')
 def test_a_description_of_a_name_that_is_gone_is_rejected(monkeypatch):
     monkeypatch.setitem(DESCRIPTIONS, 'site.model.Site.gone', 'Return nothing.')
     with pytest.raises(LookupError, match=r'^site\.model\.Site\.gone: not in the public API'):

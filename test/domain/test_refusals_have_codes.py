@@ -29,6 +29,7 @@ def test_a_name_that_a_client_gives_decides_nothing(name):
         assert code_of(reason) is Refusal.INVALID
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.text('ab ', min_size=1, max_size=60), min_size=1, max_size=4),
        st.integers(40, 200))
 def test_a_reason_that_is_cut_keeps_its_code(words, most):

@@ -37,6 +37,7 @@ def test_it_comes_when_the_clocks_there_show_it(rule, after, comes):
     assert next_s(f'{rule} Europe/Berlin', at(after)) == at(comes)
 
 
+@pytest.mark.tier('commit')
 @given(RULES, st.floats(1.6e9, 2.0e9))
 def test_the_next_moment_is_the_first_one_after(rule, after_s):
     found_s = next_s(rule, after_s)

@@ -25,6 +25,7 @@ def test_a_value_in_writing_is_read_as_the_same_value_of_the_same_type(value):
     assert (type(read), read) == (type(value), value)
 
 
+@pytest.mark.tier('commit')
 @given(st.dictionaries(NAMES, st.one_of(NUMBERS, st.text(
     st.characters(blacklist_categories=('Cs', 'Cc')), max_size=20)), max_size=5))
 def test_parameters_in_one_cell_are_read_as_they_were_written(parameters):
@@ -34,6 +35,7 @@ def test_parameters_in_one_cell_are_read_as_they_were_written(parameters):
         type(value) for _, value in pairs]
 
 
+@pytest.mark.tier('commit')
 @given(st.dictionaries(NAMES, VALUES, max_size=5))
 def test_parameters_come_out_of_the_log_as_they_went_in_whatever_their_order(parameters):
     pairs = tuple(parameters.items())

@@ -33,6 +33,7 @@ def test_leaders_of_an_earlier_release_are_nobodys_rivals():
     assert leaders.hear(0, 0.0) and leaders.hear(OURS, 0.1) and leaders.hear(0, 0.2)
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.tuples(st.sampled_from([0, OURS, THEIRS]), st.floats(0.01, 3.0)), min_size=1))
 def test_another_group_counts_only_after_the_own_one_was_silent(words):
     allegiance, now_s, heard_s, own = ClusterBinding(), 0.0, 0.0, 0

@@ -177,6 +177,7 @@ def test_a_copy_is_equal_and_independent():
     assert other.key() != book.key()
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.frozensets(st.integers(0, 4)), min_size=1, max_size=12), st.data())
 def test_a_node_is_taken_only_from_grants_newer_than_the_last_report_without_it(wishes, data):
     book, without = joined((9,)), dict.fromkeys(range(5), first_seq(3))

@@ -27,6 +27,7 @@ def test_a_lone_lost_beam_passes():
     assert unseen_from_m([0]) == unseen_from_m(range(0, 360, 2)) == inf
 
 
+@pytest.mark.tier('commit')
 @given(st.integers(2, 120), st.floats(-3.1, 3.1))
 def test_floor_is_unseen_from_where_a_leg_fits_between_two_beams_across_the_seam_too(count, way):
     lost = range(-(count // 2), count - count // 2)

@@ -6,6 +6,7 @@ from math import inf
 
 from edge_rig import line_site, Rig
 from hypothesis import given, strategies as st
+import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.routing.obstacle_reports import (
     ANYWHERE, LASTS_S, ObstacleBoard, OwnObstacles, SIGHTINGS_MAX)
@@ -36,6 +37,7 @@ def known(news, now_s=200.0):
     return dict(board.blocked(now_s))
 
 
+@pytest.mark.tier('commit')
 @given(some_news(), st.randoms(use_true_random=False))
 def test_order_and_repetition_of_news_do_not_matter(news, rng):
     again = news + [rng.choice(news) for _ in news]
@@ -43,6 +45,7 @@ def test_order_and_repetition_of_news_do_not_matter(news, rng):
     assert known(again) == known(news)
 
 
+@pytest.mark.tier('commit')
 @given(some_news(), some_news())
 def test_who_passes_on_what_it_knows_passes_all_of_it(ours, theirs):
     merged = ObstacleBoard()

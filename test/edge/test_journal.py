@@ -91,6 +91,7 @@ def test_a_file_of_another_kind_is_refused(tmp_path):
         FileJournal(path)
 
 
+@pytest.mark.tier('commit')
 def test_a_second_process_on_the_same_journal_is_refused(tmp_path):
     """Two processes of one robot would each start what the other has done."""
     path = tmp_path / 'journal'

@@ -41,6 +41,7 @@ class OnMaps(Cluster):
                                           seen.pose.x_m > 50.0 else seen.pose.x_m))
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_rides_goes_by_the_other_map_and_finds_it_again_after_a_restart():
     fleet = OnMaps(SITE, 1, 1, ClusterOptions(
         robot=RobotConfig(scan_required=False), scans=False, orders=False))

@@ -69,6 +69,7 @@ def test_a_waiting_robot_already_faces_the_edge_that_it_waits_for():
     assert abs(drive.base.yaw - pi / 2) < 0.02 and abs(drive.base.y) < 0.01
 
 
+@pytest.mark.tier('commit')
 def test_a_base_that_loses_its_computer_at_any_moment_stops_within_the_run():
     # Design section 5, gate: the watchdog and the brake carry a dead robot no further.
     site = corner_site()

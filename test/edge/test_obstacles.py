@@ -89,6 +89,7 @@ def test_a_robot_that_let_go_of_the_node_behind_asks_for_it_before_it_turns_back
     assert rig.agent.book.held == (1,)
 
 
+@pytest.mark.tier('commit')
 def test_who_finds_no_way_round_waits_and_goes_on_when_the_laser_sees_that_it_is_clear():
     hall = Hall(line_site(4), (3.2, 0.0, 0.2))
     hall.send(3)
@@ -113,6 +114,7 @@ def test_two_robots_that_wait_for_each_other_are_no_obstacle_to_each_other():
     assert hall.run(10.0, neighbour) < inf
 
 
+@pytest.mark.tier('commit')
 def test_out_of_a_one_way_street_that_is_barred_a_robot_drives_against_it():
     names = {'a': [0, 0], 'b': [2, 0], 'c': [4, 0], 'd': [6, 0], 'e': [2, 3], 'f': [6, 3]}
     site = load_site({'name': 'trap', 'nodes': names, 'edges': [

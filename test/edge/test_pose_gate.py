@@ -21,6 +21,7 @@ def checked(gate, *bodies):
     return [gate.check(body) == body for body in bodies]
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=200)
 @given(st.lists(st.tuples(st.floats(0.02, 0.3), st.floats(0.0, 1.5)), max_size=40))
 def test_what_a_base_can_drive_is_believed(steps):

@@ -165,6 +165,7 @@ def test_frozen_data_stops_even_a_creeping_robot_for_good(beams):
     assert lidar.speeds(1) == [1.0]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name', SILENT)
 def test_the_robot_stops_before_a_leg_despite_seam_dropouts_and_the_stray_filter(name):
     for left_m in np.linspace(-0.21, 0.21, 7):
@@ -183,6 +184,7 @@ def corner_scans(**thing):
             for mount in (Mount(0.8, 0.4, 0.25 * pi), Mount(-0.8, -0.4, -0.75 * pi))]
 
 
+@pytest.mark.tier('commit')
 def test_two_corner_lidars_let_a_forklift_turn_and_each_is_needed_only_where_it_looks():
     def allowed(scans, change=lambda scan: scan):
         scan = change(merge(scans, 0.0, 0.5, STANDSTILL))

@@ -186,6 +186,7 @@ RESTRICTIONS = st.one_of(
               st.none()))
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=300)
 @given(SITUATIONS, st.lists(RESTRICTIONS, max_size=6), st.sampled_from(sorted(LIMITERS)))
 def test_a_restriction_never_raises_the_speed_and_the_limiter_only_slows_down(s, more, kind):

@@ -3,6 +3,7 @@
 """Odometry that repeats itself is no news to a robot that moves, or is told to."""
 
 from hypothesis import given, strategies as st
+import pytest
 from robot_swarm_orch.edge.monitors.frozen_odometry import (
     FrozenOdometry, PAUSE_MAX_S, PAUSE_S, TOLD_M)
 from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
@@ -31,6 +32,7 @@ def test_values_that_say_that_it_moves_are_as_old_as_when_they_came_first():
     assert watch.check(odometry(1.3, 1.3, driving)).taken_s == 1.3 and not watch.frozen
 
 
+@pytest.mark.tier('commit')
 @given(st.floats(0.05, 2.0))
 def test_a_base_that_does_not_move_is_told_to_for_a_short_way_only(speed):
     """Then there is a pause, which grows; what it may do blindly stays small."""

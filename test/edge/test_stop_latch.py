@@ -164,6 +164,7 @@ def test_however_many_sources_act_what_is_kept_stays_small():
 ACTS = st.builds(EmergencyStop, st.sampled_from(('a', 'b')), st.integers(1, 8), st.booleans())
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(ACTS, max_size=12), st.randoms())
 def test_whatever_was_heard_before_a_restart_changes_nothing_when_it_is_heard_again(acts, random):
     before, journal = heard(*acts)

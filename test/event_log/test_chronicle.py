@@ -158,6 +158,7 @@ def test_who_follows_skips_traffic_without_reading_it_again(fold):
     assert fold.chronicle.lines(1) == ([], 11)
 
 
+@pytest.mark.tier('commit')
 def test_the_whole_record_of_an_ended_order_is_kept(fold):
     fold.begin()
     for number in range(250):
@@ -175,6 +176,7 @@ def test_the_whole_record_of_an_ended_order_is_kept(fold):
     assert len(found(states=(OrderState.DONE,), robot='r0')) == 250
 
 
+@pytest.mark.tier('commit')
 @same_folder
 @given(log=any_log, cuts=st.lists(st.integers(0, 20), max_size=3), data=st.data())
 def test_replay_at_each_index_equals_the_live_state(tmp_path_factory, log, cuts, data):
@@ -194,6 +196,7 @@ def test_replay_at_each_index_equals_the_live_state(tmp_path_factory, log, cuts,
     fold.chronicle.close()
 
 
+@pytest.mark.tier('commit')
 @same_folder
 @given(log=any_log, sizes=st.lists(st.integers(1, 5), min_size=1), received=st.integers(0, 20))
 def test_the_event_logs_of_two_replicas_agree(tmp_path_factory, log, sizes, received):
@@ -319,6 +322,7 @@ for number in range(100_000):
 """
 
 
+@pytest.mark.tier('commit')
 def test_a_process_killed_as_it_writes_leaves_all_that_it_had_written(tmp_path):
     child = subprocess.Popen(
         [sys.executable, '-c', WRITER, str(Path(__file__).parent), str(tmp_path)],
@@ -377,6 +381,7 @@ def test_the_notebook_is_bounded_and_what_is_dropped_is_a_gap(fold):
     assert fold.chronicle.gaps()
 
 
+@pytest.mark.tier('commit')
 def test_what_is_old_goes_up_to_a_snapshot_so_that_replay_still_reaches(tmp_path):
     fold = Fold(tmp_path, Bounds(age_s=10.0, reserve_bytes=0))
     fold.begin()
@@ -399,6 +404,7 @@ def test_what_is_old_goes_up_to_a_snapshot_so_that_replay_still_reaches(tmp_path
     fold.chronicle.close()
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('snapshots', (True, False))
 def test_the_file_stays_within_its_bound(tmp_path, snapshots):
     bound = 400_000

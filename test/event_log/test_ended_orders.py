@@ -59,6 +59,7 @@ def in_parts(request, monkeypatch):
     monkeypatch.setattr(ended_module, 'PART', request.param)
 
 
+@pytest.mark.tier('commit')
 @settings(suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(count=st.integers(0, 3 * WHOLE), before_ms=st.integers(0, 400_000),
        keep=st.integers(0, 3 * WHOLE))

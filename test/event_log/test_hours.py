@@ -61,6 +61,7 @@ def total(sums, group='', name=''):
     return dict(zip(SUMS, rows[0].sums)) if rows else dict.fromkeys(SUMS, 0)
 
 
+@pytest.mark.tier('commit')
 @same_folder
 @given(log=long_logs, cuts=st.sets(st.integers(0, 25)), at_once=st.integers(1, 9))
 def test_sums_are_the_same_however_the_log_is_cut(tmp_path_factory, log, cuts, at_once):
@@ -100,6 +101,7 @@ def doing(state, name):
             else 'doubt_ms' if order.state in saga.IN_DOUBT else 'working_ms')
 
 
+@pytest.mark.tier('commit')
 @same_folder
 @given(log=long_logs)
 def test_robots_time_is_that_of_the_fleets_state_at_each_moment(tmp_path_factory, log):
@@ -190,6 +192,7 @@ def handed_in(group, number):
                        deadline_s=group.ros_time() + number if number % 4 == 0 else 0.0))
 
 
+@pytest.mark.tier('commit')
 def test_figures_agree_with_a_plain_count_over_the_log_of_a_simulated_run(tmp_path):
     """Orders of two kinds, some late, one cancelled; the clock strikes meanwhile."""
     group = Warehouse(tmp_path, robots=2, site=ring_site(more={'shelf_1': 'storage'}.items()))
@@ -232,6 +235,7 @@ def figures_of(sums, hour, name):
     raise AssertionError(f'no row for {name}')
 
 
+@pytest.mark.tier('commit')
 @same_folder
 @given(cuts=st.lists(st.integers(0, 130), min_size=2, max_size=5).map(sorted))
 def test_a_report_sums_up_the_hours_between_its_times(a_week, cuts):
@@ -346,6 +350,7 @@ def test_hours_of_more_than_a_year_ago_go(fold, monkeypatch):
     sums.close()
 
 
+@pytest.mark.tier('commit')
 def test_a_write_that_fails_counts_nothing_and_is_made_up_for(fold):
     fold.begin().go('o1').write()
     sums = opened(fold)

@@ -20,6 +20,7 @@ def word(robot='r1', seq=1, heard_s=10.0, x_m=0.0, boot_id=1):
                 (), heard_s)
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.floats(0.0, 3.0), min_size=6, max_size=40), st.floats(0.0, DELAY_S),
        st.floats(-1e5, 1e5))
 @settings(max_examples=200, deadline=None)

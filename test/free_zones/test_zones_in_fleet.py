@@ -90,6 +90,7 @@ def run_until(cluster, holds, patience_s):
     assert holds(), f'nothing came of it in {patience_s} s; seed {cluster.seed}'
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('loss', (pytest.param(0.0, marks=pytest.mark.tier('rotation')), 0.3))
 def test_loads_are_carried_between_streets_and_a_free_zone(loss):
     """In, out, and across, by robots that meet in there; nobody touches, all is done."""
@@ -133,6 +134,7 @@ def test_a_robot_that_is_killed_in_a_zone_is_kept_clear_of_and_joins_there_again
     assert judged(cluster) == []
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_in_a_door_stays_there_until_all_in_the_zone_know_of_it():
     """The one inside hears nothing, so nobody can tell whether it minds the newcomer."""
     cluster = fleet(2, seed=2, at=('pad_4',))
@@ -150,6 +152,7 @@ def test_a_robot_in_a_door_stays_there_until_all_in_the_zone_know_of_it():
     assert judged(cluster) == []
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_was_cleared_away_no_longer_keeps_others_from_moving():
     """While it is only silent they cannot know where it is, and stand near it."""
     cluster = fleet(2, seed=3, at=('pad_2', 'pad_3'))
@@ -201,6 +204,7 @@ def test_the_judge_finds_bodies_that_ignore_the_fence(monkeypatch):
     assert len(judge.violations) == 1 and 'outside its reserved' in judge.violations[0]
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_without_fence_is_found_out(monkeypatch):
     """The next thing that robots do is to drive past the border; the real code does not."""
     monkeypatch.setattr(Fence, 'holds', lambda self, body, sent, motion: True)
@@ -211,6 +215,7 @@ def test_a_fleet_without_fence_is_found_out(monkeypatch):
     assert any('outside its reserved' in text for text in cluster.judges.violations())
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_only_wants_out_is_kept_in_by_the_fence(monkeypatch):
     """The same wish, with the fence: it stops inside, braking from full speed."""
     monkeypatch.setattr('robot_swarm_orch.edge.free_zones.free_floor.FreeFloor.wish',
@@ -271,6 +276,7 @@ def test_a_late_view_changes_nothing_and_a_word_from_before_an_absence_does_not_
     assert 'r2' not in company.neighbours(SQUARE).names
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [1, 2])
 def test_a_robot_gets_past_one_that_faces_it_although_half_of_the_states_are_lost(seed):
     hall = {'polygon': [[1, -3.3], [7, -3.3], [7, 3.3], [1, 3.3]], 'doors': ['door'],

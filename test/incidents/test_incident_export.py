@@ -8,22 +8,25 @@ from random import Random
 from threading import Event, Thread
 from types import SimpleNamespace
 
-import gateway_rig
-from planted_secrets import files_in, leaks, planted
 import pytest
-from recorded_fleets import BLOCKED_LANE, LANE
-from robot_swarm_orch.gateway.app import Gateway
-from robot_swarm_orch.incidents import transfer
-from robot_swarm_orch.incidents.archive import Archive, Scope
-from robot_swarm_orch.incidents.export import Sources, Survey
-from robot_swarm_orch.incidents.transfer import Download, DownloadFailed, FileRequest, Uploads
-from robot_swarm_orch.recorder.recording_file import decode, encode
-from robot_swarm_orch.recorder.replay import replay
-from robot_swarm_orch.sim.scenarios.loading import load_scenario
-from robot_swarm_orch.sim.scenarios.running import Run
-from robot_swarm_orch.site import load_site
-from robot_swarm_orch.site.versions import first_drawing, SiteWord
-from robot_swarm_orch.types import EmergencyStop
+
+pytest.importorskip('fastapi', reason='fastapi is not installed')
+import gateway_rig  # noqa: E402,I100
+from planted_secrets import files_in, leaks, planted  # noqa: E402
+from recorded_fleets import BLOCKED_LANE, LANE  # noqa: E402
+from robot_swarm_orch.gateway.app import Gateway  # noqa: E402
+from robot_swarm_orch.incidents import transfer  # noqa: E402
+from robot_swarm_orch.incidents.archive import Archive, Scope  # noqa: E402
+from robot_swarm_orch.incidents.export import Sources, Survey  # noqa: E402
+from robot_swarm_orch.incidents.transfer import (  # noqa: E402
+    Download, DownloadFailed, FileRequest, Uploads)
+from robot_swarm_orch.recorder.recording_file import decode, encode  # noqa: E402
+from robot_swarm_orch.recorder.replay import replay  # noqa: E402
+from robot_swarm_orch.sim.scenarios.loading import load_scenario  # noqa: E402
+from robot_swarm_orch.sim.scenarios.running import Run  # noqa: E402
+from robot_swarm_orch.site import load_site  # noqa: E402
+from robot_swarm_orch.site.versions import first_drawing, SiteWord  # noqa: E402
+from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
 ROUTE = '/admin/incident'
 ROBOT_TIME_S = 5e6  # its clock is wrong by far

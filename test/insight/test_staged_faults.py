@@ -62,6 +62,7 @@ def test_idle(fleet):
     assert fleet.why('r001') == 'r001 is idle at park_1: it has no order'
 
 
+@pytest.mark.tier('commit')
 def test_a_dead_robot_and_the_one_behind_it(fleet):
     dead, other = follows_a_robot_that_dies(fleet)
     start = f'{other} is waiting for {dead} to clear '
@@ -71,6 +72,7 @@ def test_a_dead_robot_and_the_one_behind_it(fleet):
     assert fleet.why(dead).startswith(f'{dead} has been offline for ')
 
 
+@pytest.mark.tier('commit')
 def test_a_blocked_lane(fleet):
     """A dead robot is cleared away but its body still blocks the only way."""
     dead, other = follows_a_robot_that_dies(fleet)
@@ -112,6 +114,7 @@ def test_a_robot_with_stops_of_both_scopes_names_both_releases(fleet):
         'ring` and `swarm estop --release --site ring`')
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_stop_whose_release_the_coordinators_missed_is_no_network_fault(fleet):
     fleet.stop_all(1, True)
     fleet.run(1.0)
@@ -127,6 +130,7 @@ def test_a_lost_pose(fleet):
     assert fleet.why('r001').startswith('r001 is stopped: pose error 0.310 m > 0.100 m; ')
 
 
+@pytest.mark.tier('commit')
 def test_no_consensus_and_who_is_missing(fleet):
     last = fleet.leader()
     left = next(name for name in fleet.replicas if name != last)
@@ -141,6 +145,7 @@ def test_no_consensus_and_who_is_missing(fleet):
     assert 'no quorum' in finding.text
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_whose_reports_do_not_reach_the_leader(fleet):
     send = fleet.network.send
     fleet.network.send = lambda now, sender, *rest: None if sender == 'r001' else send(
@@ -151,6 +156,7 @@ def test_a_robot_whose_reports_do_not_reach_the_leader(fleet):
     assert 'network between the robot and the coordinators' in fleet.why('r001')
 
 
+@pytest.mark.tier('commit')
 def test_stale_odometry(fleet):
     frozen = fleet.world.odometry(0)
     truth = fleet.world.odometry
@@ -160,6 +166,7 @@ def test_stale_odometry(fleet):
     assert 'is idle' in fleet.why('r002')
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_in_doubt_about_its_load(fleet):
     """It restarts in the middle of a pick, and the payload device has forgotten everything."""
     fleet.order('o1')
@@ -200,6 +207,7 @@ def test_a_full_queue_and_the_order_that_was_refused():
     assert 'the queue is full: 3 of at most 3 orders' in finding.text
 
 
+@pytest.mark.tier('commit')
 def test_an_order_that_is_asked_about_is_not_placed(fleet):
     """An order without a place is a question: UNKNOWN, or the state of the known one."""
     fleet.order('nobody', pick='', drop='')
@@ -217,6 +225,7 @@ def test_an_order_that_is_asked_about_is_not_placed(fleet):
         f'order o1 is done, carried out by {done.robot} (nearest of 2 idle robots')
 
 
+@pytest.mark.tier('commit')
 def test_an_order_whose_robot_died_says_why_it_waits_again(fleet):
     fleet.order('o1')
     fleet.until(lambda: 'o1' in fleet.statuses and fleet.statuses['o1'].state

@@ -16,6 +16,7 @@ CORRIDOR = {'nodes': {name: [4.0 * number, 0.0] for number, name in enumerate('a
             'places': {'home': ['parking', 'a'], 'desk': ['station', 'd']}}
 
 
+@pytest.mark.tier('commit')
 def test_a_person_in_the_only_lane_is_named():
     result = run_scenario(load_scenario({
         'site': CORRIDOR, 'robots': {'r1': {'at': 'home'}}, 'duration_s': 60, 'step_s': 0.05,

@@ -50,6 +50,7 @@ def test_what_is_missing_is_named():
     assert not launch_client.missing(view, ROBOTS[:1])
 
 
+@pytest.mark.tier('commit')
 def test_the_ready_line_has_the_port_of_a_parameter_file_and_an_order_to_try(tmp_path):
     file = tmp_path / 'params.yaml'
     file.write_text('/**: {ros__parameters: {gateway.port: 9001}}')
@@ -85,6 +86,7 @@ def test_the_hint_for_a_robot_names_its_remapped_inputs():
     assert '/r7/amcl_pose, /r7/odom, /r7/scan' in hint and 'swarm why r7 --site north' in hint
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.dds
 @pytest.mark.parametrize('library', ('numpy', 'libfastrtps'), ids=('importing', 'joining'))
 def test_one_ctrl_c_ends_the_client_quietly(library):

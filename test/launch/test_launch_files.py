@@ -96,6 +96,7 @@ def test_every_argument_has_a_description_and_a_default(name):
         assert argument.default_value is not None, argument.name
 
 
+@pytest.mark.tier('commit')
 def test_the_warehouse_starts_the_processes_of_the_demo(tmp_path):
     nodes = started('warehouse.launch.py', robots='20', robots_per_process='10',
                     data_dir=str(tmp_path))
@@ -104,6 +105,7 @@ def test_the_warehouse_starts_the_processes_of_the_demo(tmp_path):
     assert executables(nodes) == [spec.executable for spec in specs]
 
 
+@pytest.mark.tier('commit')
 def test_gazebo_moves_the_robots_of_the_warehouse(monkeypatch, tmp_path):
     monkeypatch.setattr('robot_swarm_orch.sim.gazebo.engine.find_gazebo', lambda: 'Harmonic')
     nodes = started('gazebo.launch.py', robots='20', gui='false', physics_step='0.01',
@@ -129,6 +131,7 @@ def test_model_arguments_at_their_defaults_yield_to_a_parameter_file(monkeypatch
     assert {'model_robots', 'model_lidar'} & plans[0].yielding == {'model_robots'}
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('file, is_kept', [('segment-1.log', False), ('crashes/1.json', True)])
 def test_the_temporary_data_folder_is_removed_at_exit_unless_it_has_crash_reports(
         monkeypatch, tmp_path, file, is_kept):
@@ -146,6 +149,7 @@ def test_the_temporary_data_folder_is_removed_at_exit_unless_it_has_crash_report
     assert folder.exists() == path.exists() == is_kept
 
 
+@pytest.mark.tier('commit')
 def test_shards_start_the_processes_of_each_site_on_its_own_domain(tmp_path):
     nodes = started('shards.launch.py', data_dir=str(tmp_path),
                     shards_file=str(FOLDER.parent / 'config' / 'shards.yaml'))
@@ -178,6 +182,7 @@ def test_bought_robots_get_one_process_that_knows_their_file(tmp_path):
     assert executables(nodes) == ['vda5050_node']
 
 
+@pytest.mark.tier('commit')
 def test_real_doors_have_a_node_of_their_own(tmp_path):
     table = tmp_path / 'doors.yaml'
     table.write_text(DOORS)
@@ -188,20 +193,24 @@ def test_the_second_look_has_a_node_of_its_own():
     assert executables(started('perception.launch.py', model='floor')) == ['perception_node']
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_gets_one_edge_node_in_its_namespace():
     assert executables(started('robot.launch.py', robot_id='r007')) == ['edge_node']
     assert namespaces('robot.launch.py', robot_id='r007') == ['/r007']
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_obeys_another_master_control_runs_no_edge_node():
     nodes = started('robot.launch.py', robot_id='r007', obeys='10.0.0.5')
     assert executables(nodes) == ['vda5050_robot_node']
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_included_under_a_pushed_namespace_takes_it_for_its_id():
     assert namespaces('robot.launch.py', pushed='/r008') == ['/r008']
 
 
+@pytest.mark.tier('commit')
 def test_a_coordinator_is_started_alone_and_outside_of_pushed_namespaces():
     assert executables(started('coordinator.launch.py', node_id='c2')) == [
         'coordinator_node', 'action_node']
@@ -209,16 +218,19 @@ def test_a_coordinator_is_started_alone_and_outside_of_pushed_namespaces():
     assert namespaces('coordinator.launch.py', pushed='/r008') == ['/', '/', '/']
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_has_all_coordinators_and_a_node_for_each_robot():
     nodes = started('fleet.launch.py', robots='r001, r002', voters='a,b,c')
     assert executables(nodes) == ['coordinator_node'] * 3 + ['edge_node'] * 2 + ['action_node']
 
 
+@pytest.mark.tier('commit')
 def test_the_picture_is_published_without_a_window_when_headless():
     nodes = started('warehouse.launch.py', rviz='true', headless='true')
     assert 'viz_node' in executables(nodes)
 
 
+@pytest.mark.tier('commit')
 def test_rviz_opens_on_the_layout_of_the_package(monkeypatch):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.setenv('DISPLAY', ':0')
@@ -226,6 +238,7 @@ def test_rviz_opens_on_the_layout_of_the_package(monkeypatch):
         'viz_node', 'action_node', 'rviz2']
 
 
+@pytest.mark.tier('commit')
 def test_rviz_robot_chooses_the_robot_of_the_layout_and_of_the_viz_node(monkeypatch):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.setenv('DISPLAY', ':0')
@@ -241,6 +254,7 @@ def test_rviz_robot_chooses_the_robot_of_the_layout_and_of_the_viz_node(monkeypa
         started('warehouse.launch.py', rviz='true', rviz_robot='r011')
 
 
+@pytest.mark.tier('commit')
 def test_rviz_has_a_camera_panel_only_if_the_robots_use_a_camera(monkeypatch, tmp_path):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.setenv('DISPLAY', ':0')
@@ -252,6 +266,7 @@ def test_rviz_has_a_camera_panel_only_if_the_robots_use_a_camera(monkeypatch, tm
     assert [given[5] for given in layouts] == [False, True]
 
 
+@pytest.mark.tier('commit')
 def test_rviz_without_a_screen_is_refused_with_the_way_out(monkeypatch):
     monkeypatch.setattr(launch_actions, 'get_package_prefix', lambda name: '/opt/ros')
     monkeypatch.delenv('DISPLAY', raising=False)
@@ -260,6 +275,7 @@ def test_rviz_without_a_screen_is_refused_with_the_way_out(monkeypatch):
         started('warehouse.launch.py', rviz='true')
 
 
+@pytest.mark.tier('commit')
 def test_the_profile_for_one_host_is_set_for_all_processes():
     context = launch.LaunchContext()
     for entity in entities('warehouse.launch.py', fastdds_profile='one_host'):
@@ -269,6 +285,7 @@ def test_the_profile_for_one_host_is_set_for_all_processes():
     assert context.environment['ROS_AUTOMATIC_DISCOVERY_RANGE'] == 'SYSTEM_DEFAULT'
 
 
+@pytest.mark.tier('commit')
 def test_a_relay_starts_only_when_asked_for():
     assert 'relay_node' not in executables(started('coordinator.launch.py'))
     assert 'relay_node' in executables(started('coordinator.launch.py', relay='true'))
@@ -276,6 +293,7 @@ def test_a_relay_starts_only_when_asked_for():
         started('coordinator.launch.py', relay='true', relay_port='70000')
 
 
+@pytest.mark.tier('commit')
 def test_relays_keep_the_dds_of_the_edge_node_on_the_robot(monkeypatch):
     monkeypatch.setenv('ROS_AUTOMATIC_DISCOVERY_RANGE', 'SUBNET')
     for name in ('FASTRTPS_DEFAULT_PROFILES_FILE', 'FASTDDS_DEFAULT_PROFILES_FILE'):
@@ -299,6 +317,7 @@ def test_topics_of_the_robot_are_remapped_by_argument():
     assert spec.arguments('x')[5:7] == ['-r', 'pose:=amcl_pose']
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name, given', [
     ('robot.launch.py', {'robot_id': 'r001'}),
     ('fleet.launch.py', {'robots': 'r001', 'action': 'false'})])

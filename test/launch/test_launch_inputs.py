@@ -40,6 +40,7 @@ def test_an_unusable_input_is_rejected_with_the_name_of_the_process(kind, parame
         check(kind, **parameters)
 
 
+@pytest.mark.tier('commit')
 def test_a_missing_gazebo_is_rejected(monkeypatch):
     monkeypatch.setenv('SWARM_GAZEBO_PYTHON', '/no/python')
     check('sim')

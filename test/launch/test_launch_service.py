@@ -13,6 +13,8 @@ import psutil
 import pytest
 from robot_swarm_orch.bringup import one_host_environment
 
+pytestmark = pytest.mark.tier('commit')
+
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('launch_ros', reason='launch comes with a ROS installation, not with the '
                     'wheels')

@@ -217,6 +217,7 @@ def test_an_old_robot_connects_until_encryption_is_required(old):
         'r1': LinkState.UNENCRYPTED, 'r2': LinkState.CONNECTED}
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_does_not_fall_back_to_an_old_relay_and_says_so(old):
     class OldRelay(old.server.LinkServer):
         def receive(self, *datagram):

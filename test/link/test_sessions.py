@@ -163,6 +163,7 @@ def test_a_relay_soon_sends_nothing_to_an_unreachable_robot():
     assert air.at_robots == [b'stop']
 
 
+@pytest.mark.tier('commit')
 def test_after_a_long_outage_no_second_brings_back_more_than_half_of_the_fleet():
     air = Air([f'r{number}' for number in range(100)]).run(4.0)
     air.down = {'c1', 'c2'}
@@ -174,6 +175,7 @@ def test_after_a_long_outage_no_second_brings_back_more_than_half_of_the_fleet()
     assert back[-1] == 100 and max(new - old for old, new in zip(back, back[1:])) <= 50
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_comes_back_spread_over_time_and_relays():
     """A hundred robots have sessions again within four seconds."""
     air = Air([f'r{number}' for number in range(100)]).run(4.0)

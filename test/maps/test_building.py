@@ -154,6 +154,7 @@ def test_rays_on_a_tilted_map_agree_with_rays_on_boxes(tmp_path, monkeypatch, in
         *floor.to_map(x, y), yaw + 0.7) == pytest.approx(expected, abs=1e-3)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_without_lidar_touches_a_pillar_and_one_with_lidar_stops(tmp_path):
     site = write_site(tmp_path, PILLAR)
     assert 'r001 touches the wall at (3.0' in drive(site).violations[0]
@@ -207,6 +208,7 @@ def test_gazebo_and_rviz_have_the_walls_where_the_map_has_them(tmp_path):
     assert (cells[60, 120], cells[60, 40], cells[60, 100]) == (100, KEEP_OUT, 0)
 
 
+@pytest.mark.tier('commit')
 def test_a_wall_beside_a_gentle_bend_before_a_corner_does_not_stop_a_robot(tmp_path):
     site = write_site(tmp_path, (0, 0, 8, 0.5, 0), pose_error_m=0.05, footprint_radius_m=0.37,
                       nodes={'a': [1, 1], 'bend': [3, 1], 'corner': [4, 1.08], 'b': [4, 3]},

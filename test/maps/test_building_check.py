@@ -47,6 +47,7 @@ def test_a_pillar_in_a_free_zone_is_found(tmp_path):
     assert 'free zone z' in problems(write_site(tmp_path, (4, 3, 4.2, 3.2, 0), **zone))
 
 
+@pytest.mark.tier('commit')
 def test_map_check_fails_with_a_picture_and_for_a_missing_map(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     write_site(tmp_path, PILLAR)

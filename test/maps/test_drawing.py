@@ -21,6 +21,7 @@ def square(racks=()):
                    {'dock_1': ('station', 'c')}, list(racks))
 
 
+@pytest.mark.tier('commit')
 @given(finite, finite, st.floats(-3.0, 3.0), st.floats(0.01, 50.0), finite, finite, finite, finite)
 def test_a_transform_keeps_shapes_and_scales_lengths(x0, y0, yaw_rad, scale, ax, ay, bx, by):
     transform = Transform.parse(f'{x0},{y0},{degrees(yaw_rad)},{scale}')

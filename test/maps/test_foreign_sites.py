@@ -54,6 +54,7 @@ def test_lif_and_nav2_keep_speed_limits(tmp_path):
     assert imported(path, max_speed=2.0)[0].speeds == {(2, 1): 0.4}
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=15, deadline=None, derandomize=True, database=None)
 @given(st.lists(st.tuples(st.sampled_from(['both', 'oneway']), st.sampled_from([0.3, 1.2])),
                 min_size=4, max_size=4),

@@ -4,6 +4,7 @@
 
 from hypothesis import given, strategies as st
 import numpy as np
+import pytest
 from robot_swarm_orch.maps.lane_extraction import parts, roadmap
 
 GAP = 5
@@ -26,6 +27,7 @@ def lines(cells, streets):
 block = st.tuples(st.integers(0, 60), st.integers(0, 40), st.integers(1, 30), st.integers(1, 30))
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(block, max_size=8))
 def test_nodes_keep_their_distance_and_streets_lie_on_free_cells(blocks):
     free = floor(60, 40, blocks)
@@ -38,6 +40,7 @@ def test_nodes_keep_their_distance_and_streets_lie_on_free_cells(blocks):
             assert free[round(row), round(column)]
 
 
+@pytest.mark.tier('commit')
 @given(st.integers(GAP, 3 * GAP), st.integers(1, 3), st.integers(0, GAP))
 def test_every_aisle_gets_a_street_however_racks_are_spaced(rack, aisle, first):
     columns = [first + number * (rack + aisle) for number in range(6)]

@@ -94,6 +94,7 @@ def test_no_other_lane_locks_a_new_node(tmp_path, seed):
     assert all(new.isdisjoint(set(site.lock_set(*lane)) - set(lane)) for lane in lanes_of(site))
 
 
+@pytest.mark.tier('commit')
 def test_robots_follow_each_other_sooner_on_a_split_lane(tmp_path):
     sides = {'w1': [0, 3], 'w2': [0, -3], 'e1': [40, 3], 'e2': [40, -3]}
     drawn = {'nodes': {'w': [0, 0], 'e': [40, 0], **sides},
@@ -110,6 +111,7 @@ def test_robots_follow_each_other_sooner_on_a_split_lane(tmp_path):
     assert time_s(4.0) < 0.7 * time_s(0.0)
 
 
+@pytest.mark.tier('commit')
 def test_the_command_warns_when_the_site_loses_its_traffic_schedule(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.maps.graph.long_lanes.LANES_MAX', 5000)
     path = graph(tmp_path, [point(0, 0, 0), point(1, 8000, 0), line(2, 0, 1), line(3, 1, 0)])

@@ -28,6 +28,7 @@ def said(capsys, *arguments):
     return status, told.out + told.err
 
 
+@pytest.mark.tier('commit')
 def test_every_format_is_known_and_becomes_a_site_file_that_loads(tmp_path, capsys):
     files = {'movingai': written(tmp_path, ROOM), 'nav2_map': saved(tmp_path, hall()),
              'nav2_route': graph(tmp_path, GRAPH), 'lif': lif(tmp_path, layout()),
@@ -41,11 +42,13 @@ def test_every_format_is_known_and_becomes_a_site_file_that_loads(tmp_path, caps
         assert said(capsys, 'check', out)[0] == 0
 
 
+@pytest.mark.tier('commit')
 def test_a_site_file_and_its_import_are_the_same_roadmap(tmp_path, capsys):
     said(capsys, 'import', default_site_file(), '--out', 'copy.yaml')
     assert load_site('copy.yaml').hash == load_site(default_site_file()).hash
 
 
+@pytest.mark.tier('commit')
 def test_an_import_keeps_every_section_of_a_site_file(capsys):
     """One without streets, areas, and kinds of load."""
     first = Path('first.yaml')
@@ -66,6 +69,7 @@ def test_without_a_file_the_text_goes_to_standard_output(tmp_path, capsys):
     assert "'1': [14.0, 0.0]" in text and "'0': [parking, '0']" in text
 
 
+@pytest.mark.tier('commit')
 def test_check_says_what_is_there_and_what_would_help(tmp_path, capsys):
     status, text = said(capsys, 'check', written(tmp_path, ROOM), '--picture', 'room.png')
     assert status == 0
@@ -75,6 +79,7 @@ def test_check_says_what_is_there_and_what_would_help(tmp_path, capsys):
     assert cv2.imread('room.png') is not None
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('features, words', [
     (GRAPH[:-1], 'cannot both reach and leave the nodes 2'),
     (GRAPH[:5], 'reach and leave the nodes 2')])
@@ -88,6 +93,7 @@ def test_a_map_that_does_not_hang_together_is_refused_and_drawn(tmp_path, capsys
     assert said(capsys, 'import', path)[0] == 2
 
 
+@pytest.mark.tier('commit')
 def test_nodes_that_lie_too_near_are_named_and_drawn(tmp_path, capsys):
     status, text = said(capsys, 'check', graph(tmp_path, GRAPH), '--footprint-radius', '1.6',
                         '--picture', 'near.png', '--no-repair')
@@ -95,7 +101,7 @@ def test_nodes_that_lie_too_near_are_named_and_drawn(tmp_path, capsys):
     assert Path('near.png').is_file()
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_show_draws_a_warehouse(capsys):
     status, text = said(capsys, 'show', default_site_file(), '--out', 'hall.png')
     assert status == 0 and 'written to hall.png' in text
@@ -108,6 +114,7 @@ def dark(picture):
     return ((grey > 85) & (grey < 110)).mean()
 
 
+@pytest.mark.tier('commit')
 def test_a_floor_is_drawn_with_its_walls_behind_the_streets(tmp_path, capsys):
     floor = saved(tmp_path, hall(racks=[(40, 40, 160, 120)]))
     assert said(capsys, 'show', floor, '--transform', '-3,5,20', '--out', 'hall.png')[0] == 0

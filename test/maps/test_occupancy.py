@@ -31,6 +31,7 @@ def test_a_hall_becomes_a_site_around_its_racks(tmp_path):
     assert between.any(), 'the aisle between the racks is used'
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=25, deadline=None)
 @given(st.integers(0, 2 ** 32 - 1), st.floats(-pi, pi))
 def test_no_street_comes_nearer_to_anything_than_the_robots_size(seed, yaw_rad):
@@ -101,6 +102,7 @@ def plan(tmp_path):
     return path
 
 
+@pytest.mark.tier('commit')
 def test_of_a_drawn_plan_the_building_is_taken_and_not_the_white_around_it(tmp_path):
     floor = read_floor(plan(tmp_path))
     drawing = draw_floor(floor, 1.75, 0.85)

@@ -60,6 +60,7 @@ def test_a_place_that_would_block_a_door_is_rejected_and_changes_nothing(site, h
     assert mapping == site
 
 
+@pytest.mark.tier('commit')
 def test_a_rejected_place_blocks_neither_a_door_nor_its_neighbor():
     neighbor = PlacePose('neighbor', 'station', 5.2, 3.3)
     mapping, rejected = generate(ROBOT, BENCH, neighbor, *OLD)
@@ -67,6 +68,7 @@ def test_a_rejected_place_blocks_neither_a_door_nor_its_neighbor():
     assert mapping == generate(ROBOT, neighbor, *OLD)[0]
 
 
+@pytest.mark.tier('commit')
 def test_many_new_places_in_a_closed_room_do_not_replace_the_site():
     site, _ = generate(ROBOT, *OLD[:2], door_m=0.0)
     new = [PlacePose(f'new_{number}', 'station', *at) for number, at in enumerate(

@@ -106,6 +106,7 @@ def test_rows_with_levels_share_an_old_or_a_new_node(swarm_map, tmp_path, point)
     assert shelves() == SHELVES
 
 
+@pytest.mark.tier('commit')
 def test_generated_lanes_lead_to_one_node_for_all_levels(swarm_map, tmp_path):
     (tmp_path / 'hall.pgm').write_bytes(b'P5 70 70 255\n' + b'\xfe' * 4900)
     (tmp_path / 'hall.yaml').write_text(json.dumps({

@@ -52,6 +52,7 @@ def test_a_wrong_map_is_refused_with_its_nodes_named(path):
     assert set(refusal.value.nodes) == nodes
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('verb', ['check', 'show', 'places', 'import'])
 def test_every_verb_of_swarm_map_draws_what_it_refuses(verb, capsys):
     path = REFUSED[0]
@@ -60,6 +61,7 @@ def test_every_verb_of_swarm_map_draws_what_it_refuses(verb, capsys):
     assert red_dots(f'{path.name}.wrong.png') > 20
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('bench', [
     ('traffic', '--robots', '2'), ('contacts', '--robots', '2', '--workers', '1')])
 def test_the_benchmarks_on_maps_draw_what_they_refuse(bench, capsys):
@@ -68,6 +70,7 @@ def test_the_benchmarks_on_maps_draw_what_they_refuse(bench, capsys):
     assert re.search(expected(path)[0], said) and red_dots(f'{path.name}.wrong.png') > 20
 
 
+@pytest.mark.tier('commit')
 def test_a_graph_and_a_layout_are_refused_like_a_site_file(tmp_path, capsys):
     corners = [point(0, 0.0, 0.0), point(1, 4.0, 0.3), point(2, 8.0, 0.0), line(10, 0, 2),
                line(11, 2, 1), line(12, 1, 0)]

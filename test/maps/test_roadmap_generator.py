@@ -96,6 +96,7 @@ def test_a_wide_aisle_gets_a_lane_for_each_direction_on_its_right():
         (False, False, 'oneway'), (True, True, 'oneway')]
 
 
+@pytest.mark.tier('commit')
 def test_a_narrow_aisle_gets_one_lane_in_its_middle_and_a_passing_bay():
     floor = hall((4, 0, 26, 2.2), (4, 3.8, 14, 6), (15.6, 3.8, 26, 6), size=(30, 6))
     mapping, _ = generated(floor, [ENDS[0], ENDS[1]._replace(x_m=29.0)], robots=1)
@@ -104,6 +105,7 @@ def test_a_narrow_aisle_gets_one_lane_in_its_middle_and_a_passing_bay():
     assert any(14 < x < 15.6 and y > 3.9 for x, y in mapping['nodes'].values())
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(3))
 def test_in_clutter_no_lane_locks_more_than_its_ends(seed):
     random = np.random.default_rng(seed)
@@ -116,6 +118,7 @@ def test_in_clutter_no_lane_locks_more_than_its_ends(seed):
     assert all(len(site.lock_set(a, b)) == 2 for a in site.points for b in site.successors[a])
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('at, reason', [((5.0, 0.5), '0.50 m from an obstacle'),
                                         ((15.3, 3.6), '0.60 m from dock')])
 def test_a_refused_place_fits_where_its_remedy_says(at, reason):
@@ -125,6 +128,7 @@ def test_a_refused_place_fits_where_its_remedy_says(at, reason):
     assert not generated(hall(), [*ENDS, PlacePose('new', 'charger', *better)])[1]
 
 
+@pytest.mark.tier('commit')
 def test_a_narrow_door_is_marked_with_the_room_and_place_behind_it():
     _, findings = generated(hall((11, 0, 11.2, 1), (11, 2, 11.2, 6)), ENDS)
     place, door, room = findings
@@ -148,6 +152,7 @@ def test_lanes_take_the_limit_of_the_speed_mask():
     assert {lane[3] for lane in across(mapping, 8.0)} == {0.4}
 
 
+@pytest.mark.tier('commit')
 def test_generating_again_keeps_edits_and_adds_only_what_is_missing():
     first, _ = generated(hall(), ENDS)
     edited = next(row for row in first['edges'] if row[2] == 'oneway')
@@ -171,6 +176,7 @@ def test_a_new_place_does_not_bring_back_a_missing_shortcut():
     assert not findings and len(mapping['edges']) == len(mapping['nodes']) - 1
 
 
+@pytest.mark.tier('commit')
 def test_generated_lanes_give_way_to_a_new_keep_out_area():
     first, _ = generated(hall(), ENDS)
     floor = with_keep_out_areas(hall(), [[(7, 0), (9, 0), (9, 4), (7, 4)]])
@@ -185,6 +191,7 @@ def test_a_huge_floor_and_places_off_the_map_are_refused():
         generate_roadmap(SITE, hall(), [PlacePose('dock', 'station', 1500.0, 3000.0)])
 
 
+@pytest.mark.tier('commit')
 def test_the_grid_follows_a_small_tilt_and_avoids_walls_racks_and_masks(tmp_path):
     mask = saved(hall((12, 0, 16, 2), tilt_deg=2.0), tmp_path / 'mask.yaml')
     found = read_any(saved(hall(*LEGS, tilt_deg=2.0), tmp_path / 'map.yaml'),
@@ -194,6 +201,7 @@ def test_the_grid_follows_a_small_tilt_and_avoids_walls_racks_and_masks(tmp_path
     assert check_building(site, {None: floor}) == [] and share_along(found.mapping, 2.0) > 0.9
 
 
+@pytest.mark.tier('commit')
 def test_the_command_writes_a_site_with_its_building_and_extends_it(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     saved(hall(), Path('map.yaml'))

@@ -53,10 +53,13 @@ FILES = {
 }
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name', sorted(FILES))
 def test_a_wrong_file_is_named_with_the_place_and_the_way_out(new_fleet, tmp_path, name):
     """One line on stderr, exit code 2 for configuration, and no traceback."""
     fleet, path, (content, flag, words) = new_fleet(0), tmp_path / name, FILES[name]
+    if flag == 'camera' and content is not None:
+        pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
     if content is not None:
         path.write_bytes(content if isinstance(content, bytes) else content.encode())
     site = path if flag == 'site' else fleet.plan.site_file

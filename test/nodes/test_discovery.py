@@ -87,6 +87,7 @@ def test_a_process_that_joins_hears_those_that_run_before_long():
     assert max(took_s) < BOUND_S, took_s
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('is_super, seen', [('TRUE', 2), ('FALSE', 1)])
 def test_with_a_discovery_server_only_super_clients_see_who_else_drives(is_super, seen):
     """So an edge node finds another program on its cmd_vel; `swarm doctor` asks for it."""

@@ -40,7 +40,7 @@ def wait_for_drop(fleet, watcher, order_id):
                               for line in fleet.events()), 'the drop is in the ground truth')
 
 
-@pytest.mark.tier('commit', but='15')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('number', [signal.SIGINT, signal.SIGTERM])
 def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
     """Exit code 0 and not a word, for both signals."""
@@ -53,6 +53,7 @@ def test_processes_end_cleanly_when_they_are_asked_to(new_fleet, number):
     assert fleet.events()[-1]['event'] == 'end'
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('executable, arguments, word', [
     ('edge_node', ['-p', 'speed_mps:=9.0'], 'speed_mps'),
     ('edge_node', ['-p', 'pose_source:=odom', '-p', 'robots:=[r001]'], 'odom_is_map_pose'),

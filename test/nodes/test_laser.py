@@ -58,6 +58,7 @@ def test_a_turned_laser_keeps_its_beams():
     assert scan.ranges_m.tolist() == [1.0] * 8
 
 
+@pytest.mark.tier('commit')
 @given(st.floats(-1.0, 1.0), st.floats(-1.0, 1.0), st.floats(-3.0, 3.0),
        st.lists(st.floats(0.25, 7.0, width=32), min_size=36, max_size=72))
 @settings(max_examples=50, deadline=None)

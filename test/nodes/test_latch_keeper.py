@@ -88,6 +88,7 @@ def test_a_release_counts_in_the_tick_after_it_is_on_disk(keeper):
     assert journal.load().latch.by == ''
 
 
+@pytest.mark.tier('commit')
 def test_a_disk_that_refuses_is_told_and_tried_again_later(keeper):
     """The robot stands; the error names the reason."""
     latch, journal = StopLatch(), SlowJournal()

@@ -90,6 +90,7 @@ def test_who_comes_late_hears_the_present_leader_alone(fleet):
     assert {view.leader_id for view in told} == {heir}
 
 
+@pytest.mark.tier('rotation')
 def test_nodes_and_streets_are_blocked_by_command_and_opened_again(fleet):
     """The leader answers once it is in the log, and refuses what is no street."""
     status, blocked = fleet.swarm('block', '2', '0-1', '--one-way')

@@ -146,6 +146,7 @@ def test_a_misspelt_name_of_one_kind_is_refused_by_every_node(make_node):
         params.check_given(node, 'hall')
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('kind', ['edge', 'coordinator'])
 def test_a_robot_and_a_coordinator_carry_no_simulator_and_no_gateway(kind):
     """Whatever they import, every robot has to load and to keep."""
@@ -156,6 +157,7 @@ def test_a_robot_and_a_coordinator_carry_no_simulator_and_no_gateway(kind):
     assert 'edge' in parts and not parts & {'sim', 'gateway', 'evaluation'}
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_without_a_camera_loads_no_vision_consensus_web_server_or_plotting():
     code = ('import sys, rclpy\nfrom robot_swarm_orch.nodes.edge_node import EdgeNode\n'
             'rclpy.init(args=["--ros-args", "-r", "__ns:=/r001", "-p", "pose_source:=pose"])\n'

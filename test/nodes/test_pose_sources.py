@@ -26,6 +26,7 @@ def assert_same(one, two):
     assert sin(one.yaw_rad - two.yaw_rad) == pytest.approx(0.0, abs=1e-9)
 
 
+@pytest.mark.tier('commit')
 @given(poses, poses)
 @settings(max_examples=100, deadline=None)
 def test_the_frame_between_two_poses_turns_one_into_the_other(outside, inside):
@@ -34,6 +35,7 @@ def test_the_frame_between_two_poses_turns_one_into_the_other(outside, inside):
     assert_same(pose_sources.compose(frame, inside), outside)
 
 
+@pytest.mark.tier('commit')
 @given(poses, poses, poses)
 @settings(max_examples=100, deadline=None)
 def test_poses_between_two_words_of_the_localiser_follow_odometry(told, then, later):

@@ -59,6 +59,7 @@ def test_an_order_that_ended_long_ago_is_told_whole(group, monkeypatch):
     assert answer.order.pick == 'shelf_0' and answer.status.trace_id == 'trace-o1'
 
 
+@pytest.mark.tier('commit')
 def test_orders_are_listed_live_and_ended_page_by_page(group):
     for number in range(3):
         group.submit(Order(f'go{number}', 't', OrderKind.GO, '', f'shelf_{number}',
@@ -85,6 +86,7 @@ def test_orders_are_listed_live_and_ended_page_by_page(group):
         group.replicas[group.leader].state.waiting)
 
 
+@pytest.mark.tier('commit')
 def test_the_log_is_told_page_by_page_each_line_once(group):
     for number in range(3):
         group.submit(move(f'o{number}'))
@@ -123,6 +125,7 @@ def test_the_leader_names_the_nodes_in_log_lines(group):
     assert next(line.text for line in lines if line.kind == 'Enrolled').endswith(' at park_0')
 
 
+@pytest.mark.tier('commit')
 def test_event_logs_of_all_replicas_agree_and_follow_goes_on_at_the_next_leader(group):
     group.submit(move('o1'))
     group.done('o1')

@@ -36,6 +36,7 @@ def odometry_msg(frame='map', child='base', x=1.0, y=-2.0, yaw=0.5, v=1.0, w=0.2
     return fill_odometry(msg, t.Odometry(t.Pose(x, y, yaw), t.Motion(v, w), 0.0, error))
 
 
+@pytest.mark.tier('commit')
 @given(st.tuples(frames, frames, metres, metres, st.floats(-3.14, 3.14), st.floats(-5.0, 5.0),
                  st.floats(-5.0, 5.0), st.floats(0.0, 1.0)))
 @settings(max_examples=100, deadline=None)

@@ -100,6 +100,7 @@ def stand(tmp_path_factory):
         made.close()
 
 
+@pytest.mark.tier('commit')
 def test_while_nobody_looks_it_does_not_even_listen(stand):
     """The robots speak all the time, and the node has no subscription to their reports."""
     stand.until(lambda: stand.node.count_publishers(topics.MARKERS.name(site='ring')) == 1,
@@ -159,6 +160,7 @@ def test_it_draws_for_whoever_looks_and_rests_when_they_left(stand):
     stand.until(lambda: stand.listeners() == 0, 'the viz node closed its subscriptions')
 
 
+@pytest.mark.tier('commit')
 def test_a_picture_is_made_from_the_running_node(stand):
     """The program waits for the messages, draws them, and says how many robots are on it."""
     pytest.importorskip('matplotlib', reason='pictures need matplotlib')
@@ -171,6 +173,7 @@ def test_a_picture_is_made_from_the_running_node(stand):
     assert path.read_bytes().startswith(b'\x89PNG')
 
 
+@pytest.mark.tier('commit')
 def test_publish_tf_without_its_messages_is_said_in_one_line(stand, tmp_path):
     """With them, transforms go out; that needs ROS's tf2_msgs, which the wheels lack."""
     spec = bringup.viz_process(replace(stand.plan, viz_parameters={'publish_tf': True}))

@@ -83,6 +83,7 @@ def test_a_wrong_argument_is_an_error_and_not_an_empty_check(root, arguments, na
         plan_check(root, arguments)
 
 
+@pytest.mark.tier('commit')
 def test_this_checkout_has_the_fixed_tests_and_finds_the_tests_of_its_modules():
     assert [test for test in ALWAYS if not (ROOT / test).exists()] == []
     checkout = Checkout(ROOT)

@@ -233,8 +233,9 @@ def start(folder, module, *arguments, **variables):
         env={**os.environ, 'PYTHONPATH': path, **variables}, capture_output=True, timeout=120)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('program', [['nodes.edge_node'], ['nodes.coordinator_node'],
-                                     ['cli', 'demo', '--robots', '1']], ids=lambda one: one[0])
+                                     ['cli', 'demo', '--no-gateway']], ids=lambda one: one[0])
 def test_a_numpy_mismatch_ends_a_program_with_one_line(tmp_path, program):
     install(tmp_path, 'scipy', '1.11.4')
     (tmp_path / 'numpy-2.2.6.dist-info').mkdir()
@@ -244,6 +245,7 @@ def test_a_numpy_mismatch_ends_a_program_with_one_line(tmp_path, program):
     assert done.returncode == 2 and 'scipy 1.11.4' in line and '"numpy<2"' in line
 
 
+@pytest.mark.tier('commit')
 def test_a_node_rejects_an_old_core_package_unless_that_is_allowed(tmp_path):
     install(tmp_path, 'yaml', '5.4.1')
     done = start(tmp_path, 'nodes.edge_node')
@@ -254,6 +256,7 @@ def test_a_node_rejects_an_old_core_package_unless_that_is_allowed(tmp_path):
     assert 'pyyaml 5.4.1' in done.stderr and 'binary incompatibility' in done.stderr
 
 
+@pytest.mark.tier('commit')
 def test_the_gateway_rejects_an_old_package_of_its_own(tmp_path):
     pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
     install(tmp_path, 'jwt', '2.3.0')

@@ -11,9 +11,11 @@ import sys
 import pytest
 import robot_swarm_orch
 from robot_swarm_orch.moved import MOVED
+from robot_swarm_orch.util.dependencies import DEPENDENCIES
 
 RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428')
 ROOT = Path(__file__).resolve().parents[2]
+FROM_PIP = {package.module for package in DEPENDENCIES if not package.debian}
 PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}
 
 
@@ -22,6 +24,12 @@ def test_a_module_that_moved_is_found_by_its_old_name(old):
     assert find_spec(MOVED[old]) is not None
     if old not in PURE:
         pytest.importorskip('rclpy')
+    try:
+        import_module(MOVED[old])
+    except ModuleNotFoundError as error:
+        if error.name not in FROM_PIP:
+            raise
+        pytest.skip(f'{error.name} is not installed')
     with pytest.warns(DeprecationWarning, match=MOVED[old]):
         sys.modules.pop(old, None)
         found = import_module(old)
@@ -50,7 +58,7 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     assert "No such file or directory: 'none.md'" in done.stderr
 
 
-@pytest.mark.tier('commit', only='^bench|^coordinator|^edge')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('module, name, now', [
     ('edge.allegiance', 'Allegiance', 'edge.cluster_binding:ClusterBinding'),
     ('edge.agent', 'Gear', 'edge.control.driving_direction:DrivingDirection'),

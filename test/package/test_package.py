@@ -69,6 +69,7 @@ def test_every_file_for_programs_is_well_formed(path):
     PARSERS[path.suffix](path)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('folder', ['robot_swarm_orch', 'launch'])
 def test_every_imported_package_is_declared(folder):
     """`rosdep install` brings everything that the code imports."""

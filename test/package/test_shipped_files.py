@@ -62,6 +62,7 @@ def test_every_page_and_example_is_shipped(shipped):
     assert {str(path.relative_to(ROOT)) for path in paths if path.suffix != '.pyc'} <= shipped
 
 
+@pytest.mark.tier('commit')
 def test_every_file_that_the_product_names_is_shipped(shipped):
     """test_pages.py checks the anchors and headings."""
     sources = [*(ROOT / name for name in shipped if not name.endswith(('.md', '.rst'))),

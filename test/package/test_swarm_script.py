@@ -201,15 +201,6 @@ def test_nodes_and_tests_may_cache_their_bytecode(swarm):
         swarm.Workplace('jazzy-py3.12'), {'PYTHONDONTWRITEBYTECODE': '1'})
 
 
-def test_colcon_is_told_to_let_tests_cache_their_bytecode(swarm, tmp_path, capsys):
-    """It turns the cache off unless the variable is set, even to nothing."""
-    python = tmp_path / 'python'
-    python.write_text('#!/bin/sh\necho "variable: [${PYTHONDONTWRITEBYTECODE-missing}]"\n')
-    python.chmod(0o755)
-    swarm.run_tests(swarm.Workplace('jazzy-py3.12'), python, {}, [], '')
-    assert 'variable: []' in capsys.readouterr().out
-
-
 def test_an_unknown_distribution_is_refused_in_one_line(swarm, monkeypatch):
     """A mistyped name must not end in a page of pip output."""
     monkeypatch.setenv('SWARM_ROS_DISTRO', 'jazy')

@@ -31,6 +31,7 @@ def resolve(tmp_path):
     return packages
 
 
+@pytest.mark.tier('commit')
 def test_the_full_commands_install_what_ubuntu_has_and_nothing_from_pip(resolve):
     projects = {pin.partition('==')[0] for pin in pip_requirements(resolve(COMMANDS.dependencies))}
     assert {one.project for one in needed_for(*ROBOT, 'tools')} <= projects
@@ -38,11 +39,13 @@ def test_the_full_commands_install_what_ubuntu_has_and_nothing_from_pip(resolve)
     assert projects.isdisjoint({'fastapi', 'mypy', 'numba', 'onnxruntime', 'paho-mqtt', 'ruff'})
 
 
+@pytest.mark.tier('commit')
 def test_the_commands_for_a_robot_install_just_its_libraries(resolve):
     libraries = {name for name in resolve(COMMANDS.robot_dependencies) if 'python3-' in name}
     assert libraries == {'python3-pip', *(one.debian for one in needed_for(*ROBOT))}
 
 
+@pytest.mark.tier('commit')
 def test_a_key_that_rosdep_lacks_fails(resolve):
     with pytest.raises(SetupError, match='cannot resolve python3-openssl'):
         resolve(COMMANDS.dependencies, '<exec_depend>python3-openssl</exec_depend>')

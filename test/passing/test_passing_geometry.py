@@ -29,6 +29,7 @@ def crooked_grid(rng):
         'edges': [[*lane, {'free_m': rng.uniform(0.5, 4.0, 2).tolist()}] for lane in lanes]}))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(5))
 def test_two_robots_that_could_touch_need_a_common_node(seed):
     rng = np.random.default_rng(seed)
@@ -49,6 +50,7 @@ def test_two_robots_that_could_touch_need_a_common_node(seed):
             assert abs(here - there) > 2.0 * ROOM_M - 0.03
 
 
+@pytest.mark.tier('commit')
 def test_paths_keep_their_distance_and_stay_inside_the_width_and_their_nodes():
     rng, found = np.random.default_rng(1), 0
     for _ in range(25):

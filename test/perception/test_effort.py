@@ -60,6 +60,7 @@ def test_a_robot_does_not_waver_between_a_model_that_is_too_slow_and_one_that_is
     assert first_quick - 1 <= effort.step <= first_quick
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=40)
 @given(st.integers(1, 4), st.lists(st.sampled_from([SLOW_S, QUICK_S]), max_size=40))
 def test_lack_of_time_always_ends_on_the_last_step_and_calm_on_the_first(models, before):

@@ -29,6 +29,7 @@ ROLLOUTS = st.builds(lambda number, said: Rollout(plan(number)).joined(
     Rollout(plan(number), said)), st.integers(1, 3), WORDS)
 
 
+@pytest.mark.tier('commit')
 @given(ROLLOUTS, ROLLOUTS, ROLLOUTS)
 def test_who_heard_the_same_knows_the_same_whatever_came_first_or_twice(a, b, c):
     assert a.joined(b) == b.joined(a)
@@ -36,12 +37,14 @@ def test_who_heard_the_same_knows_the_same_whatever_came_first_or_twice(a, b, c)
     assert a.joined(a) == a
 
 
+@pytest.mark.tier('commit')
 @given(ROLLOUTS, WORDS)
 def test_the_stages_of_a_plan_never_go_back(known, said):
     later = known.joined(Rollout(known.plan, said))
     assert ORDER.index(later.stage) >= ORDER.index(known.stage)
 
 
+@pytest.mark.tier('commit')
 @given(ROLLOUTS)
 def test_robots_go_by_two_models_only_while_the_first_ones_try_the_new(known):
     used = {robot: known.model_for(robot) for robot in ROBOTS}
@@ -51,6 +54,7 @@ def test_robots_go_by_two_models_only_while_the_first_ones_try_the_new(known):
         assert {*used.values()} == {known.good}
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.tuples(st.sampled_from(['push', 'back', 'say']), st.sampled_from(ROBOTS),
                           st.sampled_from(['', 'late'])), max_size=30))
 def test_there_is_one_trial_at_a_time_and_all_ways_back_end_at_the_last_good_model(acts):

@@ -160,6 +160,7 @@ SEEN = st.tuples(st.sampled_from(['person', 'pallet', 'robot', 'blocked']), st.f
                  BOXES)
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=60)
 @given(SIGHTS, st.none() | SIGHTS, st.lists(SEEN, max_size=4))
 def test_an_answer_never_makes_a_robot_less_careful(sight, before, seen):

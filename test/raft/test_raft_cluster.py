@@ -80,6 +80,7 @@ def test_a_changing_group_keeps_its_promises_and_recovers(day):
     assert all(done[kind] >= 3 for kind in wanted), done
 
 
+@pytest.mark.tier('commit')
 def test_the_same_seed_gives_the_same_history():
     def history(seed):
         cluster = Cluster(seed, 3, BAD_DAYS['everything'])

@@ -180,6 +180,7 @@ def test_the_scripted_life_touches_everything_a_store_can_do():
     assert segments.segment_name(1) not in names and len(names) >= 3
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('life', (LIFE, SLICED_LIFE), ids=('at once', 'in slices'))
 def test_a_crash_at_any_write_loses_nothing_that_was_promised(life, monkeypatch):
     monkeypatch.setattr(segments, 'WRITTEN_BYTES', 500)
@@ -216,6 +217,7 @@ def test_a_snapshot_in_slices_counts_when_it_is_safe_and_leaves_nothing_behind(m
     assert open_store(live_on).load()[1] == snapshot_at(8)
 
 
+@pytest.mark.tier('commit')
 def test_a_crash_in_the_midst_of_a_recovery_loses_nothing():
     disk = SimDisk()
     live(disk)
@@ -235,6 +237,7 @@ def test_a_crash_in_the_midst_of_a_recovery_loses_nothing():
             check_kept(open_store(disk).load(), promise, f'changes {step} and {later} later')
 
 
+@pytest.mark.tier('commit')
 def test_what_a_start_found_after_a_kill_survives_a_power_cut():
     """A dead process may have written what it never synced; whoever reads it relies on it."""
     disk = SimDisk()

@@ -37,10 +37,12 @@ def broken_promise(make_store=MemoryStore, faults=ROUGH, seeds=60, size=3):
     return None
 
 
+@pytest.mark.tier('commit')
 def test_the_rough_day_is_clean_with_all_rules_in_place():
     assert broken_promise(seeds=15) is None
 
 
+@pytest.mark.tier('commit')
 def test_a_disk_that_forgets_votes_is_caught():
     class Forgetful(MemoryStore):
         def save(self, hard_state, entries, snapshot):
@@ -91,6 +93,7 @@ def read_at_a_replaced_leader():
     return None
 
 
+@pytest.mark.tier('commit')
 def test_a_replaced_leader_answers_no_read():
     assert read_at_a_replaced_leader() is None
 
@@ -143,6 +146,7 @@ CHANGING = Faults(delay_ticks_max=5, loss_ratio=0.1, crash_ratio=0.003, crash_in
                   partition_ratio=0.02, change_ratio=0.03, wipe_ratio=0.02, down_ticks_max=60)
 
 
+@pytest.mark.tier('commit')
 def test_a_wiped_disk_that_votes_and_counts_is_caught(monkeypatch):
     assert broken_promise(faults=CHANGING, seeds=10) is None
     monkeypatch.setattr(Amnesia, '__init__', lambda self, hard_state, *rest: None)

@@ -44,7 +44,7 @@ def load(folder):
         store.close()
 
 
-@pytest.mark.tier('commit', but='0')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(2))
 def test_a_process_killed_at_a_random_moment_has_kept_all_that_it_reported(tmp_path, seed):
     rng = random.Random(seed)

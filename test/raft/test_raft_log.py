@@ -22,6 +22,7 @@ def log_of(terms, first=1):
                  for index, term in enumerate(terms, first))
 
 
+@pytest.mark.tier('commit')
 @given(own=TERMS, sent=TERMS, shared=st.integers(0, 8))
 def test_merge_keeps_what_agrees_and_replaces_from_the_first_difference(own, sent, shared):
     shared = min(shared, len(own), len(sent))
@@ -45,6 +46,7 @@ def test_newest_at_most_finds_the_newest_entry_of_a_small_enough_term(terms, ind
     assert log.newest_at_most(index, term) == (found, terms[found - 1] if found else 0)
 
 
+@pytest.mark.tier('commit')
 @given(terms=TERMS, first=st.integers(1, 8), limit=st.integers(1, 30))
 def test_a_batch_is_as_large_as_allowed_but_never_empty(terms, first, limit):
     log = RaftLog(None, log_of(terms))
@@ -133,11 +135,13 @@ JUNK = st.recursive(
                                                                 max_size=2), max_leaves=12)
 
 
+@pytest.mark.tier('commit')
 @given(MESSAGES)
 def test_every_message_survives_the_wire(message):
     assert decode(encode(message)) == message
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=300)
 @given(st.binary(max_size=60))
 def test_any_bytes_are_a_message_or_refused(payload):
@@ -147,6 +151,7 @@ def test_any_bytes_are_a_message_or_refused(payload):
         pass
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=100)
 @given(st.integers(0, 11), st.lists(JUNK, max_size=12))
 def test_any_shape_is_a_message_or_refused(code, fields):
@@ -156,6 +161,7 @@ def test_any_shape_is_a_message_or_refused(code, fields):
         pass
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=200)
 @given(MESSAGES, st.data())
 def test_a_damaged_message_is_a_message_or_refused(message, data):

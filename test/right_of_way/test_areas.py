@@ -54,6 +54,7 @@ def test_a_malformed_area_is_refused_by_name(told, says):
         floor(areas={'packing': told})
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [0, pytest.param(1, marks=pytest.mark.tier('rotation'))])
 def test_an_area_never_holds_more_robots_than_it_takes_and_all_get_on(seed):
     site, rng = floor(**area(3, polygon=[[-1, -1], [5, -1], [5, 5], [-1, 5]])), random.Random(seed)

@@ -7,6 +7,7 @@ from types import SimpleNamespace
 
 from floor_rig import Floor
 from hypothesis import given, settings, strategies as st
+import pytest
 from robot_swarm_orch.coordinator.state.pauses import Pauses
 from robot_swarm_orch.site import load_site
 
@@ -143,7 +144,10 @@ def check_scene(scene):
         scene.clear_up(0, obstacle)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_gets_on_once_all_that_was_said_to_keep_it_is_taken_away():
     SEEN.clear()
     check_scene()
+    # Few scenes end in a junction, and which are drawn depends on the version of Hypothesis.
+    check_scene.hypothesis.inner_test(Scene([(5, 8)], [1], *(set() for _ in range(7))))
     assert SEEN >= {'held', 'blocked', 'shut', 'area', 'paused', 'plan', 'junction'}

@@ -58,6 +58,7 @@ def test_a_request_that_reaches_the_goal_is_granted_where_no_robot_may_wait(monk
                         if not held.issuperset(SITE.lock_set(a, b))), route[-1])
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_does_not_stop_in_a_door_whose_lane_locks_its_goal():
     result = run_scenario(load_scenario({
         'site': {'nodes': {'a': [0, 0], 'door': [0, 2.5], 'fork': [0, 5], 'left': [-2.5, 5],

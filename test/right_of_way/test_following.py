@@ -157,6 +157,7 @@ def test_a_new_leader_knows_who_has_moved_up():
     assert fleet.keeper.heirs == heirs
 
 
+@pytest.mark.tier('commit')
 def test_no_heir_is_named_while_a_coordinator_could_not_read_that(monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.sim.cluster.GROUP_ID', 0)
     fleet = convoy(2, 8)
@@ -172,6 +173,7 @@ def test_a_convoy_that_meets_a_box_backs_out_and_goes_round():
     fleet.until(lambda: len(fleet.errands.reached) == 3, 200.0)
 
 
+@pytest.mark.tier('commit')
 def test_a_convoy_lets_a_robot_cross_that_cannot_follow():
     ways = [((7 - number, 0), (19 - number, 0)) for number in range(8)]
     fleet = Fleet(street(20) + [(9, y) for y in range(-4, 3)], [*ways, ((9, -4), (9, 2))])

@@ -3,6 +3,7 @@
 """The keeper's laws under any log at all, and its acts one by one."""
 
 from hypothesis import given, settings, strategies as st
+import pytest
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.types import first_seq
 from robot_swarm_orch.util.codec import pack, unpack
@@ -51,6 +52,7 @@ def fold(log):
     return keeper
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=150, deadline=None)
 @given(st.lists(acts, max_size=25))
 def test_a_node_has_one_owner_whatever_the_log_says(log):
@@ -73,12 +75,14 @@ def test_a_node_has_one_owner_whatever_the_log_says(log):
             last[number] = newest
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=80, deadline=None)
 @given(st.lists(acts, max_size=25))
 def test_equal_logs_give_equal_digests(log):
     assert fold(log).to_plain() == fold(log).to_plain()
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=80, deadline=None)
 @given(st.lists(acts, max_size=15), st.lists(acts, max_size=10))
 def test_a_restored_copy_goes_on_like_the_original(before, after):

@@ -77,6 +77,7 @@ def pushes(monkeypatch):
     return len(told)
 
 
+@pytest.mark.tier('commit')
 def test_robots_that_would_meet_head_on_pass_each_other_without_being_pushed(monkeypatch):
     assert pushes(monkeypatch) == 0
     monkeypatch.setattr(Navigator, 'revised', lambda self, now_s, body, track, given: track.nodes)
@@ -95,7 +96,7 @@ def haunted(monkeypatch):
     return fleet
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_robot_changes_its_mind_only_when_it_has_got_nearer_and_so_arrives(monkeypatch):
     fleet, way, left_s = haunted(monkeypatch), LookAhead.way, []
 
@@ -110,7 +111,7 @@ def test_a_robot_changes_its_mind_only_when_it_has_got_nearer_and_so_arrives(mon
     assert all(before - after > 2.0 for before, after in zip(left_s, left_s[1:]))
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatch):
     fleet, sideways = haunted(monkeypatch), set()
     fleet.until(lambda: fleet.world.x[0] > 3.0)
@@ -127,6 +128,7 @@ def test_no_better_way_leads_over_streets_that_were_blocked_meanwhile(monkeypatc
     assert len(sideways) > LONG + 10 and not sideways & shut
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('thinks_again', [True, False])
 def test_who_stands_in_a_queue_that_moves_takes_a_way_that_is_better(monkeypatch, thinks_again):
     fleet = Fleet(street(12) + street(12, 1), [((0, 0), (11, 0))], against_cost_s=0.01)
@@ -174,6 +176,7 @@ def test_a_better_way_adds_no_doorway():
                                        planner.ways_out(0, 0.0), 0.0), 'though it is quicker'
 
 
+@pytest.mark.tier('commit')
 def test_what_a_robot_holds_stays_part_of_its_way(monkeypatch):
     fleet, revised, changes = haunted(monkeypatch), Navigator.revised, []
 

@@ -4,12 +4,15 @@
 
 from itertools import cycle, pairwise
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
+
+pytestmark = pytest.mark.tier('commit')
 
 LANE = load_site({'nodes': {f'n{i}': [2 * i, 0] for i in range(30)},
                   'edges': [[f'n{i}', f'n{i + 1}'] for i in range(29)]})

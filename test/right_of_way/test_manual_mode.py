@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Robots that people drive by hand, with real agents and a real coordinator."""
 
+import pytest
 from robot_swarm_orch.types import EmergencyStop, Mode, Motion, Takeover
 from test_pauses import Ring
 
@@ -34,6 +35,7 @@ class Hall(Ring):
         assert abs(self.x_m() - x_m) < 0.2
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_was_driven_to_another_node_is_kept_clear_and_goes_on_from_there():
     hall = Hall()
     hall.take_over()

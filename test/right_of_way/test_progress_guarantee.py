@@ -125,6 +125,7 @@ def test_the_solver_answers_on_one_way_roadmaps():
     assert check_solver(plain_cases((3, 4), one_way_graphs), most=12) > 1500
 
 
+@pytest.mark.tier('rotation')
 def test_the_solver_answers_with_close_lanes_areas_robot_types_and_doors():
     assert check_solver(restricted_cases(range(40)), most=8) > 600
 

@@ -270,6 +270,7 @@ def test_the_schedule_keeps_the_drop_while_the_pick_command_is_under_way(step_s,
     assert detained and all(detained)
 
 
+@pytest.mark.tier('commit')
 def test_the_parts_of_a_split_inspection_are_allocated_under_a_schedule():
     result = run(robots={'r001': {'at': 'n1'}, 'r002': {'at': 'n5'}},
                  coordinator={'inspect_places_max': 1},

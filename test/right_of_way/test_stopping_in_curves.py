@@ -15,6 +15,7 @@ SITE = {'nodes': {'a': [0, 0], 'b': [3, 0], 'c': [6, 0], 'd': [9, 0], 'e': [6, -
         'places': {'goal': ['station', 'e']}}
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('fault, at_s', [('disconnect', 4.45), ('disconnect', 4.75),
                                          ('kill', 5.2), ('kill', 5.5)])
 def test_it_is_still_inside_its_reserved_nodes(fault, at_s):
@@ -25,6 +26,7 @@ def test_it_is_still_inside_its_reserved_nodes(fault, at_s):
     assert result.passed, result.summary()
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('at_s', [2.2, 2.4])
 def test_a_lane_for_smaller_robots_needs_only_their_clearance(at_s):
     site = {'footprint_radius_m': 0.6, 'pose_error_m': 0.1,

@@ -4,6 +4,7 @@
 
 import random
 
+import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
@@ -14,6 +15,7 @@ from robot_swarm_orch.site import load_site
 SIDE = 5
 
 
+@pytest.mark.tier('commit')
 def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
     site, rng = load_site({
         'nodes': {f'{c},{r}': [1.75 * c, 1.75 * r] for c in range(SIDE) for r in range(SIDE)},

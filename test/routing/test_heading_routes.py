@@ -57,6 +57,7 @@ def brute_force_s(start, goal, declared, no_turn, along=None):
     return inf
 
 
+@pytest.mark.tier('commit')
 def test_routes_keep_to_the_rules_and_are_the_quickest_that_do():
     accepted = 0
     for seed in range(150):

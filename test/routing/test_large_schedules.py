@@ -18,6 +18,8 @@ from robot_swarm_orch.routing.schedule.schedule import Schedule
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
 from robot_swarm_orch.site import load_site
 
+pytestmark = pytest.mark.tier('commit')
+
 SIDE, ROBOTS = 32, 80
 
 

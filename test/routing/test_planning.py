@@ -172,6 +172,7 @@ def test_tables_are_kept_and_bounded(warehouse):
     assert planner.table(3) is not first
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(5))
 def test_routes_by_load_are_cheapest_whichever_search_finds_them(seed):
     site, rng = grid(6), random.Random(seed)

@@ -146,6 +146,7 @@ walks = st.lists(st.lists(st.integers(0, SIDE * SIDE + 3), max_size=20).map(tupl
 nodes = st.integers(0, SIDE * SIDE - 1)
 
 
+@pytest.mark.tier('commit')
 @given(walks, st.lists(nodes, min_size=2, max_size=2, unique=True), st.floats(-60.0, 60.0),
        st.sets(st.sampled_from(sorted(DIRECTED.site.against)), max_size=30))
 @settings(max_examples=150, deadline=None)
@@ -159,6 +160,7 @@ def test_whatever_is_told_a_way_is_found_just_if_there_is_one_and_is_legal(ways,
                for edge in zip(found, found[1:]))
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(nodes, min_size=2, max_size=2, unique=True), st.sampled_from((0.0, pi / 2)))
 @settings(deadline=None)
 def test_alone_on_open_streets_a_robot_finds_a_way_as_quick_as_the_table(ends, yaw):

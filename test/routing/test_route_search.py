@@ -66,6 +66,7 @@ def check_same(site, seed, count):
         assert np.array_equal(*costs), f'seed {seed}: to {goal}'
 
 
+@pytest.mark.tier('commit')
 def test_both_searches_agree_on_the_warehouse_to_the_last_bit(warehouse):
     check_same(warehouse, 1, 30)
 

@@ -404,6 +404,7 @@ def test_a_plan_depends_neither_on_cached_tables_nor_on_numba(monkeypatch):
     assert all(np.array_equal(plan(*case).steps, made.steps) for case, made in zip(cases, plans))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('budget', [0, 1, 3, 9])
 def test_a_plan_can_be_driven_however_early_the_time_runs_out(budget):
     for seed in range(8):

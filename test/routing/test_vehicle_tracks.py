@@ -63,6 +63,7 @@ def test_the_simulated_tracker_measures_only_forklifts():
     assert found == (TrackedVehicle('forklift_2', 2.0, 0.0, 0.0, 2.0, 0.6),)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('traffic, is_tracked', [
     ('alone', False), ('alone', True), ('queue', True)])
 def test_robots_avoid_a_parked_forklift_unseen_only_if_it_is_tracked(traffic, is_tracked):

@@ -3,8 +3,10 @@
 """The web UI names its own controls where the CLI names an option."""
 
 import pytest
-from robot_swarm_orch.order_sheets.preview import for_page
-from robot_swarm_orch.sheets.file_options import OptionHint
+
+pytest.importorskip('fastapi', reason='fastapi is not installed')
+from robot_swarm_orch.order_sheets.preview import for_page  # noqa: E402
+from robot_swarm_orch.sheets.file_options import OptionHint  # noqa: E402
 
 
 @pytest.mark.parametrize('row', OptionHint.codes(), ids=repr)

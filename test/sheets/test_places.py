@@ -58,6 +58,7 @@ def test_places_are_added_however_the_site_file_is_written(add, tmp_path, change
     assert status == 0 and set(load_site(out).places) - set(load_site(site).places) == {'010'}
 
 
+@pytest.mark.tier('commit')
 def test_a_site_made_of_measures_is_written_out(add):
     site = load_site(CONFIG / 'site.yaml')
     free = next(name for number, name in enumerate(site.node_names)

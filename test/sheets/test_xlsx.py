@@ -150,6 +150,7 @@ names = st.text(st.characters(codec='utf-8', exclude_categories=('C', 'Z')) | st
         lambda text: text and ';' not in text and text not in '-\N{EN DASH}\N{EM DASH}')
 
 
+@pytest.mark.tier('commit')
 @given(names)
 @example("'=1")
 @example("''+1")
@@ -170,6 +171,7 @@ orders = st.builds(
     not_before_s=st.sampled_from([0.0, 1_800_000_000.0]))
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=25, deadline=None)
 @given(st.lists(orders, min_size=1, max_size=4, unique_by=lambda order: order.order_id),
        st.sampled_from(['.csv', '.xlsx']))

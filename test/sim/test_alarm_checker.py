@@ -35,6 +35,7 @@ def takes_refuge_on_the_spot(monkeypatch):
     monkeypatch.setattr(evacuation, 'way_to_refuge', lambda floor, start: (start,))
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('plant, script, finding', [
     (ignores_alarms, {'alarm': 'drill'}, 'r1 works on order-1'),
     (forgets_the_area, {'alarm': {'text': 'smoke', 'area': 'right'}},

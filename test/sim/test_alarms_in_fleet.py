@@ -12,6 +12,8 @@ from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import written_out
 from robot_swarm_orch.types import Alarm, AlarmEnd
 
+pytestmark = pytest.mark.tier('commit')
+
 ROBOT = RobotConfig(scan_required=False, speed_mps=2.5, acceleration_mps2=2.0, brake_mps2=2.5)
 
 
@@ -81,7 +83,6 @@ class Fleet(Cluster):
         return self.judges.violations()
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', (1, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(2, 8))))
 def test_escape_routes_get_clear_though_words_are_lost_and_the_leader_dies(seed, capsys):

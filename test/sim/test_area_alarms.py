@@ -80,7 +80,7 @@ def told(run, command):
     return answers[0]
 
 
-@pytest.mark.tier('commit', only='upper')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('site, area', [(hall(), 'east'), (house(), 'upper')],
                          ids=['east', 'upper'])
 def test_work_goes_on_outside_and_waits_inside_without_a_time_out(site, area):
@@ -131,6 +131,7 @@ def test_two_alarms_outlast_their_leader_and_end_one_by_one():
     assert 20 < ended_s['middle'] < 70 < ended_s['east']
 
 
+@pytest.mark.tier('commit')
 def test_the_alarm_follows_site_changes_and_covers_all_if_its_area_is_gone():
     wider = hall(areas={'east': {'nodes': ['a4', 'b4', 'a5', 'a6', 'a7', 'b5', 'b6', 'b7']}})
     run = run_of(hall(), events=[smoke(1, 'east'), {'at_s': 3, 'change_site': wider},

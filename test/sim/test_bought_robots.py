@@ -62,6 +62,7 @@ def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
     assert len(done) > len(before) and not fleet.stuck(40.0)
 
 
+@pytest.mark.tier('commit')
 def test_the_judge_sees_a_vehicle_that_drives_beyond_its_base():
     """A bad case: it drives on after its last released node, into others' ways."""
     fleet = MixedCluster(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), 5, 1, OPTIONS,

@@ -18,6 +18,7 @@ NEGLECTED = {
     'orders': [{'order_id': 'o1', 'kind': 'go', 'drop': 'east', 'at_s': 2}]}
 
 
+@pytest.mark.tier('commit')
 def test_every_seed_has_a_mixed_fleet_of_which_a_part_dies_for_good():
     for seed in range(1, 17):
         scenario = load_scenario(generate_breakdowns(seed).scenario)
@@ -30,6 +31,7 @@ def test_every_seed_has_a_mixed_fleet_of_which_a_part_dies_for_good():
     assert generate_breakdowns(1) == generate_breakdowns(1)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.tier('rotation', but='^[12]]')
 @pytest.mark.parametrize('seed', [
     *range(1, 9), 120, 131, 186, 551, 608, 996,  # each family, and the seeds that found faults
@@ -40,6 +42,7 @@ def test_the_fleet_works_around_breakdowns(seed):
     assert outcome.record.counts['deaths']
 
 
+@pytest.mark.tier('commit')
 def test_a_failed_seed_is_reported_saved_and_not_run_again(monkeypatch, tmp_path, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(breakdown_trial, 'generate_breakdowns',

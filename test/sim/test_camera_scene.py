@@ -9,6 +9,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from suite_skips import skip_without
 
 SCENE = Path(__file__).resolve().parents[2] / 'examples' / 'scenarios' / 'person_in_aisle.yaml'
 
@@ -20,6 +21,7 @@ def first_robot_alone(camera):
 
 
 def test_with_its_camera_the_robot_stops_short_of_the_person():
+    skip_without('onnxruntime')
     try:
         result = first_robot_alone(camera=True)
     except NoPicture as error:
@@ -28,6 +30,7 @@ def test_with_its_camera_the_robot_stops_short_of_the_person():
     assert 'r001 stops' in result.summary() and 'synthetic images' in result.summary()
 
 
+@pytest.mark.tier('commit')
 def test_without_its_camera_the_robot_hits_the_person():
     assert 'r001 touches person 1' in first_robot_alone(camera=False).violations[0]
 

@@ -117,6 +117,7 @@ def test_a_holdup_needs_a_real_cause(waits_for, obstructed, time_s, is_held_up):
     assert Holdups(world, time_s, (), obstructed, waits_for).is_held_up(0) == is_held_up
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('reports_age', [True, False])
 def test_a_fleet_whose_reports_never_age_reacts_late(monkeypatch, reports_age):
     if not reports_age:

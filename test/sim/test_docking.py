@@ -18,6 +18,8 @@ from robot_swarm_orch.sim.verification.trial import ROBOT
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop, Mode, Motion, Order, OrderKind, OrderState, Pause
 
+pytestmark = pytest.mark.tier('commit')
+
 DRAWING = {
     'nodes': {'p': [0, 0], 'm': [3, 0], 's': [3, 3], 'd': [6, 0], 'u': [0, 5], 'v': [6, 5]},
     'edges': [['p', 'm'], ['m', 's'], ['m', 'd'], ['p', 'u'], ['u', 'v']],
@@ -120,7 +122,6 @@ def test_a_robot_is_stopped_at_the_edge_of_its_space():
     assert 3.5 < fleet.cluster.world.y[0] < 3.65 and 'pick_started' not in fleet.events
 
 
-@pytest.mark.tier('commit')
 def test_a_lost_lease_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -167,7 +168,6 @@ def test_two_robots_share_the_same_docks():
     assert not cluster.judges.violations()
 
 
-@pytest.mark.tier('commit')
 def test_a_pause_cancels_the_maneuver():
     fleet = Fleet()
     fleet.until('dock_started')
@@ -178,7 +178,6 @@ def test_a_pause_cancels_the_maneuver():
     assert fleet.finish().state == OrderState.DONE
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('event', [
     'dock_started', pytest.param('undock_started', marks=pytest.mark.tier('rotation'))])
 def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
@@ -195,7 +194,6 @@ def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
     assert fleet.completed()[-len(ONCE):] == ONCE
 
 
-@pytest.mark.tier('commit')
 @pytest.mark.parametrize('back_m', [0.0, 0.3])
 def test_a_takeover_halts_the_maneuver_and_the_robot_docks_anew_afterwards(back_m):
     fleet = Fleet()

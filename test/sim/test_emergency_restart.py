@@ -7,6 +7,8 @@ from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop
 
+pytestmark = pytest.mark.tier('commit')
+
 SITE = load_site({'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}})
 
 

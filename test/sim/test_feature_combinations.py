@@ -32,6 +32,7 @@ def test_seven_seeds_are_a_covering_array(array):
         assert len(set(values)) == 4 and values.count((True, True)) >= 2
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.tier('rotation', but='1')
 @pytest.mark.parametrize('seed', range(1, ROWS))
 def test_a_row_passes_under_faults_and_uses_its_features(seed):
@@ -41,6 +42,7 @@ def test_a_row_passes_under_faults_and_uses_its_features(seed):
         features_of(seed))
 
 
+@pytest.mark.tier('commit')
 def test_a_feature_that_no_robot_uses_is_not_covered():
     row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations'))
     order = {'order_id': 'o', 'kind': 'go', 'robot': 'small1', 'drop': 'charger_1'}
@@ -49,6 +51,7 @@ def test_a_feature_that_no_robot_uses_is_not_covered():
     assert (record.failure, record.covered) == ('', [])
 
 
+@pytest.mark.tier('commit')
 def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
     used = replace(RECORD, features=('lift', 'door'), covered=['lift + door'])
     unused = replace(RECORD, features=('vda5050', 'free_zone', 'groups'), covered=[])
@@ -60,7 +63,7 @@ def test_the_table_counts_passed_seeds_and_gives_the_reason_of_a_refusal():
     assert lines[-1] == '1 of 91 pairs covered, each in at least 2 seeds; 1 refused'
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_the_product_refuses_only_vehicles_in_free_zones_or_with_lidars():
     assert [name for name, pair in PAIRS.items() if refusal_of(pair)] == [
         'vda5050 + free_zone', 'vda5050 + lidars']
@@ -98,7 +101,7 @@ def test_the_plant_loads_for_a_whole_shift():
     assert scenario.duration_s == 8 * 3600 and scenario.script.orders[-1].at_s > 7.75 * 3600
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_the_plant_works_through_a_site_change_an_alarm_and_a_dead_robot(monkeypatch):
     monkeypatch.chdir(PLANT)
     shift = yaml.safe_load(Path('shift.yaml').read_text())

@@ -135,6 +135,7 @@ def test_pause_step_and_play_are_reported_and_only_the_world_advances_the_physic
     shows(user, False, world.time_s)
 
 
+@pytest.mark.tier('rotation')
 def test_a_pause_from_elsewhere_is_displayed_and_changes_no_trajectory(world, user):
     expected = drive(world, 1.0)
     world.reset()
@@ -177,6 +178,7 @@ def test_a_reset_in_gazebo_freezes_the_robots_until_the_world_is_reset(world, us
     assert world.bodies._gazebo._server is process and world.poll_controls() == Requests()
 
 
+@pytest.mark.tier('rotation')
 def test_robots_continue_from_where_they_were_if_a_reset_is_ignored(world, user):
     drive(world, 2.0)
     x = world.x[0]

@@ -42,6 +42,7 @@ def vertices(visual):
     return vertices_of(visual.findtext('geometry/mesh/uri')) @ where[:3, :3].T + where[:3, 3]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('name', ['site', 'two_floors_site', 'free_zone_site', 'camera_site'])
 def test_no_scenery_stands_where_robots_drive_and_the_camera_sees_all_robots(name, tmp_path):
     site = load_site(CONFIG / f'{name}.yaml')
@@ -69,6 +70,7 @@ def test_the_opening_view_has_a_small_fleet_whole_and_part_of_a_large_one(count,
     assert count_in_view(robots, (*eye, 0.0, pitch, yaw)) >= expected
 
 
+@pytest.mark.tier('commit')
 def test_detail_adds_no_collisions_and_no_entity_per_place(tmp_path):
     site = load_site(CONFIG / 'site.yaml')
     world = generated(site, tmp_path, 100)

@@ -17,6 +17,8 @@ from robot_swarm_orch.maps.wall_boxes import wall_boxes
 from robot_swarm_orch.site import load_site
 import yaml
 
+pytestmark = pytest.mark.tier('commit')
+
 ROOT = Path(__file__).resolve().parents[2]
 SMALL = {'nodes': {'a': [0, 0], 'b': [4, 0]}, 'edges': [['a', 'b']],
          'places': {'<shelf> & "desk"': ['station', 'a'], 'here': ['parking', 'b']}}
@@ -45,7 +47,6 @@ def sites(folder):
             ROOT / 'config' / 'free_zone_site.yaml', ROOT / 'config' / 'two_floors_site.yaml']
 
 
-@pytest.mark.tier('commit')
 def test_worlds_of_seven_sites_are_valid_sdformat(tmp_path):
     command = checker()
     for site in sites(tmp_path):

@@ -36,26 +36,27 @@ def visits(*script, **keys):
     return [(one.robot, run.fleet.statuses[one.order_id].reason) for one in result.orders]
 
 
-@pytest.mark.tier('commit', only='order1')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('order', [{'kind': 'go'}, {'kind': 'act', 'action': 'scan'}])
 def test_the_nearest_robot_goes_to_the_nearest_place(order):
     assert visits([{**order, 'drop': 'docks'}], robots={'r2': {'at': 'p6'}, 'r1': {'at': 'p1'}}
                   ) == [('r1', 'visit at S')]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_place_serves_one_order_at_a_time():
     found = visits([{'kind': 'go', 'drop': 'docks'}] * 3,
                    robots={'r1': {'at': 'p0'}, 'r2': {'at': 'p1'}})
     assert {reason for _, reason in found[:2]} == {'visit at S', 'visit at T'}
 
 
+@pytest.mark.tier('commit')
 def test_another_place_is_chosen_when_the_first_is_blocked():
     assert visits([{'kind': 'go', 'drop': 'docks', 'robot': 'r1'}], [{'at_s': 3, 'block': 'S'}]
                   ) == [('r1', 'visit at T')]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_an_order_waits_while_no_place_can_be_reached():
     assert visits([{'kind': 'go', 'drop': 'docks', 'robot': 'r1'}],
                   [{'at_s': 3, 'block': 'S'}, {'at_s': 3, 'block': 'T', 'for_s': 10}],
@@ -63,6 +64,7 @@ def test_an_order_waits_while_no_place_can_be_reached():
                   ) == [('r1', 'visit at T')]
 
 
+@pytest.mark.tier('commit')
 def test_a_sequence_parks_where_no_other_robot_is():
     legs = [{'kind': 'go', 'drop': 'docks'}, {'kind': 'park', 'drop': 'east'}]
     assert visits([{'kind': 'sequence', 'legs': legs, 'robot': 'r1'}],
@@ -95,7 +97,7 @@ def test_a_cluster_with_an_earlier_release_rejects_what_that_cannot_apply():
     assert run.fleet.statuses['g'].state == OrderState.REFUSED
 
 
-@pytest.mark.tier('commit', but='events0')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('events', [
     [], [{'at_s': 50, 'alarm': 'smoke', 'for_s': 90}], [{'at_s': 55, 'kill': 'c1', 'for_s': 10}]])
 def test_a_paused_schedule_skips_its_orders_and_does_not_make_them_up(events):

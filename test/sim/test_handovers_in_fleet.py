@@ -11,6 +11,8 @@ from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
+pytestmark = pytest.mark.tier('commit')
+
 PLAIN = load_site({'warehouse': WAREHOUSE})
 SHELF, (DESK, OTHER) = PLAIN.storage[0], PLAIN.stations[:2]
 SITE = load_site({'warehouse': WAREHOUSE, 'devices': {
@@ -59,7 +61,7 @@ def test_a_load_for_a_conveyor_that_does_not_get_ready_goes_to_the_alternate():
     assert [place for _, place, _ in floor.happened] == [SHELF, OTHER, OTHER]
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_without_an_alternate_it_is_put_back_and_the_conveyor_named():
     floor = Floor()
     floor.belt.faults.sticks_until_s = 1e9

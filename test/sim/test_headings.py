@@ -66,6 +66,7 @@ def test_a_live_change_keeps_the_rules_and_cannot_trap_a_robot():
     assert next_drawing(now, load_site({**AISLE, **NO_TURN}).source).nodes == (0, 1, 4, 5)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('rules, start', [(NO_TURN, 'd'), ({**BACKWARDS, **EAST}, 'a')])
 def test_a_robot_keeps_to_the_rules(rules, start):
     result = run(rules, start)

@@ -17,6 +17,7 @@ HANGS = [(TickPoint.READ, 5.0)]
 PUBLISHES_LATE_AND_HANGS = [(TickPoint.DECIDED, 0.08), *HANGS]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('from_gap_m', [1.7, 1.3])
 @pytest.mark.parametrize('delays', [HANGS, PUBLISHES_LATE_AND_HANGS], ids=['hangs', 'late'])
 @pytest.mark.parametrize('is_polygon', [False, True])

@@ -96,13 +96,14 @@ def overshoot_m(delays, from_stamp=False, config=DEFAULT):
     return cluster.world.x[0] - 10.0
 
 
+@pytest.mark.tier('commit')
 def test_without_the_fix_a_late_velocity_restarts_the_watchdog(monkeypatch):
     without_the_fix(monkeypatch)
     assert overshoot_m({}) < DEFAULT.position_error_m
     assert overshoot_m({TickPoint.DECIDED: 0.35}) > 0.35
 
 
-@pytest.mark.tier('commit', but='(READ|CHECKED)-default')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('config', [DEFAULT, AGILE, HEAVY], ids=['default', 'agile', 'heavy'])
 @pytest.mark.parametrize('point', [TickPoint.READ, TickPoint.DECIDED, TickPoint.CHECKED,
                                    TickPoint.PUBLISHED])
@@ -111,7 +112,7 @@ def test_a_delay_at_any_point_leaves_the_stopping_distance(point, config):
         assert overshoot_m({point: delay_s}, config=config) < config.position_error_m, delay_s
 
 
-@pytest.mark.tier('commit', but='default')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('config', [DEFAULT, AGILE], ids=['default', 'agile'])
 def test_a_watchdog_that_counts_from_the_stamp_bounds_the_harm_of_delays_around_a_publish(config):
     bound_m = overshoot_m({}, config=config) + config.brake_mps2 * config.watchdog_s ** 2 / 4.0
@@ -122,6 +123,7 @@ def test_a_watchdog_that_counts_from_the_stamp_bounds_the_harm_of_delays_around_
     assert overshoot_m(delays, False, config) > 0.35
 
 
+@pytest.mark.tier('commit')
 def test_a_velocity_that_was_stuck_while_being_published_is_reported():
     cluster = fleet(LANE, 1, 1, orders=False)
     send_to_goal(cluster)
@@ -135,6 +137,7 @@ def test_a_velocity_that_was_stuck_while_being_published_is_reported():
     assert cluster.world.x[0] == pytest.approx(10.0, abs=0.05)
 
 
+@pytest.mark.tier('commit')
 def test_a_process_that_is_always_a_little_late_still_drives_at_full_speed():
     cluster = fleet(LANE, 1, 1, orders=False)
     cluster.robots['r001'].delays = lambda point: 0.06 * (point == TickPoint.DECIDED)

@@ -57,23 +57,24 @@ def fault(action, target='r001'):
     return [{'at_s': CRUISES_S, 'for_s': 3, action: target}]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('profile', PROFILES)
-@pytest.mark.tier('commit', but='lds02')
 def test_a_healthy_lidar_never_stops_a_robot_with_the_right_parameters(profile):
     result, speeds = drive(profile)
     assert result.passed, result.summary()
     assert min(np.trim_zeros(speeds())) > 0.0
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('profile', ['lds01', 'lds02', 'urg04', 'rplidar_a1_posts'])
 def test_quirks_hold_a_robot_whose_parameters_do_not_state_them(profile):
     _, speeds = drive(profile, lidar_parameters={}, duration_s=8)
     assert np.median(speeds(CRUISES_S)) == 0.0
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('action', FAULTS)
 @pytest.mark.parametrize('profile', PROFILES)
-@pytest.mark.tier('commit', but='lds02-cover_lidar')
 def test_a_failed_lidar_stops_the_robot_until_it_is_repaired(profile, action):
     result, speeds = drive(profile, events=fault(action), duration_s=9)
     assert not result.violations
@@ -87,9 +88,9 @@ def test_a_cover_that_reads_as_inf_is_missed_unless_stated_and_the_checker_finds
     assert 'without a working lidar (covered)' in result.violations[0]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('action', FAULTS)
 @pytest.mark.parametrize('position, drives_on', [('front_left', False), ('rear_right', True)])
-@pytest.mark.tier('commit', but='rear_right-True-unplug_lidar')
 def test_a_lidar_that_fails_blinds_only_what_it_alone_covers(position, drives_on, action):
     result, speeds = drive(CORNERS, site=FORKLIFT, events=fault(action, f'r001 {position}'))
     assert result.passed, result.summary()
@@ -97,6 +98,7 @@ def test_a_lidar_that_fails_blinds_only_what_it_alone_covers(position, drives_on
     assert min(during) > 0.5 if drives_on else max(during) == 0.0
 
 
+@pytest.mark.tier('commit')
 def test_a_forklift_that_cannot_see_one_side_does_not_turn_and_says_why():
     site = {**FORKLIFT, 'nodes': {'n0': [0, 0], 'n1': [3, 0], 'n12': [3, 3]},
             'edges': [['n0', 'n1'], ['n1', 'n12']], 'racks': AISLE['racks'][1:] + [[6, 0, 7, 6]]}
@@ -148,6 +150,7 @@ def test_scans_come_at_the_rate_of_the_lidar(profile, scans):
     assert count == scans
 
 
+@pytest.mark.tier('commit')
 def test_verify_draws_profiles_and_faults():
     seed = next(seed for seed in range(1, 22) if 'lidars' in features_of(seed))
     script = load_scenario(generate_combination(seed, features_of(seed)).scenario).script

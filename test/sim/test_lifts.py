@@ -57,6 +57,7 @@ def test_robots_take_the_other_lift_while_one_is_out_of_order():
     assert cluster.judges.violations() == []
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_whose_program_starts_anew_in_the_cabin_rides_on():
     cluster = Cluster(house({'lift': 1}), 1, 1, OPTIONS)
     lift = cluster.doors.lifts['lift']

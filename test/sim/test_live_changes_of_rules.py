@@ -178,6 +178,7 @@ def test_a_forklift_works_in_a_new_free_zone():
     run_through({}, with_zone(), {'FL1': 'P'}, GO, {'kind': 'move', 'pick': 'pad', 'drop': 'S'})
 
 
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('before, after, robots', [
     (with_zone(), {**with_zone(), **DOCK}, {'FL1': 'P', 'r1': 'bay'}),
     (with_zone(), with_zone(3.0), {'FL1': 'P', 'FL2': 'bay'}),
@@ -193,6 +194,7 @@ def test_the_fleet_works_on_through_a_change(before, after, robots):
     run_through(before, after, robots, GO, MOVE)
 
 
+@pytest.mark.tier('rotation')
 def test_forklifts_and_round_robots_share_a_free_zone():
     zone = with_zone()
     zone['places']['pad2'] = ['station', 'yard', 4.5, 9.5]

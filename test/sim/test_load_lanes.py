@@ -58,6 +58,7 @@ def test_a_storage_place_that_no_load_can_leave_is_named(site, cause):
         load_site({**site, 'places': {**OPEN['places'], 'G': ['storage', 'gap']}})
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('site', (NARROW, DECLARED), ids=('narrow', 'declared'))
 def test_a_robot_takes_the_short_cut_empty_and_the_long_way_loaded(site):
     result = fetch(site)
@@ -65,11 +66,13 @@ def test_a_robot_takes_the_short_cut_empty_and_the_long_way_loaded(site):
     assert result.driven_m == pytest.approx(8.0 + 20.0, abs=1.0)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_carries_its_load_through_the_short_cut_is_caught(monkeypatch):
     monkeypatch.setattr('robot_swarm_orch.edge.tick.state.is_empty', lambda inputs: True)
     assert 'carries a load along gap -> w' in fetch(DECLARED, duration_s=40).summary()
 
 
+@pytest.mark.tier('commit')
 def test_a_loaded_robot_takes_a_refuge_that_it_can_reach():
     site = {**OPEN, 'nodes': {**OPEN['nodes'], 'near': [4, -2]},
             'edges': [*OPEN['edges'], ['gap', 'near']], 'empty_only': [{'along': ['gap', 'near']}],
@@ -87,6 +90,7 @@ def test_a_lif_export_names_the_lanes():
     assert sum('loadRestriction' in edge['vehicleTypeEdgeProperties'][0] for edge in edges) == 2
 
 
+@pytest.mark.tier('commit')
 def test_an_order_waits_while_its_load_has_no_way():
     result = fetch(NARROW, duration_s=20, events=[{'at_s': 0, 'block': 'nw'}])
     assert result.driven_m < 0.1

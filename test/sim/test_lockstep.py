@@ -15,6 +15,7 @@ SHUTTLE = {
     'orders': [{'kind': 'move', 'pick': 'west', 'drop': 'east'}] * 3}
 
 
+@pytest.mark.tier('commit')
 def test_lockstep_adds_no_tick_to_a_round_trip():
     """These orders take over 20 round trips, so that would cost over 2 s."""
     fine, lockstep = (run_scenario(load_scenario({**SHUTTLE, 'step_s': step_s}))
@@ -23,6 +24,7 @@ def test_lockstep_adds_no_tick_to_a_round_trip():
     assert lockstep.time_s < fine.time_s + 0.5
 
 
+@pytest.mark.tier('commit')
 def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order(monkeypatch):
     scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
     sparing, full = Run(scenario), Run(scenario)
@@ -33,6 +35,7 @@ def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order(monkeyp
     assert sparing.fleet.agent_ticks < 0.8 * full.fleet.agent_ticks
 
 
+@pytest.mark.tier('commit')
 def test_longer_rests_delay_no_order_either():
     scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
     longer, usual = Run(scenario), Run(scenario)
@@ -54,6 +57,7 @@ def test_the_default_step_is_fine_where_timing_matters(keys, step_s):
     assert load_scenario({**SHUTTLE, **keys}).script.options.step_s == step_s
 
 
+@pytest.mark.tier('commit')
 def test_robots_do_the_same_phase_by_phase_as_one_after_another():
     scenario = load_scenario({
         'site': {'warehouse': {'columns': 6, 'blocks': 1}}, 'robots': 3, 'duration_s': 15,

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """When nobody receives the leader any more, robots stop only if a second election is needed."""
 
+import pytest
 from robot_swarm_orch.raft import Role
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.site import load_site
@@ -37,6 +38,7 @@ def mute_leader(seed, stall_s=0.0):
     return cluster.replicas[min(others)].raft.term - term, min(left_s), left_s[-1] > 0.0
 
 
+@pytest.mark.tier('commit')
 def test_one_election_replaces_it_within_the_lease():
     for seed in range(5):
         terms, left_s, _ = mute_leader(seed)

@@ -163,6 +163,7 @@ def test_a_repeated_order_is_done_at_its_moment_and_the_next_one_waits_for_its_o
     assert not floor.replica.state.live and not floor.cluster.judges.violations()
 
 
+@pytest.mark.tier('rotation')
 def test_a_repeated_inspection_that_is_split_goes_on_the_next_day():
     floor = Floor(inspect_places_max=2)
     floor.submit(Order('tour', 't', OrderKind.INSPECT, '', '', places=SHELVES[:4],

@@ -68,6 +68,7 @@ def test_nobody_walks_through_a_rack_or_a_wall():
     assert -1.5 < min(sides_m) < -1.2 and 1.0 < max(sides_m) < 1.2
 
 
+@pytest.mark.tier('commit')
 def test_a_seed_gives_the_same_day_again_also_after_a_reset():
     world = busy_world(1)
     first = history(world)
@@ -75,6 +76,7 @@ def test_a_seed_gives_the_same_day_again_also_after_a_reset():
     assert first == history(world) != history(busy_world(2))
 
 
+@pytest.mark.tier('commit')
 def test_nobody_walks_into_a_robot_that_stands_in_the_lane():
     gaps_m = [np.hypot(one.x_m - 8.0, one.y_m) - one.radius_m - 0.75
               for things in history(busy_world(1), 120) for one in things]
@@ -106,6 +108,7 @@ def test_lidars_see_circles_and_polygons_alike_with_and_without_numba(monkeypatc
     assert np.isfinite(ranges).any() and np.array_equal(ranges, lidar.ranges(*scene))
 
 
+@pytest.mark.tier('commit')
 def test_one_setting_turns_the_day_and_the_lidars_on():
     study = make_study({**LINE, 'places': {**LINE['places'], 'rack': ['storage', 'n8']}},
                        SizingSettings(rate=10.0, ordinary_day=1.0))
@@ -133,6 +136,7 @@ def test_a_wrong_setting_is_rejected(keys, message):
         load_scenario({**ERRAND, **keys})
 
 
+@pytest.mark.tier('commit')
 def test_a_path_follower_delivers_a_load_round_corners():
     result = run_scenario(load_scenario({
         'site': hall_site('loop'), 'robots': {'r1': {'at': 'parking_0_2', 'path_follower': True}},

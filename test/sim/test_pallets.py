@@ -98,6 +98,7 @@ def test_what_is_said_about_a_pick_in_doubt_is_done_on_the_floor(event, spot):
     assert pallets.labeled('P').spot.name == spot and ledger.stock == pallets.stock
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('events, reader, vda5050', [
     (SWAP[:1], 'none', False), (SWAP, 'before_pick', False), (SWAP, 'after_pick', False),
     (SWAP, 'before_pick', True), (SWAP, 'after_pick', True)])
@@ -110,6 +111,7 @@ def test_after_an_unreported_move_guided_recovery_gets_the_right_pallet_shipped(
     assert ledger.stock == pallets.stock and not ledger.differences
 
 
+@pytest.mark.tier('commit')
 def test_a_pallet_that_is_in_the_way_of_a_drop_gets_its_true_record():
     result, pallets, ledger = run([{'move_pallet': {'from': 'rack_b', 'to': 'rack_c'}}],
                                   [move('store', 'rack_a', 'rack_c', alternates=['rack_b'])])
@@ -117,6 +119,7 @@ def test_a_pallet_that_is_in_the_way_of_a_drop_gets_its_true_record():
     assert ledger.stock == pallets.stock == {'rack_b': 'P', 'rack_c': 'Q'}
 
 
+@pytest.mark.tier('commit')
 def test_a_pallet_that_was_taken_off_its_robot_is_found_and_shipped():
     result, pallets, ledger = run([{'at_s': 5, 'move_pallet': {'from': 'r1', 'to': 'rack_c'}}],
                                   [SHIP])
@@ -125,6 +128,7 @@ def test_a_pallet_that_was_taken_off_its_robot_is_found_and_shipped():
     assert pallets.labeled('P').spot == Spot('dock_1') and ledger.stock == pallets.stock
 
 
+@pytest.mark.tier('commit')
 def test_a_removed_slot_takes_an_unrecorded_pallet_with_it():
     result, pallets, ledger = run([{'move_pallet': {'to': 'rack_c', 'load_id': 'X'}},
                                    {'at_s': 1, 'change_site': hall(without=['rack_c'])}],
@@ -140,6 +144,7 @@ def test_a_fleet_that_ignores_its_stock_fails_the_scenario(monkeypatch):
     assert 'told to pick Q for ship at rack_a, where the fleet records P' in result.violations[0]
 
 
+@pytest.mark.tier('commit')
 def test_a_wrong_delivery_that_nobody_could_notice_passes_and_is_listed():
     result, _, _ = run(SWAP, [SHIP], expect=[{'pallet': 'Q', 'at': 'dock_1'}])
     summary, document = result.summary(), result.to_dict()

@@ -13,6 +13,7 @@ SLOW = {'head_on_long_lanes', 'lift_opposite_ways_in_area', 'long_patrol', 'shor
         'narrow_aisles', 'stuck_dispenser', 'person_in_aisle'}
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.tier('rotation', but='dead_robot|forklift')
 @pytest.mark.parametrize('path', [
     pytest.param(path, id=path.stem, marks=[pytest.mark.tier('rotation')] * (path.stem in SLOW))

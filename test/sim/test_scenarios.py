@@ -104,6 +104,7 @@ def slots(value):
             yield from slots(value[key])
 
 
+@pytest.mark.tier('commit')
 def test_a_value_of_the_wrong_type_anywhere_is_a_config_error(monkeypatch):
     tour = load_scenario(TOUR)
     monkeypatch.setattr('robot_swarm_orch.sim.scenarios.parse_sites.load_site',
@@ -173,6 +174,7 @@ def test_each_robot_has_its_own_speed_size_and_battery():
     assert 0.95 - result.robots[1].battery > 50 * (0.95 - result.robots[0].battery) > 0.0
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('vda5050', (False, True))
 def test_orders_of_every_kind_are_done_without_a_false_alarm(vda5050):
     there, back = ({'kind': 'move', 'pick': pick, 'drop': drop}
@@ -201,6 +203,7 @@ def test_an_event_holds_an_order_up_until_it_is_undone(event, plain):
     assert [(one.time_s, one.rejection) for one in result.events] == [(0.1, ''), (4.1, '')]
 
 
+@pytest.mark.tier('commit')
 def test_the_fleet_drives_on_when_the_leader_of_three_is_killed(plain):
     """The first kill waits for the election; commands and orders reach the successor."""
     result = run(coordinators=3, events=[{'kill': 'leader'}, {'at_s': 0.2, 'pause': 'r1'},
@@ -222,6 +225,7 @@ def test_a_charger_and_a_dispenser_work_only_after_their_repair():
     assert result.passed and 2.0 < charges_s < 3.0 < picks_s and says_s < 3.0
 
 
+@pytest.mark.tier('commit')
 def test_a_cancelled_order_need_not_be_done_and_a_rejected_command_is_reported():
     result = run(orders=[GO, {**GO, 'order_id': 'next', 'at_s': 1}],
                  events=[{'at_s': 0.5, 'cancel': 'go'}, {'at_s': 15, 'kill': 'r1'}])
@@ -303,6 +307,7 @@ def test_the_command_prints_json_and_saves_a_file_that_replays_the_run(tmp_path,
     assert json.loads(capsys.readouterr().out) == printed
 
 
+@pytest.mark.tier('commit')
 def test_the_command_draws_a_failed_run(tmp_path, capsys):
     pytest.importorskip('matplotlib')
     assert simulate(tmp_path, '--picture', tmp_path / 'run.svg', duration_s=1, name='$5 $^',

@@ -34,6 +34,7 @@ def trace():
     return fleet.judges.digest, fleet.world.battery.tolist(), fleet.world.truth.driven_m
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_does_the_same_without_numba_and_without_shortcuts(monkeypatch):
     fast = trace()
     monkeypatch.setattr(scanner, 'IS_COMPILED', False)

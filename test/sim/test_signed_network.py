@@ -20,6 +20,7 @@ ERRAND = {
                {'at_s': 6, 'for_s': 1, 'stop': 'fleet'}]}
 
 
+@pytest.mark.tier('commit')
 def test_a_signed_fleet_works_through_restarts_and_a_stop():
     result = run_scenario(load_scenario(ERRAND))
     assert result.passed and not result.events_skipped, result.summary()

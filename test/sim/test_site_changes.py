@@ -73,6 +73,7 @@ def test_a_fleet_goes_over_to_a_changed_site_while_it_works(seed):
     assert all(place in robot.agent.site.places for robot in cluster.robots.values())
 
 
+@pytest.mark.tier('commit')
 def test_robots_that_are_too_large_for_a_changed_site_do_not_go_over():
     cluster = Cluster(SITE, 2, 1)
     cluster.run(5.0)

@@ -5,6 +5,7 @@
 import json
 from random import Random
 
+import pytest
 from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.context import Context
@@ -44,6 +45,7 @@ def new_context():
     return Context(CoordinatorConfig(), FIRST, RobotConfig(), Random(1), None, (), *[None] * 6)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_obeys_the_second_of_two_new_speed_limits():
     run = Run(load_scenario({
         'site': lane(1.5), 'robots': {'r1': {'at': 'A'}}, 'duration_s': 14, 'step_s': 0.05,

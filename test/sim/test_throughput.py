@@ -13,17 +13,19 @@ FLEET = ['--site', str(Path(__file__).parents[2] / 'config' / 'site.yaml'), '--r
 CHEAP = [*FLEET, '--coordinators', '1', '--no-lasers']
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_a_fleet_without_lasers_and_with_one_coordinator_does_orders(capsys):
     assert throughput.main([*CHEAP, '--duration', '200', '--settle', '0']) == 0
     assert int(re.search(r'orders/h (\d+)', capsys.readouterr().out)[1]) > 0
 
 
+@pytest.mark.tier('commit')
 def test_a_run_that_ends_before_it_has_settled_says_so(capsys):
     assert throughput.main([*FLEET, '--duration', '5', '--settle', '5']) == 0
     assert 'not counted' in capsys.readouterr().out
 
 
+@pytest.mark.tier('commit')
 def test_a_run_fails_and_names_the_robots_that_stand_for_want_of_a_leader(capsys, monkeypatch):
     monkeypatch.setattr(Cluster.stuck, '__defaults__', (10.0,))
     assert throughput.main([*CHEAP, '--duration', '30', '--kill-leader-at', '10']) == 1

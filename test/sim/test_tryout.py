@@ -18,6 +18,7 @@ NARROW = load_site({
                'park_1': ['parking', 'p'], 'park_2': ['parking', 'q']}})
 
 
+@pytest.mark.tier('commit')
 def test_a_hall_says_what_it_does_an_hour_and_where_robots_wait():
     told = list(try_out(NARROW, 2, duration_s=400.0, settle_s=40.0))
     assert [one.time_s for one in told[:3]] == pytest.approx([10.0, 20.0, 30.0])

@@ -68,18 +68,20 @@ def test_a_route_out_of_the_aisle_pays_for_reversing():
         start, -0.5 * pi, goal)
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('site', (AISLE, ROUND), ids=('polygon', 'round'))
 def test_a_robot_drives_through_forwards_in_both_directions(site):
     assert drive(site, {'FL1': 'SW'}, [{'kind': 'move', 'pick': 'NE', 'drop': 'SE'}]) > -0.01
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('site', (AISLE, ROUND), ids=('polygon', 'round'))
 @pytest.mark.parametrize('start, pick, drop', (('SW', 'A1', 'SE'), ('NW', 'A2', 'NE')))
 def test_a_robot_backs_out_at_the_end_where_it_came_in(site, start, pick, drop):
     assert drive(site, {'FL1': start}, [{'kind': 'move', 'pick': pick, 'drop': drop}]) < -0.2
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 @pytest.mark.parametrize('site', (AISLE, ROUND), ids=('polygon', 'round'))
 def test_robots_that_meet_in_the_aisle_get_past_each_other_and_scheduled_ones_do_not_meet(site):
     work = site, {'FL1': 'SW', 'FL2': 'NW'}, [

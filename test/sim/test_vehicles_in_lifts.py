@@ -47,6 +47,7 @@ def is_riding(fleet):
     return lift.ridden > 0.5 and hypot(*(lift.stops[lift.at] - at)) < 0.3
 
 
+@pytest.mark.tier('commit')
 def test_a_vehicle_delivers_upstairs_although_the_adapter_restarts_during_the_ride():
     fleet = fleet_of(1, ('r001',))
     fleet.run(200.0, until=lambda: is_riding(fleet))

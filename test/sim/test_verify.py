@@ -111,6 +111,7 @@ def test_faults_keep_to_their_options():
                    if fault.kind.startswith('freeze'))
 
 
+@pytest.mark.tier('commit')
 def test_every_kind_of_fault_has_somebody_who_does_it():
     run = Run(Trial(1, 2))
     assert all(hasattr(run.operator if kind in run.injector.handlers else run.injector, '_' + kind)

@@ -50,6 +50,7 @@ def test_a_call_button_pressed_without_a_leader_places_one_order():
     assert [name for name in run.fleet.statuses if name != 'parts'] == ['more_parts-2']
 
 
+@pytest.mark.tier('commit')
 def test_a_repeated_confirmation_does_not_end_the_next_wait_at_the_same_place():
     leg = {'kind': 'go', 'drop': 'station_01', 'confirm': {}}
     run = run_of([{'order_id': 'o', 'kind': 'sequence', 'legs': [leg, leg]}])

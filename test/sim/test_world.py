@@ -181,6 +181,7 @@ def test_an_inspection_takes_its_time_and_is_noted():
     assert [(h.kind, h.place) for h in made.drain() if h.place] == [('inspect', 'shelf')]
 
 
+@pytest.mark.tier('commit')
 def test_charging_fills_the_battery_and_driving_empties_it():
     made = world(drive_hours=0.01, charge_hours=0.01)
     before = made.battery[0]

@@ -73,6 +73,7 @@ def taking(seconds):
     return lambda: seconds
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('speed, cost_s', [
     (1.0, 0.03), (0.5, 0.03), (2.0, 0.02), (1.0, 0.25), (1.0, 2.0), (inf, 0.04)])
 def test_time_runs_as_fast_as_asked_and_as_the_slowest_process_allows(speed, cost_s):
@@ -96,6 +97,7 @@ def test_no_tick_is_later_than_its_slack_whatever_it_costs(seed):
         assert len(process.late_s) > 20 and max(process.late_s) <= SLACK_S + 1e-9
 
 
+@pytest.mark.tier('commit')
 def test_a_pause_stops_time_for_as_long_as_it_lasts_and_a_step_advances_it_exactly():
     fleet = Fleet([taking(0.01)])
     fleet.run(1.0)
@@ -141,6 +143,7 @@ def test_a_process_on_another_machine_is_given_up_after_a_timeout():
     assert pacer.drop_dead(rules.REMOTE_TIMEOUT_S + 0.1, 1.0, lambda pid: False) == ['far']
 
 
+@pytest.mark.tier('commit')
 def test_time_is_no_faster_than_real_time_while_a_process_restarts():
     fleet = Fleet([taking(0.001), taking(0.001)], 4.0)
     fleet.run(8.0)

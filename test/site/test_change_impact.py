@@ -70,6 +70,7 @@ def least_gaps_m():
             yield point_segment_m(centers, np.array(NODES[start]), np.array(end)).min()
 
 
+@pytest.mark.tier('commit')
 def test_no_new_lane_comes_within_the_clearance_of_an_unaffected_robot(monkeypatch):
     gaps_m = list(least_gaps_m())
     assert len(gaps_m) >= 10 and min(gaps_m) > 1.7 - 1e-5

@@ -32,6 +32,7 @@ def drawn(*edges, **more):
     return {'nodes': {'a': [0, 0], 'b': [6, 6]}, 'edges': list(edges), **more}
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=30, deadline=None, derandomize=True)
 @given(st.floats(2.0, 15.0), st.floats(1.0, 3.1), st.sampled_from((1, -1)))
 def test_the_way_is_as_far_from_an_arc_as_the_site_says(radius, angle, side):

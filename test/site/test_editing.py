@@ -94,6 +94,7 @@ def test_a_node_with_a_new_name_keeps_its_line():
         '- [gate, b, oneway]     # never the other way: the ramp', '- [d, gate]']
 
 
+@pytest.mark.tier('commit')
 def test_a_warehouse_of_measures_is_written_out_below_what_people_said_of_the_rest():
     text = (CONFIG / 'site.yaml').read_text('utf-8')
     drawing = written_out(drawing_in(text))
@@ -125,6 +126,7 @@ drawings = st.fixed_dictionaries({
             names, min_size=1)}, optional={'robots_max': st.integers(1, 9)}))})
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=150, deadline=None)
 @given(drawings, drawings, st.booleans())
 def test_any_drawing_goes_into_the_file_of_any_other_one(first, second, is_by_hand):

@@ -43,6 +43,7 @@ def holds(locks, releases, arc, along):
             if n == arc[1] or along < releases[arc][n]}
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=120, deadline=None)
 @given(drawings())
 def test_robots_that_let_go_as_early_as_allowed_never_touch(drawing):
@@ -65,6 +66,7 @@ def test_robots_that_let_go_as_early_as_allowed_never_touch(drawing):
                 break
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=60, deadline=None)
 @given(drawings())
 def test_everything_but_the_end_is_let_go_by_the_end(drawing):
@@ -76,6 +78,7 @@ def test_everything_but_the_end_is_let_go_by_the_end(drawing):
         assert all(0.0 <= s <= length + 1e-9 for s in at.values())
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=60, deadline=None)
 @given(drawings())
 def test_a_robot_at_rest_is_clear_of_every_segment_that_does_not_lock_its_node(drawing):

@@ -80,6 +80,7 @@ def test_a_footprint_that_is_no_polygon_is_rejected(footprint):
         _two_lanes(1.3, footprint)
 
 
+@pytest.mark.tier('commit')
 def test_true_bodies_with_disjoint_reservations_never_touch():
     site, rng, bodies = _two_lanes(1.3), Random(1), []
     roadmap = Roadmap(site)
@@ -188,6 +189,7 @@ def test_docking_at_a_no_turn_node_needs_room_for_the_outline_only():
         load_site({**drawing, 'docking': {'S': {'margin_m': 0.1}}})
 
 
+@pytest.mark.tier('commit')
 def test_a_forklift_that_faces_back_between_nodes_reverses():
     run = Run(load_scenario({
         'site': {'robots': {'forklift': {'names': 'FL*', 'footprint': rectangle(1.6, 0.8)}},
@@ -307,6 +309,7 @@ def test_a_polygon_that_stands_beside_its_node_sets_off(has_plugin, yaw_rad, err
     assert _x_after_order(fleet, 25.0) > 3.9
 
 
+@pytest.mark.tier('commit')
 def test_a_polygon_reverses_all_the_way_out_of_an_obstructed_one_way_lane():
     nodes = {**{f'n{x}': [x, 0] for x in range(0, 13, 2)}, 'up': [2, 4], 'on': [12, 4]}
     fleet = ScenarioFleet(load_scenario({

@@ -40,6 +40,7 @@ def test_who_is_in_a_hurry_drives_round_a_slow_street():
     assert e in Planner(site, RobotConfig()).route(a, 0.0, c)
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_keeps_to_the_limit_from_its_first_metre_on():
     cluster = Cluster(load_site(HALL), 1, 1, ClusterOptions(orders=False))
     cluster.run(5.0)

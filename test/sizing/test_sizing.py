@@ -120,6 +120,7 @@ def study_of(tmp_path, rows, **settings):
                       str(path))
 
 
+@pytest.mark.tier('commit')
 def test_the_busiest_hour_of_a_file_is_replayed_and_storage_never_fills(tmp_path):
     study = study_of(tmp_path, [f'docks,rack,2026-03-02 {time}' for time in (
         '06:00', '09:50', '09:50', '10:40', '14:00')])

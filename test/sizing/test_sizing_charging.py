@@ -45,7 +45,7 @@ def test_one_slow_charger_limits_how_many_robots_work():
     assert 0.6 / 0.8 <= scarce.working <= 0.6 / 0.7
 
 
-@pytest.mark.tier('commit')
+@pytest.mark.tier('rotation')
 def test_orders_wait_while_the_only_robot_charges():
     one = study(battery_h=0.1)
     one = replace(one, demand=replace(one.demand, listed=(('rack', 'dock'),) * 6,

@@ -8,6 +8,7 @@ from math import inf
 from pathlib import Path
 from random import Random
 
+import pytest
 from robot_swarm_orch.cli.monitor.standstills import optional_record, robots_at, StopLines
 from robot_swarm_orch.coordinator.standstills.store import NAME
 from robot_swarm_orch.coordinator.standstills.writer import Retention, StandstillWriter
@@ -123,6 +124,7 @@ def test_a_clock_that_is_weeks_ahead_leaves_the_last_30_days_alone():
         assert everything(one) == stops
 
 
+@pytest.mark.tier('commit')
 def test_the_default_size_holds_100_robots_and_a_full_record_drops_its_oldest_stops():
     """Each robot stops 120 times an hour, as the manual assumes."""
     stops, default = drawn(100 * 120, 3_600_000, (4000,)), Retention()

@@ -47,6 +47,7 @@ def deliver(latch, wire, act):
     return latch.by
 
 
+@pytest.mark.tier('commit')
 def test_a_fleet_release_leaves_the_own_stop_of_a_robot_on_release_0_1(first):
     old, new = (first.latch.StopLatch(), first.wire.Wire('hall')), (StopLatch(), WIRE)
     deliver(*old, EmergencyStop('technician', 7, True, 'repair'))

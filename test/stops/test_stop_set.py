@@ -110,6 +110,7 @@ def test_a_late_or_misdated_unnamed_release_ends_only_the_stops_of_its_source(ah
     assert sources(*stops, unnamed(received_ns=NOW_NS - int(1e9 * ahead_s))) == remain
 
 
+@pytest.mark.tier('commit')
 def test_a_panel_whose_clock_stands_can_release_its_own_stop():
     stops = StopSet()
     for act in (*[stop('plc', 1)] * 600, unnamed('plc', 2, sent_ns=NOW_NS, received_ns=1)):

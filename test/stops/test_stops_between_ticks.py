@@ -17,7 +17,7 @@ from robot_swarm_orch.msg import EmergencyStop, StopState  # noqa: E402
 from robot_swarm_orch.nodes.edge_node import EdgeNode  # noqa: E402
 from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX  # noqa: E402
 
-pytestmark = pytest.mark.dds
+pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 
 ON_A_ROBOT = ['-r', 'edge:__ns:=/r001']
 SIMULATED = ['-p', 'robots:=[r001]', '-p', 'frame_groups:=[r001]']

@@ -33,6 +33,7 @@ def stopped(cluster):
     return [name for name, robot in cluster.robots.items() if robot.agent and robot.agent.latch.by]
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('receiver, has_leader', [('r002', True), ('r002', False), ('c3', True)])
 def test_a_stop_that_reaches_one_receiver_stops_all_robots(cluster, receiver, has_leader):
     for name in () if has_leader else list(cluster.replicas):
@@ -42,6 +43,7 @@ def test_a_stop_that_reaches_one_receiver_stops_all_robots(cluster, receiver, ha
     assert stopped(cluster) == list(cluster.robots)
 
 
+@pytest.mark.tier('commit')
 def test_coordinators_keep_a_stop_across_a_restart_for_robots_that_were_off(cluster):
     for name in cluster.robots:
         cluster.kill_robot(name)
@@ -55,6 +57,7 @@ def test_coordinators_keep_a_stop_across_a_restart_for_robots_that_were_off(clus
     assert stopped(cluster) == ['r001'] and abs(cluster.world.v).max() == 0.0
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_never_receives_the_stop_gets_no_lease(cluster):
     cluster.robots['r001'].agent.latch.hear = lambda act: False
     cluster.stops.publish(cluster.now_s, STOP)
@@ -63,6 +66,7 @@ def test_a_robot_that_never_receives_the_stop_gets_no_lease(cluster):
     assert abs(cluster.world.v).max() == 0.0
 
 
+@pytest.mark.tier('commit')
 def test_a_robot_that_was_off_during_the_release_neither_stays_stopped_nor_stops_others(cluster):
     cluster.stops.publish(cluster.now_s, STOP)
     cluster.run(1.0)
@@ -75,6 +79,7 @@ def test_a_robot_that_was_off_during_the_release_neither_stays_stopped_nor_stops
     assert stopped(cluster) == []
 
 
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('first_s, again_s', [(-60, -36), (0, -86_400), (-60, -60)])
 def test_a_restarted_panel_stops_the_fleet_whatever_its_clock_shows(cluster, first_s, again_s):
     def at(offset_s):
@@ -93,6 +98,7 @@ def test_a_restarted_panel_stops_the_fleet_whatever_its_clock_shows(cluster, fir
     assert stopped(cluster) == list(cluster.robots) and abs(cluster.world.v).max() == 0.0
 
 
+@pytest.mark.tier('commit')
 def test_the_stop_of_one_robot_is_not_relayed(cluster):
     cluster.stops.publish(cluster.now_s, STOP, 'r002')
     cluster.run(3.0)
@@ -173,6 +179,7 @@ def test_swarm_verify_stops_and_releases_a_fleet_under_faults():
     assert outcome.violations == [] and outcome.stop_acts > 3 and outcome.orders_done > 0
 
 
+@pytest.mark.tier('commit')
 def test_swarm_verify_finds_a_robot_that_ignores_a_restarted_panel(monkeypatch):
     apply = StopSet.apply
     monkeypatch.setattr(StopSet, 'apply', lambda stops, act: apply(stops, replace(

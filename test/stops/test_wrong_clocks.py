@@ -21,6 +21,8 @@ from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import EmergencyStop
 
+pytestmark = pytest.mark.tier('commit')
+
 ROBOTS, COORDINATORS = ('r1', 'r2'), ('c1', 'c2')
 EPOCH_NS, DAY_NS = 1_800_000_000 * 10 ** 9, 86_400 * 10 ** 9
 TICK_S, ACTIVE_TICKS, DELAY_MAX_S, HISTORY = 0.1, 60, 2.0, 16

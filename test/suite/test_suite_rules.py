@@ -213,6 +213,13 @@ def test_a_run_without_tests_fails_with_a_status_that_colcon_does_not_ignore(run
     assert status == pytest.ExitCode.USAGE_ERROR and 'No test was collected' in output, output
 
 
+def test_processes_of_tests_cache_their_bytecode_although_colcon_forbids_it(run, monkeypatch):
+    monkeypatch.setenv('PYTHONDONTWRITEBYTECODE', '1')
+    status, output = run(
+        test_a='import os\ndef test_it(): assert "PYTHONDONTWRITEBYTECODE" not in os.environ')
+    assert status == 0, output
+
+
 def test_a_seed_gives_one_order_within_each_file(run):
     def order(*arguments):
         return re.findall(r'test/.*::.*', run('--co', *arguments, test_a=TIERS, test_b=TIERS)[1])

@@ -5,6 +5,7 @@
 from random import Random
 
 from hypothesis import given, strategies as st
+import pytest
 from robot_swarm_orch.util.breaker import Breaker, Circuit
 
 PAUSE_S, FAILURES, LONGEST = 3.0, 3, 20
@@ -64,6 +65,7 @@ def test_robots_that_failed_together_do_not_try_again_together():
     assert len({round(wait_s(*failed(FAILURES, seed=seed)), 1) for seed in range(9)}) > 4
 
 
+@pytest.mark.tier('commit')
 @given(st.lists(st.tuples(st.floats(0.0, 20.0), st.booleans()), max_size=40))
 def test_it_always_lets_a_try_through_in_the_end(story):
     breaker, now_s = careful(3), 0.0

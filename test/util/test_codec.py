@@ -40,6 +40,7 @@ values = st.builds(
     st.floats(allow_nan=False))
 
 
+@pytest.mark.tier('commit')
 @given(values)
 def test_a_value_comes_back_equal_and_encodes_to_the_same_bytes_again(value):
     data = codec.pack(value)
@@ -56,6 +57,7 @@ def test_arbitrary_bytes_are_refused_or_decoded_but_never_crash(data):
         pass
 
 
+@pytest.mark.tier('commit')
 @given(values, st.data())
 def test_truncated_bytes_are_refused(value, data):
     whole = codec.pack(value)

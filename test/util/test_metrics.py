@@ -20,6 +20,7 @@ def filled(values):
     return histogram
 
 
+@pytest.mark.tier('commit')
 @given(VALUES, st.floats(0.0, 1.0))
 @settings(max_examples=200, deadline=None)
 def test_a_quantile_is_right_to_two_per_cent(values, fraction):
@@ -29,6 +30,7 @@ def test_a_quantile_is_right_to_two_per_cent(values, fraction):
     assert abs(filled(values).quantile(fraction) - exact) <= 0.02 * exact
 
 
+@pytest.mark.tier('commit')
 @given(VALUES, VALUES)
 @settings(max_examples=100, deadline=None)
 def test_merging_is_the_same_as_counting_everything_in_one_place(one, two):
@@ -101,6 +103,7 @@ def test_counters_of_processes_add_up_and_sort_by_prefix():
     assert with_prefix(merged(parts).counters, 'stops.') == {'LEASE': 3}
 
 
+@pytest.mark.tier('commit')
 @given(VALUES, VALUES)
 @settings(max_examples=100, deadline=None)
 def test_what_came_after_an_earlier_state_is_what_was_observed_since(before, after):

@@ -26,12 +26,14 @@ def nested(leaves, keys=TEXTS):
         keys, inner, max_size=3), max_leaves=6)
 
 
+@pytest.mark.tier('commit')
 @settings(deadline=None)
 @given(nested(TEXTS))
 def test_names_that_a_program_wrote_are_read_as_they_were(names):
     assert parse(yaml.safe_dump(names), str) == names
 
 
+@pytest.mark.tier('commit')
 @settings(deadline=None)
 @given(nested(st.none() | st.booleans() | st.integers() | st.floats(allow_nan=False),
               st.text('aeno:_-.~#', max_size=6)))  # 08 is a number to people, and text to YAML

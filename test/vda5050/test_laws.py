@@ -3,6 +3,7 @@
 """Laws of released nodes, whatever becomes of the messages: lost, doubled, late, overtaken."""
 
 from hypothesis import given, settings, strategies as st
+import pytest
 from robot_swarm_orch.vda5050.released_base import Action, QUIET_S, Released, Stop
 from robot_swarm_orch.vda5050.state import ActionState, State
 
@@ -38,6 +39,7 @@ class Robot:
                      '', 1.0, False, 'NONE', False, False, ())
 
 
+@pytest.mark.tier('commit')
 @settings(max_examples=300)
 @given(st.lists(st.tuples(
     st.sampled_from(['grow', 'say', 'hear', 'drive', 'tell', 'read', 'read', 'cancel']),

@@ -167,6 +167,7 @@ def test_a_vehicle_that_has_long_stood_silent_sets_out_at_once():
     assert rig.speed_mps > 0.2 and not rig.robot_side.paused
 
 
+@pytest.mark.tier('commit')
 def test_an_emergency_stop_pauses_the_vehicle_until_it_is_released():
     rig = driving(joined())
     rig.tick(stops=(EmergencyStop('panel', 1, True),))
@@ -274,6 +275,7 @@ def test_a_vehicle_that_keeps_an_old_order_stands_and_is_named_until_it_is_rid_o
     assert rig.run(60.0, lambda: rig.has(Outcome.DONE)) < 60.0, words(rig)
 
 
+@pytest.mark.tier('commit')
 def test_a_refused_order_is_named_and_followed_by_another_one_after_a_pause():
     rig = joined()
     rig.robot_side.faults.refuses = 'noRouteError'

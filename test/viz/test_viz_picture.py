@@ -28,6 +28,7 @@ def blobs(path, color, tolerance=12):
             if stat[cv2.CC_STAT_AREA] > 50]
 
 
+@pytest.mark.tier('commit')
 def test_a_picture_shows_each_robot_where_it_is(tmp_path):
     scene = Scene(SITE)
     for number, at in enumerate('abdfh'):
@@ -48,6 +49,7 @@ def test_a_picture_shows_each_robot_where_it_is(tmp_path):
     assert np.array(found) == pytest.approx(np.array(expected), abs=0.11)
 
 
+@pytest.mark.tier('commit')
 def test_every_kind_of_shape_can_be_drawn(tmp_path):
     color = (0.8, 0.1, 0.1, 1.0)
     line = ((0.0, 0.0, 0.1), (2.0, 0.0, 0.1))

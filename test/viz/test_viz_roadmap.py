@@ -38,6 +38,7 @@ def test_the_map_covers_the_site_in_whole_cells():
     assert 0.0 <= columns * 0.3 - (x1 - x0) < 0.3 and 0.0 <= rows * 0.3 - (y1 - y0) < 0.3
 
 
+@pytest.mark.tier('commit')
 def test_the_area_of_the_demo_warehouses_racks_is_theirs():
     """Within what a cell's rounding allows."""
     site = load_site(default_site_file())
