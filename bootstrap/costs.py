@@ -16,7 +16,7 @@ from typing import DefaultDict, Mapping
 COSTS_FILE = Path('test/suite/costs.tsv')
 HEADER = '# Seconds for each test file and rotating test: ./swarm test --full --record-costs\n'
 UNLISTED_S = 1.0
-UNLISTED_ROTATING_S = 20.0
+UNLISTED_ROTATING_S = 30.0
 
 
 def read_costs(root: Path) -> DefaultDict[str, float]:

@@ -95,6 +95,7 @@ sys.exit(main(sys.argv[1:]))
 """
 
 
+@pytest.mark.tier('rotation')
 @pytest.mark.dds
 @pytest.mark.real_time
 def test_a_lost_stop_misses_the_limit(tmp_path):

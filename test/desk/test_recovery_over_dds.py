@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 import pytest
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
-pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds]
 LOAD_AT, ROBOT_AT = 'storage_02_1_02', 'storage_03_1_03'
 LAPTOP, PHONE = ({'width': width, 'height': 768} for width in (1366, 390))
 _TAP_WHEN_THE_PLAN_APPEARS = """(form) => new MutationObserver((_, observer) => {
@@ -107,7 +107,6 @@ def test_an_operator_recovers_robot_and_load_in_the_browser(page, new_fleet):
     assert not [one for one in page.complaints if 'Failed to load resource' not in one]
 
 
-@pytest.mark.tier('rotation')
 def test_the_command_line_does_the_same(new_fleet):
     floor = FailingFloor(new_fleet, robots=1)
     fleet = floor.fleet

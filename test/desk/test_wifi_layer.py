@@ -15,7 +15,7 @@ from playwright.sync_api import expect  # noqa: E402
 from robot_swarm_orch import bringup  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 
-pytestmark = [pytest.mark.dds, pytest.mark.tier('commit')]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds]
 
 # The robot is parked at (2, -2); this point is beside it, inside the mark of a long gap.
 _IS_MARKED = """() => {

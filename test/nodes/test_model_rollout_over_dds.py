@@ -20,7 +20,7 @@ from robot_swarm_orch.security.file_signatures import sign  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 from sensor_msgs.msg import Image  # noqa: E402
 
-pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds]
 ROBOTS = ('r001', 'r002')
 
 

@@ -10,7 +10,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('fastapi', reason='fastapi is not installed; see requirements/python.txt')
 
-pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds]
 
 SOON_S = 2.0
 

@@ -4,7 +4,7 @@
 
 import pytest
 
-pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
+pytestmark = [pytest.mark.tier('rotation'), pytest.mark.dds]
 
 LIST = 'From;To;Priority\nshelf;desk;200\nshelf;desk;\n'
 

@@ -59,6 +59,7 @@ def test_failover(tmp_path):
     assert report['failover_s'] > 0.0 and report['safe_stop_s_max'] is not None
 
 
+@pytest.mark.tier('rotation')
 def test_draw_a_site(tmp_path):
     """The demo warehouse stands in for the reader's drawing."""
     shutil.copy(ROOT / 'config' / 'site.yaml', tmp_path / 'my_site.yaml')
@@ -78,6 +79,7 @@ def test_from_a_map(tmp_path):
     assert read_report(tmp_path)['orders_accepted'] > 0
 
 
+@pytest.mark.tier('rotation')
 @needs_curl
 def test_http_orders(tmp_path):
     follow('http_orders', tmp_path)
