@@ -285,7 +285,6 @@ def frozen_while_acts_go_on(seed, keeps=True):
     return view.data, at_once
 
 
-@pytest.mark.tier('rotation')
 @settings(max_examples=40, deadline=None, suppress_health_check=[
     HealthCheck.function_scoped_fixture])
 @given(seed=seeds)
@@ -302,7 +301,6 @@ def test_without_keeping_what_is_about_to_change_a_snapshot_in_slices_would_be_w
     assert any(packed != at_once for packed, at_once in runs)
 
 
-@pytest.mark.tier('rotation')
 def test_these_walks_come_to_every_move_of_the_table(monkeypatch):
     """But for those that take hundreds of failures in a row."""
     seen, next_state = set(), saga.next_state

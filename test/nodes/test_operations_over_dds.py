@@ -123,7 +123,6 @@ def test_a_dead_coordinator_is_replaced_step_by_step(fleet, tmp_path, request):
     assert status == 0 and f'{dead} is not in the group' in said  # asked once more
 
 
-@pytest.mark.tier('rotation')
 def test_a_restored_backup_drives_again_once_its_robots_are_enrolled(tmp_path):
     """Three coordinators and two robots; all coordinators are lost but for one old copy."""
     fleet = Fleet(tmp_path, coordinators=VOTERS, simulation_time=False,

@@ -79,7 +79,6 @@ def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_
     assert abs(pressed[2] - calm[2]) <= 1 and pressed[3] > 0.95 * calm[3]
 
 
-@pytest.mark.tier('rotation')
 def test_loss_and_delay_cost_time_and_nothing_else():
     network = NetworkOptions(delay_s_mean=0.1, loss_ratio=0.3, duplicate_ratio=0.05,
                              resend_s=0.02)

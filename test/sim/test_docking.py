@@ -178,8 +178,7 @@ def test_a_pause_cancels_the_maneuver():
     assert fleet.finish().state == OrderState.DONE
 
 
-@pytest.mark.parametrize('event', [
-    'dock_started', pytest.param('undock_started', marks=pytest.mark.tier('rotation'))])
+@pytest.mark.parametrize('event', ['dock_started', 'undock_started'])
 def test_an_emergency_stop_halts_the_maneuver_until_it_is_released(event):
     fleet = Fleet()
     cluster = fleet.cluster

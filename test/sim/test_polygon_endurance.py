@@ -47,7 +47,7 @@ def _episode(seed):
             'world': {'pose_noise_m': 0.01}}
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_forklifts_work_under_faults_without_contact_and_within_their_headings():
     wanted_s, done_s = float(os.environ.get('POLYGON_ROBOT_SECONDS', 1)), 0.0
     for seed in count(int(os.environ.get('POLYGON_SEED', 1))):

@@ -60,7 +60,7 @@ def test_a_vehicle_delivers_upstairs_although_the_adapter_restarts_during_the_ri
     assert fleet.bought['r001'].robot.map_id == 'upper' and fleet.world.y[0] > 15.0
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('commit')
 def test_a_vehicle_that_keeps_its_map_stays_in_the_cabin_and_is_reported():
     fleet = fleet_of(1, ('r001',))
     fleet.bought['r001'].robot.obeys = False
@@ -88,7 +88,8 @@ def test_vehicles_of_all_versions_share_a_lift_with_a_native_robot_over_a_lossy_
     assert fleet.judges.violations() == []
 
 
-@pytest.mark.tier('rotation')
+@pytest.mark.tier('rotation', but='0')
+@pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', range(2))
 def test_no_vehicle_is_in_a_closing_lift_whatever_fails(seed):
     fleet = fleet_of(4, ('r001', 'r002', 'r003'), seed, (('north', 2), ('south', 0)), broker=LOSSY)

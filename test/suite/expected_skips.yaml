@@ -26,6 +26,12 @@
 - tests: test/deploy/*
   message: .ci/deploy --slow
   why: Building the image and booting the units take many minutes; .ci/run --full installs the tools.
+- tests: test/deploy/test_units_booted.py*
+  message: Debian 12's Python 3.11
+  why: The container runs the wheels of the checkout, which may use another Python.
+- tests: '*'
+  message: the service user cannot read this checkout or Python
+  why: A checkout or a Python in a private home folder cannot be run as the user fleet.
 
 # conda-forge has fewer packages for Arm.
 - tests: test/sim/*
@@ -41,7 +47,7 @@
   message: root
   when: not root
   why: Only root can install packages, start containers and change the owners of files.
-- tests: test/bringup/test_middleware_over_dds.py::*
+- tests: '*'
   message: no network namespaces
   when: not root
   why: Ubuntu 24.04 gives users no network namespace.
@@ -49,7 +55,3 @@
   message: no private tmpfs
   when: not root
   why: Full disks are small tmpfs mounts, and Ubuntu 24.04 gives users no mount namespace.
-- tests: test/benchmarks/test_bench_network.py*
-  message: no network namespaces
-  when: not root
-  why: Ubuntu 24.04 gives users no network namespace.

@@ -39,7 +39,8 @@ def test_other():
 NEVER_ROTATE = (
     'raft/*.py', 'stops/*.py', 'security/*.py', 'link/*.py', 'interfaces/*.py', 'package/*.py',
     '*/test_*safety*.py', '*/test_authority*.py', '*/test_*_limits.py', '*/test_late_processes.py',
-    '*/test_inputs_that_fail.py', '*/test_l*_upgrade*.py', '*/test_earlier_*.py')
+    '*/test_inputs_that_fail.py', '*/test_l*_upgrade*.py', '*/test_earlier_*.py',
+    '*/test_order_laws.py')
 PASSES = 'def test_it(): pass\n'
 TIERS = """
 import pytest
