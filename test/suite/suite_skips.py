@@ -74,8 +74,8 @@ class SkipSummary:
         for reason, count in reasons.most_common():
             terminalreporter.line(f'{count:5}  {reason}')
         if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-            terminalreporter.line('No test was collected, so the run fails. Check the arguments, '
-                                  'and install what skipped files need.', red=True)
+            remedy = 'See the reasons above' if reasons else 'Check the paths, -k and -m'
+            terminalreporter.line(f'No test was collected, so the run fails. {remedy}.', red=True)
 
 
 @dataclass(frozen=True)
