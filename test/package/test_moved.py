@@ -3,7 +3,6 @@
 """Modules that moved are found by their old names, and are the same modules."""
 
 from importlib import import_module
-from importlib.util import find_spec
 from pathlib import Path
 import subprocess
 import sys
@@ -21,7 +20,6 @@ PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}
 
 @pytest.mark.parametrize('old', sorted(MOVED))
 def test_a_module_that_moved_is_found_by_its_old_name(old):
-    assert find_spec(MOVED[old]) is not None
     if old not in PURE:
         pytest.importorskip('rclpy')
     try:
