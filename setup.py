@@ -30,8 +30,8 @@ setup(
     name=NAME,
     version='0.3.0',  # as in package.xml; catkin_prepare_release writes both
     packages=find_packages(str(ROOT), include=[NAME, f'{NAME}.*']),
-    package_data={NAME: ['py.typed', 'models/*', 'desk/*.*', 'desk/*/*',
-                         'description/*.urdf']},
+    package_data={NAME: ['py.typed', 'perception/models/*', 'gateway/desk/*.*',
+                         'gateway/desk/*/*', 'site/description/*.urdf']},
     data_files=[
         ('share/ament_index/resource_index/packages', [f'resource/{NAME}']),
         (f'share/{NAME}', ['CHANGELOG.rst', 'LICENSE', 'README.md', 'package.xml']),
@@ -86,5 +86,6 @@ setup(
             f'viz_node = {NAME}.nodes.viz_node:main',
             f'viz_picture = {NAME}.nodes.viz_picture:main',
         ],
+        f'{NAME}.simulation': [f'relays = {NAME}.nodes.virtual.fleet:FleetRelays'],
     },
 )

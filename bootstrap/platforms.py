@@ -37,7 +37,7 @@ ROOT = Path(__file__).resolve().parents[1]
 CACHE = Path(os.environ.get('SWARM_CACHE') or ROOT / '.swarm').resolve()
 REQUIREMENTS = ROOT / 'requirements'
 TESTS = ('test/platforms/small_fleet.py', 'test/package/test_old_pyjwt.py',
-         'test/link/test_sessions.py')
+         'test/network/link/test_sessions.py')
 _table = util_module('dependencies')
 # All but Numba, Ray and training, which are large and run on no robot.
 _PACKAGES = _table.needed_for(*_table.FULL, *set(_table.extras()) - {'planner', 'ray', 'training'})

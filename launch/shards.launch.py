@@ -4,8 +4,8 @@
 
 from dataclasses import replace
 
-from robot_swarm_orch.bringup.shards import read_shards
 from robot_swarm_orch.nodes.launch_actions import data_dir_of, described, file_of, ORDERS, truth_of
+from robot_swarm_orch.operations.bringup.shards import read_shards
 
 ARGUMENTS = {
     'shards_file': ('', 'file that lists the sites (shards), see config/shards.yaml'),

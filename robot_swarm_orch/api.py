@@ -20,18 +20,18 @@ from typing import (
     Union)
 from urllib.parse import urlsplit
 
-from robot_swarm_orch.client.errors import (
-    ClientError, EventsLost, NotAuthorized, OrderIdReused, OrderNotFound, Overloaded, Rejected,
-    Unavailable, WaitTimeout)
-from robot_swarm_orch.client.event_feed import Event, EventFeed, read_cursor
-from robot_swarm_orch.client.loop_thread import CLOSED, LoopThread
-from robot_swarm_orch.client.order_builder import new_order
-from robot_swarm_orch.client.order_calls import OrderCalls
-from robot_swarm_orch.client.transport import Transport
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm, wait_in
 from robot_swarm_orch.domain.orders import Leg, Order, OrderKind, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.network.client.errors import (
+    ClientError, EventsLost, NotAuthorized, OrderIdReused, OrderNotFound, Overloaded, Rejected,
+    Unavailable, WaitTimeout)
+from robot_swarm_orch.network.client.event_feed import Event, EventFeed, read_cursor
+from robot_swarm_orch.network.client.loop_thread import CLOSED, LoopThread
+from robot_swarm_orch.network.client.order_builder import new_order
+from robot_swarm_orch.network.client.order_calls import OrderCalls
+from robot_swarm_orch.network.client.transport import Transport
 from robot_swarm_orch.util.missing_packages import pip_install
 
 __all__ = [
@@ -178,7 +178,7 @@ class AsyncClient:
                 from robot_swarm_orch.nodes.client.ros_transport import RosTransport
                 return RosTransport(address.removeprefix(_ROS).rstrip('/'), keys=self._keys,
                                     domain_id=self._domain_id)
-            from robot_swarm_orch.client.http_transport import HttpTransport
+            from robot_swarm_orch.network.client.http_transport import HttpTransport
             return HttpTransport(self._addresses, self._token, self._tls)
         except ImportError as error:
             advice = ('source your ROS workspace, or run `eval "$(./swarm env)"` in a clone'

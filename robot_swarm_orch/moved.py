@@ -17,19 +17,32 @@ import warnings
 
 PACKAGE = 'robot_swarm_orch'
 _PACKAGES = {
-    'bench': 'benchmarks',
+    'bench': 'evaluation.benchmarks',
     'demo': 'evaluation.demo',
     'doors': 'devices',
     'edge.sight': 'perception.onboard',
-    'evaluation.bench': 'benchmarks',
-    'evaluation.bench.driving': 'benchmarks.driving',
-    'evaluation.bench.services': 'benchmarks.services',
+    'evaluation.bench': 'evaluation.benchmarks',
+    'evaluation.bench.driving': 'evaluation.benchmarks.driving',
+    'evaluation.bench.services': 'evaluation.benchmarks.services',
     'gateway.door': 'gateway.middleware',
     'nodes.doors': 'devices',
     'nodes.trials': 'evaluation.trials',
     'sim.judges': 'sim.checkers',
-    'studio': 'site_editor',
-    'trust': 'security',
+    'studio': 'gateway.site_editor',
+    'trust': 'network.security',
+}
+# New parent: the packages that became its sub-packages, with all their modules.
+_REGROUPED = {
+    'cli': 'provisioning',
+    'domain': 'simtime standstills stops',
+    'evaluation': 'benchmarks',
+    'gateway': 'order_sheets site_editor',
+    'integrations': 'sheets vda5050',
+    'network': 'client link security',
+    'operations': 'backups bringup commissioning incidents insight recorder telemetry viz',
+    'routing': 'capacity',
+    'sim': 'sizing',
+    'site': 'description',
 }
 _FLEET_BENCHMARKS = (
     'consensus_bench=consensus gateway_bench=gateway gateway_kill_bench=gateway_kill '
@@ -43,24 +56,25 @@ _DRIVING_BENCHMARKS = (
     'tracks traffic traffic_peers traffic_plots traffic_report traffic_run')
 # (old package, new package): the modules that moved, as `name` or `old_name=new_name`.
 _MODULES = {
-    ('', 'bringup'): 'shards supervisor tether',
+    ('', 'operations.bringup'): 'shards supervisor',
     ('', 'cli'): 'start',
     ('', 'cli.administer'): 'backup',
     ('', 'domain'):
         'acts=operator_commands bids figures=report_fields kinds=node_kinds loads orders '
         'refusals=error_codes repeats=recurrence wishes=fault_requests work=action_parameters',
     ('', 'perception'): 'onnx_runtime rollout=model_rollout',
-    ('', 'security'): 'signatures=file_signatures',
+    ('', 'network.security'): 'signatures=file_signatures',
     ('', 'util'):
         'breaker clocks=clock_skew cluster=ray_pool codec compiled installing=missing_packages '
-        'metrics plotting spelling text_files values=fast_dataclass workshop=background_jobs '
-        'yaml_files',
-    ('bench', 'benchmarks'): 'figures group=subjects slowed text',
-    ('bench', 'benchmarks.driving'): _DRIVING_BENCHMARKS,
-    ('bench', 'benchmarks.services'):
+        'metrics plotting spelling tether text_files values=fast_dataclass '
+        'workshop=background_jobs yaml_files',
+    ('bench', 'evaluation.benchmarks'): 'figures group=subjects slowed text',
+    ('bench', 'evaluation.benchmarks.driving'): _DRIVING_BENCHMARKS,
+    ('bench', 'evaluation.benchmarks.services'):
         'audience bridge brokers consensus desk=web_ui etcd gateway gateway_kill gateway_moving '
         'letterbox=webhook_receivers listeners orders_memory overload recorded_fleet '
         'seals=authentication snapshot_pause vda5050 year=report_storage',
+    ('bringup', 'util'): 'tether',
     ('cli', 'cli.administer'): 'coordinators gateway keys models shards',
     ('cli', 'cli.monitor'): 'insight log replay report',
     ('cli', 'cli.operate'):
@@ -69,7 +83,7 @@ _MODULES = {
         'bench bench_driving=bench bench_services=bench demo gazebo verify',
     ('cli', 'cli.sites'): 'map_editor maps site',
     ('cli.simulate', 'cli.simulate'): 'bench_driving=bench bench_services=bench',
-    ('client', 'client'):
+    ('client', 'network.client'):
         'at_once=bulk_commands reign=current_leader repeating=retries rows=order_sequences '
         'words=bulk_summaries',
     ('coordinator', 'coordinator'):
@@ -127,21 +141,21 @@ _MODULES = {
         'round_track=rounded_track',
     ('edge', 'perception.onboard'): 'perception',
     ('edge', 'routing'): 'bends=corner_curves floor_news=obstacle_reports planning route_search',
-    ('edge', 'stops'): 'stop_latch',
+    ('edge', 'domain.stops'): 'stop_latch',
     ('edge.routes', 'routing'):
         'forecast look_ahead meetings=encounter_costs planning route_search',
     ('edge.sight', 'perception.onboard'):
         'crop detector effort=cpu_budget frames=frozen_images ground=ground_projection '
         'heads=output_decoding labels ladder=model_fallback lane_guard letterbox offload_rules '
         'options second_look=offload_client successor=model_swap',
-    ('evaluation.bench', 'benchmarks'): 'figures slowed subjects text',
-    ('evaluation.bench.driving', 'benchmarks.driving'): _DRIVING_BENCHMARKS,
-    ('evaluation.bench.services', 'benchmarks.services'):
+    ('evaluation.bench', 'evaluation.benchmarks'): 'figures slowed subjects text',
+    ('evaluation.bench.driving', 'evaluation.benchmarks.driving'): _DRIVING_BENCHMARKS,
+    ('evaluation.bench.services', 'evaluation.benchmarks.services'):
         'audience authentication bridge brokers consensus etcd gateway gateway_kill '
         'gateway_moving listeners orders_memory overload recorded_fleet report_storage '
         'snapshot_pause vda5050 web_ui webhook_receivers',
-    ('evaluation.trials', 'benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
-    ('gateway', 'client'): 'desk port',
+    ('evaluation.trials', 'evaluation.benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
+    ('gateway', 'network.client'): 'desk port',
     ('gateway', 'gateway'):
         'drawing_board=editor_server film=frame_producer floor=site_map hand_in=order_submission '
         'heat=wait_heatmap recall=fleet_history sheet=static_content studio=site_workers',
@@ -158,7 +172,7 @@ _MODULES = {
     ('gateway.webhooks', 'gateway.webhooks'):
         'couriers=delivery letters=event_messages place_file=position_file reporter=telemetry '
         'sender=http_client',
-    ('insight', 'insight'):
+    ('insight', 'operations.insight'):
         'advice=remedies charging_causes=causes confirmation_causes=causes '
         'own_causes=robot_causes vehicle_causes=robot_causes way_causes=route_causes',
     ('maps', 'maps'):
@@ -167,7 +181,7 @@ _MODULES = {
     ('nodes', 'cli.verbs'):
         'coordinator_verbs fleet_verbs insight_verbs log_client mcap_export order_verbs '
         'way_verbs',
-    ('nodes', 'benchmarks.fleet'): _FLEET_BENCHMARKS,
+    ('nodes', 'evaluation.benchmarks.fleet'): _FLEET_BENCHMARKS,
     ('nodes', 'evaluation.trials'): 'demo_client late_words',
     ('nodes', 'nodes'): 'judging=launch_checks',
     ('nodes', 'nodes.client'): 'fleet_client gateway_radio=radio lookout',
@@ -202,7 +216,7 @@ _MODULES = {
     ('nodes.robot', 'nodes.robot'):
         'drivers=plugin_loader fleet_ears=fleet_subscriptions model_keeper=model_manager '
         'rivals=competing_publishers wiring=connection_checks',
-    ('nodes.trials', 'benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
+    ('nodes.trials', 'evaluation.benchmarks.fleet'): _LATER_FLEET_BENCHMARKS,
     ('nodes.trials', 'evaluation.trials'): 'demo_client late_words',
     ('nodes.vda5050', 'devices'): 'broker=mqtt_client',
     ('perception', 'perception'): 'loading=model_loading',
@@ -225,18 +239,19 @@ _MODULES = {
         'strict_panel turn_checks=sequence_checks word_checks zone_checks',
     ('sim.scenarios', 'util'): 'section=sections',
     ('site', 'site'): 'escape=escape_routes parts=named_areas rooms=two_way_areas',
-    ('studio', 'site_editor'): '__main__',
-    ('trust', 'security'):
+    ('standstills', 'site'): 'positions',
+    ('studio', 'gateway.site_editor'): '__main__',
+    ('trust', 'network.security'):
         'authority=key_authority key_files keys ring=keyring roster seals=message_authentication',
-    ('vda5050', 'vda5050'):
+    ('vda5050', 'integrations.vda5050'):
         'acts=instant_actions ears=state_tracker errand=active_order handling=load_actions '
         'hands=payload_client letters=message_writer obeying=vehicle_agent reading=json_fields '
         'released=released_base robot_words=state_messages',
 }
 # The classes that were renamed, by the package of their new module.
 _CLASSES = {
-    'benchmarks.services': 'Letterbox=WebhookReceivers',
-    'client': 'Reign=CurrentLeader',
+    'evaluation.benchmarks.services': 'Letterbox=WebhookReceivers',
+    'network.client': 'Reign=CurrentLeader',
     'coordinator':
         'Asking=DevicePolling Changing=SiteChanges Commanding=RobotCommands '
         'GroupActs=GroupCommands Panels=FirePanels Parts=Context',
@@ -286,19 +301,21 @@ _CLASSES = {
         'Question=OffloadRequest SecondLook=OffloadClient Successor=ModelSwap Terms=SwapCriteria',
     'routing':
         'Board=ObstacleBoard Meetings=EncounterCosts Notebook=OwnObstacles Reach=Reachability',
-    'security': 'Authority=KeyAuthority Opener=Verifier Ring=Keyring Sealer=Signer',
+    'network.security': 'Authority=KeyAuthority Opener=Verifier Ring=Keyring Sealer=Signer',
     'sim': 'Bought=ThirdParty',
     'sim.checkers': 'DoorJudge=DoorChecker LiftJudge=LiftChecker TurnJudge=SequenceChecker',
     'util': 'Workshop=BackgroundJobs',
-    'vda5050':
+    'integrations.vda5050':
         'Acts=InstantActions Ears=StateTracker Errand=ActiveOrder Handling=LoadActions '
         'Hands=PayloadClient ObeyingAgent=VehicleAgent Scribe=MessageWriter',
 }
 # Names that have left a module, by its new path: (where they are now, the names).
 _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
-    'benchmarks.figures': (('benchmarks.services.consensus', 'compare group_report'),),
-    'benchmarks.services.bridge': (('benchmarks.catalog', 'BridgeOptions'),),
-    'client.bulk_summaries': (('util.wording', 'names=joined'),),
+    'evaluation.benchmarks.figures': (
+        ('evaluation.benchmarks.services.consensus', 'compare group_report'),),
+    'evaluation.benchmarks.services.bridge': (
+        ('evaluation.benchmarks.catalog', 'BridgeOptions'),),
+    'network.client.bulk_summaries': (('util.wording', 'names=joined'),),
     'coordinator.assignment.scheduled_orders': (('coordinator.state.derived_orders', 'first_of'),),
     'coordinator.replica': (('coordinator.context', 'Parts=Context'),),
     'coordinator.right_of_way.traffic': (('coordinator.right_of_way.claims', 'NOBODY'),),
@@ -335,8 +352,8 @@ _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
         ('gateway.schemas.order_responses', 'ToldLeg ToldOrder ToldHappening ToldOrderPage '
          'ToldOrders tell_status tell_order tell_page'),),
     'gateway.webhooks.sinks': (('gateway.webhooks.sinks.http_sink', 'HttpSink post'),),
-    'insight.cause': (('insight.cause_table', 'CLEAR_AWAY'),),
-    'insight.causes': (('config', 'STILL_MPS'),),
+    'operations.insight.cause': (('operations.insight.cause_table', 'CLEAR_AWAY'),),
+    'operations.insight.causes': (('config', 'STILL_MPS'),),
     'maps.drawing': (('site.writing', 'site_text'),),
     'nodes.edge_node': (('nodes.robot.robot_host', 'TimedPlanner'),),
     'nodes.messages.robot_wire': (('nodes.messages.laser', 'BEAMS_MAX LaserMount'),),
@@ -347,7 +364,7 @@ _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
         ('edge.program', 'REST_PERIOD_S MOVING_PERIOD_S SILENT_S AHEAD_S')),
     'sim.hardware.mujoco_bodies': (('sim.hardware.wheels', 'PATCH_RADIUS_M'),),
     'sim.processes': (('sim.processes', 'Desk=SimFrontDesk'),),
-    'vda5050.message_writer': (('devices.mqtt', 'Letter=MqttMessage'),),
+    'integrations.vda5050.message_writer': (('devices.mqtt', 'Letter=MqttMessage'),),
 }
 
 
@@ -362,11 +379,24 @@ def _path(*parts: str) -> str:
     return '.'.join(filter(None, (PACKAGE, *parts)))
 
 
-MOVED: Mapping[str, str] = MappingProxyType({
+_MOVED_PACKAGES = {
     **{_path(old): _path(new) for old, new in _PACKAGES.items()},
+    **{_path(name): _path(parent, name)
+       for parent, names in _REGROUPED.items() for name in names.split()}}
+MOVED: Mapping[str, str] = MappingProxyType({
+    **_MOVED_PACKAGES,
     **{_path(source, old): _path(target, new)
        for (source, target), names in _MODULES.items() for old, new in _pairs(names)}})
-"""Where each module of an earlier release is now, by its old path."""
+"""Where packages and single modules of earlier releases are now, by their old paths."""
+
+
+def current_path(module: str) -> str:
+    """Return where a module of any release is now. Nothing is imported, so it may not exist."""
+    if module in MOVED:
+        return MOVED[module]
+    package, _, rest = module.removeprefix(f'{PACKAGE}.').partition('.')
+    moved_to = _MOVED_PACKAGES.get(_path(package)) if package not in _PACKAGES else None
+    return f'{moved_to}.{rest}' if moved_to and module.startswith(f'{PACKAGE}.') else module
 
 
 def keep_old_class_names(namespace: Dict[str, object]) -> None:
@@ -385,16 +415,16 @@ def old_names(module: str) -> Callable[[str], object]:
             for old, new in _pairs(names):
                 if old == name:
                     return getattr(import_module(_path(place)), new)
-        for old, new in _PACKAGES.items():
-            if _path(new) == module and _path(old, name) in MOVED:
-                return import_module(_path(old, name))
+        for old, new in _MOVED_PACKAGES.items():
+            if new == module and f'{old}.{name}' in MOVED:
+                return import_module(f'{old}.{name}')
         raise AttributeError(f'module {module!r} has no attribute {name!r}')
     return find
 
 
 class Forwarder:
     """
-    Finds and loads the modules of MOVED by their old paths.
+    Finds and loads the modules that moved, by their old paths.
 
     Without a base class: importlib.abc would add a tenth to the start of Python.
     """
@@ -402,14 +432,16 @@ class Forwarder:
     def find_spec(self, fullname: str, path: Optional[Sequence[str]] = None,
                   target: Optional[ModuleType] = None) -> Optional[ModuleSpec]:
         """Return how to load a module that moved; None for any other."""
-        if fullname not in MOVED:
+        name = current_path(fullname)
+        found = find_spec(name) if name != fullname else None
+        if found is None:
             return None
         return ModuleSpec(fullname, self,  # type: ignore[arg-type]
-                          is_package=fullname.removeprefix(f'{PACKAGE}.') in _PACKAGES)
+                          is_package=found.submodule_search_locations is not None)
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
         """Return the module itself, no copy: both paths share its classes and settings."""
-        name = MOVED[spec.name]
+        name = current_path(spec.name)
         warnings.warn(f'{spec.name} is now {name}', DeprecationWarning, stacklevel=2)
         module = import_module(name)
         keep_old_class_names(vars(module))
@@ -424,9 +456,10 @@ class Forwarder:
 
     def get_code(self, fullname: str) -> Optional[CodeType]:
         """Return a module's code, for `python -m`."""
-        spec = find_spec(MOVED[fullname])
+        name = current_path(fullname)
+        spec = find_spec(name)
         get_code = getattr(spec and spec.loader, 'get_code', None)
-        return get_code(MOVED[fullname]) if get_code is not None else None
+        return get_code(name) if get_code is not None else None
 
 
 def forward() -> None:

@@ -515,7 +515,7 @@ class EmergencyStop:
     """
     An emergency stop (`active`), or its release by an operator.
 
-    ends: the ids of the stops to release; None: the release lists none (`stops/stop_set.py`). The
+    ends: the ids of the stops to release; None: the release lists none (`stop_set.py`). The
     receiver sets the remaining fields. is_fleet: it arrived on the fleet-wide topic. sent_ns:
     publication time [Unix time of the publisher]; 0 if unknown. is_replayed: it came from a
     publisher's history or from another's state. received_ns: arrival time [Unix time of the

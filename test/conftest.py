@@ -22,8 +22,9 @@ import pytest
 _CHECKOUT = str(Path(__file__).resolve().parent.parent)
 sys.path[:] = [entry for entry in sys.path if entry not in ('', _CHECKOUT)] + [_CHECKOUT]
 # Helper modules have unique names, and any test may import any of them.
-sys.path += sorted(str(folder) for folder in Path(__file__).resolve().parent.iterdir()
-                   if any(folder.glob('*.py')))
+sys.path += sorted({str(module.parent) for pattern in ('*/*.py', '*/*/*.py')
+                    for module in Path(__file__).resolve().parent.glob(pattern)
+                    if module.parent.name not in ('stand_ins', 'clients')})
 from bootstrap.costs import read_costs  # noqa: E402,I100
 from suite_durations import Durations  # noqa: E402
 from suite_progress import Progress  # noqa: E402

@@ -104,7 +104,7 @@ def test_commands_in_errors_work_as_printed():
 def test_what_swarm_why_and_doctor_advise_works_as_printed():
     """Their advice is made by `Picture.command`, from words that are written in the source."""
     wrong, count = [], 0
-    for path in sorted((ROOT / 'robot_swarm_orch' / 'insight').glob('*.py')):
+    for path in sorted((ROOT / 'robot_swarm_orch/operations/insight').glob('*.py')):
         source = path.read_text(encoding='utf-8')
         assert 'ros2 service call' not in source, f'{path.name}: {_RAW}'
         for node in ast.walk(ast.parse(source)):

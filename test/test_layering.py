@@ -3,8 +3,9 @@
 """
 The layout of the package, read from the source without running it. Imports in functions count.
 
-Each unit at the top imports only units of lower layers, and subpackages of one package depend on
-each other in one direction, too.
+Each package imports only packages of lower layers. So do the finer units: the packages, and those
+of their sub-packages that have a job of their own. Sub-packages of one unit depend on each other
+in one direction, too.
 """
 
 import ast
@@ -14,7 +15,7 @@ from pathlib import Path
 import re
 
 import pytest
-from robot_swarm_orch.moved import MOVED
+from robot_swarm_orch.moved import current_path
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGE = 'robot_swarm_orch'
@@ -27,16 +28,36 @@ ROS_PACKAGES = {
     'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv', f'{PACKAGE}.action', 'action_msgs',
     'unique_identifier_msgs'}
 
-ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'benchmarks/fleet/',
-               'benchmarks/network/')
+ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'evaluation/benchmarks/fleet/',
+               'evaluation/benchmarks/network/')
+
+# From the bottom up, as in docs/concepts/architecture.md.
+LAYERS = (
+    ('util',), ('domain',), ('site', 'raft'), ('routing', 'network', 'devices'),
+    ('edge', 'perception', 'plugins'), ('coordinator', 'maps', 'integrations'), ('operations',),
+    ('sim',), ('gateway',), ('nodes',), ('evaluation',), ('cli',))
+# The sub-packages that are units of their own.
+UNITS = {
+    'cli': {'provisioning'},
+    'domain': {'simtime', 'standstills', 'stops'},
+    'evaluation': {'benchmarks'},
+    'gateway': {'order_sheets', 'site_editor'},
+    'integrations': {'sheets', 'vda5050'},
+    'network': {'client', 'link', 'security'},
+    'operations': {'backups', 'bringup', 'commissioning', 'incidents', 'insight', 'recorder',
+                   'telemetry', 'viz'},
+    'routing': {'capacity'},
+    'sim': {'sizing'},
+    'site': {'description'},
+}
 
 # Anybody may import these, and each of them those before it.
-BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'description', 'site',
-        'simtime', 'stops', 'standstills')
+BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'simtime', 'stops',
+        'standstills', 'description', 'site', 'network', 'integrations', 'operations')
 # What each other unit may import, besides those.
 ALLOWED = {
-    **dict.fromkeys(('client', 'devices', 'raft', 'routing', 'security', 'sheets', 'telemetry'),
-                    set()),
+    **dict.fromkeys(('client', 'devices', 'plugins', 'raft', 'routing', 'security', 'sheets',
+                     'telemetry'), set()),
     'viz': {'maps'},
     'bringup': {'viz'},
     'link': {'security'},
@@ -48,7 +69,6 @@ ALLOWED = {
     'commissioning': {'edge', 'insight'},
     'maps': {'edge', 'routing'},
     'perception': {'routing'},
-    'plugins': {'bringup'},
     'coordinator': {'plugins', 'raft', 'routing'},
     'backups': {'bringup', 'coordinator', 'raft', 'security', 'telemetry'},
     'gateway': {'bringup', 'client', 'incidents', 'security', 'sheets'},
@@ -157,10 +177,22 @@ def is_ros(module):
     return any(module == name or module.startswith(name + '.') for name in ROS_PACKAGES)
 
 
-def part_of(module):
-    """Return the part of this package that a module belongs to, '' for others."""
+def below_unit(module):
+    """Return the names of a module's path from its unit on; none for another package's module."""
     words = module.split('.')
-    return words[1] if words[0] == PACKAGE and len(words) > 1 else ''
+    if words[0] != PACKAGE:
+        return []
+    return words[2:] if len(words) > 2 and words[2] in UNITS.get(words[1], ()) else words[1:]
+
+
+def part_of(module):
+    """Return the unit that a module belongs to, '' for others."""
+    return ''.join(below_unit(module)[:1])
+
+
+def package_of(module):
+    """Return the package at the top that a module belongs to, '' for others."""
+    return ''.join(module.split('.')[1:2]) if part_of(module) else ''
 
 
 def name_of(path):
@@ -183,6 +215,22 @@ def test_private_parts_of_rclpy_are_used_in_one_module():
         'rclpy_internals.py']
 
 
+def test_each_package_imports_only_lower_layers():
+    layer = {name: number for number, names in enumerate(LAYERS) for name in names}
+    assert layer.keys() == {path.parent.name for path in (ROOT / PACKAGE).glob('*/__init__.py')}
+    wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
+             for name in layer for path in sources(name) for line, module in imports(path)
+             if package_of(module) != name and layer.get(package_of(module), -1) >= layer[name]]
+    assert not wrong, '\n'.join(wrong)
+
+
+def test_the_picture_of_the_architecture_shows_these_layers():
+    page = (ROOT / 'docs/concepts/architecture.md').read_text('utf-8')
+    picture = page.partition('## Package layout')[2].split('```')[1]
+    rows = [sorted(re.findall(r'<b>(\w+)</b>', row)) for row in picture.splitlines()]
+    assert [row for row in reversed(rows) if row] == list(map(sorted, LAYERS))
+
+
 def test_each_unit_imports_only_what_lies_below_it():
     """No import leads back, and a new unit has to be entered in the tables."""
     allowed = {**{unit: set(BASE[:index]) for index, unit in enumerate(BASE)},
@@ -199,22 +247,24 @@ def test_only_swarm_bench_imports_the_benchmarks_and_they_import_no_test():
     users = {name_of(path) for path in sources() for _, module in imports(path)
              if part_of(module) == 'benchmarks' != part_of(name_of(path))}
     assert users and all(name.startswith(f'{PACKAGE}.cli.simulate.bench') for name in users)
-    of_tests = {'test', *(path.stem for path in (ROOT / 'test').glob('*/*.py'))}
-    assert not of_tests & {module.split('.')[0] for path in sources('benchmarks')
+    of_tests = {'test', *(path.stem for path in (ROOT / 'test').glob('*/**/*.py'))}
+    assert not of_tests & {module.split('.')[0] for path in sources('evaluation/benchmarks')
                            for _, module in imports(path)}
 
 
 def test_a_subpackage_imports_only_the_siblings_below_it():
     """No import leads back from one subpackage of a package to another."""
-    found = {name_of(path).removeprefix(f'{PACKAGE}.')
-             for path in (ROOT / PACKAGE).glob('*/*/__init__.py')}
+    def subpackage(module):
+        return '.'.join(below_unit(module)[:2])
+    found = {subpackage(name_of(path)) for path in sources() if path.name == '__init__.py'
+             and len(below_unit(name_of(path))) == 2}
     below = {name: {f'{name.split(".")[0]}.{other}' for other in SIBLINGS.get(name, ())}
              for name in found}
     tuple(TopologicalSorter(below).static_order())
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for name in sorted(found) for path in sources(name.replace('.', '/'))
+             for path in sources() if (name := subpackage(name_of(path))) in found
              for line, module in imports(path) if part_of(module) == name.split('.')[0]
-             and '.'.join(module.split('.')[1:3]) in found - below[name] - {name}]
+             and subpackage(module) in found - below[name] - {name}]
     assert not wrong, '\n'.join(wrong)
 
 
@@ -236,7 +286,7 @@ def test_no_modules_import_each_other_in_a_cycle():
 def test_the_package_names_none_of_its_old_paths():
     """They would import with a warning."""
     assert not [f'{path.relative_to(ROOT)}:{line}' for path in sources()
-                for line, module in imports(path) if module in MOVED]
+                for line, module in imports(path) if current_path(module) != module]
 
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
@@ -245,8 +295,8 @@ def test_the_package_names_none_of_its_old_paths():
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'
-             for path in sources(part) for line, module in imports(path)
-             if module.split('.')[0] in CLOCKS_AND_THREADS]
+             for path in sources() if part_of(name_of(path)) == part
+             for line, module in imports(path) if module.split('.')[0] in CLOCKS_AND_THREADS]
     assert not wrong, '\n'.join(wrong)
 
 

@@ -39,7 +39,7 @@ def filled(kind, number):
 
 
 @pytest.mark.parametrize('module, name', [
-    *frozen_classes_with_nan(), ('robot_swarm_orch.vda5050.state', 'State')])
+    *frozen_classes_with_nan(), ('robot_swarm_orch.integrations.vda5050.state', 'State')])
 def test_unknown_equals_unknown(module, name):
     kind = getattr(import_module(module), name)
     one, other = filled(kind, 'nan'), filled(kind, 'nan')

@@ -13,9 +13,9 @@ import re
 
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.insight.cause_table import Why
-from robot_swarm_orch.insight.doctor import CHECKS
-from robot_swarm_orch.sizing.settings import SizingSettings
+from robot_swarm_orch.operations.insight.cause_table import Why
+from robot_swarm_orch.operations.insight.doctor import CHECKS
+from robot_swarm_orch.sim.sizing.settings import SizingSettings
 
 ROOT = Path(__file__).resolve().parent.parent
 PACKAGE = ROOT / 'robot_swarm_orch'

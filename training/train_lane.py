@@ -27,7 +27,7 @@ from drawing import in_parts  # noqa: E402,I100
 from exporting import in_halves, to_onnx  # noqa: E402
 from lane_net import LaneNet, loss_of  # noqa: E402
 from loop import Plan, train  # noqa: E402
-from robot_swarm_orch.bringup import default_site_file  # noqa: E402
+from robot_swarm_orch.operations.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.perception.onboard.letterbox import Letterbox  # noqa: E402
 from robot_swarm_orch.perception.onboard.perception import BLOCKED, CLEAR, LaneModel  # noqa: E402
 from robot_swarm_orch.perception.onnx_runtime import open_session  # noqa: E402

@@ -112,4 +112,4 @@ jobs:
       - name: The tests that need no DDS
         run: >-
           .ci/platforms ${{ matrix.platform }} --quick -m 'not dds' test/util test/coordinator test/edge
-          test/routing test/raft test/sim test/site test/right_of_way
+          test/routing test/raft test/sim test/site test/coordinator/right_of_way

@@ -25,7 +25,7 @@ README_TESTS = 'test/platforms/readme_commands.py'
 SERVER_TESTS = (
     'test/platforms/small_fleet.py::test_no_library_is_too_old',
     'test/platforms/small_fleet.py::test_every_module_imports',
-    'test/link/test_relays_over_dds.py::test_links_are_encrypted_if_the_fleet_has_keys[keys]')
+    'test/network/link/test_relays_over_dds.py::test_links_are_encrypted_if_the_fleet_has_keys[keys]')
 SOURCE_ROS = 'source /opt/ros/jazzy/setup.bash'
 SOURCE_WORKSPACE = 'source install/setup.bash'
 SUDO = 'sudo() { "$@"; }'

@@ -6,7 +6,7 @@ from typing import Iterator
 
 from docs.generate import ROOT
 from docs.generate.markdown import inline, table, wrapped
-from robot_swarm_orch.telemetry import families
+from robot_swarm_orch.operations.telemetry import families
 from robot_swarm_orch.types import Mode, OrderKind
 import yaml
 

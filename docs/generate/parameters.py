@@ -10,8 +10,8 @@ from typing import Dict, Iterator, List, Tuple
 from docs.generate.markdown import code, inline, sentence, table, wrapped
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.node_kinds import KINDS
+from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.nodes.robot.settings import STRICTER
-from robot_swarm_orch.vda5050.options import VehicleOptions
 
 INTRODUCTION = """
 Every ROS parameter of every node, with its default. Set parameters in a `params_file`

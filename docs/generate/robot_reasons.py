@@ -7,8 +7,8 @@ from typing import Iterator
 from docs.generate.markdown import table
 from docs.generate.order_reasons import codes_of, shown
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail, StallCause
-from robot_swarm_orch.insight.cause import CauseCode
-from robot_swarm_orch.insight.cause_table import LinkFault, Why
+from robot_swarm_orch.operations.insight.cause import CauseCode
+from robot_swarm_orch.operations.insight.cause_table import LinkFault, Why
 
 
 def blocks() -> Iterator[str]:

@@ -31,7 +31,7 @@ def stay_on_this_machine(asked: Optional[int], apart: bool = False) -> int:
 
     It has to be set before ROS is imported. apart: see `one_host_environment`.
     """
-    from robot_swarm_orch.bringup import one_host_environment
+    from robot_swarm_orch.operations.bringup import one_host_environment
     domain = chosen_domain(asked)
     environment = one_host_environment(os.environ, domain, apart)
     os.environ.clear()
@@ -69,7 +69,7 @@ def a_priority(text: str) -> int:
     """Read how urgent an order is: a number, or low, normal or high."""
     with suppress(ValueError):
         return int(text)
-    from robot_swarm_orch.sheets.values import priority
+    from robot_swarm_orch.integrations.sheets.values import priority
     return priority(text)
 
 

@@ -12,7 +12,7 @@ from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.arguments import a_domain, a_positive, DEMO_DOMAIN
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.config import DEFAULT_SITE
-from robot_swarm_orch.security.key_files import default_site_id, KEYS
+from robot_swarm_orch.network.security.key_files import default_site_id, KEYS
 
 
 @dataclass(frozen=True)
@@ -107,7 +107,7 @@ def add_domain(command) -> None:
 def on_fleet(verb, options) -> int:
     """Return the exit status of `verb(client, options)`, with a client of the fleet."""
     from robot_swarm_orch.cli.times import TypedTime
-    from robot_swarm_orch.client.simulation import PAUSED
+    from robot_swarm_orch.network.client.simulation import PAUSED
     from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
     from robot_swarm_orch.util.fast_start import after_client_imports
     after_client_imports()

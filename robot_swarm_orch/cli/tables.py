@@ -9,7 +9,7 @@ from typing import Iterable, List, Sequence
 
 from robot_swarm_orch.cli.commands import AddArgument
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.listing import Problem
+from robot_swarm_orch.integrations.sheets.listing import Problem
 from robot_swarm_orch.util.wording import aligned
 
 PROBLEMS_SHOWN = 20

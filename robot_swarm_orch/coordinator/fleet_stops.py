@@ -12,9 +12,9 @@ from dataclasses import replace
 from math import inf
 from typing import Callable, Dict, Optional, Sequence, Tuple
 
-from robot_swarm_orch.stops.relay import FRESH_S, PERIOD_S, relayed, StopState
-from robot_swarm_orch.stops.stop_latch import StopLatch
-from robot_swarm_orch.stops.stop_set import earlier_id, Latch, stop_id
+from robot_swarm_orch.domain.stops.relay import FRESH_S, PERIOD_S, relayed, StopState
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
+from robot_swarm_orch.domain.stops.stop_set import earlier_id, Latch, stop_id
 from robot_swarm_orch.types import EmergencyStop, Lease
 
 # The shortest time between two states [s].

@@ -25,8 +25,8 @@ import struct
 from typing import Optional, Protocol, Tuple, Union
 from zlib import crc32
 
+from robot_swarm_orch.domain.stops.stop_set import Latch, StopRecord
 from robot_swarm_orch.errors import StorageError, WireError
-from robot_swarm_orch.stops.stop_set import Latch, StopRecord
 from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Outcome
 from robot_swarm_orch.util.codec import pack, unpack
 

@@ -13,14 +13,14 @@ from typing import Callable, List, Optional
 
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m
+from robot_swarm_orch.domain.standstills.causes import CAUSES, Kind
+from robot_swarm_orch.domain.standstills.outbox import Outbox
+from robot_swarm_orch.domain.standstills.records import DAY_MS, DURATION_MAX_MS, Standstill
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Inputs
 from robot_swarm_orch.edge.safety import is_fresh
 from robot_swarm_orch.edge.standstill_causes import Finding, why_stopped
-from robot_swarm_orch.standstills.causes import CAUSES, Kind
-from robot_swarm_orch.standstills.outbox import Outbox
-from robot_swarm_orch.standstills.positions import located
-from robot_swarm_orch.standstills.records import DAY_MS, DURATION_MAX_MS, Standstill
+from robot_swarm_orch.site.positions import located
 from robot_swarm_orch.types import FleetView, Motion, Odometry, Reason, Safety
 
 SETTLE_MS = 1000

@@ -10,7 +10,7 @@ changes, which is when they are published.
 from dataclasses import replace
 
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.stops.stop_set import stopped_by  # noqa: F401
+from robot_swarm_orch.domain.stops.stop_set import stopped_by  # noqa: F401
 from robot_swarm_orch.types import Mode, Reason, Safety
 from robot_swarm_orch.util.clock_skew import ahead_words, SIMULATED_S
 

@@ -19,7 +19,6 @@ from typing import Callable, Optional
 from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
@@ -51,7 +50,8 @@ from robot_swarm_orch.gateway.served_site import ServedSite
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.site_workers import SiteWorkers
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
-from robot_swarm_orch.incidents.export import Sources
+from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
+from robot_swarm_orch.operations.incidents.export import Sources
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.site.versions import SiteWord

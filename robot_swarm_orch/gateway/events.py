@@ -14,7 +14,7 @@ import re
 import secrets
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.client.port import Listener
+from robot_swarm_orch.network.client.port import Listener
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 

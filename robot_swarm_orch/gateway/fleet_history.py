@@ -11,12 +11,12 @@ import asyncio
 import json
 from typing import Dict, List, Mapping, NamedTuple, Optional, Sequence, Tuple
 
-from robot_swarm_orch.client.port import FleetPort, GetLog, NoConsensus
-from robot_swarm_orch.site import Site
-from robot_swarm_orch.standstills.causes import cause_named
-from robot_swarm_orch.standstills.records import (
+from robot_swarm_orch.domain.standstills.causes import cause_named
+from robot_swarm_orch.domain.standstills.records import (
     robot_moments, RobotMoment, StandstillPage, StandstillQuery, to_ms, View)
-from robot_swarm_orch.standstills.wording import moment_as_json
+from robot_swarm_orch.domain.standstills.wording import moment_as_json
+from robot_swarm_orch.network.client.port import FleetPort, GetLog, NoConsensus
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
 from robot_swarm_orch.util.documents import Document
 

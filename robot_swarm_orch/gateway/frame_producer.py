@@ -7,14 +7,14 @@ from contextlib import suppress
 from math import inf
 from typing import Callable
 
-from robot_swarm_orch.client.port import FleetPort
-from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frames import Frames
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.supervision import Supervised
 from robot_swarm_orch.gateway.view_history import ViewHistory
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
+from robot_swarm_orch.network.client.port import FleetPort
+from robot_swarm_orch.network.client.simulation import age_scale, is_paused
 
 _FIRST_FRAME_S = 2.0
 

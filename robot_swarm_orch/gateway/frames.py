@@ -13,7 +13,7 @@ import json
 from math import inf
 from typing import Dict, List, NamedTuple, Optional
 
-from robot_swarm_orch.client.port import Listener
+from robot_swarm_orch.network.client.port import Listener
 from robot_swarm_orch.types import FleetView, LastPlace, Mode, Report
 from robot_swarm_orch.util.documents import Document
 

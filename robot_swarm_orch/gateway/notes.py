@@ -17,7 +17,6 @@ import random
 import time
 from typing import Callable, Tuple
 
-from robot_swarm_orch.client.retries import pause_s
 from robot_swarm_orch.domain.audit import REASON_FOR, StopNote
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.errors import SwarmError
@@ -25,6 +24,7 @@ from robot_swarm_orch.gateway.audit.note_files import NoteFiles
 from robot_swarm_orch.gateway.audit.stop_watch import StopWatch
 from robot_swarm_orch.gateway.middleware.limits import Buckets
 from robot_swarm_orch.gateway.supervision import LOG, Supervised
+from robot_swarm_orch.network.client.retries import pause_s
 
 _NOTES_PER_S, _NOTES_BURST, _NOTES_OPEN_MAX = 0.2, 10, 32
 _NOTE_MAX = 250

@@ -13,7 +13,6 @@ from contextlib import asynccontextmanager
 from typing import AsyncIterator, Dict, List, Tuple
 
 from fastapi import Request
-from robot_swarm_orch.client.port import FleetPort, GetOrder
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
 from robot_swarm_orch.domain.orders import (
     BATCH_MAX, content_digest, Order, OrderState, OrderStatus)
@@ -23,6 +22,7 @@ from robot_swarm_orch.gateway.schemas.given import GivenChange
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders
 from robot_swarm_orch.gateway.schemas.order_responses import (
     tell_status, ToldAnswer, ToldAnswers, ToldRefusal)
+from robot_swarm_orch.network.client.port import FleetPort, GetOrder
 from robot_swarm_orch.util.clock_skew import SIMULATED_S
 from robot_swarm_orch.util.precedence import POLL_S, PRECEDENCE
 

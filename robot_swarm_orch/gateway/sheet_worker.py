@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Runs the process that reads and writes spreadsheets (`robot_swarm_orch.order_sheets`).
+Runs the process that reads and writes spreadsheets (`robot_swarm_orch.gateway.order_sheets`).
 
 A file can take seconds and much memory, which the process that serves emergency stops cannot
 spare. One worker runs at a time, and ends with its answer.
@@ -16,10 +16,10 @@ import subprocess
 import sys
 from typing import Any, Callable, Iterable, Iterator, Sequence
 
-from robot_swarm_orch.bringup.site_worker_protocol import environment
 from robot_swarm_orch.gateway.order_tools import REJECTED
 from robot_swarm_orch.gateway.problems import Problem
-from robot_swarm_orch.sheets.writing import Cell, table_bytes
+from robot_swarm_orch.integrations.sheets.writing import Cell, table_bytes
+from robot_swarm_orch.operations.bringup.site_worker_protocol import environment
 from robot_swarm_orch.util.precedence import PRECEDENCE
 
 WAITING_MAX = 4
@@ -76,8 +76,8 @@ class SheetWorker:
         pickle.dump(request, pickled)
         try:
             done = subprocess.run(
-                [sys.executable, '-m', 'robot_swarm_orch.order_sheets', str(self._memory_mb),
-                 str(self._cpu_s)],
+                [sys.executable, '-m', 'robot_swarm_orch.gateway.order_sheets',
+                 str(self._memory_mb), str(self._cpu_s)],
                 input=pickled.getvalue(), stdout=subprocess.PIPE,
                 env=environment(self._memory_mb), timeout=_SLOWDOWN_MAX * self._cpu_s)
         except subprocess.TimeoutExpired as error:

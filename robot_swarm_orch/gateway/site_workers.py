@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Runs the worker processes that parse and check site files (`robot_swarm_orch.site_editor`).
+Runs the worker processes that parse and check site files (`robot_swarm_orch.gateway.site_editor`).
 
 One worker answers short questions in turn and stays. Each trial has a worker of its own, which
 ends with its last answer or as soon as its client leaves. A worker that exceeds the time limit, or
@@ -17,9 +17,10 @@ import time
 from typing import AsyncGenerator, Optional
 
 import psutil
-from robot_swarm_orch.bringup.site_worker_protocol import command, environment, line_of, refusal_in
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.operations.bringup.site_worker_protocol import (
+    command, environment, line_of, refusal_in)
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.precedence import PRECEDENCE
 

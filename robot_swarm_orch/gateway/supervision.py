@@ -10,7 +10,7 @@ from random import Random
 import time
 from typing import Awaitable, Callable, Optional, Set
 
-from robot_swarm_orch.client.retries import pause_s
+from robot_swarm_orch.network.client.retries import pause_s
 
 RESTART_S, RESTART_MAX_S = 0.5, 30.0
 """The first and the longest wait before a restart [s]."""

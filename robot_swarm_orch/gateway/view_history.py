@@ -6,7 +6,7 @@ from collections import deque
 from dataclasses import replace
 from typing import Callable, Deque, List, Tuple
 
-from robot_swarm_orch.client.port import Listener
+from robot_swarm_orch.network.client.port import Listener
 from robot_swarm_orch.types import FleetView, Ways
 
 

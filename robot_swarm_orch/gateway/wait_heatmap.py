@@ -12,8 +12,8 @@ from contextlib import contextmanager
 from math import inf
 from typing import Any, Callable, Deque, Dict, Iterator, Tuple
 
-from robot_swarm_orch.client.port import Listener
-from robot_swarm_orch.client.waiting import is_waiting
+from robot_swarm_orch.network.client.port import Listener
+from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.types import Report
 
 SLOT_S = 300.0

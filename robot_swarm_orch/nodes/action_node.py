@@ -11,7 +11,7 @@ import os
 from typing import List, Tuple
 
 from rclpy.node import Node
-from robot_swarm_orch.client.loop_thread import LoopThread
+from robot_swarm_orch.network.client.loop_thread import LoopThread
 from robot_swarm_orch.nodes.action.endpoints import ActionEndpoints
 from robot_swarm_orch.nodes.action.fleet_link import FleetLink
 from robot_swarm_orch.nodes.action.goal_wire import CLIENT

@@ -18,7 +18,6 @@ import random
 import secrets
 import time
 
-from robot_swarm_orch.bringup.plan import holds_log
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.back_pressure import ORDERS_AT_ONCE
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds
@@ -29,8 +28,8 @@ from robot_swarm_orch.coordinator.replication.group import why_foreign
 from robot_swarm_orch.coordinator.replication.presence import marked_boot_id, Presence, RANDOM_BITS
 from robot_swarm_orch.coordinator.standstills.writer import Retention
 from robot_swarm_orch.coordinator.tally import initial_counts
+from robot_swarm_orch.domain.simtime.state import run_folder
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.insight.picture import waits_to_json
 from robot_swarm_orch.msg import RaftMessage
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.coordinator.cadence import (  # noqa: F401 - released name
@@ -62,15 +61,16 @@ from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import workshop
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
 from robot_swarm_orch.nodes.robot.connection_checks import Line
+from robot_swarm_orch.operations.bringup.plan import holds_log
+from robot_swarm_orch.operations.insight.picture import waits_to_json
+from robot_swarm_orch.operations.telemetry.event_log import WARNING
+from robot_swarm_orch.operations.telemetry.health import judge_coordinator, worst
+from robot_swarm_orch.operations.telemetry.trail import CoordinatorTrail
 from robot_swarm_orch.plugins.host import PluginHost
 from robot_swarm_orch.raft import FileStore, FOUNDED
 from robot_swarm_orch.raft.core import HANDED_OVER
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site.versions import forget_drawings
-from robot_swarm_orch.telemetry.event_log import WARNING
-from robot_swarm_orch.telemetry.health import judge_coordinator, worst
-from robot_swarm_orch.telemetry.trail import CoordinatorTrail
 from robot_swarm_orch.types import Mode
 
 # A follower empties its unread queues this often, so that it starts to lead with fresh words [s].

@@ -28,9 +28,9 @@ from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker, make_driver
 from robot_swarm_orch.nodes.robot.ros_bases import RosBases
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.stop_link import DIRECT_WAKEUPS_MAX, RELAY_WAKEUPS_MAX
+from robot_swarm_orch.operations.recorder.channels import COMPRESSED_IMAGE, IMAGE
+from robot_swarm_orch.operations.recorder.settings import RecorderParams
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
-from robot_swarm_orch.recorder.channels import COMPRESSED_IMAGE, IMAGE
-from robot_swarm_orch.recorder.settings import RecorderParams
 
 
 class EdgeNode(RosBases, LinkedHost):

@@ -13,14 +13,13 @@ from dataclasses import replace
 from pathlib import Path
 import time
 
-from robot_swarm_orch.client.desk import NEWS_S
-from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.packages import HOW_TO_GET, TOO_OLD
 from robot_swarm_orch.gateway.settings import default_data_dir, GatewayConfig
 from robot_swarm_orch.gateway.supervision import Restarts
-from robot_swarm_orch.incidents.export import Sources
 from robot_swarm_orch.maps.floor_plans import BuildingPlans, read_floor_plans
+from robot_swarm_orch.network.client.desk import NEWS_S
+from robot_swarm_orch.network.client.simulation import is_paused
 from robot_swarm_orch.nodes.client.diagnostics_feed import VersionFeed
 from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.client.link_feed import LinkFeed
@@ -33,6 +32,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.pulse import Pulse
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
+from robot_swarm_orch.operations.incidents.export import Sources
 from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.missing_packages import importing

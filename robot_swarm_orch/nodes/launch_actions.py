@@ -27,12 +27,6 @@ from launch.substitutions import LaunchConfiguration
 from launch_ros.actions import Node, PushRosNamespace
 from launch_ros.parameter_descriptions import Parameter
 from robot_swarm_orch.about import resolve_files, resolve_pages
-from robot_swarm_orch.bringup import (
-    default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config)
-from robot_swarm_orch.bringup.middleware import (
-    FAST_DDS, node_variables, one_host_variables, PROFILE_VARIABLES, robot_warning)
-from robot_swarm_orch.bringup.plan import shown_robot
-from robot_swarm_orch.bringup.shards import shard_processes
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.launch_checks import (
@@ -40,8 +34,14 @@ from robot_swarm_orch.nodes.launch_checks import (
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
+from robot_swarm_orch.operations.bringup import (
+    default_site_file, FleetPlan, PACKAGE, processes, ProcessSpec, rviz_config)
+from robot_swarm_orch.operations.bringup.middleware import (
+    FAST_DDS, node_variables, one_host_variables, PROFILE_VARIABLES, robot_warning)
+from robot_swarm_orch.operations.bringup.plan import shown_robot
+from robot_swarm_orch.operations.bringup.shards import shard_processes
+from robot_swarm_orch.operations.telemetry import crashes
 from robot_swarm_orch.site import load_site, robot_ids
-from robot_swarm_orch.telemetry import crashes
 
 COORDINATOR = 'coordinator_node'
 LOG_LEVELS = ('debug', 'info', 'warn', 'error', 'fatal')

@@ -17,7 +17,6 @@ from typing import (
 from rclpy.exceptions import InvalidTopicNameException
 from rclpy.validate_topic_name import validate_topic_name
 from robot_swarm_orch.about import default_site_file
-from robot_swarm_orch.bringup import FleetPlan, ProcessSpec
 from robot_swarm_orch.config import (
     check, check_fleet, CoordinatorConfig, DEFAULT_SITE, RobotConfig)
 from robot_swarm_orch.domain.node_kinds import KINDS, plain_name
@@ -25,6 +24,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_policies
 from robot_swarm_orch.nodes.params import check_files, check_ids, check_names, fits
+from robot_swarm_orch.operations.bringup import FleetPlan, ProcessSpec
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import located

@@ -20,10 +20,10 @@ import uuid
 
 from rclpy.utilities import remove_ros_args
 from robot_swarm_orch.about import resolve_pages
-from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.config import DEFAULT_SITE
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.errors import ConfigError, SwarmError
+from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 from robot_swarm_orch.nodes.client.fleet_site import site_with
 from robot_swarm_orch.nodes.client.probing import key_problem

@@ -10,14 +10,14 @@ from typing import Mapping
 
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description import description_of
 from robot_swarm_orch.devices.device_table import read_table
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.vda5050.roster import read_roster
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
 from robot_swarm_orch.perception.onnx_runtime import model_file
 from robot_swarm_orch.site import load_site, robot_ids
+from robot_swarm_orch.site.description import description_of
 from robot_swarm_orch.util.documents import Json
-from robot_swarm_orch.vda5050.roster import read_roster
 
 
 def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = False) -> None:

@@ -5,11 +5,11 @@
 from typing import Any, Dict, Tuple
 
 from launch.actions import ExecuteProcess
-from robot_swarm_orch.bringup import FleetPlan, simulated_fleet
+from robot_swarm_orch.domain.simtime.state import parse_speed
 from robot_swarm_orch.nodes.launch_actions import (
     count_of, fields_of, fresh_dir, GATEWAY_OPTION, ORDERS, PARAMS_FILES, truth_of, VOTERS)
+from robot_swarm_orch.operations.bringup import FleetPlan, simulated_fleet
 from robot_swarm_orch.sim.gazebo.gui import window_command
-from robot_swarm_orch.simtime.state import parse_speed
 
 ARGUMENTS: Dict[str, Tuple[str, str]] = {
     'robots': ('10', 'number of simulated robots'),

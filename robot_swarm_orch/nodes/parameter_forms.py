@@ -15,7 +15,7 @@ from typing import Callable, Mapping, Tuple
 from robot_swarm_orch.config import check, check_choice
 from robot_swarm_orch.domain.bids import TOOLS_MAX
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id, TEXT_MAX
-from robot_swarm_orch.telemetry.sentry import service_of
+from robot_swarm_orch.operations.telemetry.sentry import service_of
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.spelling import is_id
 

@@ -28,7 +28,7 @@ from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_form, check_policies
 from robot_swarm_orch.nodes.process.qos import POLICIES
 from robot_swarm_orch.nodes.process.rclpy_internals import parameter_overrides
-from robot_swarm_orch.telemetry.event_log import FORMATS
+from robot_swarm_orch.operations.telemetry.event_log import FORMATS
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.yaml_files import read_yaml
 

@@ -12,10 +12,10 @@ a robot has a second one, `/r001/base`, for the drivers on its computer, and a c
 from typing import Dict, FrozenSet, Iterable, Sequence, Tuple
 from xml.etree import ElementTree
 
-from robot_swarm_orch.link.channels import DOWNLINK, UPLINK
+from robot_swarm_orch.network.link.channels import DOWNLINK, UPLINK
+from robot_swarm_orch.network.security.roster import ROLES, Roster
 from robot_swarm_orch.nodes.process.authentication_rules import RULES
 from robot_swarm_orch.nodes.topics import OF_ACTION, Topic, TOPICS
-from robot_swarm_orch.security.roster import ROLES, Roster
 
 BASE = 'base'
 """What stands for all that runs on a robot beside its edge node."""

@@ -13,9 +13,9 @@ import time
 from typing import Callable, Dict, Tuple
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.link.quality import LinkState, peers_to_json, RELAY_FAULTS, RELAY_KEY
-from robot_swarm_orch.link.server import LinkServer, SESSIONS_MAX
-from robot_swarm_orch.link.settings import RelayParams
+from robot_swarm_orch.network.link.quality import LinkState, peers_to_json, RELAY_FAULTS, RELAY_KEY
+from robot_swarm_orch.network.link.server import LinkServer, SESSIONS_MAX
+from robot_swarm_orch.network.link.settings import RelayParams
 from robot_swarm_orch.nodes.link.keys import link_keys
 from robot_swarm_orch.nodes.link.relay_core import RelayCore, STEP_S
 from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets

@@ -18,6 +18,7 @@ import time
 from builtin_interfaces.msg import Time
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.simtime.state import bounded_speed, Command, Control, parse_speed
 from robot_swarm_orch.domain.tracked_vehicles import TrackedVehicles
 from robot_swarm_orch.maps.building import has_other_building, OTHER_BUILDING
 from robot_swarm_orch.nodes import topics
@@ -40,7 +41,6 @@ from robot_swarm_orch.sim.hardware.doors import Doors, seen_m
 from robot_swarm_orch.sim.hardware.lidars import parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacles
 from robot_swarm_orch.sim.world import World
-from robot_swarm_orch.simtime.state import bounded_speed, Command, Control, parse_speed
 from rosgraph_msgs.msg import Clock as ClockMsg
 
 SLOW_PERIOD_S = 1.0

@@ -14,6 +14,12 @@ import time
 from typing import Dict, Iterable, List, Optional, TYPE_CHECKING
 
 from robot_swarm_orch.config import check
+from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.options import config_of
+from robot_swarm_orch.integrations.vda5050.pause_file import PauseFile
+from robot_swarm_orch.integrations.vda5050.roster import read_roster
+from robot_swarm_orch.integrations.vda5050.settings import HOW_TO_GET, MasterConfig
+from robot_swarm_orch.integrations.vda5050.vehicle import Vehicle
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
@@ -21,12 +27,6 @@ from robot_swarm_orch.nodes.robot.robot_host import RobotHost, TimedPlanner
 from robot_swarm_orch.nodes.vda5050.hosted_vehicle import HostedVehicle
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.util.missing_packages import importing
-from robot_swarm_orch.vda5050.message_writer import MqttMessage
-from robot_swarm_orch.vda5050.options import config_of
-from robot_swarm_orch.vda5050.pause_file import PauseFile
-from robot_swarm_orch.vda5050.roster import read_roster
-from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
-from robot_swarm_orch.vda5050.vehicle import Vehicle
 
 if TYPE_CHECKING:
     from robot_swarm_orch.devices.mqtt_client import MqttClient

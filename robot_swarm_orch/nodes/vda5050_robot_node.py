@@ -14,6 +14,8 @@ from typing import Iterable, Optional, TYPE_CHECKING
 
 from rclpy.node import Node
 from robot_swarm_orch.config import check
+from robot_swarm_orch.integrations.vda5050.settings import HOW_TO_GET, ObedienceConfig
+from robot_swarm_orch.integrations.vda5050.vehicle_agent import VehicleAgent
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.robot_wire import write_pose
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
@@ -27,8 +29,6 @@ from robot_swarm_orch.nodes.robot.stop_link import StopLink
 from robot_swarm_orch.perception.onboard.options import DetectorOptions, EffortOptions
 from robot_swarm_orch.types import Odometry, STANDSTILL
 from robot_swarm_orch.util.missing_packages import importing
-from robot_swarm_orch.vda5050.settings import HOW_TO_GET, ObedienceConfig
-from robot_swarm_orch.vda5050.vehicle_agent import VehicleAgent
 
 if TYPE_CHECKING:
     from robot_swarm_orch.devices.mqtt_client import MqttClient

@@ -11,10 +11,10 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
+from robot_swarm_orch.operations.viz.focus import Detected, Focus
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
 from robot_swarm_orch.types import Report
 from robot_swarm_orch.util.spelling import is_ros_name
-from robot_swarm_orch.viz.focus import Detected, Focus
 
 FRESH_S = 1.0  # detections are shown for so long, unless newer ones replace them
 DETECTIONS_MAX = 16

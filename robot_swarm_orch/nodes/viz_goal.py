@@ -11,11 +11,11 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter
+from robot_swarm_orch.operations.viz.labels import text_width_m
+from robot_swarm_orch.operations.viz.overview import Overview
+from robot_swarm_orch.operations.viz.roadmap import name_gap_m
+from robot_swarm_orch.operations.viz.shapes import Drawing, INK, text
 from robot_swarm_orch.types import Order, OrderKind
-from robot_swarm_orch.viz.labels import text_width_m
-from robot_swarm_orch.viz.overview import Overview
-from robot_swarm_orch.viz.roadmap import name_gap_m
-from robot_swarm_orch.viz.shapes import Drawing, INK, text
 
 REACH_M = 5.0  # from the click to the place
 ANSWER_S = 5.0  # an order is repeated for so long

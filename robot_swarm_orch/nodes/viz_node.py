@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The fleet for RViz and Foxglove: what `viz/` draws, as markers, map and transforms.
+The fleet for RViz and Foxglove: what `operations/viz/` draws, as markers, map and transforms.
 
 It costs next to nothing while nobody looks: it only asks how many listeners there are. Its own
 subscriptions are opened with the first listener and closed when the last one has been gone for a
@@ -10,10 +10,10 @@ while, so that reports are not even received. Map and roadmap are latched and sa
 
 import time
 
-from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import has_other_building, OTHER_BUILDING, read_building
+from robot_swarm_orch.network.client.simulation import is_paused
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import glance
 from robot_swarm_orch.nodes.messages.viz_wire import MarkerWriter, transforms, write_grid
@@ -24,13 +24,13 @@ from robot_swarm_orch.nodes.process.running import entry_point
 from robot_swarm_orch.nodes.process.site_watch import SiteWatch
 from robot_swarm_orch.nodes.viz_focus import FocusMarkers
 from robot_swarm_orch.nodes.viz_goal import GoalTool
+from robot_swarm_orch.operations.viz.building import building_grid
+from robot_swarm_orch.operations.viz.focus import Focus
+from robot_swarm_orch.operations.viz.roadmap import roadmap
+from robot_swarm_orch.operations.viz.scene import Scene
+from robot_swarm_orch.operations.viz.settings import VizParams
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.util.missing_packages import importing
-from robot_swarm_orch.viz.building import building_grid
-from robot_swarm_orch.viz.focus import Focus
-from robot_swarm_orch.viz.roadmap import roadmap
-from robot_swarm_orch.viz.scene import Scene
-from robot_swarm_orch.viz.settings import VizParams
 
 # Reports are read at least this often, or their queue would overflow with a large fleet [s].
 READ_PERIOD_S = 0.2

@@ -16,12 +16,12 @@ import time
 
 from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.errors import SwarmError
+from robot_swarm_orch.network.security.key_files import default_site_id
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain
 from robot_swarm_orch.nodes.messages.viz_wire import read_grid, read_markers
-from robot_swarm_orch.security.key_files import default_site_id
-from robot_swarm_orch.viz.picture import draw
-from robot_swarm_orch.viz.stage import height_m, Stage
+from robot_swarm_orch.operations.viz.picture import draw
+from robot_swarm_orch.operations.viz.stage import height_m, Stage
 
 
 class Viewer:

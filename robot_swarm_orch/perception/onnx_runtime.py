@@ -19,7 +19,7 @@ from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.missing_packages import pip_install
 from robot_swarm_orch.util.spelling import did_you_mean
 
-_OWN = Path(__file__).resolve().parents[1] / 'models'
+_OWN = Path(__file__).resolve().parent / 'models'
 LANE_MODEL = _OWN / 'lane.onnx'
 OWN_DETECTORS = ('floor', 'floor_small')
 """Detectors of this package, the better one first, as `camera_model` names them."""

@@ -12,7 +12,7 @@ from time import monotonic
 from typing import Callable, Optional, Protocol
 from weakref import finalize
 
-from robot_swarm_orch.bringup import tether
+from robot_swarm_orch.util import tether
 from robot_swarm_orch.util.documents import Document
 
 _REPLY_MAX = 1 << 20

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A customer of the fleet: hands in orders, repeats them until answered, keeps their status."""
 
-from robot_swarm_orch.client.retries import Unanswered
+from robot_swarm_orch.network.client.retries import Unanswered
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.types import OrderState
 

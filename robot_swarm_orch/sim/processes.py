@@ -15,8 +15,8 @@ from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.moved import old_names
+from robot_swarm_orch.operations.recorder.flight_recorder import FlightRecorder, Recording
 from robot_swarm_orch.raft import FileStore, MemoryStore
-from robot_swarm_orch.recorder.flight_recorder import FlightRecorder, Recording
 from robot_swarm_orch.sim.disk import SimDisk
 from robot_swarm_orch.sim.process_delays import Delays, TickPoint
 from robot_swarm_orch.sim.range_input import SimulatedRangeInput

@@ -3,13 +3,14 @@
 """
 What a simulated fleet needs of its relays.
 
-The real relay code reads serialized ROS messages. So it runs in `nodes/virtual/`, which only a
-fleet with relays loads; all others run without ROS.
+The real relay code reads serialized ROS messages, and the simulator knows no ROS. So the built
+package provides the implementation as an entry point, which only a fleet with relays loads.
 """
 
-from importlib import import_module
+from importlib.metadata import entry_points
 from typing import Collection, Dict, Optional, Protocol, Set, Tuple
 
+from robot_swarm_orch.about import PACKAGE
 from robot_swarm_orch.coordinator.outputs import Outputs
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
 from robot_swarm_orch.errors import ConfigError
@@ -64,9 +65,10 @@ def relay_names(count: int) -> Tuple[str, ...]:
 def start_relays(cluster: object, robots: Collection[str]) -> Relays:
     """Return the relays through which some robots of a cluster connect; raises ConfigError."""
     try:
-        module = import_module('robot_swarm_orch.nodes.virtual.fleet')
-    except ImportError as error:
-        raise ConfigError(f'relays need ROS 2 and the built messages ({error}): run this with '
+        provider = entry_points(group=f'{PACKAGE}.simulation')['relays'].load()
+    except (ImportError, KeyError) as error:
+        missing = error if isinstance(error, ImportError) else 'this version is not built'
+        raise ConfigError(f'relays need ROS 2 and the built messages ({missing}): run this with '
                           './swarm, or source your workspace') from error
-    relays: Relays = module.FleetRelays(cluster, robots)
+    relays: Relays = provider(cluster, robots)
     return relays

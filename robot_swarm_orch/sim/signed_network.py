@@ -12,11 +12,11 @@ from itertools import count
 from math import inf
 from typing import Any, Dict, Iterable, Iterator, Optional, Set, Tuple
 
-from robot_swarm_orch.security.keyring import Keyring
-from robot_swarm_orch.security.keys import Secret, SECRET_SIZE
-from robot_swarm_orch.security.message_authentication import Refused, Signer, Verifier
-from robot_swarm_orch.security.roster import lock, Member, Roster
-from robot_swarm_orch.security.topic_rules import TOPIC_RULES
+from robot_swarm_orch.network.security.keyring import Keyring
+from robot_swarm_orch.network.security.keys import Secret, SECRET_SIZE
+from robot_swarm_orch.network.security.message_authentication import Refused, Signer, Verifier
+from robot_swarm_orch.network.security.roster import lock, Member, Roster
+from robot_swarm_orch.network.security.topic_rules import TOPIC_RULES
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.stop_topics import KINDS as STOP_KINDS, unix_ns

@@ -10,8 +10,8 @@ faster, and what a street takes stays the same.
 from collections import defaultdict
 from typing import Dict, Iterator, List, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.client.waiting import is_waiting
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
+from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.site import Site

@@ -6,10 +6,10 @@ from dataclasses import replace
 from typing import Callable, Dict, Iterable, List, Optional, Sequence
 
 from robot_swarm_orch.coordinator.fleet_stops import FleetStops
+from robot_swarm_orch.domain.stops.relay import relayed, StopAnnouncer, StopState
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.edge.journal import MemoryJournal
 from robot_swarm_orch.sim.network import Network
-from robot_swarm_orch.stops.relay import relayed, StopAnnouncer, StopState
-from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import EmergencyStop, Lease
 
 KINDS = frozenset(('fleet_stop', 'stop_state'))

@@ -20,6 +20,15 @@ from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.integrations.vda5050.device_ids import master_id
+from robot_swarm_orch.integrations.vda5050.dialects import Address, Dialect, VERSIONS
+from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
+from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMaps
+from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
+from robot_swarm_orch.integrations.vda5050.pause import Pause
+from robot_swarm_orch.integrations.vda5050.vehicle import Vehicle
+from robot_swarm_orch.integrations.vda5050.virtual import Faults, VirtualVehicle
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle, seen_from
@@ -28,15 +37,6 @@ from robot_swarm_orch.sim.vehicle_docking import VehicleDocking
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose
-from robot_swarm_orch.vda5050.device_ids import master_id
-from robot_swarm_orch.vda5050.dialects import Address, Dialect, VERSIONS
-from robot_swarm_orch.vda5050.message_writer import MqttMessage
-from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
-from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
-from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
-from robot_swarm_orch.vda5050.pause import Pause
-from robot_swarm_orch.vda5050.vehicle import Vehicle
-from robot_swarm_orch.vda5050.virtual import Faults, VirtualVehicle
 
 _START = datetime(2026, 1, 1, tzinfo=timezone.utc)
 # The broker gives a vehicle up that was silent for so long [s].

@@ -8,11 +8,11 @@ import pytest
 from robot_swarm_orch.cli import main, parser
 from robot_swarm_orch.cli.operate.bulk_commands import asked_of
 from robot_swarm_orch.cli.operate.loads import slot_words
-from robot_swarm_orch.client.bulk_commands import Asked
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, Cancellation, Clearance, GroupAmendment, GroupCancellation, Settlement, SlotWord,
     Stranding, Unloading)
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.network.client.bulk_commands import Asked
 from robot_swarm_orch.site import load_site
 
 

@@ -12,10 +12,10 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import parser  # noqa: E402
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: E402
+from robot_swarm_orch.domain.stops.overview import HeldStop  # noqa: E402
 from robot_swarm_orch.errors import ConfigError  # noqa: E402,I100
 from robot_swarm_orch.nodes.client.fleet_client import NoAnswer  # noqa: E402
 from robot_swarm_orch.nodes.process.clock import SteadyClock  # noqa: E402
-from robot_swarm_orch.stops.overview import HeldStop  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop  # noqa: E402
 
 FLEET = HeldStop(EmergencyStop('kim', 1, True, 'drill', is_fleet=True), ('r001', 'r002'))

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 from robot_swarm_orch.cli.verbs.coordinator_verbs import strand_load
-from robot_swarm_orch.client.port import GetOrder, ListOrders, OrdersPage
+from robot_swarm_orch.network.client.port import GetOrder, ListOrders, OrdersPage
 from robot_swarm_orch.nodes.client.fleet_client import NoAnswer
 from robot_swarm_orch.types import OrderState, OrderStatus, Stranding
 

@@ -7,7 +7,7 @@ from random import Random
 from coordinator_rig import Group, move
 import pytest
 from robot_swarm_orch.coordinator.replication.disk_watch import DiskWatch, RETRY_S_MAX, RETRY_S_MIN
-from robot_swarm_orch.insight.group import group_lines, group_rows
+from robot_swarm_orch.operations.insight.group import group_lines, group_rows
 from robot_swarm_orch.raft import CorruptLog, FileStore
 from robot_swarm_orch.sim.disk import PowerLost, SimDisk
 from robot_swarm_orch.types import Clearance, Mode, OrderState

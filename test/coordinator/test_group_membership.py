@@ -8,7 +8,7 @@ from coordinator_rig import Group, ROBOT
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
-from robot_swarm_orch.insight.group import (
+from robot_swarm_orch.operations.insight.group import (
     group_lines, group_rows, is_complete, leader_of, read_word)
 from robot_swarm_orch.raft import MemoryStore
 from robot_swarm_orch.types import GroupAct, GroupVerb

@@ -13,10 +13,10 @@ from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.replication.group import check_voters, why_foreign
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.insight.findings import Facts, Level
-from robot_swarm_orch.insight.fleet_checks import consensus
-from robot_swarm_orch.insight.group import group_lines, group_rows
-from robot_swarm_orch.insight.picture import Picture
+from robot_swarm_orch.operations.insight.findings import Facts, Level
+from robot_swarm_orch.operations.insight.fleet_checks import consensus
+from robot_swarm_orch.operations.insight.group import group_lines, group_rows
+from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.raft import FileStore, FOUNDED, Members, MemoryStore
 from robot_swarm_orch.types import GroupAct, GroupVerb, OrderState
 

@@ -11,7 +11,7 @@ from robot_swarm_orch.coordinator.intake import why_not_located
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.recovery import PlanRecovery
-from robot_swarm_orch.sheets.orders import read_orders
+from robot_swarm_orch.integrations.sheets.orders import read_orders
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Cancellation, Order, OrderKind, OrderState, SlotWord, Stranding
 from small_store import move, SITE, Store

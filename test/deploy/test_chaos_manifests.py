@@ -11,7 +11,7 @@ from pathlib import Path
 import re
 
 import pytest
-from robot_swarm_orch.telemetry.probes import READY
+from robot_swarm_orch.operations.telemetry.probes import READY
 import yaml
 
 pytestmark = pytest.mark.tier('commit')

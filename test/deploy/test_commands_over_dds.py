@@ -17,9 +17,9 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('jwt', reason='the packages of the gateway are not installed')
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key  # noqa: E402
-from robot_swarm_orch.telemetry.probes import LIVE, READY  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
+from robot_swarm_orch.operations.telemetry.probes import LIVE, READY  # noqa: E402
 import unit_files  # noqa: E402
 import yaml  # noqa: E402
 

@@ -41,8 +41,9 @@ def test_the_image_has_a_base_with_a_version_and_ends_as_a_user_without_rights()
 def test_the_context_of_the_image_makes_a_whole_package(wheel):
     """Programs, messages and what is shared: a file that is ignored by mistake is missed here."""
     names = ZipFile(wheel).namelist()
-    for name in ('robot_swarm_orch/nodes/edge_node.py', 'robot_swarm_orch/desk/index.html',
-                 'robot_swarm_orch/models/lane.onnx', 'robot_swarm_orch/msg/__init__.py',
+    for name in ('robot_swarm_orch/nodes/edge_node.py', 'robot_swarm_orch/gateway/desk/index.html',
+                 'robot_swarm_orch/perception/models/lane.onnx',
+                 'robot_swarm_orch/msg/__init__.py',
                  'robot_swarm_orch/action/_execute_order.py'):
         assert name in names
     for end in ('share/robot_swarm_orch/config/site.yaml', 'lib/librobot_swarm_orch__rosidl_'

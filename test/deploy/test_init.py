@@ -18,11 +18,11 @@ import yaml
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import main, parser  # noqa: E402,I100
 from robot_swarm_orch.cli.installed import use_installation  # noqa: E402
+from robot_swarm_orch.cli.provisioning import tls  # noqa: E402
 from robot_swarm_orch.gateway.login import users  # noqa: E402
 from robot_swarm_orch.gateway.settings import default_data_dir  # noqa: E402
 from robot_swarm_orch.maps.map_file import read_floor  # noqa: E402
-from robot_swarm_orch.provisioning import tls  # noqa: E402
-from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
+from robot_swarm_orch.network.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.util.installation import find_installation  # noqa: E402
 

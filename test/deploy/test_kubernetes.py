@@ -6,7 +6,7 @@ from pathlib import Path
 import re
 
 import pytest
-from robot_swarm_orch.telemetry.probes import LIVE, READY
+from robot_swarm_orch.operations.telemetry.probes import LIVE, READY
 import yaml
 
 pytestmark = pytest.mark.tier('commit')

@@ -14,7 +14,7 @@ from pathlib import Path
 import re
 
 import pytest
-from robot_swarm_orch.telemetry.event_log import EventLog, FIELDS
+from robot_swarm_orch.operations.telemetry.event_log import EventLog, FIELDS
 import yaml
 
 pytestmark = pytest.mark.tier('commit')

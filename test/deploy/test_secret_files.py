@@ -10,7 +10,7 @@ pytest.importorskip('fastapi', reason='fastapi is not installed')
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, load_keys, make_key  # noqa: E402
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers  # noqa: E402
-from robot_swarm_orch.security.keys import check_private  # noqa: E402
+from robot_swarm_orch.network.security.keys import check_private  # noqa: E402
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason='only root can change owners of files')
 

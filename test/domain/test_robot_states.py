@@ -10,11 +10,11 @@ import pytest
 from robot_swarm_orch.domain.robot_states import GROUPS, OF_REASON, Reason, State, STATES
 from robot_swarm_orch.gateway.alerts.conditions import of_report
 from robot_swarm_orch.gateway.frames import facts_of
-from robot_swarm_orch.insight.causes import cause_of
-from robot_swarm_orch.viz.alarms import alarm_of
+from robot_swarm_orch.operations.insight.causes import cause_of
+from robot_swarm_orch.operations.viz.alarms import alarm_of
 
 ROOT = Path(__file__).resolve().parents[2]
-DESK = ROOT / 'robot_swarm_orch' / 'desk'
+DESK = ROOT / 'robot_swarm_orch' / 'gateway' / 'desk'
 
 
 def test_every_state_names_known_facts_a_known_group_and_a_color():

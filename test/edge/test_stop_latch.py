@@ -10,9 +10,9 @@ from hypothesis import given, strategies as st
 import pytest
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.edge.journal import FileJournal, MemoryJournal
 from robot_swarm_orch.errors import StorageError
-from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import CommandKind, EmergencyStop, Mode, Reason
 
 CONFIG = RobotConfig(scan_required=False)

@@ -5,7 +5,7 @@
 import asyncio
 import time
 
-from robot_swarm_orch.benchmarks.services.brokers import LOST
+from robot_swarm_orch.evaluation.benchmarks.services.brokers import LOST
 
 
 def up(post, server, step):

@@ -76,7 +76,7 @@ def breaks(before: set, now: set) -> list:
 
 def main() -> None:
     """Write the contract, unless a part of the one before is broken."""
-    sys.path[:0] = [str(KEPT.parents[1] / folder) for folder in ('gateway', 'insight')]
+    sys.path[:0] = [str(KEPT.parents[1] / folder) for folder in ('gateway', 'operations/insight')]
     from gateway_rig import GatewayRig
     with tempfile.TemporaryDirectory() as folder:
         rig = GatewayRig(Path(folder))

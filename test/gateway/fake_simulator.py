@@ -4,7 +4,7 @@
 
 from math import inf
 
-from robot_swarm_orch.simtime.state import ClockState, Command
+from robot_swarm_orch.domain.simtime.state import ClockState, Command
 
 
 class FakeSimulator:

@@ -7,11 +7,11 @@ import json
 
 import httpx
 from quick_start import quick_start
-from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.gateway.app import Gateway
 from robot_swarm_orch.gateway.middleware.keys import add_to_set, make_key
 from robot_swarm_orch.gateway.middleware.tokens import issue
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.network.client.desk import Desk
 from virtual_fleet import SITE, VirtualFleet
 
 NOW_S = 1_800_000_000.0

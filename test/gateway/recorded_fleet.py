@@ -5,12 +5,12 @@
 from pathlib import Path
 import tempfile
 
-from robot_swarm_orch.client.port import GetReport
 from robot_swarm_orch.coordinator.event_log import chronicle_file, report_store
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
 from robot_swarm_orch.coordinator.event_log.notes import Notebook
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery
+from robot_swarm_orch.network.client.port import GetReport
 from robot_swarm_orch.raft import NORMAL
 from robot_swarm_orch.sim.cluster import Cluster
 from robot_swarm_orch.util.codec import unpack

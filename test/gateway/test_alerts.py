@@ -10,7 +10,6 @@ from pathlib import Path
 from gateway_rig import GatewayRig
 from insight_values import picture, report
 import pytest
-from robot_swarm_orch.client.port import GetLog, LogPage
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.alerts.book import AlertBook, Condition, ENDED_KEPT
 from robot_swarm_orch.gateway.alerts.conditions import of_report, stored_reason_code
@@ -18,6 +17,7 @@ from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.commands import notes_of
+from robot_swarm_orch.network.client.port import GetLog, LogPage
 from robot_swarm_orch.types import LogLine, Reason
 import virtual_fleet
 from virtual_fleet import SITE

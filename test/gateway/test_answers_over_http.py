@@ -7,8 +7,8 @@ import re
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage
 from robot_swarm_orch.domain.operator_commands import Clearance
+from robot_swarm_orch.network.client.port import GetLog, GetOrder, LogPage
 from robot_swarm_orch.types import LogLine, OrderEvent, OrderState
 from virtual_fleet import SITE
 

@@ -18,7 +18,7 @@ pytest.importorskip('nats', reason='nats-py is not installed')
 pytest.importorskip('aio_pika', reason='aio-pika is not installed')
 pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
-from robot_swarm_orch.benchmarks.services.brokers import Amqp, Mqtt, Nats  # noqa: E402
+from robot_swarm_orch.evaluation.benchmarks.services.brokers import Amqp, Mqtt, Nats  # noqa: E402
 
 pytestmark = pytest.mark.tier('commit')
 

@@ -6,17 +6,17 @@ from collections import Counter
 import json
 
 import pytest
-from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.domain.orders import OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+from robot_swarm_orch.network.client.port import NoConsensus
 from webhook_rig import LoggedFleet, Post, webhooks_file
 
 pytest.importorskip('nats', reason='nats-py is not installed')
 pytest.importorskip('aio_pika', reason='aio-pika is not installed')
 pytest.importorskip('paho.mqtt.client', reason='paho-mqtt is not installed')
 from broker_rig import up  # noqa: E402,I100
-from robot_swarm_orch.benchmarks.services.brokers import BROKERS  # noqa: E402
+from robot_swarm_orch.evaluation.benchmarks.services.brokers import BROKERS  # noqa: E402
 
 pytestmark = pytest.mark.tier('commit')
 

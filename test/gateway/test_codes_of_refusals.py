@@ -10,8 +10,8 @@ import pytest
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.gateway.problems import KINDS, OF_REFUSAL, Problem
 from robot_swarm_orch.gateway.routes.orders import judge
-from robot_swarm_orch.telemetry.event_log import EventLog
-from robot_swarm_orch.telemetry.trail import CoordinatorTrail
+from robot_swarm_orch.operations.telemetry.event_log import EventLog
+from robot_swarm_orch.operations.telemetry.trail import CoordinatorTrail
 from robot_swarm_orch.types import Order, OrderKind, OrderState, OrderStatus
 
 ORDER = Order('o1', 'mine', OrderKind.GO, '', 'desk')

@@ -8,13 +8,13 @@ import threading
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.benchmarks.services import costly_inputs as costly
-from robot_swarm_orch.bringup.site_worker_protocol import plan_question, why_not_change
 from robot_swarm_orch.coordinator.site_changes import proposal
 from robot_swarm_orch.domain.operator_commands import SiteChange
+from robot_swarm_orch.evaluation.benchmarks.services import costly_inputs as costly
 from robot_swarm_orch.gateway.middleware import large_bodies, shield
 from robot_swarm_orch.gateway.middleware.strict_json import BadJson, parse
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
+from robot_swarm_orch.operations.bringup.site_worker_protocol import plan_question, why_not_change
 from robot_swarm_orch.site import versions
 from virtual_fleet import SITE
 

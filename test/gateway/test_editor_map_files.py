@@ -8,9 +8,9 @@ from pathlib import Path
 
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.site_editor import __main__ as worker
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.site.map_store import MapStore
-from robot_swarm_orch.site_editor import __main__ as worker
 
 MAP = Path(__file__).resolve().parents[2] / 'examples' / 'workshop_map' / 'map.yaml'
 SITE = {'nodes': {'a': [2, 2], 'b': [5, 2]}, 'edges': [['a', 'b']]}

@@ -13,10 +13,6 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from coordinator_rig import move  # noqa: E402,I100
 from read_group import ReadGroup  # noqa: E402
 from robot_swarm_orch import srv  # noqa: E402
-from robot_swarm_orch.client.port import (  # noqa: E402
-    GetLog, GetOrder, ListOrders, LogPage, OrderPage, OrdersPage)
-from robot_swarm_orch.client.replica_reads import (  # noqa: E402
-    ask_with_fallback, EventLogUnavailable)
 from robot_swarm_orch.coordinator.event_log import chronicle_file  # noqa: E402
 from robot_swarm_orch.coordinator.replication.restore import restored  # noqa: E402
 from robot_swarm_orch.domain.orders import (  # noqa: E402
@@ -24,6 +20,10 @@ from robot_swarm_orch.domain.orders import (  # noqa: E402
 from robot_swarm_orch.gateway.schemas.order_responses import status_of, tell_event  # noqa: E402
 from robot_swarm_orch.gateway.webhooks import log_reader  # noqa: E402
 from robot_swarm_orch.gateway.webhooks.receivers import EVENTS  # noqa: E402
+from robot_swarm_orch.network.client.port import (  # noqa: E402
+    GetLog, GetOrder, ListOrders, LogPage, OrderPage, OrdersPage)
+from robot_swarm_orch.network.client.replica_reads import (  # noqa: E402
+    ask_with_fallback, EventLogUnavailable)
 from robot_swarm_orch.nodes.coordinator import reading_desk, scribe  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.raft import MemoryStore  # noqa: E402

@@ -14,7 +14,7 @@ from robot_swarm_orch.gateway.wait_heatmap import Heatmap, SLOT_S
 from robot_swarm_orch.types import Mode, Pose, Reason, Report
 from virtual_fleet import SITE
 
-DESK = Path(robot_swarm_orch.__file__).parent / 'desk'
+DESK = Path(robot_swarm_orch.__file__).parent / 'gateway' / 'desk'
 # A declaration file stands for a script that the gateway generates.
 FILES = sorted(str(path.relative_to(DESK)).replace('.d.ts', '.js') for path in DESK.rglob('*')
                if path.is_file())

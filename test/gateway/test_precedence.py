@@ -8,13 +8,13 @@ import json
 from gateway_rig import GatewayRig
 from pydantic import TypeAdapter
 import pytest
-from robot_swarm_orch.benchmarks.services import costly_inputs as costly
-from robot_swarm_orch.bringup.site_worker_protocol import line_of
+from robot_swarm_orch.evaluation.benchmarks.services import costly_inputs as costly
 from robot_swarm_orch.gateway.middleware.large_bodies import validated
 from robot_swarm_orch.gateway.middleware.strict_json import parse
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import GivenSlots
 from robot_swarm_orch.gateway.schemas.order_requests import OneOrMany
+from robot_swarm_orch.operations.bringup.site_worker_protocol import line_of
 from robot_swarm_orch.util.precedence import BULK_S, PERIOD_S, POLL_S, PRECEDENCE, Precedence
 from virtual_fleet import SITE
 

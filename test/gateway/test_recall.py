@@ -7,10 +7,10 @@ from dataclasses import asdict
 import json
 
 import pytest
-from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.coordinator.state import events
+from robot_swarm_orch.domain.standstills.records import StandstillPage, StandstillQuery
 from robot_swarm_orch.gateway.fleet_history import recall
-from robot_swarm_orch.standstills.records import StandstillPage, StandstillQuery
+from robot_swarm_orch.network.client.port import LogPage
 from robot_swarm_orch.types import CommandKind, LogLine, Outcome
 from virtual_fleet import SITE
 

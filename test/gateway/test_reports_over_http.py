@@ -7,10 +7,10 @@ from io import BytesIO
 
 from gateway_rig import GatewayRig
 import pytest
-from robot_swarm_orch.client.port import GetReport
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row, SUMS
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.network.client.port import GetReport
 
 NOON_S = 1_777_896_000.0  # 2026-05-04T12:00:00Z, a Monday
 

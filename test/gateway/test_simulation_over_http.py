@@ -8,10 +8,10 @@ from math import inf
 from fake_simulator import FakeSimulator
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.client.simulation import confirms
+from robot_swarm_orch.domain.simtime.state import Command, Control
 from robot_swarm_orch.gateway.frames import Frames
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
-from robot_swarm_orch.simtime.state import Command, Control
+from robot_swarm_orch.network.client.simulation import confirms
 
 PATH = '/simulation'
 

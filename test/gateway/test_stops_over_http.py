@@ -7,11 +7,11 @@ import json
 
 from gateway_rig import GatewayRig, problem_of
 import pytest
-from robot_swarm_orch.client.desk import Desk
 from robot_swarm_orch.domain.operator_commands import AuditNote
+from robot_swarm_orch.domain.stops.overview import HeldStop
 from robot_swarm_orch.gateway.audit.stop_watch import StopWatch
 from robot_swarm_orch.gateway.middleware.tokens import Caller
-from robot_swarm_orch.stops.overview import HeldStop
+from robot_swarm_orch.network.client.desk import Desk
 from robot_swarm_orch.types import EmergencyStop
 from virtual_fleet import VirtualFleet
 

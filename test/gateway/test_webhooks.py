@@ -9,7 +9,6 @@ from unittest.mock import Mock
 
 from certificates import certificate
 import pytest
-from robot_swarm_orch.client.port import GetOrder
 from robot_swarm_orch.coordinator.state.events import OrderPlaced
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig
@@ -18,6 +17,7 @@ from robot_swarm_orch.gateway.webhooks.backlog import AGAIN_MAX_S, AGAIN_S, Back
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
 from robot_swarm_orch.gateway.webhooks.position_file import Position, PositionFile
 from robot_swarm_orch.gateway.webhooks.receivers import load_receivers
+from robot_swarm_orch.network.client.port import GetOrder
 from small_disks import fill, SmallDisks
 from webhook_rig import is_signed, LoggedFleet, Post, Receiver, SECRET, webhooks_file
 

@@ -7,9 +7,6 @@ It is the radio of a `client.desk.Desk`. Time stands still between calls: a call
 it pass as its answer takes, and no more than a second.
 """
 
-from robot_swarm_orch.client.port import (
-    GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
-    OrdersPage)
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.event_log.order_search import filter_of, page_of, with_facts
@@ -22,11 +19,14 @@ from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import Report, Row, SUMS
-from robot_swarm_orch.insight.group import offline_voters
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.why import explain, explain_stalls
+from robot_swarm_orch.domain.standstills.records import StandstillPage, StandstillQuery
+from robot_swarm_orch.network.client.port import (
+    GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
+    OrdersPage)
+from robot_swarm_orch.operations.insight.group import offline_voters
+from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.standstills.records import StandstillPage, StandstillQuery
 from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.spelling import alike, meant
 from staged_fleet import Staged

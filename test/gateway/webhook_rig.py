@@ -16,10 +16,10 @@ from threading import Event, Thread
 import time
 
 from chronicle_rig import Fold
-from robot_swarm_orch.client.port import GetGroup, GetLog, GroupPage, LogPage, OrderPage
-from robot_swarm_orch.client.replica_reads import ANY_REPLICA
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.gateway.webhooks.delivery import Deliveries
+from robot_swarm_orch.network.client.port import GetGroup, GetLog, GroupPage, LogPage, OrderPage
+from robot_swarm_orch.network.client.replica_reads import ANY_REPLICA
 from robot_swarm_orch.types import FleetView, Mode, Pose, Report
 
 SECRET = base64.b64encode(bytes(range(32))).decode()

@@ -14,7 +14,7 @@ import tempfile
 
 from rcl_interfaces.srv import DescribeParameters, GetParameters, ListParameters
 from rclpy.parameter import Parameter, parameter_value_to_python
-from robot_swarm_orch import bringup
+from robot_swarm_orch.operations import bringup
 import yaml
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / 'nodes'))

@@ -12,7 +12,7 @@ from types import SimpleNamespace
 
 import psutil
 import pytest
-from robot_swarm_orch.bringup import (
+from robot_swarm_orch.operations.bringup import (
     default_site_file, FleetPlan, one_host_environment, processes, simulated_fleet)
 from robot_swarm_orch.sim.workload import Workload
 from robot_swarm_orch.site import load_site

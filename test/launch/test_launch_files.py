@@ -7,10 +7,11 @@ import runpy
 from types import SimpleNamespace
 
 import pytest
-from robot_swarm_orch.bringup import default_site_file, processes, ProcessSpec, simulated_fleet
-from robot_swarm_orch.bringup.shards import read_shards
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway import packages
+from robot_swarm_orch.operations.bringup import (
+    default_site_file, processes, ProcessSpec, simulated_fleet)
+from robot_swarm_orch.operations.bringup.shards import read_shards
 
 launch = pytest.importorskip(
     'launch', reason='launch comes with a ROS installation, not with the wheels')

@@ -11,7 +11,7 @@ import time
 
 import psutil
 import pytest
-from robot_swarm_orch.bringup import one_host_environment
+from robot_swarm_orch.operations.bringup import one_host_environment
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')

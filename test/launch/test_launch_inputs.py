@@ -5,9 +5,9 @@
 import socket
 
 import pytest
-from robot_swarm_orch.bringup import ProcessSpec
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway import packages
+from robot_swarm_orch.operations.bringup import ProcessSpec
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')

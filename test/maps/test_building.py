@@ -12,6 +12,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import has_other_building, lane_speed_mps, read_building
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
+from robot_swarm_orch.operations.viz.building import building_grid, KEEP_OUT
 from robot_swarm_orch.sim.checkers.wall_checks import WallContactChecker
 from robot_swarm_orch.sim.floors import floors_drawing
 from robot_swarm_orch.sim.gazebo.world import world_sdf
@@ -26,7 +27,6 @@ from robot_swarm_orch.site.loading import site_in, unpacked
 from robot_swarm_orch.site.versions import first_drawing, next_drawing, site_of
 from robot_swarm_orch.site.writing import site_text
 from robot_swarm_orch.types import Motion, Pose
-from robot_swarm_orch.viz.building import building_grid, KEEP_OUT
 
 LANE = {'footprint_radius_m': 0.3, 'nodes': {'a': [1, 1], 'b': [5, 1]}, 'edges': [['a', 'b']],
         'places': {'A': ['parking', 'a'], 'B': ['station', 'b']}}

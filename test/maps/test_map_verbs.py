@@ -10,8 +10,8 @@ import cv2
 from map_files import GRAPH, graph, hall, layout, lif, ROOM, saved, written
 import pytest
 from robot_swarm_orch import cli
-from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.maps.importer import format_of
+from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.site import load_site
 
 

@@ -23,8 +23,8 @@ import time
 from rclpy.context import Context
 from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
-from robot_swarm_orch import bringup
-from robot_swarm_orch.bringup.discovery import with_few_peers
+from robot_swarm_orch.domain.simtime.state import Command, Control
+from robot_swarm_orch.network.security.key_files import KeyFiles
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import write_control
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -32,8 +32,8 @@ from robot_swarm_orch.nodes.process.clock import ObserverClock, SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
-from robot_swarm_orch.security.key_files import KeyFiles
-from robot_swarm_orch.simtime.state import Command, Control
+from robot_swarm_orch.operations import bringup
+from robot_swarm_orch.operations.bringup.discovery import with_few_peers
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, OrderState
 import yaml

@@ -21,6 +21,7 @@ from rclpy.serialization import deserialize_message, serialize_message
 from robot_swarm_orch import types as t
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.bids import CallForBids
+from robot_swarm_orch.domain.stops.relay import StopState
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.site_versions import SiteVersion, SiteVersions
 from robot_swarm_orch.nodes import topics
@@ -32,11 +33,10 @@ from robot_swarm_orch.nodes.params import EdgeParams
 from robot_swarm_orch.nodes.robot.assumptions import OF_CAMERA
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot
+from robot_swarm_orch.operations.telemetry.event_log import EventLog
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
-from robot_swarm_orch.stops.relay import StopState
-from robot_swarm_orch.telemetry.event_log import EventLog
 from robot_swarm_orch.util.metrics import Metrics
 from sensor_msgs.msg import BatteryState, LaserScan
 from std_msgs.msg import Header

@@ -15,7 +15,7 @@ from fleet_rig import ENDED, Fleet, PATIENT
 from geometry_msgs.msg import PoseStamped, PoseWithCovarianceStamped
 import numpy as np
 from rclpy.executors import SingleThreadedExecutor
-from robot_swarm_orch import bringup
+from robot_swarm_orch.operations import bringup
 from robot_swarm_orch.types import Mode, Order, OrderKind, Reason
 import yaml
 
@@ -86,7 +86,8 @@ class Nav2Fleet(Fleet):
         """Start nothing yet."""
         super().__init__(folder, (), SITE, coordinator_parameters={**PATIENT, 'lease_s': 5.0})
         self.environment = {**self.environment, 'PYTHONPATH': os.pathsep.join((
-            str(HERE.parent / 'commissioning'), self.environment.get('PYTHONPATH', '')))}
+            str(HERE.parent / 'operations' / 'commissioning'),
+            self.environment.get('PYTHONPATH', '')))}
         self.robots, self.true, self.stops = robots, {}, Counter()
         self.outside_m = -LANE_M  # the most that was seen
         self._reasons, self._orders, self._publishers = {}, [], {}

@@ -12,7 +12,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import Fleet, PATIENCE_S, VOTERS  # noqa: E402,I100
-from robot_swarm_orch import bringup  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.raft import Entry, FileStore, HardState, segments  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]

@@ -9,8 +9,8 @@ import pytest
 pytest.importorskip('rclpy', reason='rclpy is not installed')
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
+from robot_swarm_orch.operations.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.perception.onnx_runtime import LANE_MODEL  # noqa: E402
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402

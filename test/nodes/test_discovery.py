@@ -17,7 +17,7 @@ import sys
 import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
-from robot_swarm_orch import bringup  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 
 pytestmark = [pytest.mark.dds, pytest.mark.real_time]
 

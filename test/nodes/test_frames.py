@@ -14,13 +14,14 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.context import Context  # noqa: E402
 from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch import types as t  # noqa: E402
-from robot_swarm_orch.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig  # noqa: E402
 from robot_swarm_orch.coordinator.replica import Replica  # noqa: E402
 from robot_swarm_orch.edge.agent import RobotAgent  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
 from robot_swarm_orch.edge.peers import PeerTable  # noqa: E402
 from robot_swarm_orch.msg import Frame  # noqa: E402
+from robot_swarm_orch.network.security.key_authority import found  # noqa: E402
+from robot_swarm_orch.network.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.coordinator import robot_topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import MotionWriter  # noqa: E402
@@ -37,14 +38,13 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics  # noqa: E402
 from robot_swarm_orch.nodes.simulation.settings import SimParams  # noqa: E402
 from robot_swarm_orch.nodes.simulation.simulated_robot import SimulatedRobot  # noqa: E402
+from robot_swarm_orch.operations.bringup import default_site_file  # noqa: E402
+from robot_swarm_orch.operations.telemetry.event_log import EventLog  # noqa: E402
+from robot_swarm_orch.operations.telemetry.trail import CoordinatorTrail  # noqa: E402
 from robot_swarm_orch.raft import MemoryStore  # noqa: E402
 from robot_swarm_orch.routing.planning import Planner  # noqa: E402
-from robot_swarm_orch.security.key_authority import found  # noqa: E402
-from robot_swarm_orch.security.key_files import KeyFiles  # noqa: E402
 from robot_swarm_orch.sim.world import World  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
-from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
-from robot_swarm_orch.telemetry.trail import CoordinatorTrail  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]

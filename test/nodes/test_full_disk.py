@@ -12,32 +12,32 @@ import time
 from types import SimpleNamespace
 
 import pytest
-from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.edge.journal import FileJournal
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.edge.task_runner import TaskRunner
+from robot_swarm_orch.network.security.file_signatures import (
+    keys_of, last_good, private_key, public_line, signature_of, verify)
+from robot_swarm_orch.network.security.key_authority import found
 from robot_swarm_orch.nodes.coordinator.stored_site import StoredSite
 from robot_swarm_orch.nodes.process import crash_reports
 from robot_swarm_orch.nodes.robot.model_store import fetch, NotThere
 from robot_swarm_orch.nodes.simulation import truth_file
+from robot_swarm_orch.operations.bringup import default_site_file
+from robot_swarm_orch.operations.telemetry import crashes
+from robot_swarm_orch.operations.telemetry.black_box import left_behind
 from robot_swarm_orch.raft import FileStore, HardState, MemoryStore
-from robot_swarm_orch.security.file_signatures import (
-    keys_of, last_good, private_key, public_line, signature_of, verify)
-from robot_swarm_orch.security.key_authority import found
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.telemetry import crashes
-from robot_swarm_orch.telemetry.black_box import left_behind
 from robot_swarm_orch.types import Command, CommandKind, LoadReading, LoadStatus, Outcome
 from small_disks import fill, free, SmallDisks
 
 BOX_ON_A_FULL_DISK = """
 import os, sys
 from pathlib import Path
-from robot_swarm_orch.telemetry.black_box import BlackBox
+from robot_swarm_orch.operations.telemetry.black_box import BlackBox
 box = BlackBox(Path(sys.argv[1]), {'node': 'c1'})
 print(flush=True)
 sys.stdin.read()

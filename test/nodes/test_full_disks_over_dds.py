@@ -19,9 +19,9 @@ from urllib.request import Request, urlopen
 
 from free_domains import free_domain
 import pytest
-from robot_swarm_orch import bringup
-from robot_swarm_orch.benchmarks.fleet.rig import free_ports, get, HOST
-from robot_swarm_orch.bringup.supervisor import module_command, Supervisor
+from robot_swarm_orch.evaluation.benchmarks.fleet.rig import free_ports, get, HOST
+from robot_swarm_orch.operations import bringup
+from robot_swarm_orch.operations.bringup.supervisor import module_command, Supervisor
 from small_disks import fill, free, SmallDisks
 import yaml
 

@@ -15,6 +15,7 @@ from odometry_messages import fill_odometry  # noqa: E402
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
 from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch  # noqa: E402
 from robot_swarm_orch.edge.agent import Outputs  # noqa: E402
 from robot_swarm_orch.edge.control.motion import Reckoner  # noqa: E402
 from robot_swarm_orch.edge.journal import MemoryJournal  # noqa: E402
@@ -28,8 +29,7 @@ from robot_swarm_orch.nodes.robot.fleet_robot import tick_together  # noqa: E402
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared  # noqa: E402
 from robot_swarm_orch.nodes.robot.hosted_robot import HostedRobot  # noqa: E402
 from robot_swarm_orch.nodes.robot.robot_health import samples_of  # noqa: E402
-from robot_swarm_orch.stops.stop_latch import StopLatch  # noqa: E402
-from robot_swarm_orch.telemetry.event_log import EventLog  # noqa: E402
+from robot_swarm_orch.operations.telemetry.event_log import EventLog  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 from sensor_msgs.msg import BatteryState  # noqa: E402
 

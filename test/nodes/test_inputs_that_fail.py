@@ -186,7 +186,7 @@ def clock_set(rig, key):
 def answered(**fields):
     """Let a robot that is unsure of its lane get an answer that makes no sense."""
     def answer(rig, key):
-        from robot_swarm_orch.benchmarks.fleet.offload_rig import person
+        from robot_swarm_orch.evaluation.benchmarks.fleet.offload_rig import person
         from robot_swarm_orch.nodes.robot.offload import Offload
         offload = Offload('r1', CAMERA, DetectorOptions(), '', None, SimpleNamespace(
             endpoints=rig.boxes, wire=rig.wire, metrics=Metrics(), event_log=rig.event_log))

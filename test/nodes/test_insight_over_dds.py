@@ -19,9 +19,9 @@ from fleet_rig import PATIENCE_S, VOTERS  # noqa: E402,I100
 from free_domains import free_domain  # noqa: E402
 from robot_swarm_orch.cli import main  # noqa: E402
 from robot_swarm_orch.cli.verbs import insight_verbs  # noqa: E402
-from robot_swarm_orch.insight import machine  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
+from robot_swarm_orch.operations.insight import machine  # noqa: E402
 from robot_swarm_orch.types import Mode, Pose, Reason, Report  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 

@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch import bringup  # noqa: E402,I100
 from robot_swarm_orch.errors import ConfigError  # noqa: E402
 from robot_swarm_orch.nodes.launch_checks import judge  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402,I100
 
 SITE = """
 nodes: {a: [0, 0], b: [4, 0], c: [4, 4], d: [0, 4]}

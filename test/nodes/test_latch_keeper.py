@@ -7,10 +7,10 @@ from time import monotonic
 
 import pytest
 
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.edge.journal import FileJournal, MemoryJournal
 from robot_swarm_orch.errors import StorageError
 from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJournal
-from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import EmergencyStop
 
 

@@ -10,6 +10,8 @@ import pytest
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('cryptography', reason='cryptography is not installed')
 from robot_swarm_orch.config import RobotConfig  # noqa: E402,I100
+from robot_swarm_orch.network.security.file_signatures import (  # noqa: E402
+    private_key, signature_of)
 from robot_swarm_orch.nodes.messages.model_wire import (  # noqa: E402
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
@@ -18,7 +20,6 @@ from robot_swarm_orch.nodes.robot.model_manager import ModelManager  # noqa: E40
 from robot_swarm_orch.perception.model_rollout import (  # noqa: E402
     Model, next_plan, Rollout, to_text, way_back)
 from robot_swarm_orch.perception.onboard.options import DetectorOptions  # noqa: E402
-from robot_swarm_orch.security.file_signatures import private_key, signature_of  # noqa: E402
 from robot_swarm_orch.types import Image, Motion, Odometry, Pose  # noqa: E402
 from robot_swarm_orch.util.metrics import Metrics  # noqa: E402
 

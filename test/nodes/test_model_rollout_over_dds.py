@@ -14,9 +14,9 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from model_files import key_pair, lane_model  # noqa: E402,I100
 import numpy as np  # noqa: E402
 from rclpy.time import Time  # noqa: E402
+from robot_swarm_orch.network.security.file_signatures import sign  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.model_wire import read_model_word  # noqa: E402
-from robot_swarm_orch.security.file_signatures import sign  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 from sensor_msgs.msg import Image  # noqa: E402
 

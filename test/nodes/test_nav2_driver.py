@@ -13,7 +13,7 @@ pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 pytest.importorskip('nav2_msgs', reason='nav2_msgs is not installed: it comes with Nav2')
 from geometry_msgs.msg import PoseWithCovarianceStamped  # noqa: E402,I100
-from robot_swarm_orch import bringup  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
 from robot_swarm_orch.types import EmergencyStop, Mode, Order, OrderKind, OrderState  # noqa: E402
 

@@ -16,7 +16,7 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import Fleet, Watcher  # noqa: E402,I100
 from geometry_msgs.msg import PoseWithCovarianceStamped, TwistStamped  # noqa: E402
 from rclpy.node import Node  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
 from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402

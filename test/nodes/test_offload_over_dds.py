@@ -13,8 +13,9 @@ from real_models import detr, photograph  # noqa: F401
 pytest.importorskip('rclpy', reason='rclpy is not installed')
 pytest.importorskip('onnxruntime', reason='onnxruntime is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.benchmarks.fleet.offload_rig import OffloadRig, PERCEPTION  # noqa: E402
-from robot_swarm_orch.bringup import one_host_environment  # noqa: E402
+from robot_swarm_orch.evaluation.benchmarks.fleet.offload_rig import (  # noqa: E402
+    OffloadRig, PERCEPTION)
+from robot_swarm_orch.operations.bringup import one_host_environment  # noqa: E402
 
 from test_detector import model_file  # noqa: E402,I100
 

@@ -67,8 +67,8 @@ def by_command(order):
 
 
 def through_a_spreadsheet(order):
-    from robot_swarm_orch.sheets.orders import COLUMNS, read_orders, rows_of
-    from robot_swarm_orch.sheets.writing import write_table
+    from robot_swarm_orch.integrations.sheets.orders import COLUMNS, read_orders, rows_of
+    from robot_swarm_orch.integrations.sheets.writing import write_table
     with TemporaryDirectory() as folder:
         path = f'{folder}/orders.csv'
         write_table(path, COLUMNS, rows_of([order]))

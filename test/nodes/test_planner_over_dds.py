@@ -9,8 +9,8 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import VOTERS  # noqa: E402,I100
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes.coordinator import planner_worker  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind, Reason  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]

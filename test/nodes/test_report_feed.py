@@ -6,8 +6,8 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from robot_swarm_orch.client.desk import REPORTS_LINGER_S  # noqa: E402,I100
 from robot_swarm_orch.msg import RobotReport  # noqa: E402
+from robot_swarm_orch.network.client.desk import REPORTS_LINGER_S  # noqa: E402,I100
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.client.report_feed import ReportFeed  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402

@@ -14,8 +14,6 @@ from fleet_rig import Fleet, PATIENCE_S, Watcher  # noqa: E402
 import numpy as np  # noqa: E402
 from rclpy.serialization import deserialize_message  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
-from robot_swarm_orch.description import load_description  # noqa: E402
-from robot_swarm_orch.description.poses import matrix_of  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms  # noqa: E402
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node  # noqa: E402
@@ -23,6 +21,8 @@ from robot_swarm_orch.nodes.simulation import robot_frames  # noqa: E402
 from robot_swarm_orch.nodes.simulation.frame_tree import FrameTree  # noqa: E402
 from robot_swarm_orch.nodes.simulation.settings import SimParams  # noqa: E402
 from robot_swarm_orch.sim.world import World  # noqa: E402
+from robot_swarm_orch.site.description import load_description  # noqa: E402
+from robot_swarm_orch.site.description.poses import matrix_of  # noqa: E402
 from robot_swarm_orch.types import Motion, Pose  # noqa: E402
 from scipy.spatial.transform import Rotation  # noqa: E402
 from tf2_msgs.msg import TFMessage  # noqa: E402

@@ -23,8 +23,8 @@ from geometry_msgs.msg import PoseStamped  # noqa: E402
 from nav_msgs.msg import OccupancyGrid  # noqa: E402
 import numpy as np  # noqa: E402
 from rclpy.qos import DurabilityPolicy, QoSProfile, ReliabilityPolicy  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.sim.hardware.cameras import Camera, NoPicture  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Reason  # noqa: E402

@@ -11,9 +11,9 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import Watcher  # noqa: E402,I100
 from robot_swarm_orch import types as t  # noqa: E402
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig, safe_stop_bound_s  # noqa: E402
+from robot_swarm_orch.domain.simtime.state import Command  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.robot_wire import read_motion  # noqa: E402
-from robot_swarm_orch.simtime.state import Command  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds]
 LEASE_S = CoordinatorConfig(node_id='c1', voters=('c1',)).lease_s

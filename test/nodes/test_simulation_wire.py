@@ -8,10 +8,11 @@ import pytest
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
+from robot_swarm_orch.domain.simtime.state import (  # noqa: E402
+    ClockState, Command, Control, TickAck)
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.msg import SimulationAck, SimulationTime  # noqa: E402
 from robot_swarm_orch.nodes.messages import simulation_wire as wire  # noqa: E402
-from robot_swarm_orch.simtime.state import ClockState, Command, Control, TickAck  # noqa: E402
 
 STATE = ClockState(50.0, 20.0, 2.0, 20.1, 10 ** 18, 3, inf, 1.9, True, 7)
 ACK = TickAck('/edge', 20.2, 20.0, 3, 4711)

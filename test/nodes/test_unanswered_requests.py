@@ -16,7 +16,6 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import LANE, PATIENT, VOTERS  # noqa: E402,I100
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.action import ExecuteOrder  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.action.endpoints import ActionEndpoints  # noqa: E402
@@ -27,6 +26,7 @@ from robot_swarm_orch.nodes.process.open_requests import (  # noqa: E402
     HELD_MAX, HOLD_S, OpenRequests)
 from robot_swarm_orch.nodes.process.qos import profile  # noqa: E402
 from robot_swarm_orch.nodes.process.signed_endpoints import SignedServer  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.srv import GetOrder, Operate  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 

@@ -14,14 +14,14 @@ from fleet_rig import Fleet, PATIENCE_S  # noqa: E402,I100
 from rclpy.clock import Clock  # noqa: E402
 from rclpy.context import Context  # noqa: E402
 from rclpy.node import Node  # noqa: E402
-from robot_swarm_orch import bringup  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.viz_wire import read_grid, read_markers  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process.endpoints import Endpoints  # noqa: E402
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic  # noqa: E402
+from robot_swarm_orch.operations import bringup  # noqa: E402
+from robot_swarm_orch.operations.viz.roadmap import occupancy  # noqa: E402
 from robot_swarm_orch.types import first_seq, Mode, Pose, Report  # noqa: E402
-from robot_swarm_orch.viz.roadmap import occupancy  # noqa: E402
 from shared_fixtures import discard_after  # noqa: E402
 
 pytestmark = pytest.mark.dds

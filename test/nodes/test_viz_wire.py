@@ -10,16 +10,16 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('visualization_msgs', reason='visualization_msgs is not installed')
 from rclpy.serialization import deserialize_message, serialize_message  # noqa: E402
-from robot_swarm_orch.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.viz_wire import (  # noqa: E402
     MarkerWriter, read_grid, read_markers, transforms, write_grid)
+from robot_swarm_orch.operations.bringup import default_site_file  # noqa: E402
+from robot_swarm_orch.operations.viz.roadmap import occupancy, roadmap  # noqa: E402
+from robot_swarm_orch.operations.viz.scene import Scene  # noqa: E402
+from robot_swarm_orch.operations.viz.shapes import Drawing, Kind, Shape  # noqa: E402
 from robot_swarm_orch.sim.cluster import Cluster  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Pose  # noqa: E402
-from robot_swarm_orch.viz.roadmap import occupancy, roadmap  # noqa: E402
-from robot_swarm_orch.viz.scene import Scene  # noqa: E402
-from robot_swarm_orch.viz.shapes import Drawing, Kind, Shape  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
 from visualization_msgs.msg import Marker, MarkerArray  # noqa: E402
 

@@ -15,12 +15,12 @@ from rclpy.serialization import deserialize_message, serialize_message  # noqa: 
 from robot_swarm_orch import msg as messages, types as t  # noqa: E402
 from robot_swarm_orch.domain.bids import Bid, CallForBids  # noqa: E402
 from robot_swarm_orch.domain.orders import OrderFacts, OrderKind  # noqa: E402
+from robot_swarm_orch.domain.stops.relay import StopState  # noqa: E402
 from robot_swarm_orch.errors import WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire  # noqa: E402
 from robot_swarm_orch.nodes.topics import TOPICS  # noqa: E402
 from robot_swarm_orch.raft import Append, Entry, Vote  # noqa: E402
 from robot_swarm_orch.srv import Operate  # noqa: E402
-from robot_swarm_orch.stops.relay import StopState  # noqa: E402
 
 from wire_trips import of_wire, TRIPS  # noqa: E402
 from wire_values import NODE_COUNT, SITE, VALUES  # noqa: E402

@@ -17,16 +17,16 @@ from robot_swarm_orch import msg as messages, types as t
 from robot_swarm_orch.domain import audit, loads, obstacle_list, recovery, sensor_views
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.orders import OrderFacts
+from robot_swarm_orch.domain.simtime.state import ClockState, Command, Control, TickAck
+from robot_swarm_orch.domain.standstills import records
 from robot_swarm_orch.domain.tracked_vehicles import TrackedVehicle, TrackedVehicles
-from robot_swarm_orch.incidents.transfer import FileChunk, FileRequest
 from robot_swarm_orch.nodes.messages import (
     audit_wire, incident_wire, obstacle_list_wire, offload_wire, recovery_wire, robot_wire,
     sensor_view_wire, simulation_wire, standstill_wire)
 from robot_swarm_orch.nodes.messages.packed import cdr
 from robot_swarm_orch.nodes.process import frames
+from robot_swarm_orch.operations.incidents.transfer import FileChunk, FileRequest
 from robot_swarm_orch.raft import Vote
-from robot_swarm_orch.simtime.state import ClockState, Command, Control, TickAck
-from robot_swarm_orch.standstills import records
 from std_msgs.msg import Header
 
 

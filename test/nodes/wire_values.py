@@ -8,8 +8,8 @@ from string import ascii_letters, digits
 from hypothesis import strategies as st
 from robot_swarm_orch import types as t
 from robot_swarm_orch.domain.bids import Bid, CallForBids
-from robot_swarm_orch.stops.relay import StopState
-from robot_swarm_orch.stops.stop_set import ID_PATTERN
+from robot_swarm_orch.domain.stops.relay import StopState
+from robot_swarm_orch.domain.stops.stop_set import ID_PATTERN
 from robot_swarm_orch.util.spelling import as_name
 
 NODE_COUNT = 1000

@@ -9,10 +9,10 @@ import sys
 
 import pytest
 import robot_swarm_orch
-from robot_swarm_orch.moved import MOVED
+from robot_swarm_orch.moved import current_path, MOVED
 from robot_swarm_orch.util.dependencies import DEPENDENCIES
 
-RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428')
+RELEASES = ('cb304bb', '6f2e686', 'eb45212d', 'd0985428', 'b482f904')
 ROOT = Path(__file__).resolve().parents[2]
 FROM_PIP = {package.module for package in DEPENDENCIES if not package.debian}
 PURE = {old: new for old, new in MOVED.items() if '.nodes.' not in old + new}
@@ -43,9 +43,28 @@ def test_every_module_of_a_release_is_still_there_or_has_an_alias(release):
         pytest.skip(f'this checkout lacks the history back to {release}')
     paths = [name.removesuffix('.py').removesuffix('/__init__')
              for name in listed.stdout.splitlines() if name.endswith('.py')]
-    lost = [path for path in paths if path.replace('/', '.') not in MOVED
-            and not (ROOT / f'{path}.py').exists() and not (ROOT / path / '__init__.py').exists()]
+    now = {path: ROOT / current_path(path.replace('/', '.')).replace('.', '/') for path in paths}
+    lost = [path for path, place in now.items()
+            if not place.with_suffix('.py').exists() and not (place / '__init__.py').exists()]
     assert paths and not lost, f'add these to moved.py: {lost}'
+
+
+@pytest.mark.parametrize('old, new', [
+    ('stops.stop_set', 'domain.stops.stop_set'), ('link.dtls', 'network.link.dtls'),
+    ('vda5050.navigation.map_settings', 'integrations.vda5050.navigation.map_settings'),
+    ('standstills.positions', 'site.positions')])
+def test_a_module_moves_with_its_package(old, new):
+    with pytest.warns(DeprecationWarning, match=new):
+        found = import_module(f'robot_swarm_orch.{old}')
+    assert found is import_module(f'robot_swarm_orch.{new}')
+
+
+def test_a_package_that_moved_runs_by_its_old_name():
+    def output(package):
+        done = subprocess.run([sys.executable, '-m', f'robot_swarm_orch.{package}'], text=True,
+                              stdin=subprocess.DEVNULL, capture_output=True, timeout=120.0)
+        return done.returncode, done.stderr.splitlines()[-1:]
+    assert output('site_editor') == output('gateway.site_editor')
 
 
 def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
@@ -62,11 +81,12 @@ def test_a_module_that_moved_runs_by_its_old_name(tmp_path):
     ('edge.agent', 'Gear', 'edge.control.driving_direction:DrivingDirection'),
     ('coordinator.replica', 'Parts', 'coordinator.context:Context'),
     ('coordinator.legs', 'order_asked', 'coordinator.state.order_forms:order_asked'),
-    ('insight.cause', 'CLEAR_AWAY', 'insight.cause_table:CLEAR_AWAY'),
+    ('insight.cause', 'CLEAR_AWAY', 'operations.insight.cause_table:CLEAR_AWAY'),
     ('client.words', 'names', 'util.wording:joined'),
-    ('trust', 'ring', 'security.keyring:'), ('trust', 'keys', 'security.keys:'),
-    ('evaluation.bench.driving', 'tracks', 'benchmarks.driving.tracks:'),
-    ('bench', 'route', 'benchmarks.driving.route:'), ('', 'codec', 'util.codec:')])
+    ('trust', 'ring', 'network.security.keyring:'), ('trust', 'keys', 'network.security.keys:'),
+    ('client', 'reign', 'network.client.current_leader:'), ('', 'viz', 'operations.viz:'),
+    ('evaluation.bench.driving', 'tracks', 'evaluation.benchmarks.driving.tracks:'),
+    ('bench', 'route', 'evaluation.benchmarks.driving.route:'), ('', 'codec', 'util.codec:')])
 def test_a_name_that_moved_is_imported_from_its_old_module(module, name, now):
     """In a new process, where nothing else has imported either module."""
     place, _, new = now.partition(':')
@@ -82,6 +102,8 @@ def test_no_module_hides_an_old_path():
                 if path.with_suffix('.py').exists() or (path / '__init__.py').exists()]
 
 
-def test_other_modules_are_missing_as_ever():
-    with pytest.raises(ModuleNotFoundError, match='robot_swarm_orch.coordinator.trafic'):
-        import_module('robot_swarm_orch.coordinator.trafic')
+@pytest.mark.filterwarnings('ignore::DeprecationWarning')
+@pytest.mark.parametrize('name', ['coordinator.trafic', 'stops.stop_sett'])
+def test_other_modules_are_missing_as_ever(name):
+    with pytest.raises(ModuleNotFoundError, match=f'robot_swarm_orch.{name}'):
+        import_module(f'robot_swarm_orch.{name}')

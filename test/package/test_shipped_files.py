@@ -13,7 +13,7 @@ import pytest
 from robot_swarm_orch import about
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.telemetry.event_log import EventLog, WARNING
+from robot_swarm_orch.operations.telemetry.event_log import EventLog, WARNING
 
 ROOT = Path(__file__).resolve().parents[2]
 SHARE = 'share/robot_swarm_orch'
@@ -66,7 +66,8 @@ def test_every_page_and_example_is_shipped(shipped):
 def test_every_file_that_the_product_names_is_shipped(shipped):
     """test_pages.py checks the anchors and headings."""
     sources = [*(ROOT / name for name in shipped if not name.endswith(('.md', '.rst'))),
-               *ROOT.glob('robot_swarm_orch/**/*.py'), *ROOT.glob('robot_swarm_orch/desk/**/*.*')]
+               *ROOT.glob('robot_swarm_orch/**/*.py'),
+               *ROOT.glob('robot_swarm_orch/gateway/desk/**/*.*')]
     texts = (path.read_text('utf-8') for path in sources if path.suffix not in ('.png', '.jpg'))
     named = {name for text in texts for name in NAMED.findall(text)}
     assert len(named) > 50 and named - shipped == ONLY_IN_A_CHECKOUT
@@ -142,7 +143,7 @@ def test_the_camera_benchmark_finds_its_example_in_any_folder(share, monkeypatch
 
     def stop_before_rendering(scenario, seed):
         raise SystemExit(f'{len(scenario.to_dict()["people"])} person')
-    monkeypatch.setattr('robot_swarm_orch.benchmarks.fleet.camera_scene.Run',
+    monkeypatch.setattr('robot_swarm_orch.evaluation.benchmarks.fleet.camera_scene.Run',
                         stop_before_rendering)
     with pytest.raises(SystemExit, match='1 person'):
         main(['bench', 'camera'])

@@ -24,7 +24,7 @@ def swarm(tmp_path, monkeypatch):
     monkeypatch.setattr(sys, 'path', list(sys.path))
     loader.exec_module(module)
     monkeypatch.setattr(module, 'ROOT', tmp_path)
-    for folder in ('.ci', 'bin', 'test/vda5050/bought', 'test/deploy', 'test/edge'):
+    for folder in ('.ci', 'bin', 'test/integrations/vda5050/bought', 'test/deploy', 'test/edge'):
         (tmp_path / folder).mkdir(parents=True)
     for name in ('desk', 'clients', 'vda5050', 'docs', 'mermaid', 'deploy', 'gazebo'):
         (tmp_path / '.ci' / name).write_text(INSTALLS)
@@ -46,11 +46,12 @@ def prepare(swarm, *arguments):
 
 
 def test_a_tool_is_installed_once_and_again_when_changed_or_deleted(swarm, tmp_path):
-    assert prepare(swarm, 'test/vda5050')[1] == prepare(swarm, 'test/vda5050')[1] == ['vda5050']
-    (tmp_path / 'test/vda5050/bought/package.json').write_text('{}')
-    assert len(prepare(swarm, 'test/vda5050')[1]) == 2
+    tests = 'test/integrations/vda5050'
+    assert prepare(swarm, tests)[1] == prepare(swarm, tests)[1] == ['vda5050']
+    (tmp_path / 'test/integrations/vda5050/bought/package.json').write_text('{}')
+    assert len(prepare(swarm, 'test/integrations/vda5050')[1]) == 2
     shutil.rmtree(tmp_path / '.swarm' / 'vda5050')
-    assert len(prepare(swarm, 'test/vda5050')[1]) == 3
+    assert len(prepare(swarm, 'test/integrations/vda5050')[1]) == 3
 
 
 def test_the_whole_suite_gets_every_tool_and_the_rest_is_named_in_one_line(swarm):
@@ -107,7 +108,7 @@ def test_the_manual_is_built_without_ros_and_its_status_is_returned(swarm, tmp_p
 @pytest.mark.parametrize('argument, expected', [
     ('test', True), ('./test/sim/', True), (f'{ROOT}/test/sim', True),
     ('test/sim/test_gazebo_world.py::test_x[a/b]', True), ('test/sim/test_verify.py', False),
-    ('test/simtime', False)])
+    ('test/domain/simtime', False)])
 def test_paths_select_tools_however_they_are_written(swarm, argument, expected):
     assert swarm.Selection(ROOT, [argument]).includes(['test/sim/test_gazebo']) is expected
 

@@ -9,8 +9,8 @@ from time import perf_counter
 import numpy as np
 import pytest
 
-from robot_swarm_orch.bringup import default_site_file
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.perception.onboard.perception import LaneModel
 from robot_swarm_orch.sim.hardware.cameras import NoPicture
 from robot_swarm_orch.sim.hardware.lane_samples import SampleMaker

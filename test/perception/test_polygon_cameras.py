@@ -9,7 +9,6 @@ from types import SimpleNamespace
 import numpy as np
 import pytest
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.description import description_of
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.polygon_safety import PolygonLimiter
 from robot_swarm_orch.edge.safety import Situation
@@ -23,6 +22,7 @@ from robot_swarm_orch.sim.hardware.depth_rendering import Block, DepthRenderer
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.description import description_of
 from robot_swarm_orch.types import Mode, Motion, Odometry, Pose, Reason, Sight
 from test_detector import guard, PICTURE, thing
 

@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.security.file_signatures import (
+from robot_swarm_orch.network.security.file_signatures import (
     last_good, NAMESPACE, read_keys, sign, Unsigned, verify)
 
 pytest.importorskip('cryptography', reason='cryptography is not installed')

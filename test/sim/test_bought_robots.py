@@ -6,6 +6,7 @@ from dataclasses import replace
 import random
 
 import pytest
+from robot_swarm_orch.integrations.vda5050.virtual import Faults
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
@@ -13,7 +14,6 @@ from robot_swarm_orch.sim.verification.faults import FaultOptions
 from robot_swarm_orch.sim.verification.trial import (
     COORDINATOR, ROBOT, run_trial, Trial, WAREHOUSE, WORLD)
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.vda5050.virtual import Faults
 
 BOUGHT = ('r001', 'r002', 'r003')
 OPTIONS = ClusterOptions(robot=replace(ROBOT, scan_required=False), coordinator=COORDINATOR,

@@ -7,9 +7,9 @@ import inspect
 
 import pytest
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.insight.cause_table import Why
-from robot_swarm_orch.insight.picture import Picture
-from robot_swarm_orch.insight.why import Answer
+from robot_swarm_orch.operations.insight.cause_table import Why
+from robot_swarm_orch.operations.insight.picture import Picture
+from robot_swarm_orch.operations.insight.why import Answer
 from robot_swarm_orch.sim.checkers import breakdown_checks, feasibility, remaining_roadmap
 from robot_swarm_orch.sim.checkers.breakdown_checks import BreakdownChecker, OrderFacts
 from robot_swarm_orch.sim.checkers.feasibility import Floor, Job, Robot, Verdict

@@ -12,6 +12,7 @@ import time
 import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError, InvariantError
+from robot_swarm_orch.operations.viz.shapes import IDLE, MODES, SEVERE
 from robot_swarm_orch.sim.gazebo import engine, server
 from robot_swarm_orch.sim.hardware.doors import Doors
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle, parse_obstacle
@@ -19,7 +20,6 @@ from robot_swarm_orch.sim.hardware.physics import check_physics
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import LoadAction, LoadRequest, Motion
-from robot_swarm_orch.viz.shapes import IDLE, MODES, SEVERE
 
 pytestmark = pytest.mark.tier('commit')
 

@@ -7,11 +7,11 @@ from unittest.mock import Mock
 import xml.etree.ElementTree as ElementTree
 
 import numpy as np
+from robot_swarm_orch.operations.viz.roadmap import place_names
 from robot_swarm_orch.sim.gazebo.display import Display
 from robot_swarm_orch.sim.gazebo.shown import Transfer
 from robot_swarm_orch.sim.gazebo.visuals.storage import shelves
 from robot_swarm_orch.site import load_site, PlaceKind
-from robot_swarm_orch.viz.roadmap import place_names
 
 SITE = load_site(Path(__file__).resolve().parents[2] / 'examples/pallet_warehouse/site.yaml')
 AT_BAY_1 = np.array([[4.0, 3.0, 1.57]])

@@ -8,9 +8,6 @@ import xml.etree.ElementTree as ElementTree
 
 import numpy as np
 import pytest
-from robot_swarm_orch.description import load_description
-from robot_swarm_orch.description.meshes import vertices_of
-from robot_swarm_orch.description.poses import matrix_of
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo.visuals.assets import Assets, temporary_assets
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Material, Mesh
@@ -18,6 +15,9 @@ from robot_swarm_orch.sim.gazebo.visuals.racks import rack
 from robot_swarm_orch.sim.gazebo.visuals.window import FIELD_DEG, opening_camera
 from robot_swarm_orch.sim.gazebo.world import Hull, world_sdf
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.site.description import load_description
+from robot_swarm_orch.site.description.meshes import vertices_of
+from robot_swarm_orch.site.description.poses import matrix_of
 from robot_swarm_orch.site.lock_sets import point_segment_m
 
 CONFIG = Path(__file__).resolve().parents[2] / 'config'

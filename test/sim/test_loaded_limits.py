@@ -9,12 +9,12 @@ from robot_swarm_orch.coordinator.assignment import arrivals, busy_robots
 from robot_swarm_orch.edge import agent
 from robot_swarm_orch.edge.tick import load_limits
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.integrations.vda5050.load_actions import LoadActions
 from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Reason
-from robot_swarm_orch.vda5050.load_actions import LoadActions
 
 pytestmark = pytest.mark.tier('commit')
 

@@ -7,9 +7,9 @@ from random import Random
 
 import numpy as np
 import pytest
-from robot_swarm_orch.benchmarks.driving.day_run import hall_site
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.evaluation.benchmarks.driving.day_run import hall_site
 from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.sim.day.floor_plan import FloorPlan
@@ -19,12 +19,12 @@ from robot_swarm_orch.sim.hardware import scanner
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.sites.generator import generate
 from robot_swarm_orch.sim.sites.ordinary_day import with_ordinary_day
+from robot_swarm_orch.sim.sizing.fleet import SizedFleet
+from robot_swarm_orch.sim.sizing.settings import SizingSettings
+from robot_swarm_orch.sim.sizing.study import make_study
 from robot_swarm_orch.sim.verification.trial import Run, Trial
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.sizing.fleet import SizedFleet
-from robot_swarm_orch.sizing.settings import SizingSettings
-from robot_swarm_orch.sizing.study import make_study
 
 LINE = {'name': 'line', 'nodes': {f'n{x}': [x, 0] for x in range(0, 21, 4)},
         'edges': [[f'n{x}', f'n{x + 4}'] for x in range(0, 20, 4)],

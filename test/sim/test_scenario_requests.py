@@ -6,10 +6,10 @@ import pytest
 from ring_hall import move, start
 from robot_swarm_orch.coordinator.event_log import chronicle
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
+from robot_swarm_orch.domain.standstills.records import StandstillQuery
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.client.queries import QUERIES as SERVICES
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
-from robot_swarm_orch.standstills.records import StandstillQuery
 from robot_swarm_orch.util.merge_patch import apply_patch, patch_between
 
 ALONE = {'r1': {'at': 'park_1'}}

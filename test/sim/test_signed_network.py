@@ -3,9 +3,9 @@
 """Message authentication in virtual time, and planted faults that its checker must find."""
 
 import pytest
-from robot_swarm_orch.security import message_authentication
-from robot_swarm_orch.security.message_authentication import Verifier
-from robot_swarm_orch.security.topic_rules import TOPIC_RULES
+from robot_swarm_orch.network.security import message_authentication
+from robot_swarm_orch.network.security.message_authentication import Verifier
+from robot_swarm_orch.network.security.topic_rules import TOPIC_RULES
 from robot_swarm_orch.sim import signed_network
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario

@@ -6,7 +6,6 @@ import json
 from random import Random
 
 import pytest
-from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.context import Context
 from robot_swarm_orch.coordinator.site_changes import proposal, SiteChanges
@@ -14,6 +13,7 @@ from robot_swarm_orch.coordinator.state import events, site_versions
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.edge.site_versions import SiteVersion, VersionCache
+from robot_swarm_orch.network.client.site_news import is_news
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site

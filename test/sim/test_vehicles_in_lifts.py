@@ -7,12 +7,12 @@ from math import hypot, radians
 from device_trials import fail_and_check, OPTIONS
 import pytest
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
+from robot_swarm_orch.integrations.vda5050.navigation.map_transform import MapTransform
+from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
+from robot_swarm_orch.integrations.vda5050.virtual import VirtualVehicle
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
-from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
-from robot_swarm_orch.vda5050.navigation.map_transform import MapTransform
-from robot_swarm_orch.vda5050.options import VehicleOptions
-from robot_swarm_orch.vda5050.virtual import VirtualVehicle
 from test_lifts import house
 
 FRAMES = {'ground': MapTransform(3.0, -5.0, radians(30.0)),

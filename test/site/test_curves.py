@@ -98,7 +98,7 @@ def test_a_file_that_is_written_or_edited_keeps_its_curves():
 
 @pytest.mark.skipif(not shutil.which('node'), reason='Node.js is not installed')
 def test_the_editor_keeps_curves_that_it_opens_turns_moves_and_cuts(tmp_path):
-    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk', tmp_path / 'desk')
+    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/gateway/desk', tmp_path / 'desk')
     (tmp_path / 'package.json').write_text('{"type": "module"}')
     (tmp_path / 'hand.js').write_text("""
         import { direct, limit, rename, shift } from './desk/editor/changes.js';

@@ -42,7 +42,7 @@ def test_the_default_direction_is_the_heading_of_the_types_that_dock():
 
 @pytest.mark.skipif(not shutil.which('node'), reason='Node.js is not installed')
 def test_the_editor_renames_and_deletes_a_dock_with_its_place(tmp_path):
-    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/desk', tmp_path / 'desk')
+    shutil.copytree(Path(__file__).parents[2] / 'robot_swarm_orch/gateway/desk', tmp_path / 'desk')
     (tmp_path / 'package.json').write_text('{"type": "module"}')
     (tmp_path / 'edit.js').write_text("""
         import { remove, rename, setPlace } from './desk/editor/changes.js';

@@ -22,6 +22,7 @@ from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.gateway.site_map import tell_site
 from robot_swarm_orch.nodes.simulation.truth_file import TruthFile
+from robot_swarm_orch.operations.viz.robot_shapes import RobotArtist, Track as RobotTrack
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.polygon_checks import gap_m, PolygonContactChecker
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
@@ -34,7 +35,6 @@ from robot_swarm_orch.site import load_site, loading
 from robot_swarm_orch.site.vehicles import docks, swept_bodies
 from robot_swarm_orch.site.vehicles.footprints import rectangle
 from robot_swarm_orch.types import Mode, Motion, Odometry, Peer, Pose, Reason, Scan
-from robot_swarm_orch.viz.robot_shapes import RobotArtist, Track as RobotTrack
 import yaml
 
 _EXAMPLE = Path(__file__).parents[2] / 'examples' / 'scenarios' / 'narrow_aisles.yaml'

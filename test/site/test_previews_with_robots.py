@@ -7,13 +7,13 @@ import json
 from types import SimpleNamespace
 
 import pytest
-from robot_swarm_orch.bringup.site_worker_protocol import line_of, plan_question
 from robot_swarm_orch.cli.verbs import site_verbs
 from robot_swarm_orch.coordinator.site_changes import proposal
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.gateway.site_editor.__main__ import plan
+from robot_swarm_orch.operations.bringup.site_worker_protocol import line_of, plan_question
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
-from robot_swarm_orch.site_editor.__main__ import plan
 from robot_swarm_orch.types import SiteChange
 
 SITE = {'nodes': {'a': [0, 0], 'b': [4, 0], 'c': [8, 0]}, 'edges': [['a', 'b'], ['b', 'c']],

@@ -9,17 +9,17 @@
 - tests: test/launch/*
   message: comes with a ROS installation
   why: launch, launch_ros and launch_testing are not among the wheels.
-- tests: test/bringup/test_middleware_over_dds.py::*
+- tests: test/operations/bringup/test_middleware_over_dds.py::*
   message: rmw_cyclonedds_cpp comes with a ROS installation
   why: The wheels have only Fast DDS.
 - tests: test/nodes/*
   message: comes with Nav2
   why: nav2_msgs and bond are not among the wheels.
 
-- tests: test/benchmarks/test_traffic_peers.py::*
+- tests: test/evaluation/benchmarks/test_traffic_peers.py::*
   message: pypibt is not installed
   why: A planner that only a benchmark compares with; it is installed from its repository.
-- tests: test/vda5050/test_schemas.py::*
+- tests: test/integrations/vda5050/test_schemas.py::*
   message: name their folder in VDA5050_SCHEMAS
   why: No pinned package ships the schemas of VDA 5050 2.0 and 3.0. Those of 2.1 are checked.
 

@@ -11,7 +11,7 @@ import random
 import tempfile
 from typing import Deque
 
-from robot_swarm_orch.bringup.discovery import participants_on
+from robot_swarm_orch.operations.bringup.discovery import participants_on
 
 DOMAINS = range(1, 101)
 DEFAULTS = ('77', '78')  # of ./swarm and its tests

@@ -6,5 +6,5 @@ test/nodes/test_discovery.py::test_a_process_that_joins_hears_those_that_run_bef
   It tells two Fast DDS announcement periods apart by wall-clock time. A process that the machine
   stalls for a second looks like the slow period.
 
-test/demo/test_demo_over_dds.py::test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late: >-
+test/evaluation/demo/test_demo_over_dds.py::test_after_a_reset_in_a_fault_the_demo_starts_again_and_no_tick_is_late: >-
   It holds the demo to its limits on CPU time, which a busy host of a virtual machine inflates.

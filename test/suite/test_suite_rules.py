@@ -37,10 +37,10 @@ def test_other():
     assert runs.count('other') > 1
 """
 NEVER_ROTATE = (
-    'raft/*.py', 'stops/*.py', 'security/*.py', 'link/*.py', 'interfaces/*.py', 'package/*.py',
-    '*/test_*safety*.py', '*/test_authority*.py', '*/test_*_limits.py', '*/test_late_processes.py',
-    '*/test_inputs_that_fail.py', '*/test_l*_upgrade*.py', '*/test_earlier_*.py',
-    '*/test_order_laws.py')
+    'raft/*.py', 'domain/stops/*.py', 'network/security/*.py', 'network/link/*.py',
+    'interfaces/*.py', 'package/*.py', '**/test_*safety*.py', '**/test_authority*.py',
+    '**/test_*_limits.py', '**/test_late_processes.py', '**/test_inputs_that_fail.py',
+    '**/test_l*_upgrade*.py', '**/test_earlier_*.py', '**/test_order_laws.py')
 PASSES = 'def test_it(): pass\n'
 TIERS = """
 import pytest
@@ -230,7 +230,7 @@ def test_a_seed_gives_one_order_within_each_file(run):
 
 
 def test_the_quick_tier_has_tests_of_every_package_and_fleets_over_dds():
-    files = set(TESTS.glob('*/test_*.py'))
+    files = set(TESTS.glob('*/**/test_*.py'))
     quick = {file for file in files if tier_of_file(file) == QUICK}
     assert {file.parent.name for file in files} - {file.parent.name for file in quick} == {
         'desk'}
@@ -265,7 +265,8 @@ def test_progress_comes_in_whole_lines_and_names_a_failure_before_the_end(run):
 
 def test_the_names_of_test_modules_are_unique():
     """Every folder is on the search path, so a second module of a name could not be imported."""
-    names = Counter(path.name for path in TESTS.glob('*/*.py') if path.name != 'conftest.py')
+    names = Counter(path.name for pattern in ('*/*.py', '*/*/*.py')
+                    for path in TESTS.glob(pattern) if path.name != 'conftest.py')
     assert [name for name, count in names.items() if count > 1] == []
 
 

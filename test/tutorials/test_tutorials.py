@@ -3,8 +3,8 @@
 """
 The commands in docs/tutorials work and print what the pages show.
 
-test/nodes/test_nav2_shaped_robot.py runs the Nav2 tutorial, and test/desk/test_editor.py performs
-the browser steps of draw_a_site.md. test/desk/test_editor_maps.py does so for from_a_map.md.
+test/nodes/test_nav2_shaped_robot.py runs the Nav2 tutorial. In test/gateway/desk/, test_editor.py
+performs the browser steps of draw_a_site.md, and test_editor_maps.py those of from_a_map.md.
 """
 
 import json

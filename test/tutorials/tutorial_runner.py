@@ -14,7 +14,7 @@ import time
 from typing import Callable, List, Optional
 
 from free_domains import free_domain
-from robot_swarm_orch.bringup import tether
+from robot_swarm_orch.util import tether
 from tutorial_page import INTERRUPT, KEEP_RUNNING, missing_lines, Step
 
 ROOT = Path(__file__).resolve().parents[2]

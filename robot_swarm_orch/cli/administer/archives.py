@@ -12,17 +12,17 @@ import time
 from typing import Iterable, List, Mapping, Optional, Tuple
 
 from robot_swarm_orch.about import version
-from robot_swarm_orch.backups.archive import Archive, Origin, SUFFIX
-from robot_swarm_orch.backups.create import create, expired, select
-from robot_swarm_orch.backups.folders import Folders, GATEWAY, PARTS
-from robot_swarm_orch.backups.restore import (
-    CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target, with_more_history)
 from robot_swarm_orch.cli.administer.backup import follow_up
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError, StorageError, SwarmError
-from robot_swarm_orch.security.key_files import default_site_id
+from robot_swarm_orch.network.security.key_files import default_site_id
+from robot_swarm_orch.operations.backups.archive import Archive, Origin, SUFFIX
+from robot_swarm_orch.operations.backups.create import create, expired, select
+from robot_swarm_orch.operations.backups.folders import Folders, GATEWAY, PARTS
+from robot_swarm_orch.operations.backups.restore import (
+    CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target, with_more_history)
 from robot_swarm_orch.util.backup_status import BackupStatus, read_status, write_status
 from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.wording import counted, first_few

@@ -11,12 +11,12 @@ import shutil
 import tempfile
 from typing import List, Tuple
 
-from robot_swarm_orch.bringup import holds_log
 from robot_swarm_orch.config import check
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME as CHRONICLE
 from robot_swarm_orch.coordinator.event_log.report_store import NAME as HOURS
 from robot_swarm_orch.coordinator.replication.restore import Restored, restored
 from robot_swarm_orch.coordinator.replication.stored_log import StoredLog
+from robot_swarm_orch.operations.bringup import holds_log
 from robot_swarm_orch.raft import FileStore
 
 DATABASES = (CHRONICLE, HOURS)

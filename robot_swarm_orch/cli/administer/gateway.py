@@ -47,9 +47,9 @@ def add_gateway(verbs) -> None:
 
 def _gateway(options) -> int:
     """Run a gateway in this process."""
-    from robot_swarm_orch.bringup import FleetPlan, processes, write_parameters
     from robot_swarm_orch.nodes.gateway_node import GatewayNode
     from robot_swarm_orch.nodes.process.running import run
+    from robot_swarm_orch.operations.bringup import FleetPlan, processes, write_parameters
     asked = {'login': options.login, 'floor_plans': options.floor_plan,
              'data_dir': options.data_dir and str(Path(options.data_dir).resolve())}
     plan = FleetPlan(

@@ -14,17 +14,17 @@ from robot_swarm_orch.cli.administer.users import new_password_hash
 from robot_swarm_orch.cli.arguments import a_domain
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
+from robot_swarm_orch.cli.provisioning.inventory import DISCOVERY, GROUPS, Inventory
 from robot_swarm_orch.config import check
 from robot_swarm_orch.gateway.login.users import read_users, User
 from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.provisioning.inventory import DISCOVERY, GROUPS, Inventory
 from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import joined
 
 if TYPE_CHECKING:
-    from robot_swarm_orch.provisioning.fleet_folder import FleetFolder, Plan, Written
+    from robot_swarm_orch.cli.provisioning.fleet_folder import FleetFolder, Plan, Written
 
 _HELP = """\
 Write a folder for each machine of a fleet, with its keys, parameters, systemd
@@ -64,7 +64,7 @@ def add_init(verbs: Subcommands) -> None:
 
 
 def _init(options: Namespace) -> int:
-    from robot_swarm_orch.provisioning.fleet_folder import FleetFolder, Plan
+    from robot_swarm_orch.cli.provisioning.fleet_folder import FleetFolder, Plan
     from robot_swarm_orch.site import load_site
     for word in (*options.servers, *options.robots):
         check(not word.endswith(('.yaml', '.yml')), f'put the site file {word} before the options')

@@ -10,7 +10,8 @@ from typing import Callable, List
 from robot_swarm_orch.cli.arguments import a_positive
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_site_id
-from robot_swarm_orch.security.key_authority import AUTHORITY, found, KeyAuthority, listing, ROSTER
+from robot_swarm_orch.network.security.key_authority import (
+    AUTHORITY, found, KeyAuthority, listing, ROSTER)
 
 _ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 _HELP = """\

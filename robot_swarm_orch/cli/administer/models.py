@@ -10,8 +10,8 @@ from typing import Any, Optional
 from robot_swarm_orch.cli.arguments import a_count, a_positive, a_share
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json, FleetVerb, show
+from robot_swarm_orch.network.security.file_signatures import read_keys, sign, verify
 from robot_swarm_orch.perception.installation.catalog import CATALOG, LABELER, Recall, RECOMMENDED
-from robot_swarm_orch.security.file_signatures import read_keys, sign, verify
 from robot_swarm_orch.util.wording import aligned
 
 _HELP = f"""\

@@ -8,12 +8,12 @@ import signal
 import sys
 import threading
 
-from robot_swarm_orch.bringup import one_host_environment, processes
-from robot_swarm_orch.bringup.log_watch import LogWatch
-from robot_swarm_orch.bringup.shards import read_shards, shard_processes
-from robot_swarm_orch.bringup.supervisor import ProcessDied, Supervisor
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.config import CoordinatorConfig
+from robot_swarm_orch.operations.bringup import one_host_environment, processes
+from robot_swarm_orch.operations.bringup.log_watch import LogWatch
+from robot_swarm_orch.operations.bringup.shards import read_shards, shard_processes
+from robot_swarm_orch.operations.bringup.supervisor import ProcessDied, Supervisor
 
 _CHECK_S = 0.5
 _PLUGIN_ROLES = ('allocator', 'charger_chooser', 'parking_chooser')

@@ -17,7 +17,7 @@ from robot_swarm_orch.gateway.login.users import (
     editing, FILE_NAME, hash_password, PASSWORD_MIN, read_users, User)
 from robot_swarm_orch.gateway.middleware.claims import is_name, NAME_RULE
 from robot_swarm_orch.gateway.settings import default_data_dir, ROLES
-from robot_swarm_orch.security.key_files import SITE
+from robot_swarm_orch.network.security.key_files import SITE
 from robot_swarm_orch.util.installation import find_installation, Installation
 from robot_swarm_orch.util.spelling import did_you_mean
 

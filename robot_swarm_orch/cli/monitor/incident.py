@@ -52,9 +52,9 @@ def add_incident(verbs: Subcommands) -> None:
 def replay(options: argparse.Namespace) -> int:
     """Replay a recording; return the exit status."""
     _turn_numba_off()
-    from robot_swarm_orch.recorder.analysis import analyze, as_json, as_text
-    from robot_swarm_orch.recorder.picture import draw
-    from robot_swarm_orch.recorder.recording_file import decode
+    from robot_swarm_orch.operations.recorder.analysis import analyze, as_json, as_text
+    from robot_swarm_orch.operations.recorder.picture import draw
+    from robot_swarm_orch.operations.recorder.recording_file import decode
     values = _values(options.set)
     if options.file.suffix == '.zip':
         raise ConfigError(f'{options.file} is an archive: unzip it, and name one of the '
@@ -91,7 +91,7 @@ def _printable(text: str) -> str:
 
 
 def _values(settings: Iterable[str]) -> Dict[str, Any]:
-    from robot_swarm_orch.recorder.what_if import PARAMETERS
+    from robot_swarm_orch.operations.recorder.what_if import PARAMETERS
     values = {}
     for name, _, text in (setting.replace(':=', '=').partition('=') for setting in settings):
         if name not in PARAMETERS:

@@ -22,8 +22,8 @@ from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle, LINES_MA
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.event_log.logged_site import logged_site
 from robot_swarm_orch.domain.orders import LogLine
+from robot_swarm_orch.domain.standstills.records import to_ms
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.standstills.records import to_ms
 from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.spelling import did_you_mean
 

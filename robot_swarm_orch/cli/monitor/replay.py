@@ -15,11 +15,11 @@ from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.keeper import NOBODY
 from robot_swarm_orch.domain.orders import OrderKind, OrderState
+from robot_swarm_orch.domain.standstills.records import all_stops, StandstillQuery, to_ms
+from robot_swarm_orch.domain.standstills.wording import as_json
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.node_names import node_label, node_name
-from robot_swarm_orch.standstills.records import all_stops, StandstillQuery, to_ms
-from robot_swarm_orch.standstills.wording import as_json
 from robot_swarm_orch.types import CommandKind
 from robot_swarm_orch.util.wording import aligned
 

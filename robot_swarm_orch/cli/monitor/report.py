@@ -23,8 +23,8 @@ from robot_swarm_orch.coordinator.event_log.report_store import NAME, ReportStor
 from robot_swarm_orch.domain.report_fields import (
     bounds, columns, GROUPS, PERIODS, Report, SHARES, told, WORDS)
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.cells import guarded
-from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
+from robot_swarm_orch.integrations.sheets.cells import guarded
+from robot_swarm_orch.integrations.sheets.writing import Cell, check_name, write_table
 from robot_swarm_orch.util.wording import aligned
 
 _DAY_S = 86_400

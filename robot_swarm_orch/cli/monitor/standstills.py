@@ -16,12 +16,12 @@ from robot_swarm_orch.cli.common import add_command, add_common, add_json, on_fl
 from robot_swarm_orch.cli.times import a_moment, TypedTime, when
 from robot_swarm_orch.coordinator.standstills.store import NAME, StandstillStore
 from robot_swarm_orch.domain.orders import LogLine
-from robot_swarm_orch.errors import ConfigError, SwarmError
-from robot_swarm_orch.standstills import wording
-from robot_swarm_orch.standstills.causes import CAUSES
-from robot_swarm_orch.standstills.records import (
+from robot_swarm_orch.domain.standstills import wording
+from robot_swarm_orch.domain.standstills.causes import CAUSES
+from robot_swarm_orch.domain.standstills.records import (
     all_stops, Ask, DAY_MS, END_OF_TIME_MS, PAGE_MAX, robot_moments, Standstill, StandstillPage,
     StandstillQuery, to_ms, View)
+from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import aligned

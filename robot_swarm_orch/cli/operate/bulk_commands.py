@@ -15,7 +15,7 @@ from robot_swarm_orch.cli.common import (
     add_command, add_common, add_json, add_site_file, FleetVerb, on_fleet)
 
 if TYPE_CHECKING:
-    from robot_swarm_orch.client.bulk_commands import Asked
+    from robot_swarm_orch.network.client.bulk_commands import Asked
 
 _PAUSE = (' Paused robots keep their orders and stop at the end of their reserved route. A pause '
           'survives restarts. It is not an emergency stop: use `swarm estop` for that.')
@@ -68,7 +68,7 @@ def _add_whom(name: str, given: AddArgument) -> None:
 
 def asked_of(options: argparse.Namespace) -> 'Asked':
     """Return what a command line asks for (client.at_once.Asked); raises ConfigError."""
-    from robot_swarm_orch.client.bulk_commands import Asked
+    from robot_swarm_orch.network.client.bulk_commands import Asked
     verb = 'automatic' if options.off else options.word
     robots = (*options.robots, *options.robot)
     is_all = options.all or options.word in ('pause', 'resume') and not (

@@ -13,8 +13,8 @@ from robot_swarm_orch.cli.tables import (
     add_asking, add_reading, is_agreed, lines_of, notes_of, sum_of)
 from robot_swarm_orch.domain.operator_commands import SlotWord
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.stock import read_stock
-from robot_swarm_orch.sheets.writing import check_name
+from robot_swarm_orch.integrations.sheets.stock import read_stock
+from robot_swarm_orch.integrations.sheets.writing import check_name
 
 
 def add_loads(verbs: Subcommands) -> None:

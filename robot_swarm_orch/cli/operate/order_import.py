@@ -14,7 +14,7 @@ from robot_swarm_orch.cli.tables import (
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sheets.orders import (
+from robot_swarm_orch.integrations.sheets.orders import (
     COLUMNS, read_orders, rows_of, Settings, Understood)
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import is_id
@@ -30,7 +30,7 @@ _HEADERS_AND_LIMITS = """\
 The following also applies to `swarm occupy`, `swarm vacate` and
 `swarm map places`.
 
-examples of header synonyms (sheets/names.py has the full list):
+examples of header synonyms (integrations/sheets/names.py has the full list):
   order        Order No., ID, Task, Job, Auftragsnummer, N° de commande, Pedido
   kind         Type, Art, Tipo
   from         Source, Pick, Pickup, Origin, Von, De

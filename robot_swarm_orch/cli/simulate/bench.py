@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""`swarm bench`: makes a subcommand of each class in `benchmarks/catalog.py`."""
+"""`swarm bench`: makes a subcommand of each class in `evaluation/benchmarks/catalog.py`."""
 
 import argparse
 from contextlib import ExitStack
@@ -9,12 +9,12 @@ from functools import partial
 from inspect import getdoc
 from typing import Any, Dict, get_args, Tuple
 
-from robot_swarm_orch.benchmarks.catalog import BENCHMARKS
-from robot_swarm_orch.benchmarks.harness import run_bench
 from robot_swarm_orch.cli.arguments import (
     a_count, a_delay, a_domain, a_positive, a_share, a_whole, stay_on_this_machine)
 from robot_swarm_orch.cli.commands import help_of, Subcommands
 from robot_swarm_orch.cli.common import add_domain, add_json
+from robot_swarm_orch.evaluation.benchmarks.catalog import BENCHMARKS
+from robot_swarm_orch.evaluation.benchmarks.harness import run_bench
 
 
 def some_seeds(text: str) -> Tuple[int, ...]:

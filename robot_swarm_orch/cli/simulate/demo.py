@@ -10,6 +10,7 @@ import sys
 from robot_swarm_orch.cli.arguments import (
     a_count, a_positive, a_whole, add_ordinary_day, chosen_domain, stay_on_this_machine)
 from robot_swarm_orch.cli.common import add_command, add_domain, on_fleet
+from robot_swarm_orch.domain.simtime.state import parse_speed
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.chaos import needs_network, scenario_faults, SCENARIOS
 from robot_swarm_orch.evaluation.demo.options import DemoOptions, QUICK_DURATION_S, QUICK_FAULTS
@@ -18,7 +19,6 @@ from robot_swarm_orch.evaluation.demo.staging import STAGED
 from robot_swarm_orch.evaluation.demo.timeline import KINDS, NETWORK_KINDS
 from robot_swarm_orch.gateway import packages
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.simtime.state import parse_speed
 
 _HEAR_S = 10.0  # for a running fleet to be heard
 SKIPPED = 77  # exit status that test harnesses know for what a machine can't do

@@ -7,8 +7,8 @@ import argparse
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_common, add_json, FleetVerb
 from robot_swarm_orch.cli.times import a_duration
+from robot_swarm_orch.domain.simtime.state import parse_speed
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.simtime.state import parse_speed
 
 _ACTIONS = ('status', 'pause', 'resume', 'step', 'speed', 'reset')
 _STEP_MAX_S = 3600.0

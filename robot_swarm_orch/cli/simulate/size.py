@@ -14,7 +14,7 @@ from robot_swarm_orch.cli.arguments import a_count, add_ordinary_day
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command, add_json
 from robot_swarm_orch.cli.tables import add_reading, printable
-from robot_swarm_orch.sizing.settings import SizingSettings
+from robot_swarm_orch.sim.sizing.settings import SizingSettings
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.error_messages import explained, file_errors
@@ -87,11 +87,11 @@ def _size(options: argparse.Namespace) -> int:
     if options.list:
         return _list(files, options.json)
     with simulator_imports():
-        from robot_swarm_orch.sheets.orders import Settings
+        from robot_swarm_orch.integrations.sheets.orders import Settings
+        from robot_swarm_orch.sim.sizing.executors import executor
+        from robot_swarm_orch.sim.sizing.study import make_study
+        from robot_swarm_orch.sim.sizing.sweep import sweep
         from robot_swarm_orch.site.loading import read_site
-        from robot_swarm_orch.sizing.executors import executor
-        from robot_swarm_orch.sizing.study import make_study
-        from robot_swarm_orch.sizing.sweep import sweep
     settings = SizingSettings(**{item.name: getattr(options, item.name)
                                  for item in fields(SizingSettings)})
     study = make_study(read_site(options.file), settings, options.orders, Settings(
@@ -119,7 +119,7 @@ def _size(options: argparse.Namespace) -> int:
 
 
 def _plot(result: Document, drawing: Document, path: Path) -> None:
-    from robot_swarm_orch.sizing.plot import draw_result
+    from robot_swarm_orch.sim.sizing.plot import draw_result
     with explained(f'cannot draw {path}', ImportError, OSError, ValueError):
         draw_result(result, drawing, path)
 

@@ -11,13 +11,13 @@ from robot_swarm_orch.about import WHERE_PAGES_ARE
 from robot_swarm_orch.cli.sites.map_generation import levels_in
 from robot_swarm_orch.cli.tables import lines_of, notes_of, sum_of
 from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.integrations.sheets.listing import Problem
+from robot_swarm_orch.integrations.sheets.places import NewPlaces, Placed, PlaceRow, read_places
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.maps.importer import Found
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.place_insertion import insert_place
-from robot_swarm_orch.sheets.listing import Problem
-from robot_swarm_orch.sheets.places import NewPlaces, Placed, PlaceRow, read_places
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.building import with_relative_paths
 from robot_swarm_orch.site.editing import edited_text

@@ -11,6 +11,8 @@ from typing import List
 from robot_swarm_orch.cli.arguments import argument_type
 from robot_swarm_orch.cli.tables import add_reading, notes_of
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.sheets.places import read_place_rows
+from robot_swarm_orch.integrations.sheets.shelves import Levels, read_levels
 from robot_swarm_orch.maps.building import read_level
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import numbered
@@ -18,8 +20,6 @@ from robot_swarm_orch.maps.importer import empty_site, Found, ImportOptions, NAV
 from robot_swarm_orch.maps.roadmap.draft import Draft
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
-from robot_swarm_orch.sheets.places import read_place_rows
-from robot_swarm_orch.sheets.shelves import Levels, read_levels
 from robot_swarm_orch.site import read_site, written_out
 from robot_swarm_orch.site.building import building_of
 from robot_swarm_orch.site.editing import edited_text

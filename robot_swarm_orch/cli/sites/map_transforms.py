@@ -12,7 +12,7 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site import load_site, Site
 
 if TYPE_CHECKING:
-    from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMap
+    from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMap
 
 
 def add_transform(acts: 'argparse._SubParsersAction[argparse.ArgumentParser]') -> None:
@@ -25,8 +25,8 @@ def add_transform(acts: 'argparse._SubParsersAction[argparse.ArgumentParser]') -
 
 
 def _transform(options: argparse.Namespace) -> int:
-    from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
-    from robot_swarm_orch.vda5050.roster import read_roster
+    from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMaps
+    from robot_swarm_orch.integrations.vda5050.roster import read_roster
     site, status = load_site(options.site), 0
     for entry in read_roster(options.vehicles):
         try:

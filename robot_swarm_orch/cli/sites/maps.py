@@ -21,6 +21,8 @@ from robot_swarm_orch.cli.sites.map_generation import (
     add_generation, add_place_reading, generated, regenerated_text)
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
 from robot_swarm_orch.errors import ConfigError, SiteError
+from robot_swarm_orch.integrations.sheets.places import columns_of, rows_of
+from robot_swarm_orch.integrations.sheets.writing import write_table
 from robot_swarm_orch.maps import report
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.building_check import check_building
@@ -34,8 +36,6 @@ from robot_swarm_orch.maps.lif_export import lif_document, not_exported, reimpor
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.robot_types import read_fleet
-from robot_swarm_orch.sheets.places import columns_of, rows_of
-from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.building import with_relative_paths
 from robot_swarm_orch.site.checks import TooClose
 
@@ -207,7 +207,8 @@ def _checked(options, found):
 
 
 def _check(options) -> int:
-    from robot_swarm_orch.capacity.advice import capacity_lines, traffic_lines  # loads SciPy
+    from robot_swarm_orch.routing.capacity.advice import (  # loads SciPy
+        capacity_lines, traffic_lines)
     robots, options.robots = options.robots, options.robots if options.scenario else 0
     found = _found(options)
     try:

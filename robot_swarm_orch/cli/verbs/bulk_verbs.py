@@ -8,8 +8,8 @@ from typing import Tuple
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.coordinator_verbs import answer_to, site_of_fleet
-from robot_swarm_orch.client.bulk_commands import Asked, carry_out, parts_now
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.network.client.bulk_commands import Asked, carry_out, parts_now
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
 
 

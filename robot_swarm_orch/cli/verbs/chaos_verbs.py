@@ -21,10 +21,10 @@ from robot_swarm_orch.errors import ConfigError, SwarmError
 from robot_swarm_orch.evaluation.demo.chaos import BETWEEN_S
 from robot_swarm_orch.evaluation.demo.staging import is_agreed, staged_faults, Standing, victims
 from robot_swarm_orch.evaluation.demo.timeline import Fault, FREEZE, MAJORITY
-from robot_swarm_orch.insight.group import read_word
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.lookout import site_statuses
+from robot_swarm_orch.operations.insight.group import read_word
 from robot_swarm_orch.types import Reason
 
 _HEAR_S, _LED_S, _BACK_S = 2.5, 30.0, 120.0

@@ -9,18 +9,18 @@ from typing import Optional, Sequence, Tuple, Union
 
 from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.client.port import GetOrder, ListOrders, NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.order_reasons import OrderReason, STRANDED
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.insight.group import (
-    group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
-from robot_swarm_orch.insight.picture import in_words
+from robot_swarm_orch.network.client.port import GetOrder, ListOrders, NoConsensus
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.client.fleet_site import known_site, site_with
 from robot_swarm_orch.nodes.client.lookout import site_statuses
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
+from robot_swarm_orch.operations.insight.group import (
+    group_lines, group_rows, is_complete, is_discovered, leader_of, read_word)
+from robot_swarm_orch.operations.insight.picture import in_words
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_called, node_label
 from robot_swarm_orch.types import Enrolment, GroupAct, GroupVerb, OrderState, Stranding

@@ -6,14 +6,14 @@ from contextlib import suppress
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.stop_verbs import send_stop  # noqa: F401 - released name
-from robot_swarm_orch.client.port import ListOrders, NoConsensus
-from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.confirmations import wait_in
-from robot_swarm_orch.insight.picture import in_words
+from robot_swarm_orch.network.client.port import ListOrders, NoConsensus
+from robot_swarm_orch.network.client.simulation import PAUSED
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import site_with
 from robot_swarm_orch.nodes.client.probing import robot_reports
+from robot_swarm_orch.operations.insight.picture import in_words
 from robot_swarm_orch.types import Mode, OrderState
 
 # Robots that are not enrolled have reported within this time [s].

@@ -6,8 +6,8 @@ import argparse
 import json
 from typing import Dict
 
-from robot_swarm_orch.client.port import GetGroup
 from robot_swarm_orch.domain.orders import OrderState
+from robot_swarm_orch.network.client.port import GetGroup
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 
 _PERIOD_S = 1.0

@@ -10,12 +10,12 @@ import sys
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import StorageError
-from robot_swarm_orch.incidents.archive import Archive, Scope
-from robot_swarm_orch.incidents.export import Export, Sources
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 from robot_swarm_orch.nodes.client.fleet_site import SiteEar
 from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
+from robot_swarm_orch.operations.incidents.archive import Archive, Scope
+from robot_swarm_orch.operations.incidents.export import Export, Sources
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.spelling import did_you_mean
 from robot_swarm_orch.util.wording import first_few

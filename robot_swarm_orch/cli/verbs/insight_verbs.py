@@ -14,14 +14,9 @@ from typing import Tuple
 
 from rclpy.parameter_client import AsyncParameterClient
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.insight import doctor, top
-from robot_swarm_orch.insight.link_checks import link_rows, link_table
-from robot_swarm_orch.insight.machine import DOMAINS, read_machine
-from robot_swarm_orch.insight.orders import explain_order, unknown_subject
-from robot_swarm_orch.insight.why import Answer, explain, explain_fleet
+from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import (
     client_node, other_middleware, relayed_robots, sites_on)
@@ -29,7 +24,12 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
-from robot_swarm_orch.telemetry.crashes import Crash, FOLDER, found_in
+from robot_swarm_orch.operations.insight import doctor, top
+from robot_swarm_orch.operations.insight.link_checks import link_rows, link_table
+from robot_swarm_orch.operations.insight.machine import DOMAINS, read_machine
+from robot_swarm_orch.operations.insight.orders import explain_order, unknown_subject
+from robot_swarm_orch.operations.insight.why import Answer, explain, explain_fleet
+from robot_swarm_orch.operations.telemetry.crashes import Crash, FOLDER, found_in
 from robot_swarm_orch.util.spelling import meant
 
 # How long robots' limiters get to answer, and how often the chain may grow by them.

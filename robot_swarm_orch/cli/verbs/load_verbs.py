@@ -10,13 +10,13 @@ from typing import List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
-from robot_swarm_orch.client.bulk_commands import operate_each
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.loads import in_words, LoadPlace, LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
+from robot_swarm_orch.integrations.sheets.stock import COLUMNS, rows_of
+from robot_swarm_orch.integrations.sheets.writing import write_table
+from robot_swarm_orch.network.client.bulk_commands import operate_each
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
-from robot_swarm_orch.sheets.stock import COLUMNS, rows_of
-from robot_swarm_orch.sheets.writing import write_table
 from robot_swarm_orch.site.model import LoadKind
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.spelling import did_you_mean

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """The event log of a running fleet, read page by page from whoever leads."""
 
-from robot_swarm_orch.client.log_pages import index_at
-from robot_swarm_orch.client.port import GetLog
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
+from robot_swarm_orch.network.client.log_pages import index_at
+from robot_swarm_orch.network.client.port import GetLog
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 
 

@@ -12,6 +12,7 @@ from urllib.request import urlopen
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.network.security.file_signatures import private_key, signature_of
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.messages.model_wire import (
@@ -20,7 +21,6 @@ from robot_swarm_orch.perception.model_loading import read_to_sign
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, next_plan, Plan, read_plan, Rollout, to_text, way_back)
 from robot_swarm_orch.perception.onnx_runtime import model_file
-from robot_swarm_orch.security.file_signatures import private_key, signature_of
 from robot_swarm_orch.util.error_messages import explained
 from std_msgs.msg import String
 

@@ -6,8 +6,8 @@ import argparse
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.tables import printable
-from robot_swarm_orch.client.obstacles import obstacles_as_json
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
+from robot_swarm_orch.network.client.obstacles import obstacles_as_json
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 from robot_swarm_orch.nodes.client.fleet_site import SiteEar
 from robot_swarm_orch.site.versions import site_of

@@ -10,18 +10,18 @@ from typing import List, Optional, Sequence, Tuple
 import uuid
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.client.desk import answers
-from robot_swarm_orch.client.port import GetGroup, GetOrder, Listener, NoConsensus
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.orders import (
     LEGS_MAX, OrderFacts, OrderKind, OrderSearch, OrderState, with_terms)
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.sheets.orders import COLUMNS, rows_of
+from robot_swarm_orch.integrations.sheets.writing import Cell, check_name, write_table
+from robot_swarm_orch.network.client.desk import answers
+from robot_swarm_orch.network.client.port import GetGroup, GetOrder, Listener, NoConsensus
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
-from robot_swarm_orch.sheets.orders import COLUMNS, rows_of
-from robot_swarm_orch.sheets.writing import Cell, check_name, write_table
 from robot_swarm_orch.types import Confirm, Leg, Order, OrderStatus
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import composed, did_you_mean

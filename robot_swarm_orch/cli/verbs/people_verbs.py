@@ -6,9 +6,9 @@ import argparse
 import uuid
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act
-from robot_swarm_orch.client.port import GetOrder
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.operator_commands import ButtonPress, Confirmation
+from robot_swarm_orch.network.client.port import GetOrder
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
 
 

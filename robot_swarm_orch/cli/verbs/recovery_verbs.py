@@ -9,10 +9,10 @@ from typing import Tuple
 
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.tables import is_agreed
-from robot_swarm_orch.client.port import NoConsensus
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.recovery import Choices, MOVED, NEEDS_PLACE, PlanRecovery
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
 from robot_swarm_orch.util.spelling import composed
 

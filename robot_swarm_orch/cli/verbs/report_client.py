@@ -4,8 +4,8 @@
 
 from typing import Sequence
 
-from robot_swarm_orch.client.port import GetReport
 from robot_swarm_orch.domain.report_fields import Report
+from robot_swarm_orch.network.client.port import GetReport
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient
 
 

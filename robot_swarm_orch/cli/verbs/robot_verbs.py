@@ -11,20 +11,20 @@ import sys
 from typing import Iterator, Mapping
 
 from rclpy.parameter import Parameter
-from robot_swarm_orch.commissioning.drive import Drive, ROOM_M, run_length_m
-from robot_swarm_orch.commissioning.motion_checks import check_motion
-from robot_swarm_orch.commissioning.picture import draw
-from robot_swarm_orch.commissioning.prediction import check_prediction
-from robot_swarm_orch.commissioning.report import read_parameters, Report
-from robot_swarm_orch.commissioning.sensor_checks import check_sensors
 from robot_swarm_orch.config import check, RobotConfig
-from robot_swarm_orch.insight.findings import Finding
 from robot_swarm_orch.nodes.client.connection import client_node
 from robot_swarm_orch.nodes.commissioning.bag import read_bag
 from robot_swarm_orch.nodes.commissioning.live_robot import LiveRobot
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.robot.assumptions import CONFIRMABLE
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
+from robot_swarm_orch.operations.commissioning.drive import Drive, ROOM_M, run_length_m
+from robot_swarm_orch.operations.commissioning.motion_checks import check_motion
+from robot_swarm_orch.operations.commissioning.picture import draw
+from robot_swarm_orch.operations.commissioning.prediction import check_prediction
+from robot_swarm_orch.operations.commissioning.report import read_parameters, Report
+from robot_swarm_orch.operations.commissioning.sensor_checks import check_sensors
+from robot_swarm_orch.operations.insight.findings import Finding
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import file_errors
 from robot_swarm_orch.util.spelling import is_ros_name

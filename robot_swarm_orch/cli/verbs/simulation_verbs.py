@@ -7,8 +7,8 @@ from datetime import datetime
 from math import inf
 
 from robot_swarm_orch.cli.common import show
+from robot_swarm_orch.domain.simtime.state import ClockState, Command, speed_text
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
-from robot_swarm_orch.simtime.state import ClockState, Command, speed_text
 
 
 def control_simulation(client: FleetClient, options: argparse.Namespace) -> int:

@@ -11,18 +11,18 @@ import sys
 from typing import Awaitable, Dict, List, Optional, Sequence, Set, Union
 
 from robot_swarm_orch.cli.common import show
-from robot_swarm_orch.client.port import FleetPort, Listener
-from robot_swarm_orch.client.simulation import PAUSED
 from robot_swarm_orch.config import check
+from robot_swarm_orch.domain.stops.overview import (
+    affecting, HeldStop, naming, older_release_notice, summary)
+from robot_swarm_orch.domain.stops.stop_set import published_s, unique_seq
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.network.client.port import FleetPort, Listener
+from robot_swarm_orch.network.client.simulation import PAUSED
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import relay_hint, sites_on, where_else
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, on_domain, operator
 from robot_swarm_orch.nodes.client.probing import key_problem, online
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
-from robot_swarm_orch.stops.overview import (
-    affecting, HeldStop, naming, older_release_notice, summary)
-from robot_swarm_orch.stops.stop_set import published_s, unique_seq
 from robot_swarm_orch.types import EmergencyStop, Report
 from robot_swarm_orch.util.spelling import did_you_mean, meant
 from robot_swarm_orch.util.wording import first_few

@@ -3,8 +3,8 @@
 """The ROS side of `swarm block` and `swarm unblock`."""
 
 from robot_swarm_orch.cli.verbs.coordinator_verbs import act, site_of_fleet
-from robot_swarm_orch.insight.blockages import ways_in_words
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
+from robot_swarm_orch.operations.insight.blockages import ways_in_words
 from robot_swarm_orch.site.node_names import read_ways
 from robot_swarm_orch.types import Blockage
 

@@ -16,10 +16,10 @@ from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED
 from robot_swarm_orch.domain.confirmations import WAIT_KIND
+from robot_swarm_orch.domain.standstills.causes import CAUSES, Kind
+from robot_swarm_orch.domain.standstills.records import Batch, DAY_MS, DURATION_MAX_MS, Standstill
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.standstills.causes import CAUSES, Kind
-from robot_swarm_orch.standstills.positions import located
-from robot_swarm_orch.standstills.records import Batch, DAY_MS, DURATION_MAX_MS, Standstill
+from robot_swarm_orch.site.positions import located
 from robot_swarm_orch.types import Report
 
 SAMPLE_PERIOD_S = 1.0

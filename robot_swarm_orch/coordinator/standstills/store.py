@@ -15,7 +15,7 @@ import re
 from typing import Any, Counter, Dict, Iterator, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.coordinator.event_log.chronicle_file import Database, open_to_read
-from robot_swarm_orch.standstills.records import (
+from robot_swarm_orch.domain.standstills.records import (
     DAY_MS, DURATION_MAX_MS, END_OF_TIME_MS, PAGE_MAX, Standstill, StandstillPage, StandstillQuery,
     Total, View)
 

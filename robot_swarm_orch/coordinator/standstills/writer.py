@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.event_log.chronicle_file import (
 from robot_swarm_orch.coordinator.standstills.explainer import OFFLINE_S
 from robot_swarm_orch.coordinator.standstills.store import (
     hundredths, LAYOUT, row_of, SCHEMA, SPANS_MS, StandstillStore, stop_of)
-from robot_swarm_orch.standstills.records import DAY_MS, Standstill, Sync
+from robot_swarm_orch.domain.standstills.records import DAY_MS, Standstill, Sync
 
 SYNC_MAX = 200
 PEER_SILENT_S = 15.0

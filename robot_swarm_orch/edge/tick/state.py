@@ -7,6 +7,7 @@ from random import Random
 from typing import Any, Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.edge.cluster_binding import ClusterBinding
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.driving_direction import DrivingDirection
@@ -39,7 +40,6 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard, OwnObstacles
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.stops.stop_latch import StopLatch
 from robot_swarm_orch.types import Counters, Odometry, Reason, Safety, STANDSTILL
 
 

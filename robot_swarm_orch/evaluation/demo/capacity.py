@@ -7,9 +7,9 @@ from statistics import median
 import time
 
 import psutil
-from robot_swarm_orch.bringup import default_site_file
-from robot_swarm_orch.bringup.supervisor import idle_cores
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.operations.bringup import default_site_file
+from robot_swarm_orch.operations.bringup.supervisor import idle_cores
 from robot_swarm_orch.site import load_site
 
 MOST, LEAST = 100, 5

@@ -6,12 +6,12 @@ from collections import Counter
 from dataclasses import dataclass, field
 from typing import Dict, List, Optional, Set, Tuple
 
-from robot_swarm_orch.bringup.supervisor import Usage
 from robot_swarm_orch.evaluation.demo.history import History
 from robot_swarm_orch.evaluation.demo.observation import Observation
 from robot_swarm_orch.evaluation.demo.options import DemoOptions
 from robot_swarm_orch.evaluation.demo.orders import OrderDesk
 from robot_swarm_orch.evaluation.demo.timeline import Fault, Timeline
+from robot_swarm_orch.operations.bringup.supervisor import Usage
 from robot_swarm_orch.util.metrics import Metrics
 
 

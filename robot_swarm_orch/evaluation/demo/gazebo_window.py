@@ -11,7 +11,7 @@ import sys
 import threading
 from typing import Iterator
 
-from robot_swarm_orch.bringup.supervisor import TETHER
+from robot_swarm_orch.operations.bringup.supervisor import TETHER
 from robot_swarm_orch.sim.gazebo.gui import window_command
 
 

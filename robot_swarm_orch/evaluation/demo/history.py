@@ -18,7 +18,7 @@ from robot_swarm_orch.coordinator.event_log.chronicle import Chronicle
 from robot_swarm_orch.coordinator.event_log.chronicle_file import NAME
 from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.domain.orders import OrderState
-from robot_swarm_orch.simtime.state import run_folder
+from robot_swarm_orch.domain.simtime.state import run_folder
 
 ENDS = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED)
 

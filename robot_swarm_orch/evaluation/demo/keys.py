@@ -6,9 +6,9 @@ from dataclasses import replace
 import os
 from pathlib import Path
 
-from robot_swarm_orch.bringup import FleetPlan
-from robot_swarm_orch.security.key_authority import found
-from robot_swarm_orch.security.key_files import KEYS
+from robot_swarm_orch.network.security.key_authority import found
+from robot_swarm_orch.network.security.key_files import KEYS
+from robot_swarm_orch.operations.bringup import FleetPlan
 
 
 def with_keys(plan: FleetPlan, folder: Path) -> FleetPlan:

@@ -24,10 +24,10 @@ import subprocess
 import sys
 from typing import Dict, Iterator, List, Mapping, Tuple
 
-from robot_swarm_orch.bringup import one_host_environment
-from robot_swarm_orch.bringup.supervisor import module_command
 from robot_swarm_orch.errors import InvariantError, SwarmError
 from robot_swarm_orch.evaluation.demo.timeline import CUT, DEAF, MUTE, SPLIT
+from robot_swarm_orch.operations.bringup import one_host_environment
+from robot_swarm_orch.operations.bringup.supervisor import module_command
 
 BRIDGE, LINK = 'swarm-floor', 'swarm-link'
 FLOOR_ADDRESS, PREFIX_BITS = '10.77.0.1', 16

@@ -4,7 +4,7 @@
 
 from typing import Dict, List, Optional, Set, Tuple
 
-from robot_swarm_orch.client.current_leader import CurrentLeader
+from robot_swarm_orch.network.client.current_leader import CurrentLeader
 from robot_swarm_orch.sim.checkers.checks import HoldJudge, InsideJudge, LeaderJudge
 from robot_swarm_orch.site.versions import site_of, SiteWord
 from robot_swarm_orch.types import FleetView, Lease, Mode, Reason, Report

@@ -15,9 +15,9 @@ from math import inf
 import random
 from typing import Dict, Iterable, List, Optional, Set
 
-from robot_swarm_orch.client.retries import Unanswered
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.evaluation.demo.workflows import Workflows
+from robot_swarm_orch.network.client.retries import Unanswered
 from robot_swarm_orch.sim.orders import OrderStream
 from robot_swarm_orch.types import Order, OrderState, OrderStatus
 

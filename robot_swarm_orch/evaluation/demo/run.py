@@ -19,13 +19,6 @@ import time
 from typing import Callable, List, Optional
 
 import psutil
-from robot_swarm_orch.bringup import (
-    default_site_file, one_host_environment, processes, scrape_targets, simulated_fleet)
-from robot_swarm_orch.bringup.discovery import with_few_peers
-from robot_swarm_orch.bringup.plan import frame_groups
-from robot_swarm_orch.bringup.supervisor import (
-    idle_cores, own_usage, ProcessDied, stolen_ratio, Supervisor)
-from robot_swarm_orch.client.viewers import Viewers
 from robot_swarm_orch.config import check, CoordinatorConfig, RobotConfig, safe_stop_bound_s
 from robot_swarm_orch.domain.fault_requests import FaultRequests
 from robot_swarm_orch.errors import SwarmError
@@ -40,6 +33,13 @@ from robot_swarm_orch.evaluation.demo.page import ADDRESS, open_browser, root, u
 from robot_swarm_orch.evaluation.demo.progress import Progress
 from robot_swarm_orch.evaluation.demo.timeline import timeline
 from robot_swarm_orch.evaluation.demo.workflows import with_place_group, Workflows
+from robot_swarm_orch.network.client.viewers import Viewers
+from robot_swarm_orch.operations.bringup import (
+    default_site_file, one_host_environment, processes, scrape_targets, simulated_fleet)
+from robot_swarm_orch.operations.bringup.discovery import with_few_peers
+from robot_swarm_orch.operations.bringup.plan import frame_groups
+from robot_swarm_orch.operations.bringup.supervisor import (
+    idle_cores, own_usage, ProcessDied, stolen_ratio, Supervisor)
 from robot_swarm_orch.sim.hardware.physics import check_physics
 from robot_swarm_orch.sim.orders import OrderStream, short_trips
 from robot_swarm_orch.site import load_site

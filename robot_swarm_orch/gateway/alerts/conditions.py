@@ -8,8 +8,8 @@ from robot_swarm_orch.domain.alarm_text import area_in
 from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.domain.stalls import CAUSES
+from robot_swarm_orch.domain.stops.overview import HeldStop, NO_REASON
 from robot_swarm_orch.gateway.alerts.book import Condition
-from robot_swarm_orch.stops.overview import HeldStop, NO_REASON
 from robot_swarm_orch.types import FleetView, Mode, Reason, Report
 from robot_swarm_orch.util.documents import Document
 

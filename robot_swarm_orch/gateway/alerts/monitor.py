@@ -15,8 +15,6 @@ from pathlib import Path
 import re
 from typing import Callable, List, Optional, Sequence
 
-from robot_swarm_orch.client.port import FleetPort, GetLog, NoConsensus
-from robot_swarm_orch.client.simulation import age_scale, is_paused
 from robot_swarm_orch.domain.audit import NoteTopic, stop_subject
 from robot_swarm_orch.gateway.alerts import conditions as found
 from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition, ID_PATTERN
@@ -28,6 +26,8 @@ from robot_swarm_orch.gateway.notes import Notes
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.told import object_in
 from robot_swarm_orch.gateway.supervision import Supervised, Trouble
+from robot_swarm_orch.network.client.port import FleetPort, GetLog, NoConsensus
+from robot_swarm_orch.network.client.simulation import age_scale, is_paused
 from robot_swarm_orch.types import LogLine
 
 _CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 1.0

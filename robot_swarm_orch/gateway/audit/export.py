@@ -8,7 +8,7 @@ from typing import Annotated, Any, Dict, Iterable, Literal, Sequence, Union
 from fastapi import Query
 from fastapi.responses import Response
 from robot_swarm_orch.gateway.sheet_worker import SheetWorker
-from robot_swarm_orch.sheets.writing import Cell
+from robot_swarm_orch.integrations.sheets.writing import Cell
 
 _MEDIA = {'csv': 'text/csv',
           'xlsx': 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'}

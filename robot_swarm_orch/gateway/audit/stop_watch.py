@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.domain.audit import StopNote
-from robot_swarm_orch.stops.overview import HeldStop
+from robot_swarm_orch.domain.stops.overview import HeldStop
 from robot_swarm_orch.types import FleetView
 
 WAIT_S = 4.0

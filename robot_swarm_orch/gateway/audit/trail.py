@@ -6,11 +6,11 @@ import asyncio
 from dataclasses import replace
 from typing import Callable, Iterable, List, NamedTuple, Optional
 
-from robot_swarm_orch.client.port import FleetPort, GetReport, NoConsensus
 from robot_swarm_orch.domain.audit import (
     AuditQuery, AuditRecord, Cursor, PAGE_MAX, REASON_FOR, stop_subject, StopNote)
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.domain.report_fields import Report
+from robot_swarm_orch.network.client.port import FleetPort, GetReport, NoConsensus
 
 _PAGES_MAX = 100
 

@@ -11,10 +11,10 @@ from robot_swarm_orch.domain.command_descriptor import Kind
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event, DESCRIPTORS
 from robot_swarm_orch.domain.order_reasons import for_operator
+from robot_swarm_orch.domain.stops.overview import NO_REASON
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import named_parts, ways_in
 from robot_swarm_orch.site.node_names import node_name
-from robot_swarm_orch.stops.overview import NO_REASON
 from robot_swarm_orch.types import OrderKind, Outcome
 from robot_swarm_orch.util.wording import first_few
 

@@ -20,7 +20,7 @@ from robot_swarm_orch.gateway.middleware.keys import pyjwt
 from robot_swarm_orch.gateway.middleware.shield import CALLBACK_PATH
 from robot_swarm_orch.gateway.middleware.tokens import BadToken, UnknownKey, verified_claims
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import is_private
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
 

@@ -18,7 +18,7 @@ from typing import Any, Dict, NamedTuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.supervision import LOG
-from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import is_private
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install

@@ -6,9 +6,9 @@ import asyncio
 from bisect import bisect_right
 from typing import AsyncIterator, Dict, Iterable, List, Sequence, Tuple
 
-from robot_swarm_orch.client.port import FleetPort, GetGroup, GetOrder
 from robot_swarm_orch.domain.orders import Order, OrderSearch, OrderState, OrderStatus, with_terms
 from robot_swarm_orch.domain.recurrence import series_of
+from robot_swarm_orch.network.client.port import FleetPort, GetGroup, GetOrder
 
 PLAIN_IDS_MAX = 200
 """Waiting orders without a timestamp in their id that are examined for a repeat rule."""

@@ -6,7 +6,6 @@ import re
 from typing import Annotated
 
 from fastapi import Body, Request
-from robot_swarm_orch.client.port import ListOrders, NoConsensus
 from robot_swarm_orch.domain.command_descriptor import Interface
 from robot_swarm_orch.domain.operator_commands import (
     Blockage, Clearance, DESCRIPTORS, Enrolment, generated_for, SlotWord, Stranding)
@@ -22,6 +21,7 @@ from robot_swarm_orch.gateway.schemas.given import (
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, tell_last_place, tell_pose, ToldConfirmation)
 from robot_swarm_orch.moved import old_names
+from robot_swarm_orch.network.client.port import ListOrders, NoConsensus
 
 _LIVE = tuple(state for state in OrderState
               if state.name.lower() not in ENDED and state != OrderState.UNKNOWN)

@@ -8,7 +8,6 @@ from typing import Annotated, Dict, List, Optional
 
 from fastapi import Request
 from pydantic import BaseModel, Field
-from robot_swarm_orch.client.bulk_commands import carry_out, Misnamed, parts_now
 from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Amendment, Cancellation
 from robot_swarm_orch.gateway.middleware.api import Api
@@ -18,6 +17,7 @@ from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.routes.commands import rejected, who, WithReason
 from robot_swarm_orch.gateway.schemas.given import (
     AnyOrderId, examples, Given, GivenAct, GivenChange)
+from robot_swarm_orch.network.client.bulk_commands import carry_out, Misnamed, parts_now
 
 ORDERS_MAX = 200
 _ORDERS_AT_ONCE = 8  # the queues of the coordinators' services hold ten requests

@@ -7,14 +7,14 @@ from typing import Callable, Optional
 
 from fastapi import Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.middleware.api import Api, in_query
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import ROBOT_ID
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment
-from robot_swarm_orch.incidents.archive import Archive, Scope
-from robot_swarm_orch.incidents.export import Export, Sources
+from robot_swarm_orch.network.client.port import FleetPort
+from robot_swarm_orch.operations.incidents.archive import Archive, Scope
+from robot_swarm_orch.operations.incidents.export import Export, Sources
 from robot_swarm_orch.site.versions import SiteWord
 from robot_swarm_orch.util.daemon_call import call_in_daemon
 from robot_swarm_orch.util.precedence import PRECEDENCE

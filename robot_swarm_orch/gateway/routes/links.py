@@ -6,8 +6,8 @@ import asyncio
 from typing import Callable, List, Optional
 
 from pydantic import BaseModel, Field
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.middleware.api import Api
+from robot_swarm_orch.network.client.port import FleetPort
 from robot_swarm_orch.util.documents import Document
 
 LinkSource = Callable[[], Optional[Document]]

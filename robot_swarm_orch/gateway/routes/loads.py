@@ -11,8 +11,6 @@ import asyncio
 from typing import Annotated, Callable, Dict, Optional
 
 from fastapi import Query, Request
-from robot_swarm_orch.client.bulk_commands import operate_each
-from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.operator_commands import SlotWord
 from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
@@ -24,6 +22,8 @@ from robot_swarm_orch.gateway.schemas.given import GivenSlots, NAME
 from robot_swarm_orch.gateway.schemas.load_responses import (
     tell_load, tell_load_page, ToldLoadPage, ToldLoads, ToldLoadSearch, ToldSlots, ToldStock)
 from robot_swarm_orch.gateway.schemas.told import tell_places, ToldPlaces
+from robot_swarm_orch.network.client.bulk_commands import operate_each
+from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 SHELF_S = 1.0

@@ -8,7 +8,6 @@ from typing import Annotated, Optional
 
 from fastapi import Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.fleet_history import recall
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.api import Api
@@ -17,6 +16,7 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.told import (
     moment, tell_fleet, ToldCaller, ToldHeat, ToldMoment, ToldWait)
 from robot_swarm_orch.gateway.wait_heatmap import Heatmap
+from robot_swarm_orch.network.client.port import FleetPort
 
 # So much of the past is told at once [s]: a few hundred frames.
 PIECE_MAX_S = 60.0

@@ -7,8 +7,6 @@ from math import inf
 from typing import Callable, List, Optional, Sequence
 
 from pydantic import BaseModel, Field
-from robot_swarm_orch.client.obstacles import obstacles_as_json
-from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.domain.obstacle_list import GetObstacles, ObstacleList
 from robot_swarm_orch.domain.tracked_vehicles import (
     DEFAULT_RADIUS_M, EXPIRY_S, RADIUS_MAX_M, SPEED_MAX_MPS, TrackedVehicle, VEHICLES_MAX,
@@ -16,6 +14,8 @@ from robot_swarm_orch.domain.tracked_vehicles import (
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, examples, Given, Name
+from robot_swarm_orch.network.client.obstacles import obstacles_as_json
+from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.util.spelling import did_you_mean
 

@@ -5,7 +5,6 @@
 from typing import Annotated, Union
 
 from fastapi import Request
-from robot_swarm_orch.client.port import GetGroup, GroupPage
 from robot_swarm_orch.domain.operator_commands import GroupAmendment, GroupCancellation
 from robot_swarm_orch.gateway.middleware.api import Api, in_path
 from robot_swarm_orch.gateway.middleware.gate import Gate
@@ -15,6 +14,7 @@ from robot_swarm_orch.gateway.routes.commands import operate, route, who
 from robot_swarm_orch.gateway.schemas.given import GivenChange, GROUP
 from robot_swarm_orch.gateway.schemas.order_responses import tell_group, ToldGroup
 from robot_swarm_orch.gateway.schemas.told import ToldAct
+from robot_swarm_orch.network.client.port import GetGroup, GroupPage
 
 GroupName = Annotated[str, in_path(GROUP, 'W1', 'name of the group')]
 

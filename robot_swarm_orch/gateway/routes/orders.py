@@ -6,7 +6,6 @@ from typing import Annotated, List, Literal, Optional
 
 from fastapi import Body, Header, Query, Request
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import GetLog, GetOrder
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, ButtonPress, Cancellation, Confirmation)
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
@@ -27,6 +26,7 @@ from robot_swarm_orch.gateway.schemas.order_responses import (
     ORDER_FIELDS, tell_order_line, tell_page, tell_status, ToldAnswers, ToldOrderPage, ToldOrders,
     with_order_terms)
 from robot_swarm_orch.gateway.schemas.told import answer, STATES, ToldStatus
+from robot_swarm_orch.network.client.port import GetLog, GetOrder
 from robot_swarm_orch.util.spelling import composed, did_you_mean
 
 KeyHeader = Annotated[Optional[str], Header(

@@ -10,7 +10,6 @@ from typing import Annotated, Any, Dict, List, Literal, NamedTuple, Optional, Se
 from fastapi import Query
 from fastapi.responses import Response
 from pydantic import BaseModel, create_model, Field
-from robot_swarm_orch.client.port import FleetPort, GetReport
 from robot_swarm_orch.domain.report_fields import (
     bounds, columns, exact_bounds, EXACT_MARK, exact_time, GROUPS, HOUR_S, PERIODS, ReportReason,
     SHARES, SPANS_MAX, TITLES, told, WORDS)
@@ -20,7 +19,8 @@ from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment, QueryZone, zone_named
-from robot_swarm_orch.sheets.writing import Cell
+from robot_swarm_orch.integrations.sheets.writing import Cell
+from robot_swarm_orch.network.client.port import FleetPort, GetReport
 
 _DAY_S = 24 * HOUR_S
 _SHIFT_DAYS_MAX = 401

@@ -9,7 +9,6 @@ import json
 from typing import Callable, Mapping, Optional, Tuple
 
 from fastapi.responses import Response
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.domain.sensor_views import PERIOD_S, Reception
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.gateway.middleware.api import Api, in_path
@@ -17,6 +16,7 @@ from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import ROBOT_ID
 from robot_swarm_orch.gateway.schemas.sensor_views import tell_sensor_view, ToldSensors
+from robot_swarm_orch.network.client.port import FleetPort
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.editor_files import EditorFiles

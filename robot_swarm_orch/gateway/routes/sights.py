@@ -5,7 +5,6 @@
 from typing import Annotated, Optional
 
 from fastapi import Query
-from robot_swarm_orch.client.port import GetLog
 from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import ANYBODY, Gate
 from robot_swarm_orch.gateway.names import Names
@@ -13,6 +12,7 @@ from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID, ROBOT_ID
 from robot_swarm_orch.gateway.schemas.told import (
     tell_fleet, tell_log, tell_robot, ToldFleet, ToldHealth, ToldLog, ToldRobot, ToldRobots,
     ToldWhy)
+from robot_swarm_orch.network.client.port import GetLog
 
 _INDEX_MAX = 2 ** 62 - 1
 

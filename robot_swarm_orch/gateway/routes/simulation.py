@@ -6,14 +6,14 @@ from math import inf
 from typing import Annotated, Literal, Optional, Union
 
 from pydantic import BaseModel, Field
-from robot_swarm_orch.client.simulation import NOT_SIMULATED
+from robot_swarm_orch.domain.simtime.state import ClockState, Command, SPEED_MAX, SPEED_MIN
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import invalid
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import examples, Given
 from robot_swarm_orch.gateway.schemas.told import moment
-from robot_swarm_orch.simtime.state import ClockState, Command, SPEED_MAX, SPEED_MIN
+from robot_swarm_orch.network.client.simulation import NOT_SIMULATED
 
 PATH = '/simulation'
 

@@ -6,8 +6,6 @@ from typing import Callable, List, Optional
 
 from fastapi import Request
 from pydantic import BaseModel, Field
-from robot_swarm_orch.bringup.site_worker_protocol import plan_question
-from robot_swarm_orch.client.site_news import is_news
 from robot_swarm_orch.domain.operator_commands import SiteChange
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
@@ -16,6 +14,8 @@ from robot_swarm_orch.gateway.routes.commands import rejected, route, told_done,
 from robot_swarm_orch.gateway.schemas.given import GivenSite
 from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 from robot_swarm_orch.gateway.site_workers import Refused, SiteWorkers
+from robot_swarm_orch.network.client.site_news import is_news
+from robot_swarm_orch.operations.bringup.site_worker_protocol import plan_question
 from robot_swarm_orch.site.loading import unpacked
 from robot_swarm_orch.site.versions import first_drawing, SiteWord
 from starlette.concurrency import run_in_threadpool

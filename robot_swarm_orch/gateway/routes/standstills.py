@@ -6,16 +6,16 @@ from typing import Annotated, List, Literal, Optional
 
 from fastapi import Query
 from pydantic import BaseModel, Field
-from robot_swarm_orch.client.port import FleetPort
+from robot_swarm_orch.domain.standstills import wording
+from robot_swarm_orch.domain.standstills.causes import CAUSES
+from robot_swarm_orch.domain.standstills.records import (
+    END_OF_TIME_MS, PAGE_MAX, StandstillPage, StandstillQuery, to_ms, View)
 from robot_swarm_orch.gateway.middleware.api import Api, in_query
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.routes.audit import OfRobot, Since, Until
 from robot_swarm_orch.gateway.schemas.given import ANY_ORDER_ID
 from robot_swarm_orch.gateway.schemas.told import moment
-from robot_swarm_orch.standstills import wording
-from robot_swarm_orch.standstills.causes import CAUSES
-from robot_swarm_orch.standstills.records import (
-    END_OF_TIME_MS, PAGE_MAX, StandstillPage, StandstillQuery, to_ms, View)
+from robot_swarm_orch.network.client.port import FleetPort
 from robot_swarm_orch.util.documents import Document
 
 _NAMES = tuple(CAUSES)

@@ -13,7 +13,9 @@ import re
 from typing import Annotated, Iterable, List, Optional
 
 from fastapi import Body, Request
-from robot_swarm_orch.client.simulation import is_paused, PAUSED
+from robot_swarm_orch.domain.stops.overview import (
+    affecting, HeldStop, NO_REASON, older_release_notice, summary)
+from robot_swarm_orch.domain.stops.stop_set import is_fleet_id, unique_seq
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.shield import STOP_PATH
@@ -23,9 +25,7 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import GivenStop, ROBOT_ID
 from robot_swarm_orch.gateway.schemas.told import (
     answer, moment, ToldActiveStop, ToldActiveStops, ToldNotObeyed, ToldStop)
-from robot_swarm_orch.stops.overview import (
-    affecting, HeldStop, NO_REASON, older_release_notice, summary)
-from robot_swarm_orch.stops.stop_set import is_fleet_id, unique_seq
+from robot_swarm_orch.network.client.simulation import is_paused, PAUSED
 from robot_swarm_orch.types import EmergencyStop
 from robot_swarm_orch.util.wording import first_few
 

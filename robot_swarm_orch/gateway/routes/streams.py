@@ -14,7 +14,6 @@ from typing import Annotated, Optional
 
 from fastapi import Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
-from robot_swarm_orch.client.simulation import is_paused
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
@@ -27,6 +26,7 @@ from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.simulation import tell_simulation
 from robot_swarm_orch.gateway.schemas.given import EVENT_ID
 from robot_swarm_orch.gateway.schemas.told import tell_fleet, tell_robot
+from robot_swarm_orch.network.client.simulation import is_paused
 from starlette.websockets import WebSocketDisconnect
 
 KEEP_ALIVE_S = 15.0

@@ -44,7 +44,7 @@ def load_page() -> Dict[str, StaticContent]:
                 yield front + file.name, StaticContent.of(file.read_bytes(), kind)
     states = (f'export const STATES = {json.dumps(as_json(STATES))};\n'
               f'export const GROUPS = {json.dumps(GROUPS)};\n')
-    return {**dict(files_in(resources.files('robot_swarm_orch') / _FOLDER, '')),
+    return {**dict(files_in(resources.files('robot_swarm_orch.gateway') / _FOLDER, '')),
             'robot_states.js': StaticContent.of(states.encode(), _TYPES['.js'])}
 
 

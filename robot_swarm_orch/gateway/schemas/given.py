@@ -7,10 +7,10 @@ import re
 from typing import Annotated, Any, List, Literal, Optional
 
 from pydantic import BaseModel, BeforeValidator, ConfigDict, Field, model_validator
-from robot_swarm_orch.client.bulk_commands import Asked, VERBS
 from robot_swarm_orch.domain.orders import CHOICES_MAX, PLACES_MAX
+from robot_swarm_orch.domain.stops.stop_set import ID_PATTERN, STOPS_MAX
 from robot_swarm_orch.gateway.error_budget import COUNTED
-from robot_swarm_orch.stops.stop_set import ID_PATTERN, STOPS_MAX
+from robot_swarm_orch.network.client.bulk_commands import Asked, VERBS
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.precedence import PRECEDENCE
 from robot_swarm_orch.util.spelling import did_you_mean

@@ -7,14 +7,14 @@ from dataclasses import replace
 from typing import Any, Dict, List, Optional, Sequence, Tuple, Union
 
 from pydantic import BaseModel, ConfigDict, create_model, Field
-from robot_swarm_orch.client.http_json import write_order
-from robot_swarm_orch.client.port import FleetPort, GetGroup, GroupPage, OrderPage
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
     ADDED_FIELDS, Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, moment, Problem, STATES, ToldReason, ToldStatus)
+from robot_swarm_orch.network.client.http_json import write_order
+from robot_swarm_orch.network.client.port import FleetPort, GetGroup, GroupPage, OrderPage
 from robot_swarm_orch.types import LogLine
 from robot_swarm_orch.util.documents import Document
 

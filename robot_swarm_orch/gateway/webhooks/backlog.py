@@ -7,8 +7,8 @@ from math import inf
 from random import Random
 from typing import Deque, Optional, Sequence
 
-from robot_swarm_orch.client.retries import pause_s
 from robot_swarm_orch.gateway.webhooks.event_messages import EventMessage
+from robot_swarm_orch.network.client.retries import pause_s
 
 AGAIN_S, AGAIN_MAX_S = 1.0, 300.0
 """The first wait after a failure, and the longest; drawn at random from 0 up to it."""

@@ -12,8 +12,6 @@ from contextlib import suppress
 from random import Random
 from typing import Callable, cast, Dict, List, NamedTuple, Tuple, Union
 
-from robot_swarm_orch.client.port import FleetPort, NoConsensus
-from robot_swarm_orch.client.replica_reads import EventLogUnavailable
 from robot_swarm_orch.gateway.supervision import finish_cleanups, LOG, Supervised, Trouble
 from robot_swarm_orch.gateway.webhooks.backlog import Backlog
 from robot_swarm_orch.gateway.webhooks.event_messages import ENDS, EventMessage, GAP
@@ -23,6 +21,8 @@ from robot_swarm_orch.gateway.webhooks.position_file import Position, PositionFi
 from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, load_receivers, Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import sink_of, Source, Undeliverable, Untaken
 from robot_swarm_orch.gateway.webhooks.telemetry import Reporter
+from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
+from robot_swarm_orch.network.client.replica_reads import EventLogUnavailable
 
 KEEP_EVERY_S = 1.0
 """So often the place of a receiver that takes letters is written down."""

@@ -12,14 +12,14 @@ from hashlib import blake2b
 import json
 from typing import Dict, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.client.log_pages import (  # noqa: F401 - released as names of this module
-    changes_in, content_of, missing_in)
-from robot_swarm_orch.client.port import LogPage
 from robot_swarm_orch.domain.error_codes import cut
 from robot_swarm_orch.domain.orders import (
     OrderEvent, OrderFacts, OrderKind, OrderState, OrderStatus)
 from robot_swarm_orch.gateway.schemas.order_responses import tell_order_line
 from robot_swarm_orch.gateway.schemas.told import moment
+from robot_swarm_orch.network.client.log_pages import (  # noqa: F401 - released as names of this module
+    changes_in, content_of, missing_in)
+from robot_swarm_orch.network.client.port import LogPage
 from robot_swarm_orch.util.documents import Document
 
 GAP = 'gap'

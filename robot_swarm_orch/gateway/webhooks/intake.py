@@ -14,7 +14,6 @@ import json
 from typing import Callable, List
 
 from pydantic import ValidationError
-from robot_swarm_orch.client.port import FleetPort, NoConsensus
 from robot_swarm_orch.gateway.order_submission import check_order, judge
 from robot_swarm_orch.gateway.problems import COME_BACK, Problem
 from robot_swarm_orch.gateway.schemas.order_requests import GivenOrder
@@ -22,6 +21,7 @@ from robot_swarm_orch.gateway.supervision import Trouble
 from robot_swarm_orch.gateway.webhooks.event_messages import body_of, EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Message, Source, Untaken
+from robot_swarm_orch.network.client.port import FleetPort, NoConsensus
 
 REFUSED = 'order.refused'
 _BODY_MAX = 1 << 20

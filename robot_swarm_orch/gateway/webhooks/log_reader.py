@@ -7,13 +7,13 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Collection, Dict, List, NamedTuple, Optional
 
-from robot_swarm_orch.client.port import FleetPort, GetLog, GetOrder, Listener, LogPage
-from robot_swarm_orch.client.replica_reads import (
-    EventLogUnavailable, from_any_replica, is_pending)
 from robot_swarm_orch.domain.orders import OrderStatus
 from robot_swarm_orch.gateway.schemas.order_responses import status_of, with_order_terms
 from robot_swarm_orch.gateway.webhooks.event_messages import (
     changes_in, EventMessage, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
+from robot_swarm_orch.network.client.port import FleetPort, GetLog, GetOrder, Listener, LogPage
+from robot_swarm_orch.network.client.replica_reads import (
+    EventLogUnavailable, from_any_replica, is_pending)
 from robot_swarm_orch.types import FleetView
 
 LINES, PAGE_EVERY_S = 100, 0.2

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.told import STATES
-from robot_swarm_orch.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import is_private
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean

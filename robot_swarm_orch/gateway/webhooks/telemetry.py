@@ -11,12 +11,12 @@ import asyncio
 from hashlib import blake2b
 from typing import Callable
 
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.gateway.schemas.told import tell_robot
 from robot_swarm_orch.gateway.supervision import Trouble
 from robot_swarm_orch.gateway.webhooks.event_messages import body_of, EventMessage
 from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks import Sink, Untaken
+from robot_swarm_orch.network.client.port import FleetPort
 
 ROBOTS = 'robots'
 

@@ -7,8 +7,8 @@ from contextlib import contextmanager
 from math import inf
 from typing import Callable, Iterator, Optional, Tuple
 
-from robot_swarm_orch.client.order_calls import OrderCalls
-from robot_swarm_orch.client.transport import Transport
+from robot_swarm_orch.network.client.order_calls import OrderCalls
+from robot_swarm_orch.network.client.transport import Transport
 
 LINGER_S = 60.0
 

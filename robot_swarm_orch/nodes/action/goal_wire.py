@@ -6,10 +6,10 @@ from copy import deepcopy
 from typing import Any
 
 from robot_swarm_orch.action import ExecuteOrder
-from robot_swarm_orch.client.order_builder import infer_kind
 from robot_swarm_orch.domain.orders import Order
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import OrderBatch, TaskOrder
+from robot_swarm_orch.network.client.order_builder import infer_kind
 from robot_swarm_orch.nodes.messages.wire import Wire
 
 CLIENT = 'action'

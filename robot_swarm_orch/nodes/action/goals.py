@@ -19,11 +19,11 @@ from typing import Any, Callable, Coroutine, Dict, List, Optional, Set
 from action_msgs.msg import GoalStatus
 from action_msgs.srv import CancelGoal
 from robot_swarm_orch.action import ExecuteOrder
-from robot_swarm_orch.client.errors import ClientError, OrderNotFound, Rejected
-from robot_swarm_orch.client.order_calls import ENDED, OrderCalls
 from robot_swarm_orch.domain.error_codes import ALSO, coded, Refusal
 from robot_swarm_orch.domain.orders import Order, OrderState, OrderStatus
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.network.client.errors import ClientError, OrderNotFound, Rejected
+from robot_swarm_orch.network.client.order_calls import ENDED, OrderCalls
 from robot_swarm_orch.nodes.action.endpoints import (
     ActionEndpoints, Call, CANCEL_GOAL, GET_RESULT, goal_info, SEND_GOAL)
 from robot_swarm_orch.nodes.action.fleet_link import FleetLink

@@ -16,8 +16,7 @@ from typing import Any, Callable, Iterator, List, Optional
 from rclpy.context import Context
 from rclpy.node import Node
 from rclpy.utilities import get_rmw_implementation_identifier
-from robot_swarm_orch.bringup.type_matching import matching_by_type_name
-from robot_swarm_orch.client.desk import Desk, Patience
+from robot_swarm_orch.network.client.desk import Desk, Patience
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -25,6 +24,7 @@ from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user
+from robot_swarm_orch.operations.bringup.type_matching import matching_by_type_name
 
 _SITE_TOPIC = re.compile(r'/fleet/([A-Za-z0-9_]+)/(?:lease|robot_report)').fullmatch
 _ROBOT_TOPIC = re.compile(r'/([A-Za-z0-9_]+)/safety_state').fullmatch

@@ -16,10 +16,11 @@ from typing import Any, Callable, Coroutine, Iterator, List, Optional, Sequence
 import uuid
 
 from rclpy.executors import SingleThreadedExecutor
-from robot_swarm_orch.client.desk import Desk, Patience
-from robot_swarm_orch.client.port import NoConsensus
-from robot_swarm_orch.client.simulation import age_scale, is_paused, PAUSED
 from robot_swarm_orch.errors import ConfigError, SwarmError
+from robot_swarm_orch.network.client.desk import Desk, Patience
+from robot_swarm_orch.network.client.port import NoConsensus
+from robot_swarm_orch.network.client.simulation import age_scale, is_paused, PAUSED
+from robot_swarm_orch.network.security.key_files import operator_name
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.connection import (  # noqa: F401 - released names
     Connection, on_domain, sites_on, where_else)
@@ -29,7 +30,6 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.security.key_files import operator_name
 from robot_swarm_orch.types import FleetView
 
 _LOOK_EVERY_S = 0.02

@@ -11,14 +11,14 @@ import time
 from typing import Any, Dict, Sequence
 
 from rclpy.node import Node
-from robot_swarm_orch.incidents.export import Survey
-from robot_swarm_orch.incidents.transfer import Download, DownloadFailed, FileChunk
-from robot_swarm_orch.insight.group import group_rows, read_word
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import site_statuses
 from robot_swarm_orch.nodes.messages.incident_wire import read_file_chunk, write_file_request
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.operations.incidents.export import Survey
+from robot_swarm_orch.operations.incidents.transfer import Download, DownloadFailed, FileChunk
+from robot_swarm_orch.operations.insight.group import group_rows, read_word
 from robot_swarm_orch.util.documents import Document
 
 # Each process publishes its diagnostics once a second, after DDS has discovered the reader [s].

@@ -4,9 +4,9 @@
 
 from typing import Mapping
 
-from robot_swarm_orch.insight.links import LinkBook
-from robot_swarm_orch.link.quality import RELAY_KEY, ROBOT_KEY
+from robot_swarm_orch.network.link.quality import RELAY_KEY, ROBOT_KEY
 from robot_swarm_orch.nodes.client.diagnostics_feed import DiagnosticsFeed
+from robot_swarm_orch.operations.insight.links import LinkBook
 from robot_swarm_orch.util.documents import Document
 
 

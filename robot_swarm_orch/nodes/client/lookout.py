@@ -15,14 +15,12 @@ import time
 from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Tuple
 
-from robot_swarm_orch.client.current_leader import CurrentLeader
-from robot_swarm_orch.client.simulation import age_scale, is_paused
-from robot_swarm_orch.client.site_news import is_news
+from robot_swarm_orch.domain.stops.overview import StopOverview
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.insight.group import read_word
-from robot_swarm_orch.insight.links import LinkBook
-from robot_swarm_orch.insight.picture import (
-    doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
+from robot_swarm_orch.network.client.current_leader import CurrentLeader
+from robot_swarm_orch.network.client.simulation import age_scale, is_paused
+from robot_swarm_orch.network.client.site_news import is_news
+from robot_swarm_orch.network.security.rejections import why_robot_is_rejected
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
@@ -34,9 +32,11 @@ from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.stop_topics import received_states
-from robot_swarm_orch.security.rejections import why_robot_is_rejected
+from robot_swarm_orch.operations.insight.group import read_word
+from robot_swarm_orch.operations.insight.links import LinkBook
+from robot_swarm_orch.operations.insight.picture import (
+    doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
 from robot_swarm_orch.site.versions import site_of
-from robot_swarm_orch.stops.overview import StopOverview
 from robot_swarm_orch.types import Order, OrderKind
 from robot_swarm_orch.util.metrics import Metrics
 

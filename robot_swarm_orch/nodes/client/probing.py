@@ -5,9 +5,9 @@
 import time
 from typing import Any, Dict, List, Set, Tuple
 
+from robot_swarm_orch.network.security.rejections import why_user_is_rejected
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.process.qos import profile
-from robot_swarm_orch.security.rejections import why_user_is_rejected
 from robot_swarm_orch.types import FleetView, Report
 
 _LEASE_S = 1.5  # time to match a publisher that is already discovered, and receive one lease

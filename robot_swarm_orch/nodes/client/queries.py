@@ -4,22 +4,22 @@
 
 from typing import Any, Callable, Mapping, NamedTuple
 
-from robot_swarm_orch.client.port import (
-    GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
-    OrdersPage)
 from robot_swarm_orch.domain.audit import AuditQuery
 from robot_swarm_orch.domain.loads import LoadSearch
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.recovery import PlanRecovery
 from robot_swarm_orch.domain.report_fields import FIGURES, Report, Row
+from robot_swarm_orch.domain.standstills.records import StandstillQuery
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.network.client.port import (
+    GetGroup, GetLog, GetOrder, GetReport, GroupPage, ListOrders, LoadsPage, LogPage, OrderPage,
+    OrdersPage)
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages import audit_wire, recovery_wire, standstill_wire
 from robot_swarm_orch.nodes.messages.layout import each, layout, one_of
 from robot_swarm_orch.nodes.messages.obstacle_list_wire import read_list
 from robot_swarm_orch.nodes.messages.wire import Wire
-from robot_swarm_orch.standstills.records import StandstillQuery
 
 
 class Query(NamedTuple):

@@ -16,8 +16,9 @@ from functools import partial
 from typing import Callable, Optional
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.client.desk import Desk
-from robot_swarm_orch.client.simulation import is_paused
+from robot_swarm_orch.domain.simtime.state import Control
+from robot_swarm_orch.network.client.desk import Desk
+from robot_swarm_orch.network.client.simulation import is_paused
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.client.queries import COMMAND, QUERIES, read_report  # noqa: F401
@@ -31,7 +32,6 @@ from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.rclpy_internals import Wakeup
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
-from robot_swarm_orch.simtime.state import Control
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 from robot_swarm_orch.util.precedence import PRECEDENCE
 

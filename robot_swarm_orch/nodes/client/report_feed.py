@@ -7,7 +7,7 @@ from math import inf
 from typing import Deque, Iterable, List, Optional, Tuple
 
 from rclpy.node import Node
-from robot_swarm_orch.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
+from robot_swarm_orch.network.client.desk import REPORTS_FRESH_S, REPORTS_LINGER_S
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire

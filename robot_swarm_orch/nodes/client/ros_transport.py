@@ -13,21 +13,21 @@ import uuid
 
 from rclpy.context import Context
 from rclpy.serialization import deserialize_message, serialize_message
-from robot_swarm_orch.client.desk import Patience
-from robot_swarm_orch.client.errors import not_found, NotAuthorized, rejection
-from robot_swarm_orch.client.log_pages import missing_in
-from robot_swarm_orch.client.port import GetLog, GetOrder, LogPage, NoConsensus
-from robot_swarm_orch.client.replica_reads import from_any_replica
-from robot_swarm_orch.client.transport import Subscriber, TryAgain
 from robot_swarm_orch.domain.error_codes import code_of, coded, Refusal, words_of
 from robot_swarm_orch.domain.operator_commands import Cancellation, Confirmation
 from robot_swarm_orch.domain.orders import content_digest, Order, OrderState, OrderStatus
 from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.network.client.desk import Patience
+from robot_swarm_orch.network.client.errors import not_found, NotAuthorized, rejection
+from robot_swarm_orch.network.client.log_pages import missing_in
+from robot_swarm_orch.network.client.port import GetLog, GetOrder, LogPage, NoConsensus
+from robot_swarm_orch.network.client.replica_reads import from_any_replica
+from robot_swarm_orch.network.client.transport import Subscriber, TryAgain
+from robot_swarm_orch.network.security.key_files import KeyFiles, operator_name, user_name
 from robot_swarm_orch.nodes.client.connection import Connection, where_else
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user, NO_KEYS
-from robot_swarm_orch.security.key_files import KeyFiles, operator_name, user_name
 from robot_swarm_orch.types import FleetView, Report
 
 _IDLE_S = 0.25  # requests and their answers wake the thread at once

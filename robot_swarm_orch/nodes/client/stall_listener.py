@@ -13,12 +13,12 @@ import time
 from typing import Mapping, Optional, Tuple
 
 from rclpy.node import Node
-from robot_swarm_orch.insight.group import offline_voters, read_word
-from robot_swarm_orch.insight.picture import Wait, waits_from_json
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.client.lookout import statuses_with, WAITS
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.operations.insight.group import offline_voters, read_word
+from robot_swarm_orch.operations.insight.picture import Wait, waits_from_json
 
 _FRESH_S = 3.0
 

@@ -9,11 +9,11 @@ and questions are answered a step at a time, as soon as enough was heard.
 
 from typing import Any, Callable, Dict, List, NamedTuple, Optional, Tuple
 
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.picture import Picture
-from robot_swarm_orch.insight.why import Answer, explain, explain_stalls
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.client.stall_listener import StallListener
+from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.picture import Picture
+from robot_swarm_orch.operations.insight.why import Answer, explain, explain_stalls
 
 # So long the fleet is heard before the first answer, and so long a limiter may take to speak [s].
 LISTEN_S, PATIENCE_S = 2.0, 1.5

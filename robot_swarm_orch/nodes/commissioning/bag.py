@@ -5,11 +5,12 @@
 from pathlib import Path
 from typing import Callable, Dict, Tuple
 
-from robot_swarm_orch.commissioning.topic_choice import CLOUD, namespace_in, ODOMETRY, SCAN
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.commissioning.bag_files import messages_in
 from robot_swarm_orch.nodes.commissioning.recorder import frame_of, Recorder
+from robot_swarm_orch.operations.commissioning.topic_choice import (
+    CLOUD, namespace_in, ODOMETRY, SCAN)
 
 
 def read_bag(path: Path, recorder: Recorder, show: Callable[[str], None]) -> None:

@@ -5,8 +5,6 @@
 from typing import Optional
 
 import numpy as np
-from robot_swarm_orch.commissioning.lidar_survey import echoes_m
-from robot_swarm_orch.commissioning.recording import Lidar, RawScan
 from robot_swarm_orch.edge.ranging.blind_zone import low_obstacle_warning
 from robot_swarm_orch.edge.ranging.clouds import flatten
 from robot_swarm_orch.edge.ranging.model import Mount, Sweep
@@ -15,6 +13,8 @@ from robot_swarm_orch.nodes.messages.laser_mounting import LaserMounting
 from robot_swarm_orch.nodes.messages.packed.codec import sensor_fields
 from robot_swarm_orch.nodes.messages.point_cloud import read_points
 from robot_swarm_orch.nodes.messages.wire_checks import seconds_of
+from robot_swarm_orch.operations.commissioning.lidar_survey import echoes_m
+from robot_swarm_orch.operations.commissioning.recording import Lidar, RawScan
 from robot_swarm_orch.types import Pose
 from sensor_msgs.msg import LaserScan, PointCloud2
 

@@ -11,14 +11,14 @@ from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
-from robot_swarm_orch.commissioning.drive import PERIOD_S
-from robot_swarm_orch.commissioning.report import Report
-from robot_swarm_orch.commissioning.topic_choice import CLOUD, range_topics
 from robot_swarm_orch.config import check
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
+from robot_swarm_orch.operations.commissioning.drive import PERIOD_S
+from robot_swarm_orch.operations.commissioning.report import Report
+from robot_swarm_orch.operations.commissioning.topic_choice import CLOUD, range_topics
 from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.clock_skew import NO_CLOCK
 from robot_swarm_orch.util.missing_packages import importing

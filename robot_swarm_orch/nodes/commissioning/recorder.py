@@ -9,9 +9,6 @@ from typing import Any, Callable, Dict, List, Mapping, Optional, Tuple
 
 from geometry_msgs.msg import PoseWithCovarianceStamped
 from nav_msgs.msg import OccupancyGrid, Odometry as OdometryMsg
-from robot_swarm_orch.commissioning.recording import Lidar, Recording, Stream
-from robot_swarm_orch.commissioning.rings import find_rings, is_flat
-from robot_swarm_orch.commissioning.topic_choice import choose_topics, CLOUD, range_topics, SCAN
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.twist_check import TwistCheck
@@ -30,6 +27,10 @@ from robot_swarm_orch.nodes.messages.robot_wire import read_map, read_odometry, 
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms, store_transforms
+from robot_swarm_orch.operations.commissioning.recording import Lidar, Recording, Stream
+from robot_swarm_orch.operations.commissioning.rings import find_rings, is_flat
+from robot_swarm_orch.operations.commissioning.topic_choice import (
+    choose_topics, CLOUD, range_topics, SCAN)
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 from robot_swarm_orch.util.documents import Json
 from sensor_msgs.msg import BatteryState, PointCloud2

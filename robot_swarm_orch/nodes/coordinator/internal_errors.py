@@ -7,7 +7,7 @@ from typing import Dict
 
 from robot_swarm_orch.coordinator.containment import Containment, Failure
 from robot_swarm_orch.nodes.process.lifecycle import Host
-from robot_swarm_orch.telemetry.event_log import ERROR
+from robot_swarm_orch.operations.telemetry.event_log import ERROR
 
 _REPORT_PERIOD_S = 60.0  # the same source line gets no second crash report sooner
 

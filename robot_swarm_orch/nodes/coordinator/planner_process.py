@@ -13,11 +13,11 @@ from threading import Lock
 from time import monotonic
 from typing import Callable, Optional, Tuple, Union
 
-from robot_swarm_orch.bringup import tether
 from robot_swarm_orch.nodes.coordinator import planner_worker
 from robot_swarm_orch.routing.schedule.errands import Plan, Snapshot
 from robot_swarm_orch.routing.schedule.open_moves import OpenMoves
 from robot_swarm_orch.routing.schedule.timed_moves import TimedMoves
+from robot_swarm_orch.util import tether
 
 _START_S, _ANSWER_S, _ANSWER_PER_ROBOT_S = 180.0, 10.0, 0.2
 """The process is replaced if its start, which may compile, or a plan takes this long [s]."""

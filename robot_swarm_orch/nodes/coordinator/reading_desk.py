@@ -8,7 +8,7 @@ still leads (`coordinator/questions.py`), so no answer is older than the call. W
 is looked up by the scribe's thread, and the answer leaves with the step after.
 
 A leader whose event log lacks what is asked for marks its answer, and the client asks again in a
-way that any replica may answer (`client/replica_reads.py`). A follower that has it answers at
+way that any replica may answer (`replica_reads.py`). A follower that has it answers at
 once. The leader waits for them, and then gives what it has.
 """
 
@@ -17,8 +17,6 @@ from functools import partial
 from itertools import islice
 from typing import Optional
 
-from robot_swarm_orch.client.replica_reads import (
-    ANY_REPLICA, COMPLETE, incomplete, is_incomplete, unmark)
 from robot_swarm_orch.coordinator.event_log.chronicle import LINES_MAX
 from robot_swarm_orch.coordinator.event_log.chronicle_file import ChronicleRefused
 from robot_swarm_orch.coordinator.event_log.order_search import facts_of, filter_of, page_of
@@ -27,6 +25,8 @@ from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.orders import OrderSearch, OrderState
 from robot_swarm_orch.domain.recovery import RecoveryPlan
+from robot_swarm_orch.network.client.replica_reads import (
+    ANY_REPLICA, COMPLETE, incomplete, is_incomplete, unmark)
 from robot_swarm_orch.nodes.coordinator.order_group_service import look_group
 from robot_swarm_orch.nodes.coordinator.scribe import Scribe
 from robot_swarm_orch.nodes.messages import recovery_wire

@@ -12,7 +12,7 @@ from robot_swarm_orch.nodes.messages.packed.report_glance import head
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
-from robot_swarm_orch.telemetry.trail import CoordinatorTrail
+from robot_swarm_orch.operations.telemetry.trail import CoordinatorTrail
 from robot_swarm_orch.types import Command, Grant
 
 # What robots say is read for so long in one go [s]: heartbeats and leases must go out between,

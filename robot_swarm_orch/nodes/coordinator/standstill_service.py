@@ -26,12 +26,12 @@ from robot_swarm_orch.coordinator.standstills.explainer import (
 from robot_swarm_orch.coordinator.standstills.store import NAME, StandstillStore
 from robot_swarm_orch.coordinator.standstills.writer import (
     PEER_SILENT_S, Retention, StandstillWriter)
+from robot_swarm_orch.domain.standstills.records import Receipt, StandstillPage
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages import standstill_wire
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
-from robot_swarm_orch.standstills.records import Receipt, StandstillPage
 
 _READ_PERIOD_S = 0.25
 _WRITE_PERIOD_S = 0.5

@@ -13,10 +13,13 @@ from typing import Collection, Dict, List, Optional, Sequence, Set, Tuple
 import zlib
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Message
-from robot_swarm_orch.link.selection import neighbors, StatusExcerpts, StopFilter, zone_members
-from robot_swarm_orch.link.server import Session
+from robot_swarm_orch.domain.standstills.records import Receipt
+from robot_swarm_orch.domain.stops.relay import StopState
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Message
+from robot_swarm_orch.network.link.selection import (
+    neighbors, StatusExcerpts, StopFilter, zone_members)
+from robot_swarm_orch.network.link.server import Session
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.stop_feed import send_to, StopFeed
 from robot_swarm_orch.nodes.link.wired_side import WiredSide
@@ -27,8 +30,6 @@ from robot_swarm_orch.nodes.messages.standstill_wire import read_receipt, write_
 from robot_swarm_orch.nodes.process.stop_topics import StopStates
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
 from robot_swarm_orch.routing.obstacle_reports import ObstacleBoard
-from robot_swarm_orch.standstills.records import Receipt
-from robot_swarm_orch.stops.relay import StopState
 from robot_swarm_orch.types import Lease
 from robot_swarm_orch.util.bounded_dict import BoundedDict
 

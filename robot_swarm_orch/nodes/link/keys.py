@@ -9,7 +9,7 @@ from typing import Optional
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.link.datagram import LinkKeys
+from robot_swarm_orch.network.link.datagram import LinkKeys
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
 from robot_swarm_orch.util.missing_packages import repair_pyopenssl
 

@@ -5,10 +5,11 @@
 from itertools import chain
 from typing import Dict, Iterable, List, Sequence
 
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
-from robot_swarm_orch.link.datagram import Service
-from robot_swarm_orch.link.server import LinkServer, Session, SESSIONS_MAX
+from robot_swarm_orch.domain.stops.relay import StopState
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.link.datagram import Service
+from robot_swarm_orch.network.link.server import LinkServer, Session, SESSIONS_MAX
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.fleet_feed import FleetFeed
 from robot_swarm_orch.nodes.link.relay_sockets import RelaySockets
@@ -18,7 +19,6 @@ from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.packed.cdr import HEADER_AT
 from robot_swarm_orch.nodes.process.authentication_rules import file_source_in
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
-from robot_swarm_orch.stops.relay import StopState
 
 STEP_S = 0.015
 # Robots on standby take turns to be served, each once in this many steps.

@@ -14,7 +14,7 @@ import socket
 from typing import Dict, Iterator, List, Set, Tuple
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.link.server import Address
+from robot_swarm_orch.network.link.server import Address
 
 _ROUNDS_MAX, _DATAGRAM_MAX = 32, 2048
 _IP_PKTINFO = 8  # ip(7); `socket` names it from Python 3.12 on

@@ -12,8 +12,9 @@ from functools import partial
 from typing import Any, Callable, Deque, Dict, List, Mapping, Optional, Sequence, Tuple
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.security.message_authentication import signed_ns
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.robot_link import RobotLink
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
@@ -21,7 +22,6 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
 from robot_swarm_orch.nodes.robot.zones import zone_name
 from robot_swarm_orch.nodes.topics import Topic
-from robot_swarm_orch.security.message_authentication import signed_ns
 from robot_swarm_orch.site import Site
 
 MARGIN_M = 2.0

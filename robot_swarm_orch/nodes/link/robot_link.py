@@ -18,12 +18,12 @@ import time
 from typing import Any, Callable, Deque, Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
-from robot_swarm_orch.link.client import LinkClient
-from robot_swarm_orch.link.datagram import LinkKeys
-from robot_swarm_orch.link.quality import LinkState, RobotLinkStatus
-from robot_swarm_orch.link.settings import split_address
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.link.client import LinkClient
+from robot_swarm_orch.network.link.datagram import LinkKeys
+from robot_swarm_orch.network.link.quality import LinkState, RobotLinkStatus
+from robot_swarm_orch.network.link.settings import split_address
 
 # The route to a relay that is silent for this long is looked up again, this often [s].
 _LOOK_UP_S = 1.5

@@ -6,15 +6,15 @@ from functools import lru_cache
 from typing import Dict, Iterable, List
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
-from robot_swarm_orch.link.server import Session
+from robot_swarm_orch.domain.stops.relay import Stops, StopState
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.link.server import Session
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.stop_feed import send_to, StopFeed
 from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
-from robot_swarm_orch.stops.relay import Stops, StopState
 
 URGENT = channels.AUTHORITY, channels.COMMAND
 PASSED_ON = *URGENT, channels.LOOK_ANSWER, channels.VIEW_REQUEST

@@ -4,17 +4,17 @@
 
 from typing import Callable, Collection, Iterable, List, Optional, Sequence, Tuple
 
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
-from robot_swarm_orch.link.known_stops import KnownStops
-from robot_swarm_orch.link.server import Session
+from robot_swarm_orch.domain.stops.relay import Stops, StopState
+from robot_swarm_orch.domain.stops.stop_set import kind_of
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.link.known_stops import KnownStops
+from robot_swarm_orch.network.link.server import Session
+from robot_swarm_orch.network.security.message_authentication import signed_ns
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.wired_side import WiredSide
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.process.stop_topics import as_received
-from robot_swarm_orch.security.message_authentication import signed_ns
-from robot_swarm_orch.stops.relay import Stops, StopState
-from robot_swarm_orch.stops.stop_set import kind_of
 from robot_swarm_orch.types import EmergencyStop
 
 # A session's queue starts anew once it holds this many messages that no longer matter.

@@ -12,7 +12,7 @@ from typing import Any
 
 from rclpy.serialization import deserialize_message
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.security.message_authentication import without_seal
+from robot_swarm_orch.network.security.message_authentication import without_seal
 
 GROWN = {'RaftMessage': 16, 'FleetLease': 32, 'MovementAuthority': 48, 'TaskCommand': 32,
          'FleetStatus': 120, 'LoadCommand': 16, 'RobotReport': 32, 'RobotState': 8,

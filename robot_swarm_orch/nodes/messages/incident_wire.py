@@ -4,10 +4,10 @@
 
 from array import array
 
-from robot_swarm_orch.incidents.transfer import FileChunk, FileRequest
 from robot_swarm_orch.msg import IncidentFileChunk, IncidentFileRequest
 from robot_swarm_orch.nodes.messages.layout import AS_IS, ID, layout, Rule, TEXT
 from robot_swarm_orch.nodes.messages.wire_checks import short_text, told
+from robot_swarm_orch.operations.incidents.transfer import FileChunk, FileRequest
 
 write_file_request, read_file_request = layout(
     FileRequest, IncidentFileRequest, source_id=ID, transfer_id=AS_IS, name=TEXT)

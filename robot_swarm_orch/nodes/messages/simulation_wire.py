@@ -8,12 +8,12 @@ import os
 from pathlib import Path
 import secrets
 
+from robot_swarm_orch.domain.simtime.state import (
+    ClockState, Command, Control, is_speed, SPEED_MAX, SPEED_MIN, TickAck)
 from robot_swarm_orch.msg import SimulationAck, SimulationControl, SimulationTime
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of, packer
 from robot_swarm_orch.nodes.messages.wire_checks import (
     DURATION_S, member, refuse, TEXT_MAX, within)
-from robot_swarm_orch.simtime.state import (
-    ClockState, Command, Control, is_speed, SPEED_MAX, SPEED_MIN, TickAck)
 
 _TIME_MAX_S = 1e9
 _pack_time, _pack_ack = packer(SimulationTime), packer(SimulationAck)

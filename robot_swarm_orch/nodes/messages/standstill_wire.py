@@ -6,15 +6,15 @@ from math import nan
 from typing import Any, Dict
 
 from robot_swarm_orch import msg
+from robot_swarm_orch.domain.standstills.outbox import BATCH_MAX
+from robot_swarm_orch.domain.standstills.records import (
+    Batch, DURATION_MAX_MS, END_OF_TIME_MS, PAGE_MAX, Receipt, Standstill, StandstillPage,
+    StandstillQuery, Sync, Total)
 from robot_swarm_orch.nodes.messages.layout import (
     checked, Columns, COUNT, CUT_TEXT, each, ID, layout, nested, ROBOT, Rule, TEXT)
 from robot_swarm_orch.nodes.messages.wire_checks import LIST_MAX, within, YAW_RAD
 from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.srv import GetStandstills
-from robot_swarm_orch.standstills.outbox import BATCH_MAX
-from robot_swarm_orch.standstills.records import (
-    Batch, DURATION_MAX_MS, END_OF_TIME_MS, PAGE_MAX, Receipt, Standstill, StandstillPage,
-    StandstillQuery, Sync, Total)
 
 
 def _or_default(rule: Any, default: object = None) -> Rule:

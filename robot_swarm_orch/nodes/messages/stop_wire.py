@@ -5,11 +5,11 @@
 import re
 from typing import Any, Callable, Iterable, Tuple
 
+from robot_swarm_orch.domain.stops.relay import StopState
+from robot_swarm_orch.domain.stops.stop_set import ID_PATTERN, stop_id
 from robot_swarm_orch.msg import ActiveStop, EmergencyStop as StopMsg, StopState as StateMsg
 from robot_swarm_orch.nodes.messages.wire_checks import (
     at_most, count, COUNT_MAX, LIST_MAX, refuse, short_text, short_texts, TEXT_MAX, told)
-from robot_swarm_orch.stops.relay import StopState
-from robot_swarm_orch.stops.stop_set import ID_PATTERN, stop_id
 from robot_swarm_orch.types import EmergencyStop
 from std_msgs.msg import Header
 

@@ -19,8 +19,8 @@ import numpy as np
 from robot_swarm_orch.domain.transforms import planar
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms
+from robot_swarm_orch.operations.viz.shapes import Drawing, Grid, Kind, Name, Point, Shape
 from robot_swarm_orch.types import Pose
-from robot_swarm_orch.viz.shapes import Drawing, Grid, Kind, Name, Point, Shape
 from std_msgs.msg import Header
 from visualization_msgs.msg import Marker, MarkerArray
 

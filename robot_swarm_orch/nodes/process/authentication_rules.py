@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Message authentication rules: the roles of `security/topic_rules.py`, and how to read a sender.
+Message authentication: the roles of `network/security/topic_rules.py`, and how to read a sender.
 
 What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
 robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard
@@ -13,13 +13,13 @@ from struct import error as StructError
 from types import MappingProxyType
 from typing import Callable, Mapping
 
+from robot_swarm_orch.network.security.message_authentication import Rule
+from robot_swarm_orch.network.security.topic_rules import TOPIC_RULES
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.packed.cdr import (
     aligned, behind_string, FRAME_AT, HEADER_AT, string_at)
 from robot_swarm_orch.nodes.messages.stop_wire import names_stops
-from robot_swarm_orch.security.message_authentication import Rule
-from robot_swarm_orch.security.topic_rules import TOPIC_RULES
 
 
 def _sender(at: int, before: int) -> Callable[[bytes], str]:

@@ -13,14 +13,14 @@ import time
 from typing import Callable, Optional
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.simtime.follower import Follower
+from robot_swarm_orch.domain.simtime.state import ClockState, TickAck
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_time, write_ack
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Outlet
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
-from robot_swarm_orch.simtime.follower import Follower
-from robot_swarm_orch.simtime.state import ClockState, TickAck
 
 WAIT_MAX_S = 0.1
 """No wait for simulation time is longer: rates change, and the process has other duties [s]."""

@@ -18,9 +18,9 @@ from typing import Any, Callable, Mapping, Optional
 
 from rclpy.logging import get_logging_directory
 from robot_swarm_orch.about import release
-from robot_swarm_orch.telemetry import crashes
-from robot_swarm_orch.telemetry.black_box import BlackBox, SUFFIX
-from robot_swarm_orch.telemetry.sentry import send_new, Service, service_of
+from robot_swarm_orch.operations.telemetry import crashes
+from robot_swarm_orch.operations.telemetry.black_box import BlackBox, SUFFIX
+from robot_swarm_orch.operations.telemetry.sentry import send_new, Service, service_of
 
 RETRY_S = 5.0
 """A black box that could not be created is tried again after this time [s]."""

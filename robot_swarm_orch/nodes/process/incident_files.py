@@ -10,12 +10,12 @@ from typing import Callable, Container
 from rclpy.node import Node
 from rclpy.utilities import get_rmw_implementation_identifier
 from robot_swarm_orch.about import release
-from robot_swarm_orch.incidents.transfer import Uploads
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.incident_wire import read_file_request, write_file_chunk
 from robot_swarm_orch.nodes.process.crash_reports import ros_log
 from robot_swarm_orch.nodes.process.lifecycle import Host
-from robot_swarm_orch.telemetry.crashes import scrubbed, tail_of
+from robot_swarm_orch.operations.incidents.transfer import Uploads
+from robot_swarm_orch.operations.telemetry.crashes import scrubbed, tail_of
 from robot_swarm_orch.util.dependencies import DEPENDENCIES
 from robot_swarm_orch.util.installed_versions import installed
 

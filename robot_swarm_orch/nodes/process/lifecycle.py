@@ -22,7 +22,6 @@ from rcl_interfaces.msg import SetParametersResult
 from rclpy.clock import Clock, ClockType
 from rclpy.lifecycle import LifecycleNode, TransitionCallbackReturn
 from robot_swarm_orch.about import default_site_file, resolve_pages, version
-from robot_swarm_orch.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -39,10 +38,11 @@ from robot_swarm_orch.nodes.process.running import (  # noqa: F401 - released as
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
 from robot_swarm_orch.nodes.process.signed_endpoints import guarded
+from robot_swarm_orch.operations.bringup.type_matching import matching_by_type_name
+from robot_swarm_orch.operations.telemetry.event_log import EventLog
+from robot_swarm_orch.operations.telemetry.health import HealthParams, judge_process, Window, worst
+from robot_swarm_orch.operations.telemetry.probes import Standing
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.telemetry.event_log import EventLog
-from robot_swarm_orch.telemetry.health import HealthParams, judge_process, Window, worst
-from robot_swarm_orch.telemetry.probes import Standing
 from robot_swarm_orch.util.clock_skew import NO_CLOCK, NO_SIMULATOR
 from robot_swarm_orch.util.metrics import Metrics
 
@@ -259,7 +259,8 @@ class Host(LifecycleNode):
     def _open_endpoint(self) -> None:
         """Serve metrics from now on, if a port is given; raises ConfigError."""
         if self.shared.metrics_port and self._exporter is None:
-            from robot_swarm_orch.telemetry.exporter import Collector, Exporter  # a web server
+            from robot_swarm_orch.operations.telemetry.exporter import (  # a web server
+                Collector, Exporter)
             self._exporter = Exporter(
                 Collector(self.metrics, self.site_id, self.samples), self.shared.metrics_port,
                 self.shared.metrics_address, self._standing)

@@ -25,6 +25,9 @@ from rcl_interfaces.msg import SetParametersResult
 from rclpy.node import Node
 from rclpy.qos import QoSProfile
 from rclpy.serialization import serialize_message
+from robot_swarm_orch.network.security.key_files import KeyFiles, KEYS, user_name
+from robot_swarm_orch.network.security.message_authentication import (
+    Rule, signed_ns, SignedEarlier, Signer, Verifier)
 from robot_swarm_orch.nodes.messages.earlier_release import message_of
 from robot_swarm_orch.nodes.messages.operation_wire import SEALED
 from robot_swarm_orch.nodes.messages.wire import canonical_bytes, Wire
@@ -32,9 +35,6 @@ from robot_swarm_orch.nodes.process.authentication_rules import RULES
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Outlet, Traffic
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
 from robot_swarm_orch.nodes.topics import Topic
-from robot_swarm_orch.security.key_files import KeyFiles, KEYS, user_name
-from robot_swarm_orch.security.message_authentication import (
-    Rule, signed_ns, SignedEarlier, Signer, Verifier)
 
 DEPTH = 512
 """Queues are so deep at least: a thousand false words a second must not push out a true one."""

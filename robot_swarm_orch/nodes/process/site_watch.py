@@ -7,11 +7,11 @@ from functools import lru_cache
 from typing import Any, Callable, Optional, Tuple
 
 from rclpy.node import Node
-from robot_swarm_orch.bringup.site_worker_protocol import why_not_change
-from robot_swarm_orch.client.site_news import is_news
+from robot_swarm_orch.network.client.site_news import is_news
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
+from robot_swarm_orch.operations.bringup.site_worker_protocol import why_not_change
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.versions import site_of, SiteWord
 from robot_swarm_orch.util.background_jobs import BackgroundJobs, Job

@@ -6,13 +6,13 @@ from dataclasses import replace
 from typing import List, Mapping, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.stops.relay import StopState
+from robot_swarm_orch.domain.stops.stop_set import is_prompt
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
-from robot_swarm_orch.stops.relay import StopState
-from robot_swarm_orch.stops.stop_set import is_prompt
 from robot_swarm_orch.types import EmergencyStop
 
 

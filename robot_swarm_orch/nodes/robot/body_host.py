@@ -16,8 +16,8 @@ from typing import Any, Dict, Generic, Iterable, List, Mapping, Optional, Tuple,
 from rclpy.node import Node
 from rclpy.timer import Timer
 from robot_swarm_orch.config import check, RobotConfig
+from robot_swarm_orch.domain.simtime.state import run_folder
 from robot_swarm_orch.edge.journal import FileJournal, Journal, MemoryJournal
-from robot_swarm_orch.insight.machine import hides_others
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.latch_keeper import LatchKeeper, SharedJournal
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -27,7 +27,7 @@ from robot_swarm_orch.nodes.process.ready_subscriptions import ReadySubscription
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.robot_health import RobotStatuses, samples_of
 from robot_swarm_orch.nodes.robot.settings import STRICTER, stricter
-from robot_swarm_orch.simtime.state import run_folder
+from robot_swarm_orch.operations.insight.machine import hides_others
 from robot_swarm_orch.util.documents import Json
 
 # Simulation time waits for a tick that is later than this share of its period.

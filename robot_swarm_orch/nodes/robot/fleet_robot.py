@@ -23,7 +23,7 @@ from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.stop_topics import received_stops
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
-from robot_swarm_orch.telemetry.trail import RobotTrail
+from robot_swarm_orch.operations.telemetry.trail import RobotTrail
 from robot_swarm_orch.types import (
     EmergencyStop, Grant, LoadRequest, Motion, Odometry, Reason, Safety, STANDSTILL)
 from robot_swarm_orch.util.metrics import Histogram, Metrics

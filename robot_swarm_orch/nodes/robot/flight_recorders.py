@@ -6,13 +6,13 @@ from pathlib import Path
 from typing import Dict
 
 from robot_swarm_orch.edge.journal import Journal
-from robot_swarm_orch.incidents.transfer import PROCESS_FILE
 from robot_swarm_orch.nodes.process.incident_files import process_file
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
-from robot_swarm_orch.recorder.flight_recorder import FlightRecorder
-from robot_swarm_orch.recorder.store import RecordingStore
-from robot_swarm_orch.recorder.writer import RecordingWriter
+from robot_swarm_orch.operations.incidents.transfer import PROCESS_FILE
+from robot_swarm_orch.operations.recorder.flight_recorder import FlightRecorder
+from robot_swarm_orch.operations.recorder.store import RecordingStore
+from robot_swarm_orch.operations.recorder.writer import RecordingWriter
 
 _OFF = ('it has no flight recorder: that takes an edge node with data_dir and recorder_mib, and '
         'in a simulation recorder_robots')

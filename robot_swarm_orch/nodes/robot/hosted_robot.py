@@ -34,7 +34,7 @@ from robot_swarm_orch.nodes.robot.nav2_docking import Nav2Docking
 from robot_swarm_orch.nodes.robot.pose_sources import (
     OdometryIsMapPose, PoseMessages, TransformTree)
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
-from robot_swarm_orch.telemetry.event_log import WARNING
+from robot_swarm_orch.operations.telemetry.event_log import WARNING
 from robot_swarm_orch.types import Odometry as Seen, Reason, STANDSTILL
 from robot_swarm_orch.util.metrics import Metrics
 from sensor_msgs.msg import BatteryState

@@ -14,12 +14,14 @@ from typing import Dict, Mapping, Optional, Union
 
 from rclpy.node import Node
 from robot_swarm_orch.errors import ConfigError, WireError
+from robot_swarm_orch.network.security.file_signatures import check, read_keys
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.model_wire import (
     ModelWord, read_model_word, write_model_word)
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.lane_camera import eye_of, LaneCamera
 from robot_swarm_orch.nodes.robot.model_store import ModelStore
+from robot_swarm_orch.operations.telemetry.event_log import WARNING
 from robot_swarm_orch.perception.model_loading import load_model
 from robot_swarm_orch.perception.model_rollout import (
     in_words, Model, name_of, Plan, read_plan, Rollout, Stage)
@@ -27,8 +29,6 @@ from robot_swarm_orch.perception.onboard.detector import Detector
 from robot_swarm_orch.perception.onboard.model_swap import ModelSwap, SwapCriteria
 from robot_swarm_orch.perception.onboard.options import DetectorOptions
 from robot_swarm_orch.perception.onboard.perception import LaneModel
-from robot_swarm_orch.security.file_signatures import check, read_keys
-from robot_swarm_orch.telemetry.event_log import WARNING
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.error_messages import explained
 from std_msgs.msg import String

@@ -10,8 +10,8 @@ for fifty robots that takes well under a millisecond, where making them anew wou
 from math import inf
 
 from diagnostic_msgs.msg import DiagnosticStatus, KeyValue
-from robot_swarm_orch.insight.picture import LACKS, lacks_to_json
-from robot_swarm_orch.telemetry.health import HealthParams, judge_robot, RobotCondition
+from robot_swarm_orch.operations.insight.picture import LACKS, lacks_to_json
+from robot_swarm_orch.operations.telemetry.health import HealthParams, judge_robot, RobotCondition
 
 _LEVELS = (DiagnosticStatus.OK, DiagnosticStatus.WARN, DiagnosticStatus.ERROR,
            DiagnosticStatus.STALE)

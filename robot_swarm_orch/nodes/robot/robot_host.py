@@ -9,9 +9,9 @@ from types import SimpleNamespace
 from typing import Any, Callable, Optional, Sequence, Tuple, TypeVar
 
 from rclpy.node import Node
-from robot_swarm_orch.bringup.plan import BATCH_ROBOTS
 from robot_swarm_orch.config import check, RobotConfig, why_too_large
 from robot_swarm_orch.domain import sensor_views
+from robot_swarm_orch.domain.simtime.state import run_folder
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
@@ -28,12 +28,12 @@ from robot_swarm_orch.nodes.robot.flight_recorders import FlightRecorders
 from robot_swarm_orch.nodes.robot.sensor_view_server import SensorViewServer
 from robot_swarm_orch.nodes.robot.standstill_sender import SEND_PERIOD_S, StandstillSender
 from robot_swarm_orch.nodes.robot.zones import ZoneTopics
+from robot_swarm_orch.operations.bringup.plan import BATCH_ROBOTS
+from robot_swarm_orch.operations.telemetry.event_log import ERROR
 from robot_swarm_orch.routing.look_ahead import Table
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S, ObstacleBoard
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.simtime.state import run_folder
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.telemetry.event_log import ERROR
 from robot_swarm_orch.util.metrics import Histogram
 
 # A robot has one goal at a time, and now and then looks for a way round something.

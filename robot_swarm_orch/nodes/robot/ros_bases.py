@@ -116,7 +116,7 @@ class RosBases(BodyHost[Any]):
         signers = self._eye.camera_signers
         if not (path and signers) or path in OWN_DETECTORS:  # came with this package
             return path
-        from robot_swarm_orch.security.file_signatures import last_good, read_keys, verify
+        from robot_swarm_orch.network.security.file_signatures import last_good, read_keys, verify
         keys, path = read_keys(signers), str(model_file(path))
         if not self._data_dir:  # then nothing is kept
             verify(path, keys)

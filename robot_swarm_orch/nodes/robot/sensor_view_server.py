@@ -10,7 +10,7 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.sensor_view_wire import write_sensor_view
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
-from robot_swarm_orch.telemetry.event_log import ERROR
+from robot_swarm_orch.operations.telemetry.event_log import ERROR
 
 ANSWERS_MAX = 8
 """A process answers for this many of its robots in one period; more of them take turns."""

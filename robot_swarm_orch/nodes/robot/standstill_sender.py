@@ -16,14 +16,14 @@ import time
 from typing import Callable, Dict, Iterable, Optional, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.standstills.records import Batch, Standstill
+from robot_swarm_orch.domain.standstills.wording import sentence
 from robot_swarm_orch.edge.standstill_recorder import StandstillRecorder
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.standstill_wire import read_batch, read_receipt, write_batch
 from robot_swarm_orch.nodes.process.lifecycle import Host
 from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
-from robot_swarm_orch.standstills.records import Batch, Standstill
-from robot_swarm_orch.standstills.wording import sentence
-from robot_swarm_orch.telemetry.event_log import ERROR, WARNING
+from robot_swarm_orch.operations.telemetry.event_log import ERROR, WARNING
 from robot_swarm_orch.util.atomic_files import write_whole
 
 SEND_PERIOD_S = 0.5

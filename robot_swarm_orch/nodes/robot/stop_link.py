@@ -6,13 +6,13 @@ from itertools import chain
 from typing import Iterable, List, Protocol, Sequence, Tuple
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.stop_topics import received_stops, StopStates
-from robot_swarm_orch.stops.relay import relayed, StopAnnouncer
 from robot_swarm_orch.types import EmergencyStop
 
 # A flood on the stop topics must not take the time of the ticks, and a stopped fleet publishes

@@ -10,9 +10,9 @@ tree is map -> odom -> the URDF's links (REP-105).
 from math import cos, hypot, pi, sin
 from typing import Dict, List, NamedTuple, Sequence, Tuple
 
-from robot_swarm_orch.description import Description, Joint
 from robot_swarm_orch.domain.transforms import compose, IDENTITY, inverse, planar, Transform
 from robot_swarm_orch.perception.onboard.ground_projection import Mount
+from robot_swarm_orch.site.description import Description, Joint
 from robot_swarm_orch.types import Motion, Pose
 
 Edge = Tuple[str, str, Transform]  # parent, child, and the child's pose in the parent

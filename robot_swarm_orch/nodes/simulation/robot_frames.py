@@ -18,7 +18,6 @@ from importlib.util import find_spec
 from typing import Any, Callable, Dict, Iterable, List, Optional, Sequence
 
 from rclpy.node import Node
-from robot_swarm_orch.description import description_of
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.packed.transforms import write_transforms
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
@@ -27,6 +26,7 @@ from robot_swarm_orch.nodes.simulation.frame_tree import CAMERA_FRAME, Edge, Fra
 from robot_swarm_orch.nodes.simulation.settings import SimParams
 from robot_swarm_orch.perception.onboard.ground_projection import simulated_mount
 from robot_swarm_orch.sim.world import World
+from robot_swarm_orch.site.description import description_of
 from sensor_msgs.msg import JointState
 from std_msgs.msg import Header, String
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.domain.ordinary_day import ordinary_day_param
-from robot_swarm_orch.simtime.state import parse_speed
+from robot_swarm_orch.domain.simtime.state import parse_speed
 
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.world import WorldOptions

@@ -7,14 +7,14 @@ import time
 from typing import Callable, List, Optional
 
 from rclpy.node import Node
+from robot_swarm_orch.domain.simtime.pacer import Pacer
+from robot_swarm_orch.domain.simtime.state import ClockState, Control
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.simulation_wire import read_ack, read_control, write_time
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import SteadyClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.wait_set import WaitSet
-from robot_swarm_orch.simtime.pacer import Pacer
-from robot_swarm_orch.simtime.state import ClockState, Control
 
 HEARTBEAT_S = 0.05
 """The clock is published about this often even while it stands still [s, real]."""

@@ -10,6 +10,11 @@ from rclpy.node import Node
 from robot_swarm_orch.domain.sensor_views import LaserState
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Outputs
+from robot_swarm_orch.integrations.vda5050.conditions import by_key, stop_cause
+from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
+from robot_swarm_orch.integrations.vda5050.pause import Pause
+from robot_swarm_orch.integrations.vda5050.pause_file import PauseFile
+from robot_swarm_orch.integrations.vda5050.vehicle import Vehicle
 from robot_swarm_orch.msg import MovementAuthority
 from robot_swarm_orch.nodes.messages.packed.codec import fields_of
 from robot_swarm_orch.nodes.messages.wire import Wire
@@ -20,11 +25,6 @@ from robot_swarm_orch.nodes.robot.fleet_robot import FleetRobot
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import Shared
 from robot_swarm_orch.types import Grant, LoadRequest, Odometry, Reason
 from robot_swarm_orch.util.metrics import Metrics
-from robot_swarm_orch.vda5050.conditions import by_key, stop_cause
-from robot_swarm_orch.vda5050.message_writer import MqttMessage
-from robot_swarm_orch.vda5050.pause import Pause
-from robot_swarm_orch.vda5050.pause_file import PauseFile
-from robot_swarm_orch.vda5050.vehicle import Vehicle
 
 
 class HostedVehicle(FleetRobot):

@@ -19,15 +19,15 @@ from typing import Any, Dict, Mapping, Optional, Sequence, Tuple
 from robot_swarm_orch.about import default_site_file, resolve_pages
 from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMaps
+from robot_swarm_orch.integrations.vda5050.options import config_of
+from robot_swarm_orch.integrations.vda5050.roster import Entry, read_roster
+from robot_swarm_orch.integrations.vda5050.settings import HOW_TO_GET, MasterConfig
+from robot_swarm_orch.integrations.vda5050.virtual import Faults, QUIRKS, VirtualVehicle
+from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualBody
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.missing_packages import importing
-from robot_swarm_orch.vda5050.navigation.vehicle_maps import VehicleMaps
-from robot_swarm_orch.vda5050.options import config_of
-from robot_swarm_orch.vda5050.roster import Entry, read_roster
-from robot_swarm_orch.vda5050.settings import HOW_TO_GET, MasterConfig
-from robot_swarm_orch.vda5050.virtual import Faults, QUIRKS, VirtualVehicle
-from robot_swarm_orch.vda5050.virtual_body import VirtualBody
 
 # While a vehicle drives, it says where it is this often [s].
 _VISUALIZATION_S = 1.0

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from typing import Any, Callable, Deque, Dict, List, NamedTuple, Optional, Sequence, Tuple
 
 from rclpy.serialization import serialize_message
-from robot_swarm_orch.link.channels import Message
+from robot_swarm_orch.network.link.channels import Message
 from robot_swarm_orch.nodes.link.robot_endpoints import LinkInbox
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard

@@ -11,6 +11,8 @@ from itertools import cycle
 from typing import Any, Callable, Collection, Dict, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.outputs import Outputs
+from robot_swarm_orch.domain.stops.relay import relayed, StopState
+from robot_swarm_orch.domain.stops.stop_set import stop_id
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
@@ -26,8 +28,6 @@ from robot_swarm_orch.sim.network import Network
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.signed_network import LATE
-from robot_swarm_orch.stops.relay import relayed, StopState
-from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import EmergencyStop, FleetView, Lease
 
 _STEPS = 2  # relays, and the threads of robots' links, work once in this many steps of 10 ms

@@ -12,11 +12,12 @@ from typing import (
     Set, Tuple)
 
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.link import channels
-from robot_swarm_orch.link.channels import Channel, Message
-from robot_swarm_orch.link.client import LinkClient
-from robot_swarm_orch.link.datagram import LinkKeys
-from robot_swarm_orch.link.server import Address, LinkServer
+from robot_swarm_orch.network.link import channels
+from robot_swarm_orch.network.link.channels import Channel, Message
+from robot_swarm_orch.network.link.client import LinkClient
+from robot_swarm_orch.network.link.datagram import LinkKeys
+from robot_swarm_orch.network.link.server import Address, LinkServer
+from robot_swarm_orch.network.security.keyring import Keyring
 from robot_swarm_orch.nodes.link.relay_core import RelayCore
 from robot_swarm_orch.nodes.link.robot_endpoints import LinkEndpoints
 from robot_swarm_orch.nodes.link.wired_side import WiredSide
@@ -25,7 +26,6 @@ from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard
 from robot_swarm_orch.nodes.topics import Topic
 from robot_swarm_orch.nodes.virtual.dds import Domain, VirtualEndpoints
-from robot_swarm_orch.security.keyring import Keyring
 from robot_swarm_orch.sim.checkers.link_checks import LinkStopChecker
 from robot_swarm_orch.site import Site
 

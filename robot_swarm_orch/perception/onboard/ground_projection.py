@@ -14,9 +14,9 @@ from typing import Any, NamedTuple, Optional, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.description.catalog import camera_forward_m
 from robot_swarm_orch.domain.transforms import compose, Transform
 from robot_swarm_orch.routing.obstacle_reports import PERSON
+from robot_swarm_orch.site.description.catalog import camera_forward_m
 from robot_swarm_orch.site.vehicles.footprints import Footprint, Polygon
 
 Points = Sequence[Sequence[float]]

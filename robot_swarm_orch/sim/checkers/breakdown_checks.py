@@ -10,7 +10,7 @@ from typing import Callable, Dict, FrozenSet, Mapping, NamedTuple, Optional, Set
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.reasons import INFO, Reason, ReasonTable
 from robot_swarm_orch.domain.robot_reasons import StallCause
-from robot_swarm_orch.insight.why import Answer
+from robot_swarm_orch.operations.insight.why import Answer
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.feasibility import Floor, Job, Verdict
 from robot_swarm_orch.sim.checkers.liveness_checks import LivenessLimits

@@ -15,6 +15,8 @@ from typing import Callable, Dict, Iterable, List, Mapping, Optional, Sequence, 
 
 import numpy as np
 
+from robot_swarm_orch.operations.viz.roadmap import PLACES
+from robot_swarm_orch.operations.viz.shapes import IDLE, MODES, SEVERE
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.engine import Engine
 from robot_swarm_orch.sim.gazebo.shown import Thing, Transfer
@@ -28,8 +30,6 @@ from robot_swarm_orch.sim.gazebo.visuals.robots import (
 from robot_swarm_orch.sim.gazebo.world import thing_sdf
 from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.types import Mode
-from robot_swarm_orch.viz.roadmap import PLACES
-from robot_swarm_orch.viz.shapes import IDLE, MODES, SEVERE
 
 OFFLINE, DRIVING, CHARGING, RESTING = range(4)
 _LIGHTS = SEVERE, MODES[Mode.AUTOMATIC], PLACES[PlaceKind.CHARGER][1], IDLE

@@ -19,8 +19,8 @@ from urllib.parse import unquote
 from xml.etree.ElementTree import Element, ParseError, SubElement, tostring
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description.files import find_mesh, parse_xml, xml_in
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.site.description.files import find_mesh, parse_xml, xml_in
 from robot_swarm_orch.util.error_messages import explained
 
 _INCLUDE_DEPTH_MAX = 16

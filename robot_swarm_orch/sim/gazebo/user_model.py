@@ -16,14 +16,14 @@ from xml.etree.ElementTree import Element, fromstring
 import numpy as np
 
 from robot_swarm_orch.config import check, RobotConfig
-from robot_swarm_orch.description import Visual
-from robot_swarm_orch.description.outline import fits_into, radius_of
-from robot_swarm_orch.description.poses import rpy_of, xyz_of
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.gazebo.server import AXLE
 from robot_swarm_orch.sim.gazebo.user_files import read_sdf, set_text
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.description import Visual
+from robot_swarm_orch.site.description.outline import fits_into, radius_of
+from robot_swarm_orch.site.description.poses import rpy_of, xyz_of
 from robot_swarm_orch.util.error_messages import located
 from scipy.spatial.transform import Rotation
 

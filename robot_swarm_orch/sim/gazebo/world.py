@@ -18,7 +18,6 @@ from typing import Dict, Iterable, Mapping, NamedTuple, Optional, Sequence, Tupl
 import xml.etree.ElementTree as ElementTree
 
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description.files import parse_xml
 from robot_swarm_orch.maps.building import read_building
 from robot_swarm_orch.maps.wall_boxes import building_boxes
 from robot_swarm_orch.sim.gazebo import sdf
@@ -35,6 +34,7 @@ from robot_swarm_orch.sim.gazebo.visuals.robots import appearance_of, RobotVisua
 from robot_swarm_orch.sim.gazebo.visuals.storage import bays_of, shelves
 from robot_swarm_orch.sim.gazebo.visuals.window import LIGHT, opening_camera, window
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.description.files import parse_xml
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import convex_hull
 from robot_swarm_orch.util.error_messages import explained

@@ -16,9 +16,10 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.picture import Picture, waits_from_json, waits_to_json
-from robot_swarm_orch.insight.why import explain
+from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
+from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.picture import Picture, waits_from_json, waits_to_json
+from robot_swarm_orch.operations.insight.why import explain
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
 from robot_swarm_orch.sim.hardware.lidars import Lidar
@@ -29,7 +30,6 @@ from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import (
     FleetView, Grant, Lease, Odometry, Order, OrderKind, OrderState, OrderStatus, Safety, Sight)
-from robot_swarm_orch.vda5050.options import VehicleOptions
 
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.scenarios.cameras import Cameras

@@ -8,13 +8,13 @@ from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.domain.operator_commands import Clearance, Enrolment, SlotWord, Stranding
 from robot_swarm_orch.domain.order_reasons import UNKNOWN_PLACE
+from robot_swarm_orch.domain.stops.overview import naming, StopOverview
+from robot_swarm_orch.domain.stops.stop_set import stop_id
 from robot_swarm_orch.sim import by_hand
 from robot_swarm_orch.sim.hardware.pallets import Spot
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import OnAnswer, ScenarioFleet
 from robot_swarm_orch.sim.scenarios.model import Command, PalletMove
-from robot_swarm_orch.stops.overview import naming, StopOverview
-from robot_swarm_orch.stops.stop_set import stop_id
 from robot_swarm_orch.types import EmergencyStop, Pose, STANDSTILL
 
 Point = Tuple[float, float]

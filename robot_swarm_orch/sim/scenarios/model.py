@@ -8,6 +8,7 @@ import json
 from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.hardware.lidars import LidarSetup
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
@@ -17,7 +18,6 @@ from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.site.writing import plain
 from robot_swarm_orch.types import Order, OrderState
 from robot_swarm_orch.util.documents import Document, Json
-from robot_swarm_orch.vda5050.navigation.map_settings import MapSettings
 
 LEADER = 'leader'
 """In an event: the coordinator that leads at that time."""

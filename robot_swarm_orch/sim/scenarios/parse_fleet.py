@@ -8,7 +8,8 @@ from math import pi
 from typing import Collection, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
-from robot_swarm_orch.link.settings import RELAYS_MAX
+from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
+from robot_swarm_orch.network.link.settings import RELAYS_MAX
 from robot_swarm_orch.sim.cluster import ClusterOptions, COARSEST_STEP_S
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.relays import relay_names
@@ -19,7 +20,6 @@ from robot_swarm_orch.site import PlaceKind, Site
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.util.sections import parameter_names, Section, shown
 from robot_swarm_orch.util.spelling import is_ros_name
-from robot_swarm_orch.vda5050.options import config_of, VehicleOptions
 
 FLEET = 'fleet'
 """In an event: all robots."""

@@ -9,7 +9,6 @@ The services themselves, with their messages and their fallback to followers, ar
 from dataclasses import dataclass
 from typing import Any, Callable, Dict, NamedTuple
 
-from robot_swarm_orch.client.port import GetGroup, GetLog, GetOrder, GetReport, ListOrders
 from robot_swarm_orch.coordinator.event_log.load_history import present_place
 from robot_swarm_orch.coordinator.event_log.order_search import facts_of, filter_of, page_of
 from robot_swarm_orch.coordinator.replica import Replica
@@ -21,8 +20,9 @@ from robot_swarm_orch.domain.loads import in_words, LoadSearch
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import Order, OrderKind, OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.why import explain
+from robot_swarm_orch.network.client.port import GetGroup, GetLog, GetOrder, GetReport, ListOrders
+from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.why import explain
 from robot_swarm_orch.sim.scenarios.event_log import EventLog
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 

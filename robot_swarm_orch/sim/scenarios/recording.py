@@ -5,8 +5,8 @@
 from typing import List
 
 import numpy as np
-from robot_swarm_orch.client.waiting import is_waiting
 from robot_swarm_orch.config import STILL_MPS
+from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.result import Sample

@@ -8,8 +8,8 @@ from math import dist, inf
 from time import process_time
 from typing import Dict, Iterator, List, Optional, Sequence, Tuple
 
-from robot_swarm_orch.insight.orders import explain_order
-from robot_swarm_orch.insight.why import Answer
+from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.why import Answer
 from robot_swarm_orch.sim.checkers.breakdown_checks import BreakdownChecker, OrderFacts
 from robot_swarm_orch.sim.checkers.feasibility import Floor, Job, Robot, Verdict
 from robot_swarm_orch.sim.checkers.liveness_checks import liveness_limits, longest_trip_s

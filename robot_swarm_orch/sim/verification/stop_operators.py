@@ -18,9 +18,9 @@ from itertools import count
 import random
 from typing import Callable, Dict, List, Sequence, Tuple
 
+from robot_swarm_orch.domain.stops.overview import naming, StopOverview
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.sim.stop_topics import StopTopics, unix_ns
-from robot_swarm_orch.stops.overview import naming, StopOverview
 from robot_swarm_orch.types import EmergencyStop
 
 _SOURCES = ('gateway', 'terminal', 'panel', '')

@@ -10,14 +10,14 @@ from dataclasses import replace
 import random
 from typing import Any, Dict, List, Optional, Sequence
 
+from robot_swarm_orch.integrations.vda5050.pause import Owner
+from robot_swarm_orch.integrations.vda5050.virtual import Faults, QUIRKS
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
 from robot_swarm_orch.sim.cluster import ClusterOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.vda5050.pause import Owner
-from robot_swarm_orch.vda5050.virtual import Faults, QUIRKS
 
 _SPELLS: Dict[str, Any] = {
     'fatal_error': 'driveFault', 'emergency_pressed': True, 'refuses': 'noRouteError',

@@ -12,8 +12,8 @@ import os
 from pathlib import Path
 from typing import Any, Dict, List, Mapping
 
-from robot_swarm_orch.description.catalog import BUNDLED, check_name, load_description
 from robot_swarm_orch.errors import SiteError
+from robot_swarm_orch.site.description.catalog import BUNDLED, check_name, load_description
 from robot_swarm_orch.site.format import errors_in
 
 Entry = Mapping[str, Any]

@@ -4,12 +4,12 @@
 
 from typing import Callable
 
-from robot_swarm_orch.client.port import FleetPort
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.webhooks.receivers import COLLECTORS, Receiver
 from robot_swarm_orch.gateway.webhooks.sinks.interface import (  # noqa: F401
     Message, Sink, Source, Undeliverable, Untaken)
 from robot_swarm_orch.moved import old_names
+from robot_swarm_orch.network.client.port import FleetPort
 from robot_swarm_orch.util.missing_packages import pip_install
 
 _NEEDS = {'nats': 'nats-py', 'tls': 'nats-py', 'mqtt': 'paho-mqtt', 'mqtts': 'paho-mqtt',

@@ -6,8 +6,6 @@ from dataclasses import replace
 import json
 from urllib.parse import urlsplit
 
-from robot_swarm_orch.client.port import FleetPort, GetOrder, OrderPage
-from robot_swarm_orch.client.replica_reads import history_from_any_replica
 from robot_swarm_orch.domain.orders import OrderState
 from robot_swarm_orch.gateway.webhooks.event_messages import ENDS, EventMessage
 from robot_swarm_orch.gateway.webhooks.http_client import HttpClient
@@ -15,6 +13,8 @@ from robot_swarm_orch.gateway.webhooks.receivers import Receiver
 from robot_swarm_orch.gateway.webhooks.sinks.http_sink import post
 from robot_swarm_orch.gateway.webhooks.sinks.interface import Undeliverable
 from robot_swarm_orch.gateway.webhooks.traces import is_sampled, trace_of
+from robot_swarm_orch.network.client.port import FleetPort, GetOrder, OrderPage
+from robot_swarm_orch.network.client.replica_reads import history_from_any_replica
 
 _RETRYABLE = frozenset((429, 502, 503, 504))  # OTLP forbids a retry after any other status
 

@@ -16,9 +16,9 @@ from struct import calcsize, error as StructError, Struct
 from typing import Any, Callable, Dict, Iterator, List, Sequence, Tuple
 
 from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.network.security.message_authentication import without_seal
 from robot_swarm_orch.nodes.messages.earlier_release import read_message
 from robot_swarm_orch.nodes.messages.packed import cdr
-from robot_swarm_orch.security.message_authentication import without_seal
 
 _STRING = '$'
 _CODES = {'boolean': '?', 'uint8': 'B', 'uint16': 'H', 'uint32': 'I', 'uint64': 'Q', 'int32': 'i',

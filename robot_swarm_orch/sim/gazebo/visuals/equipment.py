@@ -6,13 +6,13 @@ from math import pi
 from typing import Sequence, Tuple
 
 import numpy as np
+from robot_swarm_orch.operations.viz.roadmap import PLACES
 from robot_swarm_orch.sim.gazebo.visuals import palette
 from robot_swarm_orch.sim.gazebo.visuals.layout import Doorway, Layout
 from robot_swarm_orch.sim.gazebo.visuals.mesh import frame, Material, Mesh, plain
 from robot_swarm_orch.sim.gazebo.visuals.racks import TRANSFER_Z_M
 from robot_swarm_orch.sim.gazebo.visuals.textures import SIGN
 from robot_swarm_orch.site import PlaceKind
-from robot_swarm_orch.viz.roadmap import PLACES
 
 DOOR_HEIGHT_M = 2.4
 _GANTRY_Z_M, _HOISTED_Z_M = 2.3, 1.5

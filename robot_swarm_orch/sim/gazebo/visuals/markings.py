@@ -3,12 +3,12 @@
 """Paint on the floor: lanes with their direction, places, and free zones."""
 
 import numpy as np
+from robot_swarm_orch.operations.viz.roadmap import PLACES
 from robot_swarm_orch.sim.gazebo.visuals import palette
 from robot_swarm_orch.sim.gazebo.visuals.building import FLOOR_Z_M
 from robot_swarm_orch.sim.gazebo.visuals.layout import Layout
 from robot_swarm_orch.sim.gazebo.visuals.mesh import frame, Material, Mesh, plain
 from robot_swarm_orch.site import PlaceKind
-from robot_swarm_orch.viz.roadmap import PLACES
 
 _LANE_Z_M, _LINE_Z_M, _PAD_Z_M, _SYMBOL_Z_M = (FLOOR_Z_M * share for share in (0.75, 0.5, 0.25, 0))
 _BOLT = (((0.38, -0.08), (-0.04, 0.2), (-0.04, 0.0), (0.06, -0.02)),

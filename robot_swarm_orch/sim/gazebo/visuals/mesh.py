@@ -7,7 +7,7 @@ from typing import Dict, List, NamedTuple, Optional, Sequence
 
 import numpy as np
 from numpy.typing import ArrayLike
-from robot_swarm_orch.description.poses import matrix_of
+from robot_swarm_orch.site.description.poses import matrix_of
 
 _SIDES = 20  # of a cylinder
 _UV = np.array([(0.0, 0.0), (1.0, 0.0), (1.0, 1.0), (0.0, 1.0)])

@@ -8,15 +8,15 @@ from typing import Dict, List, NamedTuple, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import check
-from robot_swarm_orch.description import Description, description_of
-from robot_swarm_orch.description.parts import Visual
-from robot_swarm_orch.description.poses import matrix_of
+from robot_swarm_orch.operations.viz.shapes import IDLE
 from robot_swarm_orch.sim.gazebo import sdf
 from robot_swarm_orch.sim.gazebo.visuals import palette, props
 from robot_swarm_orch.sim.gazebo.visuals.assets import Assets
 from robot_swarm_orch.sim.gazebo.visuals.mesh import Mesh, plain
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.viz.shapes import IDLE
+from robot_swarm_orch.site.description import Description, description_of
+from robot_swarm_orch.site.description.parts import Visual
+from robot_swarm_orch.site.description.poses import matrix_of
 
 LOAD_COLORS = {'pallet': (0.82, 0.72, 0.54), 'load': (0.72, 0.52, 0.30)}
 """The visuals of a load aboard. Gazebo cannot add or hide a visual, so they turn transparent."""

@@ -1,0 +1,82 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Tracks who paused a vehicle, which decides whether the fleet may resume it.
+
+The state cannot answer this: vehicles drop finished instant actions from it. The owner of a pause
+is decided when it begins. A pause that a person began at the vehicle is never ended from here.
+The host keeps `is_ours` across restarts. Where it has nothing, the owner of a pause is guessed.
+"""
+
+from enum import Enum
+from math import inf
+from typing import Optional
+
+from robot_swarm_orch.integrations.vda5050.released_base import QUIET_S
+from robot_swarm_orch.integrations.vda5050.state import State
+
+PAUSE_PREFIX = 'swarm-pause-'
+"""Prefix of the ids of `startPause`, by which a restarted process may recognize its pause."""
+
+
+class Owner(Enum):
+    """Who began the current pause."""
+
+    NOBODY = 'nobody'    # the vehicle is not paused
+    FLEET = 'fleet'
+    OTHER = 'other'      # a button on the vehicle, or another client
+    UNKNOWN = 'unknown'  # it was already paused when this process started
+
+
+class Pause:
+    """Decides when one vehicle is sent `startPause` and `stopPause`."""
+
+    def __init__(self, was_ours: Optional[bool] = None) -> None:
+        """Start without a state of the vehicle; was_ours: `is_ours` of the previous process."""
+        self.owner, self._was_ours = Owner.NOBODY, was_ours
+        self._state_s: Optional[float] = None
+        self._is_requested = False  # a startPause may still take effect
+        self._requested_s = self._commanded_s = -inf
+
+    def observe(self, state: State, now_s: float) -> None:
+        """Follow the `paused` field of a state."""
+        if not state.paused:
+            self.owner = Owner.NOBODY
+            self._is_requested = self._is_requested and now_s - self._requested_s < QUIET_S
+        elif self._state_s is None and self._was_ours is not None:
+            self.owner = Owner.FLEET if self._was_ours else Owner.OTHER
+        elif self._state_s is None:
+            is_listed = any(action_id.startswith(PAUSE_PREFIX) for action_id in state.actions)
+            self.owner = Owner.FLEET if is_listed else Owner.UNKNOWN
+        elif self.owner == Owner.NOBODY:
+            self.owner = Owner.FLEET if self._is_requested else Owner.OTHER
+        self._state_s = now_s
+
+    def command(self, must_stop: bool, now_s: float) -> str:
+        """Return the instant action that the vehicle needs now, '' if none."""
+        if must_stop and self.owner == Owner.UNKNOWN:
+            self.owner = Owner.FLEET  # the previous process had the same reason to pause it
+        if must_stop and self.owner == Owner.NOBODY:
+            self._is_requested, self._requested_s, self._commanded_s = True, now_s, now_s
+            return 'startPause'
+        if not must_stop and self.owner == Owner.FLEET:
+            self._commanded_s = now_s
+            return 'stopPause'
+        return ''
+
+    @property
+    def is_ours(self) -> Optional[bool]:
+        """Return whether the fleet has paused the vehicle, or is pausing it; None: unknown."""
+        if self._state_s is None or self.owner == Owner.UNKNOWN:
+            return self._was_ours
+        return self.owner == Owner.FLEET or self._is_requested
+
+    @property
+    def is_foreign(self) -> bool:
+        """Return whether the vehicle is paused and the fleet will not resume it."""
+        return self.owner in (Owner.OTHER, Owner.UNKNOWN)
+
+    @property
+    def is_settled(self) -> bool:
+        """Return whether the last state is too new to be changed by a command in transit."""
+        return self._state_s is not None and self._state_s - self._commanded_s >= QUIET_S

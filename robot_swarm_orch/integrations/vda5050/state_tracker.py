@@ -1,0 +1,176 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
+
+from dataclasses import replace
+from math import inf, nan
+from typing import Dict, Iterator, Mapping, Optional, Tuple
+
+from robot_swarm_orch.errors import WireError
+from robot_swarm_orch.integrations.vda5050.dialects import Address
+from robot_swarm_orch.integrations.vda5050.factsheet import Factsheet, factsheet_of
+from robot_swarm_orch.integrations.vda5050.json_fields import member, opened, short
+from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMap
+from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
+from robot_swarm_orch.integrations.vda5050.state import (
+    CONTROLLED, motion_of, Place, place_of, stamp_of, State, state_of)
+from robot_swarm_orch.types import Motion, STANDSTILL
+from robot_swarm_orch.util.documents import Json
+
+HEARD = ('state', 'connection', 'factsheet', 'visualization')
+"""The kinds of messages that a vehicle sends."""
+
+# How long a refused message is named [s].
+_NAMED_S = 30.0
+
+
+class StateTracker:
+    """Listens to one vehicle."""
+
+    def __init__(self, address: Address, options: VehicleOptions, maps: Mapping[str, VehicleMap]):
+        """Have heard nothing yet; maps: those of the vehicle, by id."""
+        self.topics = {address.topic(kind): kind for kind in HEARD}
+        self.now_s = 0.0
+        self.connection = ''
+        self.sheet = Factsheet()
+        self.has_sheet = False
+        self.state: Optional[State] = None
+        self.state_s = -inf
+        self.place: Optional[Place] = None
+        self.place_s = -inf
+        self.motion = STANDSTILL
+        self.refused: Dict[str, int] = {}
+        self._address, self._options, self._maps = address, options, maps
+        self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
+        self._connected: Tuple[object, ...] = ()  # the last connection message
+        self._last_refused, self._last_refused_s = '', -inf
+
+    def hear(self, topic: str, payload: bytes, now_s: float) -> Optional[State]:
+        """Take in a message; return a new state. What can't count is counted, and no more."""
+        self.now_s = max(self.now_s, now_s)
+        kind = self.topics.get(topic, 'foreign')
+        try:
+            if kind == 'foreign':
+                raise WireError(f'unexpected topic {topic[:100]}')
+            return self._take(kind, opened(payload, self._address))
+        except WireError as error:
+            self._last_refused, self._last_refused_s = f'a {kind} message: {error}', now_s
+            self.refused[kind] = self.refused.get(kind, 0) + 1
+            return None
+
+    def _take(self, kind: str, told: Mapping[str, Json]) -> Optional[State]:
+        if kind == 'connection':
+            self._connect(told)
+        elif kind == 'factsheet':
+            self.sheet = factsheet_of(told, self._address.dialect, self._options.safety_fields)
+            self.has_sheet = True
+        elif kind == 'visualization':
+            place, motion = place_of(told, self._address), motion_of(told)
+            self._check_age(kind, told)
+            self._move(place, motion)
+        else:
+            state = state_of(told, self._address)
+            self._check_age(kind, told)
+            self.state, self.state_s = state, self.now_s
+            self._move(state.place, state.motion if state.driving else STANDSTILL)
+            return state
+        return None
+
+    def _connect(self, told: Mapping[str, Json]) -> None:
+        """Follow the connection; a vehicle that reconnects may number its messages anew."""
+        self.connection = member(told, 'connectionState', str)
+        message = self.connection, told.get('timestamp'), told.get('headerId')
+        if message != self._connected:
+            self._connected = message
+            self._stamps.clear()
+
+    def _check_age(self, kind: str, told: Mapping[str, Json]) -> None:
+        """Refuse a message that is older than the last one by both its time and its number."""
+        if kind == 'visualization' and 'headerId' not in told:
+            return
+        stamp, last = stamp_of(told), self._stamps.get(kind)
+        # A vehicle that restarts unnoticed may reset both: its old numbers expire.
+        if (last is not None and stamp[0] <= last[0] and stamp[1] <= last[1]
+                and self.now_s - last[2] < self._options.silent_s):
+            raise WireError(f'out of order: number {stamp[1]} arrived after {last[1]}')
+        self._stamps[kind] = (*stamp, self.now_s)
+
+    def _move(self, place: Optional[Place], motion: Optional[Motion]) -> None:
+        if place is not None:
+            known = self._maps.get(place.map_id)
+            if known is not None:
+                place = replace(place, pose=known.transform.to_site(place.pose),
+                                error_m=place.error_m + known.error_m)
+            self.place, self.place_s = place, self.now_s
+        if motion is not None:
+            self.motion = motion
+
+    @property
+    def is_here(self) -> bool:
+        """Return whether the vehicle knows where it is on the site's map."""
+        return (self.place is not None and self.place.localized
+                and self.place.map_id in self._maps)
+
+    @property
+    def is_online(self) -> bool:
+        """Return whether the broker has it, as far as is known: some never say that they are."""
+        return self.connection in ('ONLINE', '')
+
+    @property
+    def is_heard(self) -> bool:
+        """Return whether its state still holds: one that rests may be silent for longer."""
+        if self.state is None or not self.is_online:
+            return False
+        return self._is_recent(self.state_s) and (
+            self.state.is_at_rest
+            or self.now_s - max(self.state_s, self.place_s) < self._options.state_old_s)
+
+    @property
+    def has_position(self) -> bool:
+        """Return whether the last position is recent enough for a vehicle at rest."""
+        return self._is_recent(self.place_s)
+
+    def _is_recent(self, came_s: float) -> bool:
+        return self.now_s - came_s < self._options.silent_s
+
+    @property
+    def battery(self) -> float:
+        """Return how full the battery is, 0 to 1; NaN: unknown."""
+        return (self.state.battery if self.state is not None and self._is_recent(self.state_s)
+                else nan)
+
+    @property
+    def is_by_hand(self) -> bool:
+        """Return whether the vehicle says that it does not obey a fleet."""
+        return self.state is not None and self.state.mode not in CONTROLLED
+
+    def complaints(self) -> Iterator[Tuple[int, str]]:
+        """Yield (level, words) for whatever keeps the vehicle from getting more way."""
+        state, place = self.state, self.place
+        if not self.is_online:
+            yield 1, {'OFFLINE': 'has disconnected from the '
+                      'broker', 'HIBERNATING': 'is hibernating'}.get(
+                self.connection, f'lost its connection to the broker ({self.connection[:40]})')
+        if state is None:
+            if self.is_online:
+                yield 1, 'has never reported its state: check that it publishes to this broker'
+            return
+        if self.is_online and not self.is_heard:
+            yield 1, f'has not reported its state for {self.now_s - self.state_s:.0f} s'
+        if self.is_by_hand:
+            yield 1, f'is in mode {state.mode[:40]}, in which it accepts no orders'
+        if place is None or self.is_heard and not self.has_position:
+            yield 2, ('does not report its position: the fleet cannot drive it without positions '
+                      'in its state')
+        elif not place.localized:
+            yield 2, 'is not localized: localize it, or put it on a node'
+        elif place.map_id not in self._maps:
+            known = ' or '.join(map(repr, self._maps))
+            yield 2, (f'is on map {short(place.map_id)} instead of {known}: change its '
+                      'map, or the parameter map_id')
+
+    def remarks(self) -> Iterator[Tuple[int, str]]:
+        """Yield (level, words) for what people should know besides."""
+        if self.now_s - self._last_refused_s < _NAMED_S:
+            yield 1, (f'sent invalid data, {self._last_refused}; {sum(self.refused.values())} '
+                      'rejected so far')

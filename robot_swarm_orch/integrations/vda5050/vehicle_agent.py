@@ -1,0 +1,158 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+The agent of a native robot that runs under a third-party VDA 5050 master control.
+
+It stands where `edge.agent.RobotAgent` does for a robot in a fleet of ours, so that the same host
+gives it senses and a body. The master decides who may drive where; the connection to the broker is
+the lease: without it the robot brakes, or drives on to the end of its base if `finish_base` says
+so. The safety limiter is last, as ever.
+"""
+
+from dataclasses import replace
+from math import inf, isfinite
+from types import SimpleNamespace
+from typing import List, Optional
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.domain.stops.stop_latch import StopLatch
+from robot_swarm_orch.edge.control.motion import Follower, Reckoner
+from robot_swarm_orch.edge.journal import Journal
+from robot_swarm_orch.edge.ports import Inputs, Outputs
+from robot_swarm_orch.edge.safety import clamp, Limiter, Situation
+from robot_swarm_orch.edge.track.track_geometry import Base
+from robot_swarm_orch.edge.words import explained
+from robot_swarm_orch.integrations.vda5050.dialects import Address
+from robot_swarm_orch.integrations.vda5050.payload_client import PayloadClient
+from robot_swarm_orch.integrations.vda5050.robot import VdaRobot
+from robot_swarm_orch.types import (
+    Counters, Mode, Motion, Odometry, Pose, Reason, Safety, STANDSTILL)
+from robot_swarm_orch.util.documents import Document, Json
+
+# For what reasons a robot that stands needs somebody, and what the standard calls the worst.
+_NEEDS_HELP = frozenset((Reason.POSE, Reason.STALE_ODOM, Reason.STALE_SCAN, Reason.STALE_CAMERA,
+                         Reason.RIVAL, Reason.EMERGENCY, Reason.INACTIVE))
+
+
+class VehicleAgent(VdaRobot):
+    """One robot under another's master control, without ROS and without a broker."""
+
+    uses_cmd_vel = True
+    floor = track = charts = site = None  # it knows no roadmap
+    rides_m = ()  # nor lifts
+
+    def __init__(self, robot: str, address: Address, config: RobotConfig, map_id: str,
+                 journal: Journal, visualization_s: float = inf):
+        """Stand without an order; the journal keeps an emergency stop."""
+        self.hands = PayloadClient()
+        super().__init__(address, config, map_id, self.hands, visualization_s)
+        self.robot = robot
+        self.latch = StopLatch(journal.load().latch)
+        self.limiter, self.reckoner = Limiter(config), Reckoner(config)
+        self.driver = Follower(config, self.reckoner)
+        self.counters = Counters()
+        self.safety = Safety(0.0, Reason.JOINING, True)
+        self.moved_to: Optional[Pose] = None  # where a master says that the robot is
+        self.book = SimpleNamespace(boot_id=0, mode=Mode.AUTOMATIC)
+        self.clock = SimpleNamespace(until_s=-inf, leader_id='', term=0)
+        self._situation, self._last = Situation(), (Reason.JOINING, True)
+
+    @property
+    def runner(self) -> SimpleNamespace:
+        """Return what is told of its order and its payload device."""
+        hands = self.hands
+        return SimpleNamespace(
+            order_id=self.errand.order_id, phase=hands.phase, lacks_device=hands.lacks_device,
+            cancels=hands.cancels, action=hands.action, unanswered_s=hands.unanswered_s)
+
+    def stand(self) -> None:
+        """Do nothing: the host has commanded standstill."""
+
+    def hear_broker(self, is_there: bool) -> None:
+        """Note whether the master can reach the robot."""
+        if not is_there:
+            self.go_offline()
+        self.clock.until_s = inf if is_there else -inf
+
+    def tick(self, inputs: Inputs) -> Outputs:
+        """Take one control step: called every `tick_s` with all that is new."""
+        for stop in inputs.stops:
+            self.latch.hear(stop)
+        self.hands.hear(inputs.load)
+        self.charging = self.hands.is_charging
+        self._choose_mode(inputs)
+        seen, body, wanted, base = inputs.odometry, None, STANDSTILL, None
+        if seen is not None:
+            body = self.reckoner.at(seen, inputs.control_s)
+            self.battery = inputs.battery if isfinite(inputs.battery) else self.battery
+            self.look(seen, inputs.now_s)
+            base = self.errand.base(body, self.paused or self.charging)
+            wanted = self.driver.drive(body, base, min(
+                self.limiter.config.speed_mps, base.speed_mps(
+                    body.pose.x_m, body.pose.y_m, self.config.brake_mps2)))
+            most = self.errand.rate_radps
+            wanted = replace(wanted, yaw_rate_radps=max(-most, min(most, wanted.yaw_rate_radps)))
+        changed = self._judge(inputs, body, base, wanted)
+        motion = clamp(wanted, self.safety)
+        self.reckoner.sent(inputs.control_s, motion)
+        return Outputs(motion, load_request=self.hands.due(inputs.now_s), safety=changed,
+                       by_hand=self.mode == 'MANUAL' and not self.latch.by)
+
+    def _choose_mode(self, inputs: Inputs) -> None:
+        """Follow the person's switch; who takes over ends the order, as the standard has it."""
+        mode = 'MANUAL' if inputs.manual else 'AUTOMATIC'
+        if mode != self.mode:
+            self.mode = mode
+            self.book.mode = Mode[mode]
+            if inputs.manual and not self.errand.is_idle:
+                self.cancel({})
+            self._clear_errors(lambda kind: kind == 'MOBILE_ROBOT_NOT_AVAILABLE')
+
+    def _judge(self, inputs: Inputs, body: Optional[Odometry], base: Optional[Base],
+               wanted: Motion) -> Optional[Safety]:
+        """Ask the safety limiter; return its word if that has changed."""
+        s, seen = self._situation, inputs.odometry
+        s.active, s.emergency, s.rival = inputs.active, self.latch.by, inputs.rival
+        s.mode, s.inside, s.working = self.book.mode, True, self.hands.is_working
+        s.lease_left_s = self.clock.until_s - inputs.now_s
+        s.control_s, s.now_s = inputs.control_s, inputs.now_s
+        s.body, s.base, s.scan, s.sight, s.wanted = body, base, inputs.scan, inputs.sight, wanted
+        if seen is not None:
+            s.odometry_age_s = inputs.control_s - seen.taken_s
+            if seen.pose_error_m > self.config.position_error_m:
+                s.mode = Mode.LOST
+        self.safety = safety = self.limiter.limit(s)
+        self.is_localized = safety.reason not in (Reason.POSE, Reason.STALE_ODOM)
+        self.field_violation = safety.stopped and safety.reason == Reason.SCAN
+        self.emergency_stop = 'REMOTE' if self.latch.by else 'NONE'
+        if (safety.reason, safety.stopped) == self._last:
+            return None
+        self._last = safety.reason, safety.stopped
+        safety = explained(safety, s, self.config, self.clock, self.runner)
+        if safety.reason == Reason.LEASE:
+            safety = replace(safety, detail='no MQTT broker')
+        self.complaints = [{
+            'errorType': f'robotStands{safety.reason.name.title().replace("_", "")}',
+            'errorLevel': 'WARNING', 'errorDescription': safety.detail,
+            'errorReferences': []}] if safety.stopped and safety.reason in _NEEDS_HELP else []
+        if self.address.version == '3.0' and not self.is_localized:
+            self.complaints.append({'errorType': 'LOCALIZATION_ERROR', 'errorLevel': 'FATAL',
+                                    'errorDescription': safety.detail, 'errorReferences': []})
+        return safety
+
+    # -- what a master may ask for besides ------------------------------------------------------
+
+    def put(self, where: Document) -> bool:
+        """Take a master's word for where the robot is; the localisation is told so."""
+        told: List[Json] = [where.get(name) for name in ('x', 'y', 'theta')]
+        if where.get('mapId', self.map_id) != self.map_id or not all(
+                isinstance(value, (int, float)) and isfinite(value) for value in told):
+            return False
+        self.moved_to = Pose(*map(float, told))
+        self.errand.last_node = str(where.get('lastNodeId', ''))
+        return True
+
+    def stop_charging(self) -> None:
+        """Let the payload device end it; the robot stands until it has."""
+        super().stop_charging()
+        self.hands.stop_charging()
