@@ -27,6 +27,7 @@ from robot_swarm_orch.errors import SwarmError
 from robot_swarm_orch.operations.bringup import PACKAGE, ProcessSpec, write_parameters
 from robot_swarm_orch.util import tether
 
+TETHER = tether.__file__
 SHARED_MEMORY = Path('/dev/shm')
 SEGMENT_PREFIXES = ('fastrtps_', 'fastdds_', 'sem.fastrtps_', 'sem.fastdds_', 'fast_datasharing_')
 # How processes end that a person or the system kills, or asks to end: ours end with 0 then.
@@ -91,7 +92,7 @@ class _Child:
 
     def start(self, environment: Dict[str, str]) -> None:
         """Start it, its output appended to its log."""
-        prefix = [sys.executable, '-I', '-S', tether.__file__, str(os.getpid())]
+        prefix = [sys.executable, '-I', '-S', TETHER, str(os.getpid())]
         # -I keeps this package's own modules from hiding the standard library's, -S skips the
         # start-up hooks of the ROS wheels; the command itself runs with neither.
         environment = {**dict(self.spec.environment), **environment}
