@@ -230,7 +230,10 @@ _MODULES = {
     ('sim', 'sim.hardware'):
         'bodies cameras lane_samples mujoco_bodies mujoco_model obstacles payload physics '
         'scanner',
-    ('sim', 'sim.verification'): 'customers faults injector links site_edits trial verify',
+    ('sim', 'sim.actors'): 'customers',
+    ('sim', 'sim.engine'): 'cluster=fleet',
+    ('sim', 'sim.injection'): 'injector links site_edits',
+    ('sim', 'sim.verification'): 'faults=profiles trial verify',
     ('sim.hardware', 'sim.hardware'):
         'floor_judge=detector_evaluation panels=fire_panels stage=scene_shapes '
         'streets=scene_placement',
@@ -238,6 +241,12 @@ _MODULES = {
         'battery_checks checks door_checks linearizability load_checks log_checks panel '
         'strict_panel turn_checks=sequence_checks word_checks zone_checks',
     ('sim.scenarios', 'util'): 'section=sections',
+    ('sim.verification', 'sim.actors'): 'customers faulty_plugins stop_operators workers',
+    ('sim.verification', 'sim.injection'):
+        'console floor_worker injector links process_faults=timing_faults simulated_operator '
+        'site_edits vehicle_faults',
+    ('sim.verification', 'sim.verification'): 'faults=profiles',
+    ('sim.verification.random_operator', 'sim.scenarios'): 'clean_up stall_check',
     ('site', 'site'): 'escape=escape_routes parts=named_areas rooms=two_way_areas',
     ('standstills', 'site'): 'positions',
     ('studio', 'gateway.site_editor'): '__main__',
@@ -304,6 +313,7 @@ _CLASSES = {
     'network.security': 'Authority=KeyAuthority Opener=Verifier Ring=Keyring Sealer=Signer',
     'sim': 'Bought=ThirdParty',
     'sim.checkers': 'DoorJudge=DoorChecker LiftJudge=LiftChecker TurnJudge=SequenceChecker',
+    'sim.engine': 'Cluster=SimFleet ClusterOptions=FleetOptions',
     'util': 'Workshop=BackgroundJobs',
     'integrations.vda5050':
         'Acts=InstantActions Ears=StateTracker Errand=ActiveOrder Handling=LoadActions '
@@ -362,6 +372,8 @@ _NAMES: Mapping[str, Tuple[Tuple[str, str], ...]] = {
     'nodes.robot.hosted_robot': (
         ('config', 'STILL_MPS'), ('nodes.robot.fleet_subscriptions', 'Shared'),
         ('edge.program', 'REST_PERIOD_S MOVING_PERIOD_S SILENT_S AHEAD_S')),
+    'sim.engine.fleet': (('sim.engine.coordinators', 'GROUP_ID'),
+                         ('sim.engine.options', 'COARSE_STEP_S COARSEST_STEP_S')),
     'sim.hardware.mujoco_bodies': (('sim.hardware.wheels', 'PATCH_RADIUS_M'),),
     'sim.processes': (('sim.processes', 'Desk=SimFrontDesk'),),
     'integrations.vda5050.message_writer': (('devices.mqtt', 'Letter=MqttMessage'),),

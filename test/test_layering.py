@@ -136,12 +136,15 @@ SIBLINGS = {
     'perception.installation': {'onboard'},
     'perception.offload': {'onboard'},
     'perception.scoring': {'onboard'},
+    'sim.actors': {'checkers', 'engine', 'injection'},
     'sim.checkers': {'day', 'hardware'},
     'sim.day': {'hardware'},
+    'sim.engine': {'checkers', 'day', 'hardware'},
     'sim.hardware': {'gazebo'},
-    'sim.scenarios': {'checkers', 'hardware'},
+    'sim.injection': {'engine', 'hardware'},
+    'sim.scenarios': {'actors', 'checkers', 'engine', 'hardware', 'injection', 'sites'},
     'sim.sites': {'checkers', 'hardware'},
-    'sim.verification': {'checkers', 'hardware', 'scenarios', 'sites'},
+    'sim.verification': {'actors', 'checkers', 'hardware', 'injection', 'scenarios', 'sites'},
 }
 CLOCKS_AND_THREADS = {'time', 'threading', 'multiprocessing', 'asyncio', 'logging', 'socket',
                       'subprocess', 'signal'}
@@ -250,6 +253,15 @@ def test_only_swarm_bench_imports_the_benchmarks_and_they_import_no_test():
     of_tests = {'test', *(path.stem for path in (ROOT / 'test').glob('*/**/*.py'))}
     assert not of_tests & {module.split('.')[0] for path in sources('evaluation/benchmarks')
                            for _, module in imports(path)}
+
+
+def test_only_the_runner_builds_a_fleet_in_virtual_time():
+    """Every experiment then meets every fault and feature of a scenario."""
+    builds = re.compile(r'\b(SimFleet|ScenarioFleet)(\(|\):$)', re.MULTILINE)
+    found = {name_of(path) for path in sources() for line in path.read_text('utf-8').splitlines()
+             if builds.search(line) and not line.lstrip().startswith('def ')}
+    assert found == {f'{PACKAGE}.sim.{name}'
+                     for name in ('engine.fleet', 'scenarios.fleet', 'scenarios.running')}
 
 
 def test_a_subpackage_imports_only_the_siblings_below_it():

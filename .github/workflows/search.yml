@@ -32,7 +32,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        mode: ['', --operator, --sites --breakdowns]
+        mode: ['', --operator, --sites, --sites --breakdowns, --combinations]
     steps:
       - uses: actions/checkout@v4
       - run: >-

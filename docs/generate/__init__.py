@@ -12,8 +12,8 @@ from importlib import import_module
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = ('commands', 'http_api', 'launch_arguments', 'messages', 'metrics', 'order_reasons',
-         'order_states', 'parameters', 'python_api', 'robot_reasons', 'topics')
+PAGES = ('commands', 'faults', 'http_api', 'launch_arguments', 'messages', 'metrics',
+         'order_reasons', 'order_states', 'parameters', 'python_api', 'robot_reasons', 'topics')
 NOTICE = '<!-- Generated from the code by `./swarm docs --generate`. Do not edit. -->'
 
 

@@ -3,10 +3,8 @@
 """
 The simulator, without ROS: the world, invariant checkers, and whole fleets in virtual time.
 
-`verification/verify.py` runs whole fleets under faults, from one seed each
-(docs/concepts/verification.md). `world.py` moves robots, `checks.py` judges what happened and
-knows nothing of the code under test, `ghost.py` says what robots could do if they drove through
-each other, `orders.py` hands in work, `disk.py` loses power, fills up and fails under the
-coordinators' logs, and `cluster.py` runs real agents and real coordinators on a simulated clock,
-network and disk.
+`world.py` and `hardware/` are the building and the robots' bodies. `engine/` runs real agents and
+coordinators in them, on a simulated clock, network and disk. `scenarios/` is the one runner; it
+adds the faults of `injection/`, the `actors/`, and the `checkers/`, which know nothing of the code
+under test. `sites/`, `verification/` and `sizing/` generate scenarios and sum up their runs.
 """

@@ -20,7 +20,8 @@ from time import perf_counter
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.checkers.battery_checks import BatteryJudge
 from robot_swarm_orch.sim.checkers.panel import Judges
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import leader_dies, measured_run
 from robot_swarm_orch.sim.world import REST_SHARE, WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.nan_equality import nan_equal
@@ -92,15 +93,15 @@ def run(what: Endurance, lasts: bool = False) -> Result:
     site = load_site({'name': 'endurance', 'warehouse': dict(what.warehouse)})
     bound_s = what.wait_bound_s(len(site.chargers))
     started = perf_counter()
-    cluster = Cluster(site, what.robots, what.seed, _options(what, lasts), judges=lambda cluster:
-                      _WithBatteries(cluster, what.coordinator.charge_below, bound_s))
+    end_s = what.duration_s
+    trial = measured_run(
+        site, what.robots, what.seed, _options(what, lasts),
+        events=[leader_dies(what.kill_leader_at_s)],
+        checkers=lambda fleet: _WithBatteries(fleet, what.coordinator.charge_below, bound_s))
+    cluster = trial.fleet
     if what.start == what.start:
         cluster.world.battery[:] = what.start
-    end_s = what.duration_s
-    if what.kill_leader_at_s < end_s:
-        cluster.run(what.kill_leader_at_s)
-        cluster.kill_replica(cluster.leader())
-    cluster.run(end_s - cluster.now_s)
+    trial.advance(end_s)
     judges, client = cluster.judges, cluster.client
     judges.order.close({name: client.orders[name].drop for name in client.done_s})
     battery = judges.battery
@@ -111,7 +112,7 @@ def run(what: Endurance, lasts: bool = False) -> Result:
 
 def _options(what, lasts):
     drive_h = _LASTS_H if lasts else what.drive_h
-    return ClusterOptions(
+    return FleetOptions(
         robot=RobotConfig(scan_required=False, battery_drive_h=drive_h), scans=False,
         coordinator=what.coordinator,
         world=WorldOptions(drive_hours=drive_h, charge_hours=what.charge_h))

@@ -5,7 +5,7 @@ Robots that drive from goal to goal: traffic alone, without orders, loads or all
 
 Each robot has goals of its own, one after another. A coordinator that leads gives it the next as
 soon as it has reached the one before; everything else is the coordinator's and the robot's own
-code. `cluster.Cluster(leader=errands.lead)` runs it.
+code. `measured_run(..., leader=errands.lead)` runs it.
 """
 
 from dataclasses import dataclass, field

@@ -20,9 +20,10 @@ from typing import Callable, List, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.orders import OrderStream
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.warehouse import warehouse_drawing
 from robot_swarm_orch.site.writing import site_text
@@ -134,9 +135,10 @@ class _Run:
     def __init__(self, trial: FloorsTrial, site: Site, tell: Callable[[str], None]):
         self._tell = tell
         self.trial, self.rng = trial, random.Random(f'floors {trial.seed}')
-        self.cluster = Cluster(site, trial.robots, trial.seed, ClusterOptions(
+        self._run = measured_run(site, trial.robots, trial.seed, FleetOptions(
             robot=RobotConfig(scan_required=False), scans=False,
             network=NetworkOptions(delay_s_mean=0.005, loss_ratio=0.02), orders=False))
+        self.cluster = self._run.fleet
         self.client = self.cluster.client = Client(site, trial.seed, trial.robots,
                                                    stream=_Orders(site, trial))
         self.deaths = 0
@@ -147,7 +149,7 @@ class _Run:
         """Let time pass, and note who waits, and who rides."""
         cluster = self.cluster
         while cluster.now_s < until_s:
-            cluster.step()
+            self._run.step()
             self.rides += len(cluster.doors.rides)
             cluster.doors.rides = []
             if cluster.steps % 100 == 0:

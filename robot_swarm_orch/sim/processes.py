@@ -8,7 +8,7 @@ here: disk, journal, the words that wait for a frozen process, the clock of its 
 """
 
 from math import copysign, inf
-from typing import Iterable, Iterator, List, Optional
+from typing import Any, Iterable, Iterator, List, Optional
 
 from robot_swarm_orch.edge.agent import phases_of
 from robot_swarm_orch.edge.journal import Accepted, MemoryJournal
@@ -162,15 +162,16 @@ class SimRobot:
         """Start a program; `index` is the robot's place in the world's arrays."""
         self.name, self.index = name, index
         self.program = RobotProgram(agent)
-        self.hardware = None         # what its program moves and reads
+        self.hardware: Any = None    # what its program moves and reads
         self.agent, self.journal, self.clock = agent, journal, clock
         self.boots = 1
         self.grants, self.leases, self.commands, self.stops = [], [], [], []
         self.words = []              # of robots in free zones
-        self.view = self.call = self.site = None
-        self.report = None
+        self.view = self.call = None
+        self.site: Any = None
+        self.report: Any = None
         self.reports = 0
-        self.outputs = None
+        self.outputs: Any = None
         self.asked = None            # what the motion driver asked for in the last tick
         self.still_since_s = 0.0
         self.frozen_until_s = -inf

@@ -12,8 +12,10 @@ from typing import Dict, Iterator, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.network.client.waiting import is_waiting
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.named_areas import aisles_of
 
@@ -49,34 +51,35 @@ def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION
     has_walls = bool(site.building)
     robot = RobotConfig(scan_required=has_walls, footprint_radius_m=site.footprint_radius_m,
                         position_error_m=site.pose_error_m)
-    cluster = Cluster(site, robots, seed, ClusterOptions(
+    run = measured_run(site, robots, seed, FleetOptions(
         robot=robot, coordinator=CoordinatorConfig(voters=('c1',)), scans=has_walls,
         step_s=COARSE_STEP_S))
+    cluster = run.fleet
     waits: Dict[int, float] = defaultdict(float)
-    told_s = 0.0
     frames: List[Frame] = []
-    while cluster.now_s < duration_s - _SLICE_S / 2:
-        cluster.run(_SLICE_S)
+
+    def sample() -> None:
         frames.append(_frame(cluster))
-        if cluster.now_s > settle_s:
-            for one in cluster.robots.values():
-                if one.report is not None and is_waiting(one.report):
-                    waits[one.report.held[0]] += _SLICE_S
-        if cluster.now_s - told_s >= _TOLD_S - _SLICE_S / 2:
-            told_s = cluster.now_s
-            yield _tell(cluster, waits, settle_s)._replace(frames=tuple(frames))
-            frames.clear()
+        for one in cluster.robots.values() if cluster.now_s > settle_s else ():
+            if one.report is not None and is_waiting(one.report):
+                waits[one.report.held[0]] += _SLICE_S
+    run.every(_SLICE_S, sample)
+    for _ in range(int(duration_s // _TOLD_S)):
+        run.advance(_TOLD_S)
+        yield _tell(cluster, waits, settle_s)._replace(frames=tuple(frames))
+        frames.clear()
+    run.advance(duration_s - cluster.now_s)
     yield _tell(cluster, waits, settle_s)._replace(
         without_traffic=orders_per_hour_ghost(site, robots, seed, _GHOST_S))
 
 
-def _frame(cluster: Cluster) -> Frame:
+def _frame(cluster: SimFleet) -> Frame:
     bodies = cluster.world.bodies
     return round(cluster.now_s, 2), [[round(float(value), 2) for value in pose]
                                      for pose in zip(bodies.x, bodies.y, bodies.yaw)]
 
 
-def _tell(cluster: Cluster, waits: Dict[int, float], settle_s: float) -> Tried:
+def _tell(cluster: SimFleet, waits: Dict[int, float], settle_s: float) -> Tried:
     """Return what is known now."""
     counted_s = cluster.now_s - settle_s
     assert cluster.client is not None  # it hands orders in

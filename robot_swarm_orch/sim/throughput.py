@@ -15,10 +15,13 @@ from time import perf_counter
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.errors import SwarmError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.ghost import orders_per_hour_ghost
 from robot_swarm_orch.sim.hardware.physics import PHYSICS
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.measuring import leader_dies, measured_run
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 
@@ -45,19 +48,17 @@ def main(arguments=None) -> int:
     if chosen.robots < 1 or not chosen.duration > 0.0:
         parser.error('--robots and --duration must be above 0')
     try:
-        cluster = _cluster(chosen)
+        run = _start(chosen)
     except SwarmError as error:
         parser.error(str(error))
-    started, stuck = perf_counter(), set()
-    while cluster.now_s < chosen.duration - STEP_S / 2:
-        cluster.run(min(10.0, chosen.duration - cluster.now_s))
-        stuck.update(cluster.stuck())
-        if 0.0 < chosen.kill_leader_at <= cluster.now_s and (leader := cluster.leader()):
-            chosen.kill_leader_at = 0.0
-            cluster.kill_replica(leader)
-            print(f'{cluster.now_s:7.1f} s: killed the leader {leader}')
-        if round(cluster.now_s) % 50 == 0:
-            print(f'{_progress(cluster)}; after {perf_counter() - started:.0f} s', flush=True)
+    cluster, started, stuck = run.fleet, perf_counter(), set()
+    run.every(10.0, lambda: stuck.update(cluster.stuck()))
+    run.every(50.0, lambda: print(f'{_progress(cluster)}; after {perf_counter() - started:.0f} s',
+                                  flush=True))
+    run.advance(chosen.duration)
+    stuck.update(cluster.stuck())
+    for event in run.director.log:
+        print(f'{event.time_s:7.1f} s: killed the leader {event.text.split()[-1]}')
     wall_s = perf_counter() - started
     print(_rate(cluster, chosen.settle, chosen.duration))
     per_tick_us = 1e6 * cluster.cpu_s['agents'] / max(1, cluster.agent_ticks)
@@ -73,17 +74,18 @@ def main(arguments=None) -> int:
     return 1 if violations or stuck else 0
 
 
-def _cluster(chosen: argparse.Namespace) -> Cluster:
-    """Return the fleet that the command line asks for."""
+def _start(chosen: argparse.Namespace) -> Run:
+    """Return the run that the command line asks for."""
     voters = tuple(f'c{number + 1}' for number in range(chosen.coordinators))
-    return Cluster(load_site(chosen.site), chosen.robots, chosen.seed, ClusterOptions(
+    return measured_run(load_site(chosen.site), chosen.robots, chosen.seed, FleetOptions(
         network=NetworkOptions(delay_s_mean=chosen.delay, loss_ratio=chosen.loss),
         coordinator=CoordinatorConfig(voters=voters),
         scans=not chosen.no_lasers, robot=RobotConfig(scan_required=not chosen.no_lasers),
-        world=WorldOptions(physics=chosen.physics, slippery_patches=chosen.slippery_patches)))
+        world=WorldOptions(physics=chosen.physics, slippery_patches=chosen.slippery_patches)),
+        events=[leader_dies(chosen.kill_leader_at)] if chosen.kill_leader_at > 0.0 else [])
 
 
-def _rate(cluster: Cluster, from_s: float, until_s: float) -> str:
+def _rate(cluster: SimFleet, from_s: float, until_s: float) -> str:
     """Return a line about the orders that were done in a span, beside the ghost bound."""
     if until_s <= from_s:
         return f'orders/h: not counted in a run no longer than --settle {from_s:g}'

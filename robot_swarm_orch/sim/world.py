@@ -445,6 +445,10 @@ class World:
                                          floors=self.floors))
         self._scanner = self._scanner_of(self.options.beams, self.options.scan_range_m)
 
+    def at_chargers(self) -> list:
+        """Return whether each robot is on a charger that has power."""
+        return self._at_chargers.tolist()
+
     def _find_at_chargers(self):
         """Return whether each robot stands on a charger."""
         near_m = 2.0 * self.config.position_error_m

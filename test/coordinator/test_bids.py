@@ -10,7 +10,8 @@ from robot_swarm_orch.coordinator.assignment.bid_book import BidBook, FRESH_S
 from robot_swarm_orch.domain.bids import Bid, CALLED_MAX, CallForBids, GOALS_MAX
 from robot_swarm_orch.edge.bidding import bid_of
 from robot_swarm_orch.routing.route_search import OBSTRUCTED_S
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
@@ -88,11 +89,11 @@ def test_a_robot_answers_only_when_it_is_asked_and_leaves_out_what_it_has_no_way
 def fleet(**options):
     """Return a small fleet in virtual time without orders, and (what was said, bids heard)."""
     site = load_site({'name': 'hall', 'warehouse': {'columns': 4, 'blocks': 1}})
-    cluster = Cluster(site, 3, 1, ClusterOptions(
+    cluster = SimFleet(site, 3, 1, FleetOptions(
         orders=False, scans=False, robot=RobotConfig(scan_required=False),
         coordinator=CoordinatorConfig(voters=('c1',), **options)))
     said, bids = [], []
-    cluster.overhear = lambda name, outputs: said.append(outputs)
+    cluster.listeners.append(lambda name, outputs: said.append(outputs))
     send = cluster.network.send
 
     def watched(now_s, sender, to, word, *more):

@@ -14,7 +14,8 @@ from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
 from robot_swarm_orch.coordinator.state.records import OpenCommand
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import drive_time_s, Planner
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind
@@ -187,7 +188,7 @@ def test_bounds_that_would_leave_robots_with_nothing_are_refused():
 def drained(seconds, robots, site, believed_h=0.2, has_power=True, **config):
     """Return (least charge of any robot, orders done) of a busy fleet; batteries drive 0.2 h."""
     robot = RobotConfig(scan_required=False, battery_drive_h=believed_h)
-    cluster = Cluster(site, robots, 1, ClusterOptions(
+    cluster = SimFleet(site, robots, 1, FleetOptions(
         scans=False, robot=robot,
         coordinator=CoordinatorConfig(voters=('c1',), **config),
         world=WorldOptions(drive_hours=0.2, charge_hours=0.03)))

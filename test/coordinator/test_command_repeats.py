@@ -14,7 +14,8 @@ TRIP = {'site': {'nodes': {'a': [0, 0], 'b': [20, 0]}, 'edges': [['a', 'b']],
 
 def times_sent():
     run, sent_s = Run(load_scenario(TRIP)), []
-    run.fleet.overhear = lambda _, said: sent_s.extend(run.fleet.now_s for _ in said.commands)
+    run.fleet.listeners.append(
+        lambda _, said: sent_s.extend(run.fleet.now_s for _ in said.commands))
     assert run.finish().passed
     return sent_s
 

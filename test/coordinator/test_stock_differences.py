@@ -29,7 +29,7 @@ class Hall:
     def until(self, condition):
         while not condition():
             assert self.fleet.now_s < 300
-            self.run._director.act()
+            self.run.director.act()
             self.fleet.step()
 
     def ended(self, order_id):

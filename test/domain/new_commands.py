@@ -107,11 +107,12 @@ def scenario(folder):
 
 def verify():
     APPLIED.clear()
-    trial, faults = product('sim.verification.trial'), product('sim.verification.faults')
-    run = trial.Run(trial.Trial(1, 3, faults.FaultOptions(profile='none')))
-    run._until(lambda: run.cluster.now_s > 2.0)
-    run.operator._begin(faults.Fault(2.0, 'drain', 0.5, 0.1), Random(1))
-    assert run._until(lambda: not run.operator.unfinished, 10.0)
+    trial, profiles = product('sim.verification.trial'), product('sim.verification.profiles')
+    run, _ = trial.start_trial(trial.Trial(1, 3, profiles.FaultOptions(profile='none')))
+    run.advance(2.0)
+    run.cast.operator.begin(profiles.Fault(2.0, 'drain', 0.5, 0.1), Random(1))
+    run.advance(10.0, until=lambda: not run.cast.operator.unfinished)
+    assert not run.cast.operator.unfinished
     assert {event.is_limited for event in APPLIED} == {True, False}
 
 

@@ -14,7 +14,8 @@ from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Motion, Odometry, Pose, Scan, STANDSTILL
 
@@ -43,7 +44,7 @@ SITE = ring()
 
 def drives(backwards_mps):
     """Return how far robots drove in dead ends and on the ring, backwards [m], and orders done."""
-    fleet = Cluster(SITE, 2, 3, ClusterOptions(
+    fleet = SimFleet(SITE, 2, 3, FleetOptions(
         robot=RobotConfig(backwards_mps=backwards_mps),
         coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     aside = ring_m = 0.0

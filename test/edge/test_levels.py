@@ -9,7 +9,8 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Odometry, Order, OrderKind, Pose, STANDSTILL
 
@@ -24,8 +25,12 @@ HOUSE = {
 SITE = load_site(HOUSE)
 
 
-class OnMaps(Cluster):
+class OnMaps(SimFleet):
     """A fleet whose robots are localised on a map of each level, and do not notice a ride."""
+
+    def __init__(self, *arguments):
+        super().__init__(*arguments)
+        self._read, self.sensors.read = self.sensors.read, self._sense
 
     def _sense(self, robot, ranges):
         """Return odometry as it is on the map of the level; both have the lift at one place."""
@@ -34,7 +39,7 @@ class OnMaps(Cluster):
         move = robot.program.levels.take_move()
         if move is not None:
             robot.moves.append(move)
-        seen = super()._sense(robot, ranges)
+        seen = self._read(robot, ranges)
         if seen is None:
             return seen
         return replace(seen, pose=replace(seen.pose, x_m=seen.pose.x_m - 100.0 if
@@ -43,7 +48,7 @@ class OnMaps(Cluster):
 
 @pytest.mark.tier('commit')
 def test_a_robot_rides_goes_by_the_other_map_and_finds_it_again_after_a_restart():
-    fleet = OnMaps(SITE, 1, 1, ClusterOptions(
+    fleet = OnMaps(SITE, 1, 1, FleetOptions(
         robot=RobotConfig(scan_required=False), scans=False, orders=False))
     assert fleet.placement[0][1] == SITE.node_named('p')
     fleet.run(5.0, until=fleet.leader)

@@ -12,7 +12,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery
 from robot_swarm_orch.network.client.port import GetReport
 from robot_swarm_orch.raft import NORMAL
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.util.codec import unpack
 from virtual_fleet import VirtualFleet
 
@@ -26,7 +26,7 @@ class Recorded:
         """Start the fleet, and listen to its commits from the first one on."""
         self._folder = tempfile.TemporaryDirectory()
         self._state, self._notes = FleetState(), Notebook()
-        start, recorded = Cluster.start_replica, self
+        start, recorded = SimFleet.start_replica, self
 
         def start_replica(cluster, name):
             if not hasattr(cluster, 'is_recorded'):
@@ -34,11 +34,11 @@ class Recorded:
                 cluster.judges.committed = lambda who, entry: (
                     recorded._apply(entry), witness(who, entry))[1]
             start(cluster, name)
-        Cluster.start_replica = start_replica
+        SimFleet.start_replica = start_replica
         try:
             super().__init__(*given, **more)
         finally:
-            Cluster.start_replica = start
+            SimFleet.start_replica = start
 
     def _apply(self, entry):
         if entry.index <= self._state.index:

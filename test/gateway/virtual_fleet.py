@@ -55,7 +55,7 @@ class VirtualFleet:
         self.lost = set()       # numbers of sayings that get lost, from 1
         self.cluster = Staged(robots, seed, self.site,
                               coordinator=CoordinatorConfig(**coordinator), **self.options)
-        self.cluster.overhear = self._hear
+        self.cluster.listeners.append(self._hear)
         self._answered = set()
         self.cluster.run(5.0, until=lambda: all(
             robot.report and (robot.report.mode, robot.report.safety) == _READY

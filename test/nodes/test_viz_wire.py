@@ -17,7 +17,7 @@ from robot_swarm_orch.operations.bringup import default_site_file  # noqa: E402
 from robot_swarm_orch.operations.viz.roadmap import occupancy, roadmap  # noqa: E402
 from robot_swarm_orch.operations.viz.scene import Scene  # noqa: E402
 from robot_swarm_orch.operations.viz.shapes import Drawing, Kind, Shape  # noqa: E402
-from robot_swarm_orch.sim.cluster import Cluster  # noqa: E402
+from robot_swarm_orch.sim.engine.fleet import SimFleet  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Pose  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
@@ -80,7 +80,7 @@ def test_a_marker_that_changes_its_kind_and_loses_its_points_is_written_anew():
 def hundred():
     """Return the drawing of a hundred driving robots of the demo warehouse."""
     site = load_site(default_site_file())
-    cluster = Cluster(site, 100, seed=2)
+    cluster = SimFleet(site, 100, seed=2)
     scene = Scene(site, route=cluster.planner.route)
     for _ in range(60):
         cluster.run(0.2)

@@ -76,6 +76,6 @@ def test_robots_avoid_a_parked_forklift_unseen_only_if_it_is_tracked(traffic, is
 
 def test_a_wrong_position_on_the_only_route_stops_no_robot():
     trial = Trial(corridor(), 'alone', (0.0, 50.0), world={'track_forklifts': True})
-    trial.fleet._tracker.positions = lambda now_s, things: (TrackedVehicle('f', 12.0, 0.0),)
+    trial.fleet.forklift_tracker.positions = lambda *_: (TrackedVehicle('f', 12.0, 0.0),)
     assert trial.until(40.0, trial.is_done)
     assert trial.fleet.replicas['c1'].obstacles().vehicles

@@ -5,10 +5,10 @@
 import random
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.world import WorldOptions
 
-OPTIONS = ClusterOptions(
+OPTIONS = FleetOptions(
     robot=RobotConfig(scan_required=False, speed_mps=2.5, acceleration_mps2=2.0, brake_mps2=2.5),
     scans=False, world=WorldOptions(pick_s=1.5, drop_s=1.5))
 

@@ -16,7 +16,8 @@ import time
 from gazebo_window import HEIGHT, Window
 from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
@@ -42,7 +43,7 @@ def click(window, world, x, expected):
 
 def take(folder):
     os.environ['GZ_PARTITION'] = f'pictures_{os.getpid()}'
-    fleet = Cluster(load_site(default_site_file()), 100, 1, ClusterOptions(
+    fleet = SimFleet(load_site(default_site_file()), 100, 1, FleetOptions(
         robot=RobotConfig(scan_required=False), scans=False, step_s=COARSE_STEP_S, backlog=100,
         coordinator=CoordinatorConfig(voters=('c1',)), world=WorldOptions(physics='gazebo')))
     print('simulating 50 s', flush=True)

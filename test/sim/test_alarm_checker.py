@@ -7,8 +7,8 @@ from robot_swarm_orch.coordinator.assignment import evacuation
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers
 from robot_swarm_orch.sim.scenarios.running import Run
-from robot_swarm_orch.sim.verification.combination_trial import CombinationCheckers
 from robot_swarm_orch.types import OrderState, OrderStatus
 from test_group_visits import SITE
 

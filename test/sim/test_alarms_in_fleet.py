@@ -5,7 +5,8 @@
 import pytest
 from robot_swarm_orch.config import RobotConfig, safe_stop_bound_s
 from robot_swarm_orch.coordinator.assignment.evacuation import clear_within_s
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
@@ -31,11 +32,11 @@ def a_hall():
 SITE = a_hall()
 
 
-class Fleet(Cluster):
+class Fleet(SimFleet):
     """A fleet in that hall."""
 
     def __init__(self, robots, seed, loss_ratio=0.0):
-        super().__init__(SITE, robots, seed, ClusterOptions(
+        super().__init__(SITE, robots, seed, FleetOptions(
             robot=ROBOT, scans=False, network=NetworkOptions(loss_ratio=loss_ratio),
             world=WorldOptions(pick_s=1.5, drop_s=1.5)))
 

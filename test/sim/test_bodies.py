@@ -15,7 +15,8 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware.cameras import Camera, Look, NoPicture, View
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.physics import check_physics, PHYSICS
@@ -361,7 +362,7 @@ def fleet_of(robots, seed, warehouse, robot=ROBOT, **options):
     options = {'physics': 'mujoco', **options}
     have(options['physics'])
     site, planner = warehouse
-    return Cluster(site, robots, seed, ClusterOptions(
+    return SimFleet(site, robots, seed, FleetOptions(
         robot=robot, world=WorldOptions(**options)), planner)
 
 

@@ -7,20 +7,26 @@ import random
 
 import pytest
 from robot_swarm_orch.integrations.vda5050.virtual import Faults
-from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions, VehicleSetup
 from robot_swarm_orch.sim.network import NetworkOptions
-from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
-from robot_swarm_orch.sim.verification.faults import FaultOptions
-from robot_swarm_orch.sim.verification.trial import (
-    COORDINATOR, ROBOT, run_trial, Trial, WAREHOUSE, WORLD)
+from robot_swarm_orch.sim.verification.profiles import FaultOptions
+from robot_swarm_orch.sim.verification.trial import run_trial, Trial
+from robot_swarm_orch.sim.verification.warehouse_scenarios import (
+    COORDINATOR, ROBOT, WAREHOUSE, WORLD)
 from robot_swarm_orch.site import load_site
 
 BOUGHT = ('r001', 'r002', 'r003')
-OPTIONS = ClusterOptions(robot=replace(ROBOT, scan_required=False), coordinator=COORDINATOR,
+OPTIONS = FleetOptions(robot=replace(ROBOT, scan_required=False), coordinator=COORDINATOR,
                          world=WORLD, scans=False)
 WRONG = (Faults(ignores_cancel=True), Faults(late_s=0.5), Faults(late_s=3.0),
          Faults(malformed_every=2), Faults(is_offline=True), Faults(is_deaf=True))
 FAULTY_S, WHOLE_S = 60.0, 60.0
+
+
+def mixed_fleet(robots, seed, vehicles, **more):
+    return SimFleet(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), robots, seed,
+                    replace(OPTIONS, vehicles=VehicleSetup(vehicles, **more)))
 
 
 def let_go_wrong(fleet, rng):
@@ -46,9 +52,8 @@ def mend(fleet, name, faults):
 def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
     """While vehicles do wrong, safety is asked; afterwards that all work again."""
     rng = random.Random(seed)
-    fleet = MixedCluster(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), 5, seed, OPTIONS,
-                         bought=BOUGHT, broker=NetworkOptions(
-                             delay_s_mean=0.02, loss_ratio=0.1, duplicate_ratio=0.1))
+    fleet = mixed_fleet(5, seed, BOUGHT, broker=NetworkOptions(
+        delay_s_mean=0.02, loss_ratio=0.1, duplicate_ratio=0.1))
     while fleet.now_s < FAULTY_S:
         fleet.run(rng.uniform(2.0, 6.0))
         let_go_wrong(fleet, rng)
@@ -65,8 +70,7 @@ def test_none_touch_no_node_is_held_twice_and_orders_are_done_once(seed):
 @pytest.mark.tier('commit')
 def test_the_judge_sees_a_vehicle_that_drives_beyond_its_base():
     """A bad case: it drives on after its last released node, into others' ways."""
-    fleet = MixedCluster(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), 5, 1, OPTIONS,
-                         bought=BOUGHT)
+    fleet = mixed_fleet(5, 1, BOUGHT)
     fleet.run(10.0)
     for name in BOUGHT:
         fleet.bought[name].robot.drive = lambda body, now_s: replace(
@@ -76,8 +80,7 @@ def test_the_judge_sees_a_vehicle_that_drives_beyond_its_base():
 
 
 def test_a_disabled_vehicle_is_assigned_no_order():
-    fleet = MixedCluster(load_site({'name': 'hall', 'warehouse': WAREHOUSE}), 2, 1, OPTIONS,
-                         bought=('r001',))
+    fleet = mixed_fleet(2, 1, ('r001',))
     fleet.bought['r001'].set_faults(Faults(fatal_error='driveFault'))
     fleet.run(6.0)
     robots = fleet.replicas[fleet.leader()].state.robots

@@ -4,7 +4,7 @@
 
 import pytest
 from robot_swarm_orch.cli import main
-from robot_swarm_orch.sim.scenarios import load_scenario
+from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.sites.breakdowns import generate_breakdowns
 from robot_swarm_orch.sim.sites.generator import Generated
 from robot_swarm_orch.sim.verification import breakdown_trial
@@ -53,7 +53,7 @@ def test_a_failed_seed_is_reported_saved_and_not_run_again(monkeypatch, tmp_path
     assert 'order_stalled: o1' in out and 'lanes: west-east' in out
     assert 'pause r1' in (tmp_path / 'failed_seeds/breakdowns_tree_1.txt').read_text()
     saved = load_scenario(tmp_path / 'failed_seeds/breakdowns_tree_1.yaml')
-    assert {'order': 'o1', 'state': 'done'} in saved.to_dict()['expect']
+    assert 'order_stalled: o1' in run_scenario(saved).violations[0]
     assert main(command) == 1
     out = capsys.readouterr().out
     assert 'already in all' in out and '1 orders not done, possible' in out

@@ -6,7 +6,8 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig, safe_stop_bound_s
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.ghost import Ghosts
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -39,7 +40,7 @@ def run_until(cluster, holds, patience_s):
 
 
 def test_ten_robots_work_without_touching_through_a_killed_leader():
-    cluster = Cluster(SITE, 10, seed=3)
+    cluster = SimFleet(SITE, 10, seed=3)
     cluster.run(50.0)
     killed = cluster.leader()
     cluster.kill_replica(killed)
@@ -58,7 +59,7 @@ def test_ten_robots_work_without_touching_through_a_killed_leader():
 def test_a_leader_that_falls_behind_hears_fewer_repetitions_and_motion_stays_as_it_was():
     def driven(lag_s):
         """Return (reports heard, words heard by neighbours, orders done, distance [m])."""
-        cluster = Cluster(SITE, 10, seed=4, options=ClusterOptions(
+        cluster = SimFleet(SITE, 10, seed=4, options=FleetOptions(
             coordinator=CoordinatorConfig(lease_s=3.0, voters=('c1',)), step_s=COARSE_STEP_S,
             robot=RobotConfig(scan_required=False), scans=False))
         told, ticked = {'leader': 0, 'neighbours': 0}, cluster.judges.ticked
@@ -83,7 +84,7 @@ def test_loss_and_delay_cost_time_and_nothing_else():
     network = NetworkOptions(delay_s_mean=0.1, loss_ratio=0.3, duplicate_ratio=0.05,
                              resend_s=0.02)
     quick = NetworkOptions(delay_s_mean=0.002)
-    cluster = Cluster(SITE, 6, seed=5, options=ClusterOptions(network=quick))
+    cluster = SimFleet(SITE, 6, seed=5, options=FleetOptions(network=quick))
     cluster.run(10.0)
     # Coordinators stand together; the robots' link is what gets bad.
     cluster.network.options = network
@@ -94,7 +95,7 @@ def test_loss_and_delay_cost_time_and_nothing_else():
 
 
 def test_without_a_majority_all_robots_come_to_rest_and_go_on_later():
-    cluster = Cluster(SITE, 6, seed=7)
+    cluster = SimFleet(SITE, 6, seed=7)
     cluster.run(30.0)
     assert not standing(cluster)
     victims = [cluster.leader()] + [c for c in cluster.replicas if c != cluster.leader()][:1]
@@ -113,7 +114,7 @@ def test_without_a_majority_all_robots_come_to_rest_and_go_on_later():
 
 
 def test_a_killed_robot_stops_by_its_watchdog_and_rejoins():
-    cluster = Cluster(SITE, 6, seed=11)
+    cluster = SimFleet(SITE, 6, seed=11)
     index = cluster.world.index_of['r003']
     run_until(cluster, lambda: cluster.world.v[index] > 1.2, 60.0)
     cluster.kill_robot('r003')
@@ -128,7 +129,7 @@ def test_a_killed_robot_stops_by_its_watchdog_and_rejoins():
 
 def test_one_seed_replays_everything():
     def end():
-        cluster = Cluster(SITE, 4, seed=13)
+        cluster = SimFleet(SITE, 4, seed=13)
         cluster.run(20.0)
         return (cluster.world.x.tolist(), cluster.network.sent,
                 {name: replica.state.digest() for name, replica in cluster.replicas.items()})
@@ -138,7 +139,7 @@ def test_one_seed_replays_everything():
 @pytest.mark.tier('rotation')
 @pytest.mark.parametrize('seed', [1, pytest.param(2, marks=pytest.mark.tier('rotation'))])
 def test_a_robot_alone_drives_as_fast_as_its_ghost(seed):
-    cluster = Cluster(SITE, 1, seed, ClusterOptions(
+    cluster = SimFleet(SITE, 1, seed, FleetOptions(
         backlog=1, coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     cluster.run(420.0)
     times = sorted(cluster.client.done_s.values())
@@ -157,7 +158,7 @@ def test_the_ghost_bound_grows_with_the_fleet():
 def test_options_are_checked_together():
     slow = replace(CoordinatorConfig(), lease_s=0.2)
     with pytest.raises(Exception, match='lease_s'):
-        Cluster(SITE, 1, 1, ClusterOptions(coordinator=slow))
+        SimFleet(SITE, 1, 1, FleetOptions(coordinator=slow))
 
 
 class Desk:
@@ -172,7 +173,7 @@ class Desk:
 
 @pytest.mark.parametrize('seed', [17, 18, 19, 20, 21, 22, 23, 24])
 def test_a_leader_that_was_replaced_answers_no_question(seed):
-    cluster = Cluster(SITE, 2, seed, options=ClusterOptions(orders=False))
+    cluster = SimFleet(SITE, 2, seed, options=FleetOptions(orders=False))
     cluster.customers = Desk()
     cluster.run(3.0)
     old = cluster.leader()

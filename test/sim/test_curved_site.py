@@ -4,7 +4,8 @@
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.site.loading import site_in
 from test_site_changes import judged, propose, versions
 
@@ -25,7 +26,7 @@ racks: [[13, 4, 15, 8], [-4.3, 4, -1, 8]]
 
 
 def test_a_fleet_works_on_curves_and_goes_on_while_one_of_them_is_drawn_anew():
-    cluster = Cluster(site_in(TEXT), 4, 1, ClusterOptions(
+    cluster = SimFleet(site_in(TEXT), 4, 1, FleetOptions(
         coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     cluster.run(100.0)
     flatter = TEXT.replace('radius_m: 6', 'radius_m: 6.2', 1)

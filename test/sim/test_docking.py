@@ -10,11 +10,13 @@ from reason_checks import has_reason
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.domain.operator_commands import Takeover
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, Judges
+from robot_swarm_orch.sim.checkers.panel import Judges
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.running import Run
-from robot_swarm_orch.sim.verification.trial import ROBOT
+from robot_swarm_orch.sim.verification.warehouse_scenarios import ROBOT
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop, Mode, Motion, Order, OrderKind, OrderState, Pause
 
@@ -34,7 +36,7 @@ class Fleet:
     """One robot with one order, and what its hardware really did."""
 
     def __init__(self, fault='', site=SITE):
-        self.cluster = cluster = Cluster(site, 1, 1, ClusterOptions(
+        self.cluster = cluster = SimFleet(site, 1, 1, FleetOptions(
             robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
             coordinator=CoordinatorConfig(voters=('c1',))))
         cluster.world.docking_faults['shelf'] = fault
@@ -139,7 +141,7 @@ def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
         **DRAWING, 'places': {**DRAWING['places'], 'shelf': ['charger', 's'],
                               'desk': ['charger', 'v'], 'out': ['station', 'd']},
         'docking': {'shelf': {'distance_m': 0.5, 'attempts': 1}, 'desk': {'distance_m': 0.5}}})
-    cluster = Cluster(site, 1, 1, ClusterOptions(
+    cluster = SimFleet(site, 1, 1, FleetOptions(
         robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
         coordinator=CoordinatorConfig(voters=('c1',))))
     world = cluster.world
@@ -153,7 +155,7 @@ def test_a_low_robot_leaves_a_charger_at_which_it_cannot_dock():
 @pytest.mark.tier('rotation')
 def test_two_robots_share_the_same_docks():
     site = load_site({**DRAWING, 'places': {**DRAWING['places'], 'spare': ['parking', 'v']}})
-    cluster = Cluster(site, 2, 1, ClusterOptions(
+    cluster = SimFleet(site, 2, 1, FleetOptions(
         robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
         coordinator=CoordinatorConfig(voters=('c1',))))
     cluster.run(3.0)
@@ -228,7 +230,7 @@ def test_a_docked_robot_that_is_in_the_way_undocks_before_it_moves():
         'edges': [['p', 'm'], ['m', 'c'], ['c', 'd'], ['c', 'q']],
         'places': {'park': ['parking', 'p'], 'plug': ['charger', 'c'], 'desk': ['station', 'd']},
         'docking': {'plug': {'distance_m': 0.5, 'direction_deg': 90}}})
-    cluster = Cluster(site, 2, 1, ClusterOptions(
+    cluster = SimFleet(site, 2, 1, FleetOptions(
         robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
         coordinator=CoordinatorConfig(voters=('c1',))),
         placement=[('A', site.node_named('c')), ('B', site.node_named('p'))])

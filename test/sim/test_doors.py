@@ -6,7 +6,7 @@ from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
 from robot_swarm_orch.sim.checkers.door_checks import DoorChecker
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 
 
@@ -51,7 +51,7 @@ def two_halls(doors, is_lock=False):
 
 @pytest.mark.tier('rotation')
 def test_all_orders_pass_through_a_door_that_shuts_behind_them():
-    cluster = Cluster(two_halls({'gate': 1}), 4, 1, OPTIONS)
+    cluster = SimFleet(two_halls({'gate': 1}), 4, 1, OPTIONS)
     seen = set()
 
     def has_worked():
@@ -64,7 +64,7 @@ def test_all_orders_pass_through_a_door_that_shuts_behind_them():
 
 @pytest.mark.tier('commit')
 def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass():
-    cluster = Cluster(two_halls({'gate': 1}), 3, 2, OPTIONS)
+    cluster = SimFleet(two_halls({'gate': 1}), 3, 2, OPTIONS)
     cluster.doors.doors['gate'].faults.sticks_until_s = 30.0
     cluster.run(30.0)
     assert not cluster.client.done_s
@@ -75,7 +75,7 @@ def test_a_door_that_stays_shut_keeps_the_robots_waiting_and_then_lets_them_pass
 
 @pytest.mark.tier('rotation')
 def test_robots_take_the_other_door_while_one_is_out_of_order():
-    cluster = Cluster(two_halls({'north': 2, 'south': 0}), 4, 3, OPTIONS)
+    cluster = SimFleet(two_halls({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.doors['north'].faults.sticks_until_s = 1e9
     cluster.run(200.0, until=lambda: len(cluster.client.done_s) >= 4)
     assert len(cluster.client.done_s) >= 4
@@ -84,7 +84,7 @@ def test_robots_take_the_other_door_while_one_is_out_of_order():
 
 @pytest.mark.tier('commit')
 def test_robots_pass_an_airlock_of_which_one_door_at_most_is_not_shut():
-    cluster = Cluster(two_halls({'lock': 1}, is_lock=True), 2, 5, OPTIONS)
+    cluster = SimFleet(two_halls({'lock': 1}, is_lock=True), 2, 5, OPTIONS)
     doors, both = cluster.doors.doors, []
 
     def has_worked():
@@ -99,7 +99,7 @@ def test_robots_pass_an_airlock_of_which_one_door_at_most_is_not_shut():
 @pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_door_whatever_fails_and_whoever_leads(seed):
-    fail_and_check(Cluster(two_halls({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 150.0)
+    fail_and_check(SimFleet(two_halls({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 150.0)
 
 
 def test_the_judge_sees_a_body_in_a_door_that_is_not_all_open():

@@ -3,7 +3,7 @@
 """An emergency stop of a whole fleet, while robots' programs die and start again."""
 
 import pytest
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop
 
@@ -31,7 +31,7 @@ def reports(cluster):
 
 @pytest.mark.parametrize('restarted', [1, 4])
 def test_no_robot_moves_in_an_emergency_whoever_restarts_and_all_do_after_the_release(restarted):
-    cluster = Cluster(SITE, 4, seed=8)
+    cluster = SimFleet(SITE, 4, seed=8)
     cluster.run(20.0, until=lambda: speeds(cluster) > 1.0)
     tell(cluster, EmergencyStop('hall', 1, True, 'drill'))
     cluster.run(3.0)
@@ -49,7 +49,7 @@ def test_no_robot_moves_in_an_emergency_whoever_restarts_and_all_do_after_the_re
 
 @pytest.mark.parametrize('armed', ['before', 'after'])
 def test_a_program_that_dies_at_the_write_of_a_stop_has_stopped_its_base(armed):
-    cluster = Cluster(SITE, 4, seed=8)
+    cluster = SimFleet(SITE, 4, seed=8)
     cluster.run(20.0, until=lambda: speeds(cluster) > 1.0)
     name = max(cluster.robots, key=lambda name: abs(cluster.world.v[cluster.robots[name].index]))
     cluster.robots[name].journal.armed = armed

@@ -10,11 +10,12 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers, PAIRS
 from robot_swarm_orch.sim.sites.combinations import (
     FEATURES, features_of, generate_combination, ROWS)
 from robot_swarm_orch.sim.verification import combination_trial
 from robot_swarm_orch.sim.verification.combination_trial import (
-    CombinationCheckers, coverage_table, PAIRS, refusal_of, run_combination)
+    coverage_table, refusal_of, run_combination)
 from robot_swarm_orch.sim.verification.generated_trial import run_generated
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
 from robot_swarm_orch.types import OrderState, OrderStatus

@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.sites.families import FAMILIES
 from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.verification import generated_trial
 from robot_swarm_orch.sim.verification.generated_trial import run_generated, run_seed
+from robot_swarm_orch.sim.verification.seed_records import figure_lines
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -63,7 +64,7 @@ def test_a_sample_of_seeds_passes(seed):
 @pytest.mark.parametrize('seed', [998, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                          for seed in (507, 521, 665, 904, 9097, 9250, 11078))])
 def test_a_crowded_site_finishes_its_orders_without_an_empty_battery(seed):
-    run = Run(load_scenario(generate(seed).scenario), checkers=generated_trial.LivenessCheckers)
+    run = Run(load_scenario({**generate(seed).scenario, 'checks': 'liveness'}))
     result = run.finish()
     assert result.passed, result.summary()
 
@@ -73,7 +74,7 @@ def test_a_lift_rides_although_the_lane_out_of_it_locks_a_station_beside_it():
     site = load_scenario(scenario).site
     cabin, landing, station = map(site.node_named, ('f0xm1y0', 'f0x0y0', 'beside'))
     assert station in site.lock_set(cabin, landing)
-    result = Run(load_scenario(scenario), checkers=generated_trial.LivenessCheckers).finish()
+    result = run_scenario(load_scenario({**scenario, 'checks': 'liveness'}))
     assert result.passed, result.summary()
 
 
@@ -143,18 +144,25 @@ def test_a_stall_is_saved_with_a_command_that_replays_it(verify, capsys):
     status, text = verify(STUCK, '--seeds', '1', '--failures', 'my failures')
     assert status == 1 and 'stall: no robot has moved' in text and '1 FAILED: [1]' in text
     assert main(shlex.split(text.split('replay: swarm ')[1].splitlines()[0])) == 1
-    assert 'expected that o1 is DONE' in capsys.readouterr().out
+    assert 'stall: no robot has moved' in capsys.readouterr().out
 
 
-def test_a_fleet_slower_than_one_robot_fails_and_so_does_its_saved_scenario(tmp_path):
+@pytest.mark.parametrize('speed_mps, place, fails', [
+    (0.2, 'parking', True), (0.2, 'station', False), (0.5, 'parking', False)])
+def test_a_slow_fleet_fails_only_beyond_twice_the_time_and_with_a_place_to_rest(
+        tmp_path, speed_mps, place, fails):
     class FasterAlone(Generated):
         def solo_scenario(self):
             return ERRAND
-    outcome = run_generated(FasterAlone(1, 'tree', (), False,
-                                        {**ERRAND, 'robot': {'speed_mps': 0.5}}))
-    assert outcome.record.solo_ratio > 1.3 and 'one robot alone' in outcome.record.failure
-    (tmp_path / 'slow.yaml').write_text(outcome.scenario_yaml)
-    assert not run_scenario(load_scenario(tmp_path / 'slow.yaml')).passed
+    site = {**LANE, 'places': {**LANE['places'], 'west': [place, 'a']}}
+    outcome = run_generated(FasterAlone(1, 'tree', (), False, {
+        **ERRAND, 'site': site, 'robot': {'speed_mps': speed_mps}}))
+    assert (outcome.record.solo_ratio > 2.0) == (speed_mps == 0.2)
+    assert figure_lines([outcome.record])[0].startswith('slower than one robot alone: 1 of 1')
+    assert ('one robot alone' in outcome.record.failure) == fails
+    if fails:
+        (tmp_path / 'slow.yaml').write_text(outcome.scenario_yaml)
+        assert not run_scenario(load_scenario(tmp_path / 'slow.yaml')).passed
 
 
 def test_the_solo_run_is_cut_short_unless_the_exact_ratio_is_wanted():

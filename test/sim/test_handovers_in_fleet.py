@@ -6,8 +6,9 @@ from dataclasses import replace
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.verification.warehouse_scenarios import ROBOT, WAREHOUSE
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
@@ -23,7 +24,7 @@ class Floor:
     """One robot, a conveyor, and what was seen of both."""
 
     def __init__(self):
-        self.cluster = Cluster(SITE, 1, 1, ClusterOptions(
+        self.cluster = SimFleet(SITE, 1, 1, FleetOptions(
             robot=replace(ROBOT, scan_required=False), scans=False, orders=False,
             coordinator=CoordinatorConfig(voters=('c1',), drop_wait_s=20.0)))
         self.belt, self.happened = self.cluster.doors.doors['belt_1'], []

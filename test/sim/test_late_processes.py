@@ -20,7 +20,8 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.edge.program import RobotProgram
 from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.process_delays import RandomDelays, TickPoint
 from robot_swarm_orch.sim.scenarios import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
@@ -69,7 +70,7 @@ def watch(cluster):
 
 def fleet(site, robots, seed, config=DEFAULT, from_stamp=False, **options):
     """Return a watched fleet without lidars, which would hide an overshoot."""
-    cluster = Cluster(site, robots, seed, ClusterOptions(
+    cluster = SimFleet(site, robots, seed, FleetOptions(
         robot=config, scans=False, coordinator=CoordinatorConfig(voters=('c1',)),
         watchdog_from_stamp=from_stamp, **options))
     watch(cluster)
@@ -206,7 +207,7 @@ def _scenario_episode(source, seed, duration_s):
             fleet.now_s > 30.0 and fleet.finished_orders == len(fleet.history)):
         if not run._advance(100):
             break
-    fleet.plugins.close()
+    run.close()
     return fleet, drawn
 
 

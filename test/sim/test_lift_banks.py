@@ -7,7 +7,7 @@ from dataclasses import replace
 from device_trials import OPTIONS
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.doorways import all_passages_of
 from robot_swarm_orch.types import Order, OrderKind
@@ -39,7 +39,7 @@ def travel(site, trips, stuck=(), within_s=120.0, **robot):
     options = replace(OPTIONS, orders=False, robot=replace(OPTIONS.robot, **robot),
                       coordinator=CoordinatorConfig(voters=('c1',)))
     names = [f'r{number + 1:03d}' for number in range(len(trips))]
-    fleet = Cluster(site, len(trips), 1, options, placement=[
+    fleet = SimFleet(site, len(trips), 1, options, placement=[
         (name, site.node_named(start)) for name, (start, _) in zip(names, trips)])
     for lift in stuck:
         fleet.doors.lifts[lift].faults.sticks_until_s = 1e9

@@ -6,7 +6,7 @@ from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
 from robot_swarm_orch.sim.checkers.door_checks import LiftChecker
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 
 
@@ -42,7 +42,7 @@ def house(lifts):
 
 @pytest.mark.tier('rotation')
 def test_all_orders_ride_to_the_other_level():
-    cluster = Cluster(house({'lift': 1}), 4, 1, OPTIONS)
+    cluster = SimFleet(house({'lift': 1}), 4, 1, OPTIONS)
     cluster.run(300.0, until=lambda: len(cluster.client.done_s) >= 2)
     assert len(cluster.client.done_s) >= 2
     assert cluster.judges.violations() == []
@@ -50,7 +50,7 @@ def test_all_orders_ride_to_the_other_level():
 
 @pytest.mark.tier('rotation')
 def test_robots_take_the_other_lift_while_one_is_out_of_order():
-    cluster = Cluster(house({'north': 2, 'south': 0}), 4, 3, OPTIONS)
+    cluster = SimFleet(house({'north': 2, 'south': 0}), 4, 3, OPTIONS)
     cluster.doors.lifts['north'].faults.sticks_until_s = 1e9
     cluster.run(300.0, until=lambda: len(cluster.client.done_s) >= 2)
     assert len(cluster.client.done_s) >= 2
@@ -59,7 +59,7 @@ def test_robots_take_the_other_lift_while_one_is_out_of_order():
 
 @pytest.mark.tier('commit')
 def test_a_robot_whose_program_starts_anew_in_the_cabin_rides_on():
-    cluster = Cluster(house({'lift': 1}), 1, 1, OPTIONS)
+    cluster = SimFleet(house({'lift': 1}), 1, 1, OPTIONS)
     lift = cluster.doors.lifts['lift']
     cluster.run(200.0, until=lambda: lift.ridden > 0.5 and (
         np.hypot(*(lift.stops[lift.at] - (cluster.world.x[0], cluster.world.y[0]))) < 0.3))
@@ -75,7 +75,7 @@ def test_a_robot_whose_program_starts_anew_in_the_cabin_rides_on():
 @pytest.mark.parametrize('seed', [0, *(pytest.param(seed, marks=pytest.mark.tier('rotation'))
                                        for seed in range(1, 8))])
 def test_nobody_is_in_a_closing_lift_whatever_fails_and_whoever_leads(seed):
-    fail_and_check(Cluster(house({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 200.0)
+    fail_and_check(SimFleet(house({'north': 2, 'south': 0}), 4, seed, OPTIONS), seed, 200.0)
 
 
 def test_the_judge_sees_a_body_in_a_closing_door_and_in_an_empty_shaft():

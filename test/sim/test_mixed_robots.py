@@ -4,7 +4,8 @@
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
 from robot_swarm_orch.sim.shelves import with_shelves
 from robot_swarm_orch.site import load_site
 
@@ -14,7 +15,7 @@ pytestmark = pytest.mark.tier('commit')
 def test_small_robots_alone_work_where_streets_lie_close_and_none_touch():
     site = load_site(with_shelves(
         {'name': 'hall', 'warehouse': {'columns': 8, 'blocks': 1, 'block_cells': 6}}, 'r00[1-5]'))
-    fleet = Cluster(site, 10, 1, ClusterOptions(
+    fleet = SimFleet(site, 10, 1, FleetOptions(
         coordinator=CoordinatorConfig(voters=('c1',)), step_s=COARSE_STEP_S))
     assert fleet.world.radii_m.tolist() == [0.3] * 5 + [0.75] * 5
     shelves = {name for name, place in site.places.items() if place.node in site.only}

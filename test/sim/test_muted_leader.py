@@ -4,7 +4,7 @@
 
 import pytest
 from robot_swarm_orch.raft import Role
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 
 SITE = load_site({
@@ -20,7 +20,7 @@ def mute_leader(seed, stall_s=0.0):
 
     stall_s: for how long the next leader gets no CPU time, right after its election.
     """
-    cluster = Cluster(SITE, 2, seed)
+    cluster = SimFleet(SITE, 2, seed)
     cluster.run(2.0 + 0.01 * (seed % 20))
     old = cluster.leader()
     term, others = cluster.replicas[old].raft.term, set(cluster.hosts) - {old}

@@ -8,8 +8,9 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.verification.trial import ROBOT, WAREHOUSE
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.verification.warehouse_scenarios import ROBOT, WAREHOUSE
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Cancellation, Leg, LoadAction, Order, OrderKind, OrderState
@@ -24,7 +25,7 @@ class Floor:
     """A small fleet that gets the orders of a test alone."""
 
     def __init__(self, robots=2, robot=(), **coordinator):
-        self.cluster = Cluster(SITE, robots, 1, ClusterOptions(
+        self.cluster = SimFleet(SITE, robots, 1, FleetOptions(
             robot=replace(ROBOT, scan_required=False, **dict(robot)), scans=False, orders=False,
             coordinator=CoordinatorConfig(voters=('c1',), **coordinator),
             world=WorldOptions(pick_s=2.0, drop_s=2.0, charge_hours=0.01)))

@@ -22,7 +22,7 @@ from robot_swarm_orch.sim.sites.ordinary_day import with_ordinary_day
 from robot_swarm_orch.sim.sizing.fleet import SizedFleet
 from robot_swarm_orch.sim.sizing.settings import SizingSettings
 from robot_swarm_orch.sim.sizing.study import make_study
-from robot_swarm_orch.sim.verification.trial import Run, Trial
+from robot_swarm_orch.sim.verification.trial import start_trial, Trial
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
 
@@ -113,8 +113,8 @@ def test_one_setting_turns_the_day_and_the_lidars_on():
     study = make_study({**LINE, 'places': {**LINE['places'], 'rack': ['storage', 'n8']}},
                        SizingSettings(rate=10.0, ordinary_day=1.0))
     for options in (load_scenario({**ERRAND, 'ordinary_day': True}).script.options,
-                    SizedFleet(study, 2).options,
-                    Run(Trial(1, 2, ordinary_day=1.0)).cluster.options):
+                    SizedFleet(study, 2).run.fleet.options,
+                    start_trial(Trial(1, 2, ordinary_day=1.0))[0].fleet.options):
         assert options.scans and options.world.ordinary_day == 1.0
     assert SimParams(ordinary_day=2.0).world_options().ordinary_day == 2.0
 

@@ -29,7 +29,7 @@ from robot_swarm_orch.edge.task_runner import TaskRunner
 from robot_swarm_orch.edge.track import track_geometry
 from robot_swarm_orch.raft import FileStore, HardState
 from robot_swarm_orch.raft.leader import Leadership
-from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.verification.profiles import FaultOptions
 from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.types import Motion, OrderState, OrderStatus
 

@@ -22,9 +22,9 @@ from robot_swarm_orch.sim.scenarios import load_scenario, parse_orders, run_scen
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
 from robot_swarm_orch.sim.verification.random_operator import site_changes
 from robot_swarm_orch.sim.verification.random_operator.behavior import PERIOD_S, RandomOperator
-from robot_swarm_orch.sim.verification.random_operator.trial import kind_of, record
+from robot_swarm_orch.sim.verification.random_operator.trial import record
 from robot_swarm_orch.sim.verification.random_operator.values import Values
-from robot_swarm_orch.sim.verification.shrinking import shrink
+from robot_swarm_orch.sim.verification.shrinking import kind_of, shrink
 from robot_swarm_orch.util.sections import Section
 
 pytestmark = pytest.mark.tier('commit')
@@ -167,7 +167,7 @@ def test_a_crash_is_saved_as_a_short_scenario_that_swarm_simulate_replays(
 
 
 @pytest.mark.parametrize('words, advice', [
-    ('--operator --combinations', 'chooses its own sites'), ('--shrink-runs 5', 'add --operator'),
+    ('--operator --combinations', 'chooses its own sites'),
     ('--operator --shrink-runs -1', '0 or more')])
 def test_options_that_do_not_fit_are_explained(words, advice, capsys):
     assert main(['verify', *words.split()]) != 0 and advice in capsys.readouterr().err

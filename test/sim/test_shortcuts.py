@@ -10,7 +10,8 @@ from robot_swarm_orch.edge.reservation.reserved_nodes import ReservedNodes
 from robot_swarm_orch.edge.track.corners import Corner
 from robot_swarm_orch.sim import world
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware import bodies, scanner
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -23,7 +24,7 @@ BOX = ((1.0, 0.4), (-0.6, 0.4), (-0.6, -0.4), (1.0, -0.4))
 
 def trace():
     """Return all that a small fleet with lidars does while it loses messages and a robot."""
-    fleet = Cluster(SITE, 3, 1, ClusterOptions(network=NetworkOptions(loss_ratio=0.1)),
+    fleet = SimFleet(SITE, 3, 1, FleetOptions(network=NetworkOptions(loss_ratio=0.1)),
                     judges=StrictJudges)
     fleet.run(8.0)
     fleet.kill_robot('r001')

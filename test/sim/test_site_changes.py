@@ -7,8 +7,9 @@ import random
 
 import pytest
 from robot_swarm_orch.coordinator.state.site_versions import in_the_way
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
-from robot_swarm_orch.sim.verification.site_edits import SiteEdits
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.injection.site_edits import SiteEdits
 from robot_swarm_orch.site import load_site, written_out
 from robot_swarm_orch.types import SiteChange
 from robot_swarm_orch.util.background_jobs import BackgroundJobs
@@ -57,7 +58,7 @@ def ordered(cluster):
 @pytest.mark.tier('commit')
 @pytest.mark.parametrize('seed', [2])
 def test_a_fleet_goes_over_to_a_changed_site_while_it_works(seed):
-    cluster = Cluster(SITE, 10, seed)
+    cluster = SimFleet(SITE, 10, seed)
     cluster.run(20.0)
     edits = SiteEdits(DRAWING, random.Random(seed), {
         place for place in (*SITE.storage, *SITE.stations) if not place.startswith(AISLE)})
@@ -75,7 +76,7 @@ def test_a_fleet_goes_over_to_a_changed_site_while_it_works(seed):
 
 @pytest.mark.tier('commit')
 def test_robots_that_are_too_large_for_a_changed_site_do_not_go_over():
-    cluster = Cluster(SITE, 2, 1)
+    cluster = SimFleet(SITE, 2, 1)
     cluster.run(5.0)
     smaller = {**DRAWING, 'footprint_radius_m': 0.3}
     assert propose(cluster, SiteEdits(smaller, random.Random(1)).text) == (True, '')
@@ -98,7 +99,7 @@ class SlowJob(Future):
 
 
 def test_followers_do_not_wait_for_a_new_site_until_they_lead():
-    cluster, waits = Cluster(SITE, 1, 1, ClusterOptions(orders=False)), []
+    cluster, waits = SimFleet(SITE, 1, 1, FleetOptions(orders=False)), []
     cluster.run(5.0, until=cluster.leader)
     cluster.run(1.0)
     first = cluster.leader()

@@ -7,7 +7,7 @@ import re
 
 import pytest
 from robot_swarm_orch.sim import throughput
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 
 FLEET = ['--site', str(Path(__file__).parents[2] / 'config' / 'site.yaml'), '--robots', '3']
 CHEAP = [*FLEET, '--coordinators', '1', '--no-lasers']
@@ -27,7 +27,7 @@ def test_a_run_that_ends_before_it_has_settled_says_so(capsys):
 
 @pytest.mark.tier('commit')
 def test_a_run_fails_and_names_the_robots_that_stand_for_want_of_a_leader(capsys, monkeypatch):
-    monkeypatch.setattr(Cluster.stuck, '__defaults__', (10.0,))
+    monkeypatch.setattr(SimFleet.stuck, '__defaults__', (10.0,))
     assert throughput.main([*CHEAP, '--duration', '30', '--kill-leader-at', '10']) == 1
     assert 'a minute: 3 r001 r002 r003' in capsys.readouterr().out
 

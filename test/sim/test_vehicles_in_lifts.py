@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """VDA 5050 vehicles with a map for each level ride lifts, which they do not notice themselves."""
 
+from dataclasses import replace
 from math import hypot, radians
 
 from device_trials import fail_and_check, OPTIONS
@@ -11,8 +12,9 @@ from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSet
 from robot_swarm_orch.integrations.vda5050.navigation.map_transform import MapTransform
 from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.integrations.vda5050.virtual import VirtualVehicle
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import VehicleSetup
 from robot_swarm_orch.sim.network import NetworkOptions
-from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from test_lifts import house
 
 FRAMES = {'ground': MapTransform(3.0, -5.0, radians(30.0)),
@@ -33,8 +35,8 @@ class Counting(VirtualVehicle):
 
 def fleet_of(robots, bought, seed=1, lifts=(('lift', 1),), maps=MAPS, **more):
     """Return a fleet on two levels."""
-    fleet = MixedCluster(house(dict(lifts)), robots, seed, OPTIONS, bought=bought,
-                         options_of=VehicleOptions(maps=maps), **more)
+    vehicles = VehicleSetup(tuple(bought), options=VehicleOptions(maps=maps), **more)
+    fleet = SimFleet(house(dict(lifts)), robots, seed, replace(OPTIONS, vehicles=vehicles))
     for one in fleet.bought.values():
         one.robot.__class__ = Counting
     return fleet

@@ -13,12 +13,14 @@ import sys
 import pytest
 from robot_swarm_orch.coordinator.order_group_commands import OF_GROUPS
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.actors.faulty_plugins import FaultyPlugins
+from robot_swarm_orch.sim.actors.recovery_limits import Bounds
 from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
-from robot_swarm_orch.sim.verification.console import COMMANDS, name_of
-from robot_swarm_orch.sim.verification.faults import (
-    ASKED_FOR, draw_schedule, Fault, FaultOptions, KINDS, PROFILES, Schedule)
-from robot_swarm_orch.sim.verification.faulty_plugins import FaultyPlugins
-from robot_swarm_orch.sim.verification.trial import Bounds, Outcome, Run, run_trial, Trial
+from robot_swarm_orch.sim.injection.console import COMMANDS, name_of
+from robot_swarm_orch.sim.injection.injector import Fault
+from robot_swarm_orch.sim.verification.profiles import (
+    ASKED_FOR, draw_schedule, FaultOptions, KINDS, PROFILES, Schedule)
+from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, start_trial, Trial
 from robot_swarm_orch.sim.verification.verify import (
     failure_text, read_faults, replay_command, run_verify, shared_out, summary_text, VerifyOptions)
 
@@ -28,7 +30,7 @@ QUICK = FaultOptions(start_s=3.0, phase_s=(12.0, 14.0))
 ALL_COMMANDS_SEEDS = (134, 10, 114, 164, 13, 74, 374, 384, *range(4, 70, 10))
 _REPLAY = """
 import json, sys
-from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.verification.profiles import FaultOptions
 from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 out = run_trial(Trial(int(sys.argv[1]), 4, FaultOptions(phase_s=(8.0, 9.0))))
 print(json.dumps([out.digest, out.log, out.violations]))
@@ -90,7 +92,8 @@ def test_one_seed_replays_exactly_in_another_process():
 
 def test_seeds_in_one_process_share_no_route_tables():
     """Otherwise a seed that fails after others might pass when it is replayed alone."""
-    assert Run(Trial(1, 2)).cluster.planner is not Run(Trial(1, 2)).cluster.planner
+    (first, _), (second, _) = start_trial(Trial(1, 2)), start_trial(Trial(1, 2))
+    assert first.fleet.planner is not second.fleet.planner
 
 
 def test_schedules_come_from_the_seed_alone():
@@ -111,12 +114,8 @@ def test_faults_keep_to_their_options():
                    if fault.kind.startswith('freeze'))
 
 
-@pytest.mark.tier('commit')
-def test_every_kind_of_fault_has_somebody_who_does_it():
-    run = Run(Trial(1, 2))
-    assert all(hasattr(run.operator if kind in run.injector.handlers else run.injector, '_' + kind)
-               for kind in KINDS)
-    assert set(sum(PROFILES.values(), ())) == set(KINDS)
+def test_every_kind_of_fault_is_in_a_profile():
+    assert {*sum(PROFILES.values(), ()), 'vehicle_quirks'} == set(KINDS)
 
 
 @pytest.mark.tier('commit')
@@ -131,11 +130,12 @@ def test_every_operator_command_is_exercised(monkeypatch):
                         lambda seed, options: Schedule('recovery', faults, 25.0))
     missing, hit = set(COMMANDS), set()
     for seed in ALL_COMMANDS_SEEDS:
-        run = Run(Trial(seed, 5))
-        run._until(lambda: run.injector.healed and not run.operator.unfinished, 120.0)
-        assert not run.cluster.judges.violations() and not run.operator.unfinished, seed
+        run, _ = start_trial(Trial(seed, 5))
+        operator = run.cast.operator
+        run.advance(120.0, until=lambda: run.injector.healed and not operator.unfinished)
+        assert not run.fleet.judges.violations() and not operator.unfinished, seed
         missing -= {*run.injector.console.accepted, *(
-            name_of(act) for act, _, answer in run.customers.acts if answer and answer[0])}
+            name_of(act) for act, _, answer in run.cast.clients.acts if answer and answer[0])}
         hit |= run.injector.counts.keys()
         if not missing and hit == set(kinds):
             break
@@ -174,7 +174,8 @@ def test_a_failure_says_how_to_replay_it():
 
 
 @pytest.mark.tier('commit')
-def test_a_failing_seed_makes_the_exit_status_1(monkeypatch, faultless):
+def test_a_failing_seed_makes_the_exit_status_1(monkeypatch, faultless, tmp_path):
+    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr('robot_swarm_orch.sim.verification.verify.run_trial',
                         lambda trial: replace(faultless, violations=['a thing']))
     out = io.StringIO()

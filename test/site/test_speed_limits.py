@@ -8,7 +8,8 @@ import pytest
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 
@@ -42,12 +43,12 @@ def test_who_is_in_a_hurry_drives_round_a_slow_street():
 
 @pytest.mark.tier('commit')
 def test_a_robot_keeps_to_the_limit_from_its_first_metre_on():
-    cluster = Cluster(load_site(HALL), 1, 1, ClusterOptions(orders=False))
+    cluster = SimFleet(load_site(HALL), 1, 1, FleetOptions(orders=False))
     cluster.run(5.0)
     order = Order('go', 'go', OrderKind.GO, '', 'half')
     fastest, done = 0.0, []
-    cluster.overhear = lambda name, outputs: done.extend(
-        status for status in outputs.statuses if status.state == OrderState.DONE)
+    cluster.listeners.append(lambda name, outputs: done.extend(
+        status for status in outputs.statuses if status.state == OrderState.DONE))
     cluster.replicas[cluster.leader()].submit(cluster.now_s, order)
     while not done and cluster.now_s < 60.0:
         cluster.run(0.1)

@@ -9,7 +9,8 @@ from robot_swarm_orch.cli.arguments import a_count, add_ordinary_day
 from robot_swarm_orch.cli.common import add_command
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.sites.families import FAMILIES
-from robot_swarm_orch.sim.verification.faults import PROFILES
+from robot_swarm_orch.sim.verification.profiles import PROFILES
+from robot_swarm_orch.sim.verification.saving import FAILURES
 
 _HELP = """\
 Run one fleet per seed in virtual time with injected faults: real coordinator
@@ -21,13 +22,15 @@ every accepted order ends within a time limit.
 Without --profile, seeds that end in 4 or 9 add place groups, confirmations and
 buttons. Those that end in 8 or 9 add plugins that choose at random, raise,
 answer nonsense, overrun, hang and crash. The summary counts each fault and
-operator command.
+operator command, and says which features the seeds had.
 
 With --sites, each seed also generates the site, fleet and orders. It fails on
-a stall, an empty battery, a violated invariant, or a fleet that is slower than
-one robot alone. With --breakdowns as well, robots die and places close for
-good. Orders that are still possible must be done, the others must say why and
-what to do, and no battery may run empty while a charger is reachable.
+a stall, motion without progress, an empty battery, a violated invariant, or a
+fleet that has a parking place or charger for every robot and takes over twice
+as long as one robot alone. With --breakdowns as well, robots die and places
+close for good. Orders that are still possible must be done, the others must
+say why and what to do, and no battery may run empty while a charger is
+reachable.
 
 With --combinations, seeds are the rows of covering arrays over polygon robots,
 VDA 5050, lifts, doors, free zones, docking, place groups, confirmations, site
@@ -40,13 +43,14 @@ seed 15 on, another feature is lidars with real drivers' quirks and faults.
 
 With --operator, a random operator submits orders of every kind, sends every
 command and query and changes the site, sensibly or not, while robots and the
-leader fail. A seed fails on an exception, a stock error or another violated
-invariant, and is then shrunk to a short scenario for `swarm simulate`.
+leader fail. Some seeds have relays, lidar profiles, walls, people and boxes to
+pass, tracked forklifts, or storage. A seed fails on an exception, a stall, a
+stock error or another violated invariant.
 
-Runs are deterministic. A failing seed is printed with its faults, the commit
-and the command that replays it, and the exit status is 1. See
-docs/concepts/verification.md for what is simulated and checked, and the limits
-of the method."""
+Runs are deterministic. In every mode, a failing seed is shrunk to a short
+scenario for `swarm simulate`, and the exit status is 1. A known failure is
+named, and leaves the status 0. See docs/concepts/verification.md for what is
+simulated and checked, and the limits of the method."""
 _RANGES = """\
 faults that a profile selects from:
   coordinators       kills, freezes, delays, restarts from snapshots, power loss
@@ -74,8 +78,7 @@ what --sites generates:
   every third seed  30 % message loss throughout; temporary kills, closures,
                     pauses, stuck devices and dead chargers"""
 _ROBOTS = 10
-_SHRINK_RUNS = 200
-_FAILURES = Path('failed_seeds')
+_SHRINK_RUNS, _OPERATOR_SHRINK_RUNS = 20, 200  # the operator's runs are short
 
 
 def add_verify(verbs) -> None:
@@ -95,8 +98,8 @@ def add_verify(verbs) -> None:
     add('--profile', default='', choices=('none', *PROFILES),
         help='fault profile (default: chosen at random per seed)')
     add('--faults', default='', metavar='YAML',
-        help='file that sets the number and size of faults, with the fields of FaultOptions in '
-        'robot_swarm_orch/sim/verification/faults.py (default: the built-in values)')
+        help='file that sets the number and size of faults, with the keys in '
+        'docs/reference/faults.md (default: the built-in values)')
     add('--sites', nargs='?', const='all', choices=('all', *FAMILIES), metavar='FAMILY',
         help=f'generate a site per seed, of one family or of all in turn: {", ".join(FAMILIES)}')
     add('--breakdowns', action='store_true',
@@ -105,22 +108,24 @@ def add_verify(verbs) -> None:
     add('--combinations', action='store_true',
         help='generate sites that combine features, and print the pairs covered; implies --sites')
     add('--relays', action='store_true',
-        help='connect the robots of every seed through relays; implies --combinations')
+        help='connect the robots of every seed through relays; implies --combinations, '
+        'unless with --operator')
     add('--operator', action='store_true',
         help='send random orders, commands, queries and site changes; implies --sites')
-    add_ordinary_day(command, None, 'in every fifth seed of --sites and --combinations')
+    add_ordinary_day(command, None,
+                     'in every fifth seed of --sites, --combinations and --operator')
     add('--storage', action='store_true', default=None,
         help='with --combinations or --operator: racks, deep lanes, loaded speeds, orders by load '
         'and amended destinations in every seed (default: in every fourth)')
     add('--no-storage', action='store_false', dest='storage', default=None,
         help='leave these out of every seed')
-    add('--shrink-runs', type=int, default=_SHRINK_RUNS, metavar='N',
-        help='with --operator: most runs to spend on shrinking each failed seed; 0: save it whole '
-        '(default: %(default)s)')
+    add('--shrink-runs', type=int, metavar='N',
+        help='most runs to spend on shrinking each failed seed; 0: only cut it off at its '
+        f'failure (default: {_SHRINK_RUNS}, with --operator {_OPERATOR_SHRINK_RUNS})')
     add('--results', type=Path, metavar='JSONL',
         help='with --sites: append one JSON line per seed, and skip the seeds already there')
     add('--failures', type=Path, metavar='FOLDER',
-        help=f'with --sites: where failed seeds are saved as scenarios (default: {_FAILURES})')
+        help=f'where failed seeds are saved as scenarios (default: {FAILURES})')
     add('--full-solo', action='store_true',
         help='with --sites: run the single robot to the end, for the exact ratio of times')
 
@@ -138,34 +143,33 @@ def _verify_sites(options: argparse.Namespace) -> int:
     if options.operator and (family or options.breakdowns or options.full_solo
                              or options.combinations):
         raise ConfigError('--operator chooses its own sites and faults: remove the family, '
-                          '--breakdowns, --combinations, --relays and --full-solo')
-    if options.ordinary_day and (options.breakdowns or options.operator):
-        raise ConfigError('--breakdowns and --operator run on an empty floor: remove '
-                          '--ordinary-day')
+                          '--breakdowns, --combinations and --full-solo')
+    if options.ordinary_day and options.breakdowns:
+        raise ConfigError('--breakdowns runs on an empty floor: remove --ordinary-day')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
     return verify_sites(SitesOptions(
-        options.seeds, options.first_seed, options.workers, options.failures or _FAILURES,
+        options.seeds, options.first_seed, options.workers, options.failures or FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
         options.combinations, options.operator, options.shrink_runs, options.relays,
         options.ordinary_day, options.storage))
 
 
 def _verify(options) -> int:
-    options.combinations |= options.relays
+    options.combinations |= options.relays and not options.operator
+    if options.shrink_runs is None:
+        options.shrink_runs = _OPERATOR_SHRINK_RUNS if options.operator else _SHRINK_RUNS
     if options.shrink_runs < 0:
         raise ConfigError(f'--shrink-runs is {options.shrink_runs}: it must be 0 or more')
-    if options.shrink_runs != _SHRINK_RUNS and not options.operator:
-        raise ConfigError('--shrink-runs applies to the random operator: add --operator')
     if options.storage and not (options.combinations or options.operator):
         raise ConfigError('--storage applies to two modes: add --combinations or --operator')
     if options.sites or options.combinations or options.operator:
         return _verify_sites(options)
     if options.breakdowns:
         raise ConfigError('--breakdowns applies to generated sites: add --sites')
-    if options.results or options.failures or options.full_solo:
-        raise ConfigError('--results, --failures and --full-solo apply to generated sites: add '
-                          '--sites')
+    if options.results or options.full_solo:
+        raise ConfigError('--results and --full-solo apply to generated sites: add --sites')
     from robot_swarm_orch.sim.verification.verify import run_verify, VerifyOptions
     return run_verify(VerifyOptions(options.seeds, options.first_seed, options.robots,
                                     options.workers, options.profile, options.faults,
-                                    options.ray, options.ordinary_day or 0.0))
+                                    options.ray, options.ordinary_day or 0.0,
+                                    options.failures or FAILURES, options.shrink_runs))

@@ -689,11 +689,13 @@ class NetworkOptions:
     direct: bool = option('--direct', False, 'use DDS on the Wi-Fi network instead of relays; all '
                           'robots have a real edge node')
     signed: bool = option('--signed', False, 'authenticate messages')
-    against: str = option('--against', '', 'also run this commit, with direct DDS and no limits',
+    against: str = option('--against', '', 'also run this release or commit, '
+                          'with direct DDS and no limits',
                           'COMMIT')
     against_robots: Annotated[Sequence[int], 'count'] = option(
         '--against-robots', (2, 4, 8), 'fleet sizes of that commit', nargs='+')
-    upgrade_from: str = option('--from', 'eb45212d', 'what `upgrade` starts with', 'COMMIT')
+    upgrade_from: str = option('--from', '0.2.0', 'the release or commit that `upgrade` starts '
+                               'with', 'COMMIT')
     loss: Share = option('--loss', 0.0, 'share of frames lost in each direction')
     delay_s: Delay = option('--delay', 0.0, 'delay of each frame')
     jitter_s: Delay = option('--jitter', 0.0, 'largest further, random delay of each frame')

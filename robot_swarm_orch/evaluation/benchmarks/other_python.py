@@ -15,14 +15,11 @@ from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import explained
 
 _PACKAGE = Path(__file__).resolve().parents[2]
-# What a checkout lacks of a benchmark and the packages above it, it finds in ours.
+# Release 0.3.0 has the benchmarks at the top of the package, and earlier ones lack these.
+_HOMES = ('evaluation.benchmarks', 'benchmarks')
 _CALL = """
-import importlib, json, os, sys
-ours, module, name = sys.argv[1:]
-parts = module.split('.')
-for depth in range(1, len(parts)):
-    importlib.import_module('.'.join(parts[:depth])).__path__.append(
-        os.path.join(ours, *parts[1:depth]))
+import importlib, json, sys
+module, name = sys.argv[1:]
 print(json.dumps(getattr(importlib.import_module(module), name)(*json.load(sys.stdin))))
 """
 
@@ -41,10 +38,16 @@ def ask_python(python: str, arguments: Sequence[str], question: Json, patience_s
 
 def in_checkout(checkout: str, function: Callable[..., Json], *arguments: Json,
                 **variables: str) -> Json:
-    """Call a function of this package in a new process, on a checkout's code; '' is this one."""
+    """Call a checkout's own version of a benchmark's function; '' is this checkout."""
     root = checkout_root(checkout) if checkout else _PACKAGE.parent
+    inner = function.__module__.removeprefix(f'{_PACKAGE.name}.{_HOMES[0]}.')
+    paths = [f'{_PACKAGE.name}.{home}.{inner}' for home in _HOMES]
+    module = next((path for path in paths if (root / f'{path.replace(".", "/")}.py').exists()), '')
+    if not module:
+        raise ConfigError(f'{checkout} lacks this benchmark: compare with release 0.3.0 or later, '
+                          'or run the comparison from a checkout of 0.3.0')
     done = subprocess.run(
-        [sys.executable, '-c', _CALL, str(_PACKAGE), function.__module__, function.__name__],
+        [sys.executable, '-c', _CALL, module, function.__name__],
         input=json.dumps(arguments).encode(), cwd=root, stdout=subprocess.PIPE,
         env={**os.environ, **variables})
     if done.returncode:

@@ -49,12 +49,13 @@ def robots_for_this_machine() -> int:
 
 def measured_tick_s() -> float:
     """Return how long a robot's tick takes here [s]: the median in a small fleet that drives."""
-    from robot_swarm_orch.sim.cluster import Cluster  # spared where the number is given
-    fleet = Cluster(load_site(default_site_file()), _ROBOTS, seed=1)
-    fleet.run(_JOIN_S)
+    from robot_swarm_orch.sim.scenarios.measuring import measured_run  # slow, and seldom needed
+    run = measured_run(load_site(default_site_file()), _ROBOTS, seed=1)
+    fleet = run.fleet
+    run.advance(_JOIN_S)
     slices = []
     for _ in range(_SLICES):
         spent_s, ticks = fleet.cpu_s['agents'], fleet.agent_ticks
-        fleet.run(_SLICE_S)
+        run.advance(_SLICE_S)
         slices.append((fleet.cpu_s['agents'] - spent_s) / (fleet.agent_ticks - ticks))
     return median(slices)

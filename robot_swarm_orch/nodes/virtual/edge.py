@@ -11,7 +11,7 @@ from robot_swarm_orch.nodes.process.stop_topics import received_stops
 from robot_swarm_orch.nodes.robot.fleet_subscriptions import FleetSubscriptions
 from robot_swarm_orch.nodes.virtual.hosts import NO_NODE, VirtualRobot
 from robot_swarm_orch.routing.obstacle_reports import ANSWER_S
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.stop_topics import unix_ns
 
@@ -19,7 +19,7 @@ from robot_swarm_orch.sim.stop_topics import unix_ns
 class VirtualEdge:
     """The fleet topics of one robot's program."""
 
-    def __init__(self, cluster: Cluster, robot: SimRobot, link: VirtualRobot):
+    def __init__(self, cluster: SimFleet, robot: SimRobot, link: VirtualRobot):
         """Open them on a link."""
         self._cluster, self._robot, self._link = cluster, robot, link
         self._zones = link.link.zones(cluster.site, robot.agent.config.peer_radius_m)

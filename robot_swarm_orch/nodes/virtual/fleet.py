@@ -23,7 +23,9 @@ from robot_swarm_orch.nodes.virtual.edge import VirtualEdge
 from robot_swarm_orch.nodes.virtual.hosts import Burst, Hosts
 from robot_swarm_orch.sim.checkers.checker import Checker
 from robot_swarm_orch.sim.checkers.link_checks import ZoneStateChecker
-from robot_swarm_orch.sim.cluster import Cluster, COARSEST_STEP_S, GROUP_ID
+from robot_swarm_orch.sim.engine.coordinators import GROUP_ID
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S
 from robot_swarm_orch.sim.network import Network
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.relays import relay_names
@@ -37,7 +39,7 @@ _OPERATOR = 'operator'
 class FleetRelays:
     """Implements `sim.relays.Relays`."""
 
-    def __init__(self, cluster: Cluster, robots: Collection[str]):
+    def __init__(self, cluster: SimFleet, robots: Collection[str]):
         """Start the relays for some robots; the others are on the wired network."""
         self.names = relay_names(cluster.options.relays)
         voters = cluster.options.coordinator.voters
@@ -200,7 +202,7 @@ class FleetRelays:
         for receivers, kind, item in data and self._wire.hear(self._addressed, data, topic) or ():
             for to in receivers:
                 if self._cluster.network.is_open(sample.sender, to):
-                    self._cluster.deliver_message(to, kind, item)
+                    self._cluster.delivery.deliver(to, kind, item)
 
     def _addressed(self, data: bytes,
                    topic: topics.Topic) -> Collection[Tuple[Collection[str], str, Any]]:

@@ -94,6 +94,7 @@ class LivenessChecker(Checker):
 
     An order advances when it reaches a state for the first time, so passing it from robot to robot
     is no progress. `longest_share` is the largest part of the limit for that used so far.
+    `has_advanced` says whether an order did so since the previous call of `feed`.
     """
 
     def __init__(self, robots: Sequence[str], limits: LivenessLimits, calm_s: float):
@@ -106,6 +107,7 @@ class LivenessChecker(Checker):
         self._advanced_s = self._moved_s = calm_s
         self._charged_at_move_s = 0.0
         self.longest_share = 0.0
+        self.has_advanced = False
 
     def feed(self, time_s: float, orders: Mapping[str, OrderState],
              positions: Sequence[Tuple[float, float]], batteries: Sequence[float]) -> None:
@@ -117,7 +119,8 @@ class LivenessChecker(Checker):
                 now > before for now, before in zip(batteries, self._batteries)):
             self._charged_s += time_s - self._time_s
         self._time_s, self._batteries = time_s, list(batteries)
-        if not self._seen.issuperset(orders.items()):
+        self.has_advanced = not self._seen.issuperset(orders.items())
+        if self.has_advanced:
             self._seen.update(orders.items())
             self._advanced_s = self._moved_s = max(time_s, self._calm_s)
             self._charged_s = self._charged_at_move_s = 0.0

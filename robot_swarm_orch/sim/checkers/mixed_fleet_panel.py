@@ -2,16 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """All invariant checkers, for fleets with VDA 5050 vehicles or robots of different speeds."""
 
+from typing import Any
+
 from robot_swarm_orch.config import safe_stop_bound_s
 from robot_swarm_orch.coordinator.outputs import Outputs as CoordinatorOutputs
 from robot_swarm_orch.sim.checkers.strict_panel import StrictJudges
-from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 
 
 class VehicleCheckers(StrictJudges):
     """All checkers, except that leases do not bound the motion of robots that finish the base."""
 
-    def __init__(self, cluster: MixedCluster):
+    def __init__(self, cluster: Any):
         """Judge a mixed fleet; the robot that brakes longest sets the time to rest."""
         super().__init__(cluster)
         self.authentication, options = cluster.authentication, cluster.options

@@ -23,7 +23,7 @@ class Judges:
     """
     The judges that any simulated fleet has; `strict_panel.py` adds those of `swarm verify`.
 
-    A cluster calls `committed`, `spoke`, `failed`, `moved`, `ticked` and `stepped` as things
+    A fleet calls `committed`, `spoke`, `failed`, `moved`, `ticked` and `stepped` as things
     happen.
     """
 

@@ -8,22 +8,27 @@ from functools import partial
 from heapq import heappop, heappush
 from itertools import count
 from math import inf
-from typing import Deque, Dict, List, Set, Tuple
+from typing import Deque, Dict, List, Tuple
 
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.operator_commands import (
     Amendment, Cancellation, Confirmation, SlotWord, undone)
+from robot_swarm_orch.sim.injection.catalog import DRAWN, TARGETED, UNDOES
+from robot_swarm_orch.sim.injection.injector import Injector
+from robot_swarm_orch.sim.injection.process_faults import LEADER
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.floor_work import FloorWork
-from robot_swarm_orch.sim.scenarios.model import Event, LEADER, Script, TimedOrder
-from robot_swarm_orch.sim.scenarios.parse_events import PATH, UNDONE_BY
+from robot_swarm_orch.sim.scenarios.model import Event, Script, TimedOrder
+from robot_swarm_orch.sim.scenarios.parse_events import EVENT_KEYS, Names, parse_event, UNDONE_BY
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
-from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_ACTIONS
 from robot_swarm_orch.sim.scenarios.parse_requests import Ask, REQUESTS, Send, Submit
+from robot_swarm_orch.sim.scenarios.parse_sites import Sites
 from robot_swarm_orch.sim.scenarios.request_client import RequestClient
 from robot_swarm_orch.sim.scenarios.result import EventResult
 from robot_swarm_orch.sim.stock_clerk import answer_differences, answer_vanished_loads
+from robot_swarm_orch.util.documents import Document
+from robot_swarm_orch.util.sections import Section
 
 _ROUNDING_S = 1e-6
 
@@ -35,24 +40,38 @@ class Director:
         """Queue all orders and events."""
         self._fleet, self._floor = fleet, FloorWork(fleet)
         self._orders: Deque[TimedOrder] = deque(script.orders)
-        self._events = [(event.at_s, number, event) for number, event in enumerate(script.events)]
+        self._events: List[Tuple[float, int, Event]] = []
         self._postponed: List[Tuple[float, int, Event]] = []
         self._last_leader: Dict[str, str] = {}  # action that undoes -> the leader that was hit
-        self._disconnected: List[str] = []
-        self._cut_paths: Set[str] = set()
         self.log: List[EventResult] = []
         self._recover_s = script.recover_every_s or inf
         self._unreported = dict(script.options.pallets.stock) if script.options.pallets else {}
         for slot, load in self._unreported.items():
             fleet.command(SlotWord(slot, True, load or '', WORDS_ONLY),
                           partial(self._on_stock_answer, slot))
-        self._numbers = count(len(script.events))
+        self.injector = Injector(fleet, script.fault_ranges, script.faults_end_s, self._note)
+        self._numbers = count()
+        for event in script.events:
+            self.add(event)
         self.client = RequestClient(fleet) if script.check_log or any(
             event.action in REQUESTS for event in script.events) else None
 
     def add(self, event: Event) -> None:
         """Queue an event as if it were the last of the script."""
-        heappush(self._events, (event.at_s, next(self._numbers), event))
+        if event.fault is None:
+            heappush(self._events, (event.at_s, next(self._numbers), event))
+        else:
+            self.injector.plan(event.fault, DRAWN[event.fault.kind].inject)
+
+    def add_written(self, event: Document) -> None:
+        """Queue an event in the form of a scenario file, with the names of the first site."""
+        fleet = self._fleet
+        names = Names(Sites(fleet.site, ()), tuple(fleet.robots), tuple(fleet.hosts), {}, {},
+                      fleet.relays.names if fleet.relays else (), dict(fleet.options.lidars))
+        self.add(parse_event(Section(event, 'event', EVENT_KEYS), names, inf))
+
+    def _note(self, text: str) -> None:
+        self.log.append(EventResult(round(self._fleet.now_s, 2), text))
 
     def _on_stock_answer(self, slot: str, rejection: str) -> None:
         del self._unreported[slot]
@@ -62,11 +81,13 @@ class Director:
     @property
     def skipped(self) -> int:
         """Return how many events of the script have not taken place."""
-        return sum(number >= 0 for _, number, _ in (*self._events, *self._postponed))
+        return self.injector.pending + sum(
+            number >= 0 for _, number, _ in (*self._events, *self._postponed))
 
     def act(self) -> None:
         """Carry out what is due."""
         fleet = self._fleet
+        self.injector.step()
         due_s = fleet.now_s + _ROUNDING_S
         while self._orders and self._orders[0].at_s <= due_s and not self._unreported:
             fleet.submit(self._orders.popleft().order)
@@ -119,11 +140,11 @@ class Director:
         if event.target != LEADER or event.command is not None or (
                 event.action in ('fail', 'repair', 'press')):
             return event
+        leader = self._fleet.leader() or next(iter(self._fleet.hosts))
         if event.action in UNDONE_BY:
-            self._last_leader[UNDONE_BY[event.action]] = self._fleet.leader()
-            return replace(event, target=self._fleet.leader())
-        return replace(event, target=self._last_leader.pop(event.action, '')
-                       or self._fleet.leader() or next(iter(self._fleet.hosts)))
+            self._last_leader[UNDONE_BY[event.action]] = leader
+            return replace(event, target=leader)
+        return replace(event, target=self._last_leader.pop(event.action, leader))
 
     def _begin(self, number: int, event: Event) -> None:
         index, now_s = len(self.log), self._fleet.now_s
@@ -142,7 +163,7 @@ class Director:
         elif self.client is not None and isinstance(event.command, (Ask, Send, Submit)):
             self.client.send(event.command, on_answer)
         elif event.command is None:
-            self._inject(event.action, event.target)
+            self._switch(event.action, event.target)
         else:
             self._fleet.command(event.command, on_answer)
         if event.until_s is not None:  # negative numbers come before new events of the same time
@@ -156,60 +177,13 @@ class Director:
         return replace(event, until_s=None, action=UNDONE_BY[event.action],
                        command=event.command and undone(event.command))
 
-    def _inject(self, action: str, target: str) -> None:
-        fleet = self._fleet
-        if action == 'message_loss':
-            for network in (fleet.network, fleet.coordinator_network):
-                network.options = replace(network.options, loss_ratio=float(target))
-        elif action in ('stop', 'release'):
+    def _switch(self, action: str, target: str) -> None:
+        """Carry out an event that sends no command."""
+        if action in ('stop', 'release'):
             self._floor.set_stop('' if target == FLEET else target, action == 'stop')
-        elif action in LIDAR_ACTIONS:
-            robot, *positions = target.split()
-            for lidar in fleet.lidars[robot]:
-                if not positions or lidar.setup.position in positions:
-                    lidar.fault = LIDAR_ACTIONS[action]
         elif action == 'press':
-            fleet.doors.buttons.press(fleet.now_s, target)
-        elif action in ('fail', 'repair'):
-            self._set_working(target, action == 'repair')
-        elif action in ('disconnect', 'reconnect'):
-            self._set_connected(target, action == 'reconnect')
-        elif action in ('cut', 'restore'):
-            (self._cut_paths.add if action == 'cut' else self._cut_paths.discard)(target)
-            self._apply_cuts()
-        elif fleet.relays is not None and action in ('stall', 'wake'):
-            fleet.relays.set_stalled(target, action == 'stall')
-        elif fleet.relays is not None and target in fleet.relays.names:
-            (fleet.relays.kill if action == 'kill' else fleet.relays.start)(target)
-        elif target in fleet.robots:
-            (fleet.kill_robot if action == 'kill' else fleet.restart_robot)(target)
+            self._fleet.doors.buttons.press(self._fleet.now_s, target)
+        elif action in TARGETED:
+            TARGETED[action].switch(self.injector, target, True)
         else:
-            fleet.kill_replica(target)
-            if action == 'restart':
-                fleet.start_replica(target)
-
-    def _set_working(self, name: str, works: bool) -> None:
-        fleet = self._fleet
-        device = fleet.doors.doors.get(name) or fleet.doors.lifts.get(name)
-        if name in fleet.site.docks and device is None:
-            fleet.world.docking_faults[name] = '' if works else 'dock'
-        elif device is not None:
-            device.faults.sticks_until_s = -inf if works else inf
-        elif name in fleet.world.site.chargers:  # else a site change has removed it
-            fleet.world.set_charger_power(fleet.world.site.places[name].node, works)
-
-    def _set_connected(self, name: str, is_connected: bool) -> None:
-        self._disconnected = [one for one in self._disconnected if one != name] + (
-            [] if is_connected else [name])
-        self._apply_cuts()
-
-    def _apply_cuts(self) -> None:
-        fleet = self._fleet
-        relays = () if fleet.relays is None else fleet.relays.names
-        for network in (fleet.network, fleet.coordinator_network):
-            network.heal()
-            for one in self._disconnected:
-                for other in (*fleet.robots, *fleet.hosts, *relays, 'doors', 'peers'):
-                    network.cut(one, other)
-        fleet.network.cut_pairs([*(tuple(path.split(PATH)) for path in self._cut_paths), *(
-            ('operator', one) for one in self._disconnected if one in relays)])
+            UNDOES[action].switch(self.injector, target, False)

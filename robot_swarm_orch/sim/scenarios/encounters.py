@@ -9,6 +9,7 @@ import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.routing.obstacle_reports import PERSON
 from robot_swarm_orch.sim.checkers.obstacle_checks import distance_to_body_m
+from robot_swarm_orch.sim.engine.participants import Observer
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
 from robot_swarm_orch.sim.scenarios.result import Encounters, EventResult, Frame
@@ -18,7 +19,7 @@ _LANE_M = 1.0  # a route leads past a person if it has a node this near, beside 
 _EXACT_M = 6.0  # gaps to polygons are exact up to here
 
 
-class EncounterLog:
+class EncounterLog(Observer):
     """Observes only. Gaps are between the true footprints and the circles around people."""
 
     def __init__(self, fleet: ScenarioFleet):
@@ -31,7 +32,11 @@ class EncounterLog:
         self._passing: Dict[str, int] = {}  # robot -> the goal of its route past a person
         self.violations: List[str] = []
 
-    def update(self) -> None:
+    def findings(self) -> List[str]:
+        """Return the contacts."""
+        return self.violations
+
+    def observe(self) -> None:
         """Look at the world after a step."""
         world = self._fleet.world
         people = [one for one in world.obstacles if one.visit is None]

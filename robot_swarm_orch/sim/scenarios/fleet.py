@@ -5,7 +5,6 @@
 from collections import deque
 from dataclasses import replace
 from math import inf
-from time import perf_counter
 from typing import Callable, Deque, Dict, List, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
@@ -16,20 +15,16 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
-from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.operations.insight.orders import explain_order
 from robot_swarm_orch.operations.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.operations.insight.why import explain
 from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.sim.checkers.transport_checks import original_of
-from robot_swarm_orch.sim.hardware.lidars import Lidar
-from robot_swarm_orch.sim.processes import SimRobot
-from robot_swarm_orch.sim.range_input import SimulatedRangeInput
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.scenarios.model import Command, FINAL_STATES, Scenario
-from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import (
-    FleetView, Grant, Lease, Odometry, Order, OrderKind, OrderState, OrderStatus, Safety, Sight)
+    FleetView, Grant, Lease, Order, OrderKind, OrderState, OrderStatus, Safety)
 
 if TYPE_CHECKING:
     from robot_swarm_orch.sim.scenarios.cameras import Cameras
@@ -41,34 +36,33 @@ OnAnswer = Callable[[str], None]
 _LISTENED_S = 3.0  # as long as `swarm why` listens
 
 
-class ScenarioFleet(MixedCluster):
+class ScenarioFleet(SimFleet):
     """
-    A cluster as a scenario describes it.
+    A fleet as a scenario describes it.
 
     The client reaches the leader without loss, and repeats to each new leader what is unanswered.
     `history` has the (time, state, robot) of each change of each submitted order. That of a
     stranded order goes on with its rescue. `order_changes` counts the entries of all orders.
     """
 
-    decision_clock: Callable[[], float] = perf_counter
-
     def __init__(self, scenario: Scenario, seed: int, checkers: Checkers):
         """Place the robots; nothing has happened yet."""
         self.script, robots = scenario.script, scenario.script.robots
-        super().__init__(scenario.site, len(robots), seed, scenario.script.options,
-                         judges=checkers, placement=[(one.name, one.node) for one in robots],
-                         bought=[one.name for one in robots if one.is_vda5050],
-                         with_corridors=[one.name for one in robots if one.takes_corridors],
-                         options_of=VehicleOptions(maps=self.script.vehicle_maps))
-        self.world.battery[:] = [one.battery for one in robots]
+        super().__init__(scenario.site, len(robots), seed, self.script.options,
+                         planner=self.script.planner, judges=checkers, leader=self.script.leader,
+                         placement=[(one.name, one.node) for one in robots])
+        self.listeners.append(self._coordinator_published)
+        self.robot_listeners.append(self._robot_published)
+        for index, robot in enumerate(robots):
+            if robot.battery is not None:
+                self.world.battery[index] = robot.battery
         self.world.obstacles = self.script.people
-        self.lidars = {one.name: [Lidar(self.world, index, setup, seed) for setup in one.lidars]
-                       for index, one in enumerate(robots) if one.lidars}
         self.cameras: Optional['Cameras'] = None
         seeing = {one.name: one.config for one in robots if one.config.camera}
         if seeing:  # only then are OpenCV, ONNX Runtime and MuJoCo needed
             from robot_swarm_orch.sim.scenarios import cameras
             self.cameras = cameras.Cameras(self.world, seeing, self.script.camera_model, seed)
+            self.sensors.camera = self.cameras.look
         self.statuses: Dict[str, OrderStatus] = {}
         self.history: Dict[str, List[Tuple[float, OrderState, str]]] = {}
         self.order_changes = 0
@@ -107,8 +101,9 @@ class ScenarioFleet(MixedCluster):
         self._commands.append((command, on_answer))
 
     def send(self, kind: str, item: object) -> None:
-        """Hand one message to the leader now, without repeating it; see `Cluster._take`."""
-        self._hand(self.leader(), kind, item)
+        """Hand one message to the leader now, without repeating it."""
+        if (leader := self.leader()) is not None:
+            self.coordinators.receive(leader, kind, item)
 
     def current(self, order_id: str) -> str:
         """Return the id under which a submitted order goes on: its own, or its rescue's."""
@@ -116,10 +111,9 @@ class ScenarioFleet(MixedCluster):
 
     def ask_about(self, order_id: str) -> None:
         """Ask the leader for the status of an open order, which includes why it waits."""
-        leader = self.leader()
-        if leader is not None and order_id in self._open and order_id in self.statuses:
+        if order_id in self._open and order_id in self.statuses:
             name = self.current(order_id)
-            self._hand(leader, 'submit', Order(name, name, OrderKind.GO, '', ''))
+            self.send('submit', Order(name, name, OrderKind.GO, '', ''))
 
     def serve_client(self) -> None:
         """Send the leader what it has not received yet."""
@@ -157,8 +151,7 @@ class ScenarioFleet(MixedCluster):
             if name in self.statuses and (wait := wait_in(self.statuses[name].reason)):
                 self.command(Confirmation(name, wait), lambda rejection: None)
 
-    def _carry_out(self, name: str, outputs: Outputs) -> None:
-        super()._carry_out(name, outputs)
+    def _coordinator_published(self, name: str, outputs: Outputs) -> None:
         if outputs.view is not None:
             self._view = outputs.view
         if outputs.lease is not None:
@@ -197,25 +190,15 @@ class ScenarioFleet(MixedCluster):
             if status.state in FINAL_STATES:
                 del self._open[name]
 
-    def _sense(self, robot: SimRobot, ranges: Optional[np.ndarray]) -> Optional[Odometry]:
-        """Read a robot's own lidars in the place of the ideal one."""
-        if robot.name not in self.lidars:
-            return super()._sense(robot, ranges)
-        robot.range_input = robot.range_input or SimulatedRangeInput(
-            self.lidars[robot.name], self.options.robot.scan_stale_s)
-        robot.scan = robot.range_input.scan(self.now_s, robot.stamp_offset_s,
-                                            self.world.odometry(robot.index).motion)
-        return super()._sense(robot, None)
-
-    def _sight(self, robot: SimRobot, body: Optional[Odometry]) -> Optional[Sight]:
-        return None if self.cameras is None else self.cameras.look(robot.name, body, self.now_s)
-
-    def _publish_outputs(self, robot: SimRobot, outputs: RobotOutputs) -> None:
-        super()._publish_outputs(robot, outputs)
+    def _robot_published(self, name: str, outputs: RobotOutputs) -> None:
         if outputs.report is not None:
-            self._report_s[robot.name] = self.now_s
+            self._report_s[name] = self.now_s
         if outputs.safety is not None:
-            self._safeties[robot.name] = outputs.safety, self.now_s
+            self._safeties[name] = outputs.safety, self.now_s
+
+    def leading_replica(self) -> Optional[Replica]:
+        """Return the leader, None while there is none."""
+        return self.replicas.get(self.leader() or '')
 
     def nearest_place(self, robot: str) -> str:
         """Return the name of the place or node that is nearest to a robot."""

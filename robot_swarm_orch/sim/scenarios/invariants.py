@@ -11,6 +11,7 @@ from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.sim.checkers.checks import AckJudge, OrderJudge
 from robot_swarm_orch.sim.checkers.lidar_checks import BlindDrivingChecker
 from robot_swarm_orch.sim.checkers.mixed_fleet_panel import VehicleCheckers
+from robot_swarm_orch.sim.checkers.overshoot_checks import OvershootChecker
 from robot_swarm_orch.sim.checkers.snapshot_checks import SnapshotChecker
 from robot_swarm_orch.sim.checkers.transport_checks import original_of, TransportChecker
 from robot_swarm_orch.sim.processes import SimRobot
@@ -27,6 +28,9 @@ class ScenarioCheckers(VehicleCheckers):
     def __init__(self, fleet: ScenarioFleet):
         """Judge a fleet that has not started yet."""
         super().__init__(fleet)
+        self.blind_driving = BlindDrivingChecker(fleet.options.robot)
+        if fleet.script.actors.clients is not None:
+            return  # they order only what the basic checkers know
         orders = [timed.order for timed in fleet.script.orders]
         excused = self.stock.excuses.orders if self.stock else ()
         self.order = DeliveryChecker(orders, lambda: fleet.world.site.place_groups, excused)
@@ -34,7 +38,6 @@ class ScenarioCheckers(VehicleCheckers):
         self.ack = _SubmissionChecker({order.order_id for order in orders})
         if fleet.script.check_log or any(map(_changes_destination, fleet.script.events)):
             self.snapshots = SnapshotChecker()
-        self.blind_driving = BlindDrivingChecker(fleet.options.robot)
 
     def ticked(self, robot: SimRobot, inputs: Inputs, outputs: Optional[Outputs]) -> None:
         """Also check a robot whose lidars can fail."""
@@ -51,9 +54,20 @@ class ScenarioCheckers(VehicleCheckers):
 
     def _effective(self, events: Sequence[Tuple[str, object]]) -> Sequence[Tuple[str, object]]:
         """Leave out rejected commands: the checkers know only the rules for sensible ones."""
+        if self.cluster.script.actors.clients is not None:
+            return events
         rejected = self.snapshots.rejected if self.snapshots else ()
         return [(kind, event) for position, (kind, event) in enumerate(events)
                 if position not in rejected or not hasattr(event, 'operator_id')]
+
+
+class OvershootCheckers(ScenarioCheckers):
+    """Also limits how far a robot gets past its last node; a sensor fault may break that."""
+
+    def __init__(self, fleet: ScenarioFleet):
+        """Check a fleet that has not started yet."""
+        super().__init__(fleet)
+        self.overshoot = OvershootChecker(fleet.site, fleet.options.robot.position_error_m)
 
 
 def _changes_destination(event: Event) -> bool:

@@ -10,8 +10,10 @@ from typing import Mapping, Union
 
 import numpy as np
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
+from robot_swarm_orch.sim.scenarios.parse_actors import with_verification
 from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
@@ -33,7 +35,8 @@ _DURATION_S = 600.0
 _KEYS = ('name', 'description', 'site', 'seed', 'duration_s', 'robots', 'orders', 'events',
          'expect', 'robot', 'coordinators', 'coordinator', 'world', 'network', 'lidar', 'step_s',
          'people', 'camera_model', 'authentication', 'confirm_every_s', 'pallets', 'check_log',
-         'relays', 'ordinary_day', *LIDAR_KEYS)
+         'relays', 'ordinary_day', *LIDAR_KEYS, 'coordinator_network', 'broker', 'disks',
+         'drift_ratio', 'epoch_s', 'watchdog_from_stamp', 'actors', 'faults', 'checks')
 
 # Where a scenario file has names, which stay as written; see util/yaml_files.py.
 _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id',
@@ -83,18 +86,18 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     names = Names(sites, robot_names, options.coordinator.voters,
                   {timed.order.order_id: timed.at_s for timed in orders},
                   adjacency((one.order.group, one.order.order_id) for one in orders
-                            if one.order.group), relay_names(options.relays),
-                  {robot.name: robot.lidars for robot in robots if robot.lidars})
+                            if one.order.group), relay_names(options.relays), dict(options.lidars))
     events = parse_events(top, names, duration_s)
     camera_model = top.text('camera_model', CAMERA_MODEL)
     if camera_model.lower().endswith('.onnx'):
         camera_model = rest['camera_model'] = str(
             (folder / camera_model.replace('\\', '/')).absolute())
     pallets, recover_every_s = parse_pallets(top, site, robot_names)
-    script = Script(replace(options, pallets=pallets), robots, orders, events,
-                    parse_expectations(top, names, events, duration_s), parse_people(top),
-                    camera_model, top.number('confirm_every_s', 0.0), maps_of(versions),
-                    recover_every_s, top.flag('check_log'))
+    vehicles = replace(options.vehicles, options=VehicleOptions(maps=maps_of(versions)))
+    script = with_verification(top, site, Script(
+        replace(options, pallets=pallets, vehicles=vehicles), robots, orders, events,
+        parse_expectations(top, names, events, duration_s), parse_people(top), camera_model,
+        top.number('confirm_every_s', 0.0), recover_every_s, top.flag('check_log')))
     source = json.dumps({key: value for key, value in rest.items() if key not in ('name', 'seed')})
     return Scenario(top.text('name', name), top.integer('seed', 1, 0, SEED_MAX), duration_s, site,
                     script, source)

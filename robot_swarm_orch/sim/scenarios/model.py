@@ -5,22 +5,25 @@
 from dataclasses import dataclass, field
 from enum import Enum
 import json
+from math import inf
 from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
-from robot_swarm_orch.sim.cluster import ClusterOptions
+from robot_swarm_orch.coordinator.leader import Leader
+from robot_swarm_orch.routing.planning import Planner
+from robot_swarm_orch.sim.actors.cast import ActorSetup
+from robot_swarm_orch.sim.engine.coordinators import LeaderFactory
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware.lidars import LidarSetup
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.hardware.pallets import Spot
+from robot_swarm_orch.sim.injection.injector import Fault
+from robot_swarm_orch.sim.injection.ranges import FaultRanges
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.site.writing import plain
 from robot_swarm_orch.types import Order, OrderState
 from robot_swarm_orch.util.documents import Document, Json
-
-LEADER = 'leader'
-"""In an event: the coordinator that leads at that time."""
 
 CAMERA_MODEL = 'floor'
 """The detector of robots with a camera, unless the scenario names another."""
@@ -34,11 +37,11 @@ Command = object
 
 @dataclass(frozen=True)
 class RobotSetup:
-    """A robot at the start; `battery` is its state of charge, 0 to 1."""
+    """A robot at the start; `battery` is its state of charge, 0 to 1, or None for any."""
 
     name: str
     node: int
-    battery: float
+    battery: Optional[float]
     config: RobotConfig
     is_vda5050: bool
     lidars: Tuple[LidarSetup, ...] = ()  # in the place of the ideal lidar
@@ -75,7 +78,7 @@ class Event:
     Something that happens at `at_s`; `until_s` is when it is undone, None for never.
 
     target: as written in the file. command: what is sent to the leader, if an operator acts.
-    points: where a person moves a robot, (x, y) [m].
+    points: where a person moves a robot, (x, y) [m]. fault: of the action `inject`.
     """
 
     at_s: float
@@ -85,6 +88,7 @@ class Event:
     command: Optional[Command] = None
     points: Tuple[Tuple[float, float], ...] = ()
     pallet: Optional[PalletMove] = None
+    fault: Optional[Fault] = None
 
 
 class Condition(Enum):
@@ -120,7 +124,7 @@ class Expectation:
 class Script:
     """What a scenario runs and checks; orders and events are sorted by time."""
 
-    options: ClusterOptions
+    options: FleetOptions
     robots: Tuple[RobotSetup, ...]
     orders: Tuple[TimedOrder, ...]
     events: Tuple[Event, ...]
@@ -128,9 +132,15 @@ class Script:
     people: Tuple[Obstacle, ...] = ()
     camera_model: str = CAMERA_MODEL
     confirm_every_s: float = 0.0  # how often a person confirms all waits; 0: never
-    vehicle_maps: Tuple[MapSettings, ...] = ()
     recover_every_s: float = 0.0  # how often a person answers guided recovery; 0: never
     check_log: bool = False
+    checks: str = ''  # a key of `running.CHECKERS`
+    actors: ActorSetup = ActorSetup()
+    fault_ranges: FaultRanges = FaultRanges()
+    faults_end_s: float = inf
+    # No file can set these.
+    leader: LeaderFactory = Leader
+    planner: Optional[Planner] = None  # for the site and `options.robot`, if one exists already
 
 
 @dataclass(frozen=True, eq=False)

@@ -12,10 +12,13 @@ from robot_swarm_orch.domain.operator_commands import (
     Blockage, DESCRIPTORS, generated_for, make_command, Pause, Settlement, SiteChange, SlotWord,
     Stranding)
 from robot_swarm_orch.sim.hardware.lidars import LidarSetup
+from robot_swarm_orch.sim.injection.catalog import DRAWN, TARGETED, UNDOES
+from robot_swarm_orch.sim.injection.injector import Fault
+from robot_swarm_orch.sim.injection.kinds import Targets
+from robot_swarm_orch.sim.injection.ranges import FaultRanges
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
-from robot_swarm_orch.sim.scenarios.model import Command, Event, LEADER
+from robot_swarm_orch.sim.scenarios.model import Command, Event
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET, node_named, place_or_node
-from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_ACTIONS, lidar_target, REPAIR_LIDAR
 from robot_swarm_orch.sim.scenarios.parse_pallets import MOVE_FORM, parse_move
 from robot_swarm_orch.sim.scenarios.parse_requests import parse_request, plain_argument, REQUESTS
 from robot_swarm_orch.sim.scenarios.parse_sites import Sites
@@ -32,16 +35,13 @@ _DESCRIBED = {one.name: one for one in (*generated_for(Interface.SCENARIO), *(
 UNDONE_BY: Dict[str, str] = {
     'block': 'unblock', 'close': 'open', 'pause': 'resume', 'alarm': 'end_alarm',
     **{one.undoes: name for name, one in _DESCRIBED.items() if one.undoes},
-    'stop': 'release', 'fail': 'repair', 'kill': 'restart', 'disconnect': 'reconnect',
-    'stall': 'wake', 'cut': 'restore',
-    **{action: REPAIR_LIDAR for action, fault in LIDAR_ACTIONS.items() if fault}}
-PATH = ' to '
-"""Stands between the two ends in the target of `cut` and `restore`."""
-
+    'stop': 'release',
+    **{name: kind.undone_by for name, kind in TARGETED.items() if kind.undone_by}}
 ACTIONS = tuple(dict.fromkeys((*(action for pair in UNDONE_BY.items() for action in pair),
                                *_DESCRIBED, 'confirm', 'press', 'occupy', 'vacate', 'move', 'load',
-                               'change_site', 'message_loss', 'move_pallet', *REQUESTS)))
-EVENT_KEYS = ('at_s', 'for_s', 'words_only', 'report', *ACTIONS)
+                               'change_site', 'move_pallet', 'inject', *TARGETED, *REQUESTS)))
+EVENT_KEYS = ('at_s', 'for_s', 'words_only', 'report', 'size', 'draw', *ACTIONS)
+_INJECTED_S = 3.0
 _NO_TEXT = (Kind.NUMBER, Kind.FLAG, Kind.PRIORITY, Kind.DEADLINE)
 
 
@@ -71,6 +71,10 @@ class Names:
     groups: Dict[str, List[str]]  # name -> its orders
     relays: Tuple[str, ...] = ()
     lidars: Dict[str, Tuple[LidarSetup, ...]] = field(default_factory=dict)
+
+    def targets(self, site: Site) -> Targets:
+        """Return what faults can hit on a version of the site."""
+        return Targets(site, self.robots, self.coordinators, self.relays, self.lidars)
 
 
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
@@ -107,8 +111,12 @@ def parse_event(section: Section, names: Names, duration_s: float) -> Event:
                             'to: ..., report: true}`')
     action = section.one_of(ACTIONS)
     at_s, until_s = section.moment('at_s', duration_s), None
+    if action == 'inject':
+        return _injection(section, at_s)
+    if 'size' in section or 'draw' in section:
+        raise section.error('size and draw are for `inject`: remove them')
     if 'for_s' in section:
-        if action not in (*UNDONE_BY, 'message_loss'):
+        if action not in (*UNDONE_BY, *TARGETED):
             raise section.error(f'{action} cannot be undone: remove for_s')
         until_s = at_s + section.number('for_s', 0.0, 0.01)
     site = names.sites.at(at_s)
@@ -129,6 +137,19 @@ def parse_event(section: Section, names: Names, duration_s: float) -> Event:
         raise section.error(f'{target} is not submitted until {names.orders[target]:g} s: '
                             f'{action} it later')
     return Event(at_s, until_s, action, target, command)
+
+
+def _injection(section: Section, at_s: float) -> Event:
+    kind = DRAWN[section.name('inject', DRAWN, 'fault')]
+    if 'size' in section and not kind.size:
+        raise section.error(f'{kind.name} has no size: remove it')
+    least, most = getattr(FaultRanges(), kind.size) if kind.size else (0.0, 0.0)
+    size = section.number('size', 0.5 * (least + most), high=1.0 if 'ratio' in kind.size else 1e9)
+    draw = section.values.get('draw', at_s)
+    if not isinstance(draw, (int, float, str)):
+        raise section.error('draw must be a number or a text')
+    fault = Fault(at_s, kind.name, section.number('for_s', _INJECTED_S), draw, size)
+    return Event(at_s, at_s + fault.lasts_s, 'inject', kind.name, fault=fault)
 
 
 def _target(section: Section, action: str, names: Names,
@@ -169,33 +190,10 @@ def _target(section: Section, action: str, names: Names,
     if action in ('occupy', 'vacate'):
         name = section.name(action, site.storage, 'storage place')
         return name, SlotWord(name, action == 'occupy')
-    if action in ('fail', 'repair'):
-        devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
-        return section.name(action, [*devices, *site.chargers, *site.docks],
-                            'device or charger'), None
-    if action in LIDAR_ACTIONS:
-        return lidar_target(section, action, names.lidars), None
-    if action == 'message_loss':
-        return repr(section.number(action, 0.0, 0.0, 1.0)), None
-    if action in ('stall', 'wake', 'cut', 'restore'):
-        return _relay_target(section, action, names), None
-    return section.name(action, [LEADER, *names.coordinators, *names.robots, *names.relays],
-                        'robot, relay or coordinator' if names.relays
-                        else 'robot or coordinator'), None
-
-
-def _relay_target(section: Section, action: str, names: Names) -> str:
-    """Return the relay that an event names, or the path."""
-    if not names.relays:
-        raise section.error(f'{action} needs relays: add `relays: 2`')
-    if action in ('stall', 'wake'):
-        return section.name(action, names.relays, 'relay')
-    given = section.section(action, ('from', 'to'))
-    ends = [given.name(key, [*names.relays, *names.robots, *names.coordinators],
-                       'robot, relay or coordinator') for key in ('from', 'to')]
-    if sum(end in names.relays for end in ends) != 1:
-        raise given.error('exactly one of `from` and `to` must be a relay')
-    return PATH.join(ends)
+    kind, targets = TARGETED.get(action) or UNDOES[action], names.targets(site)
+    if kind.read is None:
+        return section.name(action, kind.choices(targets), kind.target.lower()), None
+    return kind.read(section, action, targets), None
 
 
 def _described(section: Section, descriptor: Descriptor, names: Names,

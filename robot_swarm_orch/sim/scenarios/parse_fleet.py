@@ -5,15 +5,17 @@
 from dataclasses import replace
 from itertools import combinations, product
 from math import pi
+from time import perf_counter
 from typing import Collection, Dict, Iterable, List, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
 from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
 from robot_swarm_orch.network.link.settings import RELAYS_MAX
-from robot_swarm_orch.sim.cluster import ClusterOptions, COARSEST_STEP_S
+from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S, FleetOptions, VehicleSetup
+from robot_swarm_orch.sim.injection.process_faults import LEADER
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.relays import relay_names
-from robot_swarm_orch.sim.scenarios.model import LEADER, RobotSetup
+from robot_swarm_orch.sim.scenarios.model import RobotSetup
 from robot_swarm_orch.sim.scenarios.parse_lidars import has_lidars, LIDAR_KEYS, lidars_of
 from robot_swarm_orch.sim.world import sized, WorldOptions
 from robot_swarm_orch.site import PlaceKind, Site
@@ -27,6 +29,7 @@ FLEET = 'fleet'
 ROBOTS_MAX = 1000
 _COORDINATORS_MAX = 7
 _BATTERY = 0.95
+_EPOCH_MAX_S = 2.0 ** 31 - 1e7  # ROS time has 31 bits of seconds
 # Besides the words of events, the simulated network has endpoints with these names.
 _RESERVED = (LEADER, FLEET, 'client', 'customers', 'doors', 'peers')
 # The loop fixes the control period, and `lidar` decides on scans.
@@ -40,7 +43,7 @@ _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
 
 
-def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSetup, ...]]:
+def parse_fleet(top: Section, site: Site) -> Tuple[FleetOptions, Tuple[RobotSetup, ...]]:
     """Return the options of the simulation, and the robots."""
     options = _options(top, site)
     robots = _robots(top, site, options)
@@ -48,13 +51,18 @@ def parse_fleet(top: Section, site: Site) -> Tuple[ClusterOptions, Tuple[RobotSe
     is_lockstep = ('step_s' not in top and len(options.coordinator.voters) == 1
                    and not _depends_on_timing(top, robots))
     followers = frozenset(robot.name for robot in robots if robot.is_path_follower)
-    return replace(options, own=own, path_followers=followers,
+    vehicles = VehicleSetup(
+        names=tuple(robot.name for robot in robots if robot.is_vda5050),
+        with_corridors=tuple(robot.name for robot in robots if robot.takes_corridors),
+        broker=_network(top, 'broker'))
+    return replace(options, own=own, path_followers=followers, vehicles=vehicles,
+                   lidars={robot.name: robot.lidars for robot in robots if robot.lidars},
                    step_s=COARSEST_STEP_S if is_lockstep else options.step_s), robots
 
 
 def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
     """Return whether what happens within one control period may matter to a scenario."""
-    return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator')))
+    return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator', 'actors')))
             or any('by_s' in expected for expected in top.items('expect', None))
             or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)
             or any(robot.is_vda5050 or robot.config.camera or robot.lidars for robot in robots))
@@ -75,7 +83,7 @@ def node_named(section: Section, name: str, site: Site) -> int:
     return node
 
 
-def _options(top: Section, site: Site) -> ClusterOptions:
+def _options(top: Section, site: Site) -> FleetOptions:
     day = top.values.get('ordinary_day', False)
     if not isinstance(day, (int, float)):
         raise top.error(f'ordinary_day is {shown(day)}: it must be true, false or a number that '
@@ -91,17 +99,26 @@ def _options(top: Section, site: Site) -> ClusterOptions:
     coordinator = top.section('coordinator', _COORDINATOR_KEYS).applied_to(
         CoordinatorConfig(voters=tuple(f'c{number + 1}' for number in range(count))))
     check_fleet(robot, coordinator)
-    return ClusterOptions(
+    return FleetOptions(
         robot=robot, coordinator=coordinator, orders=False, scans=lidar,
         signed=top.flag('authentication'), relays=top.integer('relays', 0, 0, RELAYS_MAX),
-        step_s=top.number('step_s', ClusterOptions.step_s),
-        network=top.section('network', parameter_names(NetworkOptions())).applied_to(
-            NetworkOptions()),
+        step_s=top.number('step_s', FleetOptions.step_s),
+        network=_network(top, 'network'),
+        coordinator_network=(_network(top, 'coordinator_network')
+                             if 'coordinator_network' in top else None),
+        disks=top.flag('disks'), drift_ratio=top.number('drift_ratio', 0.0, 0.0, 0.05),
+        epoch_s=top.number('epoch_s', 0.0, 0.0, _EPOCH_MAX_S),
+        watchdog_from_stamp=top.flag('watchdog_from_stamp'),
+        decision_clock=perf_counter,  # cheaper than CPU time, which few scenarios look at
         world=top.section('world', _WORLD_KEYS).applied_to(
             WorldOptions(drive_hours=robot.battery_drive_h, ordinary_day=per_minute)))
 
 
-def _robots(top: Section, site: Site, options: ClusterOptions) -> Tuple[RobotSetup, ...]:
+def _network(top: Section, key: str) -> NetworkOptions:
+    return top.section(key, parameter_names(NetworkOptions())).applied_to(NetworkOptions())
+
+
+def _robots(top: Section, site: Site, options: FleetOptions) -> Tuple[RobotSetup, ...]:
     given = top.values.get('robots')
     if isinstance(given, int):
         placement = site.place_robots(top.integer('robots', 1, 1, ROBOTS_MAX))
@@ -142,7 +159,7 @@ def _free_nodes(site: Site, taken: Collection[int]) -> List[int]:
 
 
 def _robot(name: str, section: Section, node: int, site: Site,
-           options: ClusterOptions) -> RobotSetup:
+           options: FleetOptions) -> RobotSetup:
     if not is_ros_name(name):
         raise section.error('a robot name has up to 64 letters, digits and single underscores, '
                             'and begins with a letter')
@@ -172,8 +189,10 @@ def _robot(name: str, section: Section, node: int, site: Site,
         check_fleet(config, options.coordinator)
         if is_vda5050:
             config_of(config, VehicleOptions())
-    return RobotSetup(name, node, section.number('battery', _BATTERY, 0.0, 1.0), config,
-                      is_vda5050, is_path_follower=section.flag('path_follower'),
+    is_drawn = section.values.get('battery') == 'random'
+    battery = None if is_drawn else section.number('battery', _BATTERY, 0.0, 1.0)
+    return RobotSetup(name, node, battery, config, is_vda5050,
+                      is_path_follower=section.flag('path_follower'),
                       takes_corridors=section.flag('corridors'))
 
 

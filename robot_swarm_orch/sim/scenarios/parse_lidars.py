@@ -1,20 +1,16 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Parses the lidars of a scenario's robots, and the events that make them fail."""
+"""Parses the lidars of a scenario's robots."""
 
 from dataclasses import replace
-from typing import Dict, Mapping, Optional, Sequence, Tuple
+from typing import Tuple
 
 from robot_swarm_orch.edge.ranging.model import SensorModel
-from robot_swarm_orch.sim.hardware.lidars import LidarFault, LidarSetup, parse_lidars
+from robot_swarm_orch.sim.hardware.lidars import LidarSetup, parse_lidars
 from robot_swarm_orch.util.sections import parameter_names, Section
 
 LIDAR_KEYS = ('lidars', 'lidar_parameters')
 LIDAR_FORM = {'lidar_parameters': {'body_deg': str}}  # YAML would read 10:20 as a number
-REPAIR_LIDAR = 'repair_lidar'
-LIDAR_ACTIONS: Dict[str, Optional[LidarFault]] = {
-    'cover_lidar': LidarFault.COVERED, 'freeze_lidar': LidarFault.FROZEN,
-    'unplug_lidar': LidarFault.UNPLUGGED, REPAIR_LIDAR: None}
 
 
 def has_lidars(top: Section) -> bool:
@@ -48,13 +44,3 @@ def lidars_of(top: Section, robot: Section) -> Tuple[LidarSetup, ...]:
     model = section.section('lidar_parameters', parameter_names(SensorModel())).applied_to(
         SensorModel())
     return tuple(replace(setup, model=model) for setup in setups)
-
-
-def lidar_target(section: Section, action: str, lidars: Mapping[str, Sequence[LidarSetup]]) -> str:
-    """Return the checked `ROBOT` or `ROBOT POSITION` of an event."""
-    target = ' '.join(section.text(action).split())
-    robot, _, position = target.partition(' ')
-    section.known(robot, lidars, 'robot with `lidars`')
-    if position:
-        section.known(position, [one.position for one in lidars[robot]], 'lidar position')
-    return target

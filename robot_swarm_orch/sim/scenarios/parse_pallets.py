@@ -21,7 +21,7 @@ def parse_pallets(top: Section, site: Site,
     """Return the pallets, None if they are not simulated, and `recover_every_s`."""
     if 'pallets' not in top:
         return None, 0.0
-    section = top.section('pallets', ('stock', 'readers', 'recover_every_s'))
+    section = top.section('pallets', ('stock', 'readers', 'recover_every_s', 'restocks'))
     given = section.section('stock', None)
     slots: Dict[str, str] = {}
     for slot in given.values:
@@ -29,8 +29,9 @@ def parse_pallets(top: Section, site: Site,
         if slots.setdefault(load, slot) != slot:
             raise given.error(f'{load} is at both {slots[load]} and {slot}: give each pallet its '
                               'own id')
-    return (PalletOptions({slot: load for load, slot in slots.items()}, _readers(section, robots)),
-            section.number('recover_every_s', 0.0))
+    options = PalletOptions({slot: load for load, slot in slots.items()},
+                            _readers(section, robots), section.flag('restocks'))
+    return options, section.number('recover_every_s', 0.0)
 
 
 def labels_in(top: Section) -> Optional[List[str]]:

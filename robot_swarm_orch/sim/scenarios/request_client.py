@@ -37,12 +37,13 @@ class RequestClient:
         self._unanswered: Dict[object, OnAnswer] = {}  # by order id or request id
         self._cleared: Set[str] = set()
         fleet.judges.followers.append(self._committed)
-        fleet.overhear = self._receive
+        fleet.listeners.append(self._receive)
 
     def send(self, request: Request, on_answer: OnAnswer) -> None:
         """Send a request; the fleet must have a leader."""
         fleet = self._fleet
-        leader = fleet.replicas[fleet.leader()]
+        leader = fleet.leading_replica()
+        assert leader is not None
         if isinstance(request, Ask):
             self.answers[request.name] = QUERIES[request.name].answer(
                 Sources(fleet, leader, self.log), request.question)

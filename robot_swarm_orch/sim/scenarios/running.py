@@ -1,25 +1,45 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Runs a scenario in virtual time until its verdict is known."""
+"""
+The one runner: every scenario, verification mode, sizing run and benchmark in virtual time.
+
+In each step the events and actors act, the fleet works, and the observers look.
+"""
 
 from contextlib import contextmanager
+from dataclasses import replace
 from pathlib import Path
 from traceback import extract_tb
-from typing import Callable, Iterator, Optional, Tuple
+from typing import Callable, Dict, Iterator, List, Optional, Tuple
 
 from robot_swarm_orch.config import check
+from robot_swarm_orch.sim.actors.cast import Cast, with_plugins
+from robot_swarm_orch.sim.actors.faulty_plugins import FaultyPlugins
+from robot_swarm_orch.sim.actors.recovery_check import RecoveryCheck
+from robot_swarm_orch.sim.engine.options import STEP_S
+from robot_swarm_orch.sim.engine.participants import Actor, Observer, Sampler
 from robot_swarm_orch.sim.scenarios.actions import Director
+from robot_swarm_orch.sim.scenarios.breakdown_checkers import BreakdownCheckers
 from robot_swarm_orch.sim.scenarios.checking import Checker
 from robot_swarm_orch.sim.scenarios.encounters import EncounterLog
+from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers
 from robot_swarm_orch.sim.scenarios.fleet import Checkers, ScenarioFleet
-from robot_swarm_orch.sim.scenarios.invariants import DeliveryChecker, ScenarioCheckers
+from robot_swarm_orch.sim.scenarios.invariants import (
+    DeliveryChecker, OvershootCheckers, ScenarioCheckers)
+from robot_swarm_orch.sim.scenarios.liveness_checkers import LivenessCheckers
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
 from robot_swarm_orch.sim.scenarios.recording import Recorder
 from robot_swarm_orch.sim.scenarios.result import OrderResult, PalletResult, Result, RobotResult
+from robot_swarm_orch.sim.scenarios.stall_check import Ending
 from robot_swarm_orch.types import OrderState
 
 Progress = Callable[[float, int], None]
+
+CHECKERS: Dict[str, Checkers] = {
+    '': ScenarioCheckers, 'liveness': LivenessCheckers, 'features': CombinationCheckers,
+    'breakdowns': BreakdownCheckers, 'overshoot': OvershootCheckers}
+"""The invariant checkers for each value of a scenario's `checks`."""
 
 _CHECK_STEPS = 10
 _SAMPLE_STEPS = 50
@@ -38,25 +58,60 @@ def run_scenario(scenario: Scenario, seed: Optional[int] = None, full: bool = Fa
 
 
 class Run:
-    """One run of a scenario; checkers: what makes the invariant checkers of the fleet."""
+    """
+    One run of a scenario. An experiment adds to `actors` and `observers`.
+
+    `finish` runs to a verdict. A measurement calls `advance` instead, and reads its observers.
+    """
 
     def __init__(self, scenario: Scenario, seed: Optional[int] = None,
-                 checkers: Checkers = ScenarioCheckers):
-        """Set up the fleet."""
-        self._scenario = scenario
+                 checkers: Optional[Checkers] = None):
+        """Set up the fleet; checkers: in the place of those that the scenario names."""
+        self._scenario, script = scenario, scenario.script
         self._seed = scenario.seed if seed is None else seed
-        check(0 <= self._seed <= SEED_MAX, f'seed is {seed}: it must be from 0 to {SEED_MAX}')
-        self.fleet = ScenarioFleet(scenario, self._seed, checkers)
-        self._director = Director(self.fleet, scenario.script)
-        self._checker = Checker(self.fleet, scenario.script.expectations, scenario.duration_s)
-        self._recorder = Recorder(self.fleet)
-        self._encounters = EncounterLog(self.fleet)
+        check(seed is None or 0 <= seed <= SEED_MAX,
+              f'seed is {seed}: it must be from 0 to {SEED_MAX}')
+        self.plugins = FaultyPlugins(self._seed) if script.actors.plugins else None
+        if self.plugins is not None:
+            script = replace(script, options=with_plugins(script.options, self.plugins))
+        fleet = self.fleet = ScenarioFleet(replace(scenario, script=script), self._seed,
+                                           checkers or CHECKERS[script.checks])
+        self.director = Director(fleet, script)
+        self.injector = self.director.injector
+        self.cast = Cast(script.actors, self.injector)
+        self.recovery = RecoveryCheck(self.cast, self.injector) if self.cast.clients else None
+        self._checker = Checker(fleet, script.expectations, scenario.duration_s)
+        self._recorder = Recorder(fleet)
+        self._encounters = EncounterLog(fleet)
         self._has_crashed = False
 
-    @property
-    def director(self) -> Director:
-        """Return what carries out the events."""
-        return self._director
+        self.actors: List[Actor] = [self.director.act, self.cast.act]
+        self.observers: List[Observer] = [self._encounters]
+        if self.recovery is not None:
+            self.observers.append(self.recovery)
+        if script.actors.clean_up_from_s is not None:
+            self.observers.append(
+                Ending(fleet, script.actors.clean_up_from_s, self.director.add_written))
+        if isinstance(fleet.judges, Observer):
+            self.observers.append(fleet.judges)
+
+    def every(self, period_s: float, sample: Callable[[], object]) -> None:
+        """Call a function after each step that ends at a multiple of a period."""
+        self.observers.append(Sampler(self.fleet, period_s, sample))
+
+    def step(self) -> None:
+        """Let one step pass."""
+        for act in self.actors:
+            act()
+        self.fleet.step()
+        for observer in self.observers:
+            observer.observe()
+
+    def advance(self, duration_s: float, until: Callable[[], object] = lambda: False) -> None:
+        """Let time pass, but only until a condition holds. Exceptions are not caught."""
+        end_s = self.fleet.now_s + duration_s - STEP_S / 2
+        while self.fleet.now_s < end_s and not until():
+            self.step()
 
     def finish(self, full: bool = False, progress: Optional[Progress] = None,
                until: Callable[[], bool] = lambda: False) -> Result:
@@ -64,7 +119,8 @@ class Run:
         fleet = self.fleet
         while fleet.now_s < self._scenario.duration_s - 1e-6 and self._advance(_CHECK_STEPS):
             self._checker.update()
-            if until() or not full and self._checker.is_decided:
+            is_decided = self._checker.is_decided or any(one.is_over for one in self.observers)
+            if until() or not full and is_decided:
                 break
             if fleet.steps % _SAMPLE_STEPS == 0:
                 self._recorder.sample()
@@ -74,21 +130,22 @@ class Run:
                     break
         self._recorder.sample(is_last=True)
         result = self._result()
-        fleet.plugins.close()
-        if self._director.client is not None:
-            self._director.client.log.close()
-        if fleet.cameras is not None:
-            fleet.cameras.close()
+        self.close()
         return result
 
-    def _advance(self, steps: int, acts: bool = True) -> bool:
+    def close(self) -> None:
+        """End the processes of plugins, and free the event log and the cameras."""
+        self.fleet.coordinators.plugins.close()
+        if self.director.client is not None:
+            self.director.client.log.close()
+        if self.fleet.cameras is not None:
+            self.fleet.cameras.close()
+
+    def _advance(self, steps: int) -> bool:
         """Let time pass; return False once the code under test has crashed, which is a finding."""
         with self._catching():
             for _ in range(0, steps, self.fleet.stride):
-                if acts:
-                    self._director.act()
-                self.fleet.step()
-                self._encounters.update()
+                self.step()
         return not self._has_crashed
 
     @contextmanager
@@ -109,25 +166,35 @@ class Run:
     def _result(self) -> Result:
         fleet, script = self.fleet, self._scenario.script
         time_s, checks = round(fleet.now_s, 2), self._checker.checks()
+        findings: List[str] = []
+        with self._catching():
+            for observer in self.observers:
+                findings += observer.findings()
         if fleet.finished_orders < len(fleet.history) and not self._has_crashed:
-            for order_id in fleet.history:
-                fleet.ask_about(order_id)
-            self._advance(_ANSWER_STEPS, acts=False)
+            with self._catching():
+                for order_id in fleet.history:
+                    fleet.ask_about(order_id)
+                for _ in range(0, _ANSWER_STEPS, fleet.stride):
+                    fleet.step()
+        plugin_failures = [f'{at_s:.1f} s: {text}'
+                           for at_s, text in fleet.coordinators.plugin_failures]
+        if self.plugins is not None:  # these are meant to fail, and each failure must be reported
+            findings += self.plugins.violations(len(plugin_failures))
+            plugin_failures = []
         if isinstance(fleet.judges.order, DeliveryChecker):
             fleet.judges.order.close([one.order.order_id for one in script.orders
                                       if self._state(one) == OrderState.DONE])
-        if script.check_log and self._director.client is not None and not self._has_crashed:
+        if script.check_log and self.director.client is not None and not self._has_crashed:
             with self._catching():
-                self._director.client.log.read_all(fleet.world.site)
+                self.director.client.log.read_all(fleet.world.site)
         orders = tuple(map(self._order, script.orders))
         robots = tuple(map(self._robot, fleet.robots))
         return Result(
             self._scenario, self._seed, time_s, checks,
-            (*fleet.judges.violations(), *self._encounters.violations), orders, robots,
-            tuple(self._director.log), self._director.skipped,
+            (*fleet.judges.violations(), *findings), orders, robots,
+            tuple(self.director.log), self.director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
-            tuple(f'{at_s:.1f} s: {text}' for at_s, text in fleet.plugin_failures),
-            self._encounters.result(), self._pallets(),
+            tuple(plugin_failures), self._encounters.result(), self._pallets(),
             () if fleet.judges.stock is None else tuple(fleet.judges.stock.excused()))
 
     def _pallets(self) -> Optional[Tuple[PalletResult, ...]]:

@@ -42,6 +42,12 @@ def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
             'events': events, 'duration_s': scenario['duration_s'] + 10 * len(robots)}
 
 
+def with_lidar_profiles(scenario: Document, robots: Sequence[str]) -> Document:
+    """Return a scenario without events in which some robots have such lidars, and no faults."""
+    equipped = with_lidars({**scenario, 'events': []}, robots)
+    return {**scenario, 'site': equipped['site'], 'robots': equipped['robots']}
+
+
 def _racks(versions: Sequence[Document]) -> Tuple[List[List[float]], float]:
     """
     Return racks along the lanes and zones, and the range that reaches a few from everywhere.

@@ -27,17 +27,19 @@ def with_ordinary_day(generated: Generated, asked: Optional[float]) -> Generated
     per_minute, scenario = rate_of(generated.seed, asked), dict(generated.scenario)
     if not per_minute:
         return generated
-    scenario.update(ordinary_day=per_minute, site=_with_room(scenario['site']),
+    scenario.update(ordinary_day=per_minute, site=with_room(scenario['site']),
                     world={**scenario['world'], 'day_ends_s': DAY_S},
                     duration_s=scenario['duration_s'] + DAY_S)
     # Batteries are drawn just large enough, and a charger may be cut off for the whole day.
     scenario['robot'] = {**scenario['robot'], 'battery_drive_h': round(
         scenario['robot']['battery_drive_h'] + 5.0 * DAY_S / 3600.0, 3)}
     if 'events' in scenario:
-        scenario['events'] = [{**event, 'change_site': _with_room(event['change_site'])}
+        scenario['events'] = [{**event, 'change_site': with_room(event['change_site'])}
                               if 'change_site' in event else event for event in scenario['events']]
     return replace(generated, features=(*generated.features, FEATURE), scenario=scenario)
 
 
-def _with_room(site: Document) -> Document:
-    return {**site, 'passing': {'free_m': _FREE_AT_RACKS_M if site.get('racks') else _FREE_M}}
+def with_room(site: Document) -> Document:
+    """Return a site on which robots may pass obstacles."""
+    is_lined = site.get('racks') or site.get('building')
+    return {**site, 'passing': {'free_m': _FREE_AT_RACKS_M if is_lined else _FREE_M}}

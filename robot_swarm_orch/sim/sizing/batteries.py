@@ -38,8 +38,9 @@ class Balance(NamedTuple):
 class BatteryClock:
     """Keeps the battery time of one fleet."""
 
-    def __init__(self, fleet: SizedFleet):
+    def __init__(self, sized: SizedFleet):
         """Start at the fleet's present charges."""
+        fleet, self._chargers = sized.run.fleet, len(sized.chargers)
         self._fleet, self._before, self._before_s = fleet, fleet.world.battery.copy(), fleet.now_s
         # Running totals: time, change of charge, used charge, and the numbers of a Balance.
         self._totals = [np.zeros(6)]
@@ -56,7 +57,7 @@ class BatteryClock:
         step_s = fleet.now_s - self._before_s
         rates = (battery - self._before) / step_s
         charging = {name for name, rate in zip(fleet.world.robots, rates.tolist()) if rate > 0.0}
-        is_changing = len(charging) < min(len(away), len(fleet.chargers)) or any(
+        is_changing = len(charging) < min(len(away), self._chargers) or any(
             fleet.robots[name].report.goal >= 0 for name in away if name not in charging)
         skipped_s = 0.0 if is_changing else min(wanted_s, _SKIP * HOUR_S * min(
             options.drive_hours, options.charge_hours if charging else inf))

@@ -11,9 +11,10 @@ import numpy as np
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
 from robot_swarm_orch.sim.checkers.panel import Judges
-from robot_swarm_orch.sim.cluster import ClusterOptions, COARSE_STEP_S, COARSEST_STEP_S
+from robot_swarm_orch.sim.engine.options import (
+    COARSE_STEP_S, COARSEST_STEP_S, FleetOptions, VehicleSetup)
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.sizing.study import Study, usable
-from robot_swarm_orch.sim.third_party_vehicles import MixedCluster
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.model import robot_ids
@@ -54,10 +55,8 @@ class _NoChecks(Judges):
         """Check nothing."""
 
 
-class SizedFleet(MixedCluster):
-    """A fleet without orders; `chargers` are the nodes of those that it may use."""
-
-    decision_clock = perf_counter
+class SizedFleet:
+    """The `run` of a fleet without orders; `chargers` are the nodes of those that it may use."""
 
     def __init__(self, study: Study, robots: int, adds_chargers: bool = True):
         """Place the robots; adds_chargers: turn parking places into the chargers that it lacks."""
@@ -70,18 +69,18 @@ class SizedFleet(MixedCluster):
         first = self.chargers[:round(charging)]
         nodes = list(dict.fromkeys([*first, *(node for _, node in site.place_robots(robots))]))
         self._leader: Optional[Leader] = None
-        vehicles = study.vehicles(robots)
-        super().__init__(site, robots, settings.seed, _options(study, site, vehicles),
-                         judges=_NoChecks, leader=self._lead, bought=vehicles,
-                         placement=list(zip(robot_ids(robots), nodes)))
+        self.run = measured_run(site, robots, settings.seed,
+                                _options(study, site, study.vehicles(robots)), checkers=_NoChecks,
+                                leader=self._lead, placement=list(zip(robot_ids(robots), nodes)))
+        battery = self.run.fleet.world.battery
         low, high = CoordinatorConfig.charge_below, CoordinatorConfig.charge_enough
         fed = min(robots, round(len(self.chargers) * robots / charging))  # the others will wait
-        self.world.battery[:] = 0.5 * (low + CoordinatorConfig.battery_reserve)
-        self.world.battery[:fed] = np.concatenate([  # spread evenly over the charging cycle
+        battery[:] = 0.5 * (low + CoordinatorConfig.battery_reserve)
+        battery[:fed] = np.concatenate([  # spread evenly over the charging cycle
             low + (high - low) * (np.arange(count) + 0.5) / count
             for count in (len(first), fed - len(first))])
-        self.world.battery[[index for index in range(len(first), robots)
-                            if nodes[index] in self.chargers]] = high
+        battery[[index for index in range(len(first), robots)
+                 if nodes[index] in self.chargers]] = high
 
     def _lead(self, *args: Any, **more: Any) -> Leader:
         self._leader = _SparingLeader(*args, **more)
@@ -105,7 +104,7 @@ def _with_chargers(study: Study, count: int) -> Site:
         for name, place in drawing['places'].items()}})
 
 
-def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
+def _options(study: Study, site: Site, vehicles: List[str]) -> FleetOptions:
     settings = study.settings
     robot = RobotConfig(
         speed_mps=settings.speed_mps, acceleration_mps2=settings.acceleration_mps2,
@@ -115,9 +114,10 @@ def _options(study: Study, site: Site, vehicles: List[str]) -> ClusterOptions:
     vehicle = study.factsheet.limit(robot)
     coordinator = CoordinatorConfig(voters=('c1',), lease_period_s=robot.tick_s,
                                     allocation_period_s=_ALLOCATION_PERIOD_S)
-    return ClusterOptions(
+    return FleetOptions(
         robot=robot, own=dict.fromkeys(vehicles, vehicle), orders=False,
-        scans=bool(settings.ordinary_day),
+        scans=bool(settings.ordinary_day), vehicles=VehicleSetup(tuple(vehicles)),
+        decision_clock=perf_counter,  # cheaper than CPU time, and not looked at
         step_s=COARSE_STEP_S if vehicles else COARSEST_STEP_S, rest_skips=_REST_SKIPS,
         coordinator=replace(coordinator, robot_silent_s=(
             coordinator.robot_silent_s + robot.speed_mps / vehicle.brake_mps2)),

@@ -22,7 +22,7 @@ from robot_swarm_orch.domain.operator_commands import SlotWord
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.site_trial import bottleneck_of
 from robot_swarm_orch.sim.sizing.batteries import Balance, BatteryClock
 from robot_swarm_orch.sim.sizing.demand import HOUR_S, Trip
@@ -84,7 +84,7 @@ class Measurement:
 class _Customer(Client):
     """Submits a study's orders, and records when each was released, assigned and completed."""
 
-    def __init__(self, cluster: Cluster, study: Study, run: Run):
+    def __init__(self, cluster: SimFleet, study: Study, run: Run):
         seed, self._cluster = study.settings.seed, cluster
         self._backlog = 0 if run.kind == PACED else max(10, run.robots // 4)
         self._trips = study.demand.trips(seed)
@@ -165,8 +165,9 @@ class _Observer:
 
     def __init__(self, study: Study, run: Run):
         self._run, self._settings = run, study.settings
-        self._cluster = SizedFleet(study, run.robots, run.kind != SCARCE)
-        self._batteries = BatteryClock(self._cluster)
+        self._sized = SizedFleet(study, run.robots, run.kind != SCARCE)
+        self._cluster = self._sized.run.fleet
+        self._batteries = BatteryClock(self._sized)
         self._customer = self._cluster.client = _Customer(self._cluster, study, run)
         # At first all robots start together, and the allocator finds the nearest orders.
         self._warm_up = 0 if run.kind == PACED else run.robots + (0 if study.settings.quick else 4)
@@ -181,7 +182,7 @@ class _Observer:
         patience_s = (_STALL_S * max(1.0, RobotConfig.speed_mps / settings.speed_mps)
                       + settings.pick_s + settings.drop_s)
         while cluster.now_s - self._progress_s < patience_s:
-            cluster.run(_SAMPLE_S)
+            self._sized.run.advance(_SAMPLE_S)
             if cluster.judges.failures:
                 raise ConfigError(f'the simulation failed: {cluster.judges.failures[0]}')
             self._sample()
@@ -192,8 +193,8 @@ class _Observer:
         return self._result(True)
 
     def _sample(self) -> None:
-        cluster, customer, now_s = self._cluster, self._customer, self._cluster.now_s
-        away = cluster.away()
+        customer, now_s = self._customer, self._cluster.now_s
+        away = self._sized.away()
         if self._done < self._warm_up:
             customer.completions.update({name: [now_s] for name in away})
         elif self._from_s == inf:

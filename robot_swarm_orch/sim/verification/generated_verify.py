@@ -5,10 +5,9 @@
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from shlex import quote
 import sys
 from time import perf_counter
-from typing import List, Optional, TextIO
+from typing import Callable, List, Optional, TextIO
 
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
@@ -20,13 +19,15 @@ from robot_swarm_orch.sim.sites.storage import has_storage, STORAGE
 from robot_swarm_orch.sim.verification.breakdown_trial import run_breakdown_seed
 from robot_swarm_orch.sim.verification.combination_trial import coverage_table, run_combination
 from robot_swarm_orch.sim.verification.generated_trial import run_seed, SeedOutcome
+from robot_swarm_orch.sim.verification.random_operator.surroundings import (
+    SURROUNDINGS, surroundings_of)
 from robot_swarm_orch.sim.verification.random_operator.trial import (
     requests_table, run_operator_seed)
+from robot_swarm_orch.sim.verification.saving import save_scenario
 from robot_swarm_orch.sim.verification.seed_records import (
-    append_records, counts_table, read_records, SeedRecord, summary_table)
+    append_records, counts_table, figure_lines, read_records, SeedRecord, summary_table)
 from robot_swarm_orch.sim.verification.storage_counts import storage_table
 from robot_swarm_orch.sim.verification.verify import shared_out
-from robot_swarm_orch.util.atomic_files import write_whole
 
 _PROGRESS_PERIOD_S = 10.0
 
@@ -63,14 +64,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(f'{len(records)} of {len(seeds)} seeds are already in {options.results}')
     left = sorted(set(seeds) - {record.seed for record in records})
     started_s = shown_s = perf_counter()
-    run = (partial(run_combination, relays=options.relays, ordinary_day=options.ordinary_day,
-                   storage=options.storage) if options.combinations
-           else partial(run_operator_seed, shrink_runs=options.shrink_runs,
-                        storage=options.storage) if options.operator
-           else partial(run_breakdown_seed, family=options.family) if options.breakdowns
-           else partial(run_seed, family=options.family, full_solo=options.full_solo,
-                        ordinary_day=options.ordinary_day))
-    for outcome in shared_out(run, left, options.workers, options.ray) if left else ():
+    for outcome in shared_out(_mode(options), left, options.workers, options.ray) if left else ():
         if options.breakdowns and options.seeds == 1:
             show(outcome.explanation)
         if outcome.record.failure:
@@ -89,12 +83,26 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
                 'guarantee,') * (not options.combinations and not options.operator)
     if options.combinations:
         show(*coverage_table(records), sep='\n')
-    for line in storage_table(records):
+    for line in (*storage_table(records), *figure_lines(records)):
         show(line)
     show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
-         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
+         + (f'{len(failed)} FAILED: {failed}' if failed else
+            'no new failure' if any(one.known_failure for one in records) else 'all passed'))
     return 1 if failed else 0
+
+
+def _mode(options: SitesOptions) -> Callable[[int], SeedOutcome]:
+    """Return the function that generates and runs a seed."""
+    runs, day = options.shrink_runs, options.ordinary_day
+    if options.combinations or options.operator:
+        return partial(run_combination if options.combinations else run_operator_seed,
+                       relays=options.relays, ordinary_day=day, storage=options.storage,
+                       shrink_runs=runs)
+    if options.breakdowns:
+        return partial(run_breakdown_seed, family=options.family, shrink_runs=runs)
+    return partial(run_seed, family=options.family, full_solo=options.full_solo, ordinary_day=day,
+                   shrink_runs=runs)
 
 
 def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
@@ -103,23 +111,31 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
         return []
     records = read_records(options.results)
     append_records(options.results, [])  # fails now rather than after the first seed
-    return list({one.seed: one for one in records if one.seed in seeds
-                 and bool(one.counts) == options.breakdowns
-                 and (one.covered is not None) == options.combinations
-                 and (one.requests is not None) == options.operator
-                 and (options.breakdowns or options.operator
-                      or (DAY in one.features) == bool(rate_of(one.seed, options.ordinary_day)))
-                 and (STORAGE in one.features) == ((options.combinations or options.operator)
-                                                   and has_storage(one.seed, options.storage))
-                 and (set(one.features) - {DAY, STORAGE}
-                      == set(features_of(one.seed, options.relays))
-                      if options.combinations
-                      else one.family == family_of(one.seed, options.family))
-                 }.values())
+    return list({one.seed: one for one in records
+                 if one.seed in seeds and _is_of(one, options)}.values())
+
+
+def _is_of(record: SeedRecord, options: SitesOptions) -> bool:
+    """Return whether these options give a seed the scenario that its record is of."""
+    seed, features = record.seed, set(record.features)
+    mode = bool(record.counts), record.covered is not None, record.requests is not None
+    if mode != (options.breakdowns, options.combinations, options.operator):
+        return False
+    may_store = options.combinations or options.operator
+    if (STORAGE in features) != (may_store and has_storage(seed, options.storage)):
+        return False
+    if options.operator:
+        return features.intersection(SURROUNDINGS) == set(
+            surroundings_of(seed, options.relays, options.ordinary_day))
+    if not options.breakdowns and (DAY in features) != bool(rate_of(seed, options.ordinary_day)):
+        return False
+    if options.combinations:
+        return features - {DAY, STORAGE} == set(features_of(seed, options.relays))
+    return record.family == family_of(seed, options.family)
 
 
 def _failed(records: List[SeedRecord]) -> List[int]:
-    return sorted(record.seed for record in records if record.failure)
+    return sorted(record.seed for record in records if record.has_failed)
 
 
 def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
@@ -130,19 +146,16 @@ def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
     prefix = ('breakdowns_' * options.breakdowns + 'combinations_' * options.combinations
               + 'operator_' * options.operator)
     path = options.failures / f'{prefix}{record.family}_{record.seed}.yaml'
-    try:
-        options.failures.mkdir(parents=True, exist_ok=True)
-        write_whole(path, outcome.scenario_yaml.encode())
-        if options.breakdowns:
-            write_whole(path.with_suffix('.txt'),
-                        f'{outcome.explanation}\n{record.failure}\n'.encode())
-        replay = f'replay: swarm simulate {quote(str(path))}'
-    except OSError as error:
-        replay = (f'cannot save {path} ({error.strerror}): run the seed again with another '
-                  'folder in --failures')
+    files = dict(outcome.files)
+    if options.breakdowns:
+        files[f'{path.stem}.txt'] = f'{outcome.explanation}\n{record.failure}\n'.encode()
+    replay = save_scenario(path, outcome.scenario_yaml, files)
+    if record.known_failure:
+        return f'seed {record.seed} has a known failure at {record.failure} ({replay})'
     if options.breakdowns:
         return f'seed {record.seed} FAILED at {record.failure} ({replay})'
-    features = () if options.operator else (*record.features, *['faults'] * record.has_faults)
+    features = ([one for one in record.features if one in (*SURROUNDINGS, STORAGE)]
+                if options.operator else [*record.features, *['faults'] * record.has_faults])
     traits = (record.family, f'{record.robots} robots', *features,
               f'commit {commit() or "unknown"}')
     return '\n  '.join((f'seed {record.seed} FAILED ({", ".join(traits)})',

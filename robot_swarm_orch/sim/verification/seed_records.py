@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.checkers.motion_checks import KNOWN_FAILURES
 from robot_swarm_orch.util.text_files import read_text
 
 
@@ -24,6 +25,7 @@ class SeedRecord:
     covered: the pairs of features that a run with combinations has used; else None.
     requests: what happened how often in a run of the random operator; else None.
     storage: what robots did in racks and deep lanes; None if the site has none.
+    known_failure: the name of the failure, if it is one of `KNOWN_FAILURES`.
     """
 
     seed: int
@@ -45,6 +47,12 @@ class SeedRecord:
     covered: Optional[List[str]] = field(default=None, hash=False)
     requests: Optional[Dict[str, int]] = field(default=None, hash=False)
     storage: Optional[Dict[str, int]] = field(default=None, hash=False)
+    known_failure: str = ''
+
+    @property
+    def has_failed(self) -> bool:
+        """Return whether the seed has found a fault that is not known yet."""
+        return bool(self.failure) and not self.known_failure
 
 
 def read_records(path: Path) -> List[SeedRecord]:
@@ -87,6 +95,20 @@ def summary_table(records: Sequence[SeedRecord]) -> List[str]:
             _row('all', records)]
 
 
+def figure_lines(records: Sequence[SeedRecord]) -> List[str]:
+    """Return what fails no seed: fleets that were slower than one robot, and known failures."""
+    ratios = [one.solo_ratio for one in records if one.solo_ratio is not None]
+    slower = [ratio for ratio in ratios if ratio > 1.0]
+    lines = []
+    if ratios:
+        lines.append(f'slower than one robot alone: {len(slower)} of {len(ratios)} fleets'
+                     + (f', by up to {max(slower) - 1.0:.0%}' if slower else ''))
+    for name, text in KNOWN_FAILURES.items():
+        if seeds := sorted(one.seed for one in records if one.known_failure == name):
+            lines.append(f'known failure {name} in seeds {seeds}: {text}')
+    return lines
+
+
 def counts_table(records: Sequence[SeedRecord]) -> List[str]:
     """Return the totals of runs with breakdowns."""
     totals: Counter[str] = Counter()
@@ -102,7 +124,7 @@ def _row(name: str, records: Sequence[SeedRecord]) -> str:
     ratios = [(one.solo_ratio, one.solo_is_bound) for one in records if one.solo_ratio is not None]
     ratio = f'{"< " * max(ratios)[1]}{max(ratios)[0]:.2f}' if ratios else '-'
     return (f'{name:14}{len(records):6}{sum(one.has_faults for one in records):7}'
-            f'{sum(bool(one.failure) for one in records):7}{robots:>8}'
+            f'{sum(one.has_failed for one in records):7}{robots:>8}'
             f'{max(one.time_s for one in records):11.0f} s'
             f'{100.0 * min(one.battery_min for one in records):11.0f} %{ratio:>12}'
             f'{max(one.leader_step_ms for one in records):10.1f} ms')

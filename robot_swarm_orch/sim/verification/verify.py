@@ -3,15 +3,15 @@
 """
 `swarm verify`: many seeds of a fleet under faults, on several processes, with a summary.
 
-A seed that fails is printed with the faults that it met, the commit, and the command that replays
-it. `docs/concepts/verification.md` says what is simulated, what is judged, and what this cannot
-show.
+A seed that fails is printed with its faults and the commit, and saved as a short scenario.
+`docs/concepts/verification.md` says what is simulated and checked, and what this cannot show.
 """
 
 from collections import Counter
 from dataclasses import dataclass, fields
 import multiprocessing
 import os
+from pathlib import Path
 from statistics import median
 import sys
 from textwrap import fill
@@ -21,8 +21,10 @@ from typing import Optional
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.checkers.feature_counts import FEATURES
-from robot_swarm_orch.sim.verification.console import COMMANDS
-from robot_swarm_orch.sim.verification.faults import FaultOptions, KINDS
+from robot_swarm_orch.sim.injection.console import COMMANDS
+from robot_swarm_orch.sim.verification import features
+from robot_swarm_orch.sim.verification.profiles import FaultOptions, KINDS
+from robot_swarm_orch.sim.verification.saving import FAILURES, save_scenario
 from robot_swarm_orch.sim.verification.trial import Outcome, run_trial, summary_fields, Trial
 from robot_swarm_orch.util import ray_pool
 from robot_swarm_orch.util.yaml_files import read_yaml
@@ -43,6 +45,8 @@ class VerifyOptions:
     faults_file: str = ''
     ray: str = ''  # cluster whose processes share the seeds; empty: this machine
     ordinary_day: float = 0.0
+    failures: Path = FAILURES
+    shrink_runs: int = 0
 
 
 def read_faults(path: str, profile: str) -> FaultOptions:
@@ -81,14 +85,17 @@ def run_verify(options: VerifyOptions, out=None) -> int:
     """Run the seeds, print what came of them; return 0 if all passed, else 1."""
     out = out or sys.stdout
     faults = read_faults(options.faults_file, options.profile)
-    trials = [Trial(seed, options.robots, faults, options.ordinary_day)
+    trials = [Trial(seed, options.robots, faults, options.ordinary_day, options.shrink_runs)
               for seed in range(options.first_seed, options.first_seed + options.seeds)]
     started, outcomes, failed = perf_counter(), [], 0
     for outcome in shared_out(run_trial, trials, options.workers, options.ray):
         outcomes.append(outcome)
         if outcome.violations:
             failed += 1
-            print(failure_text(outcome, options), file=out, flush=True)
+            replay = save_scenario(options.failures / f'{outcome.profile}_{outcome.seed}.yaml',
+                                   outcome.scenario_yaml)
+            print(failure_text(outcome, options), f'  {outcome.shrinking}', f'  {replay}',
+                  sep='\n', file=out, flush=True)
         elif options.seeds == 1:
             print(*outcome.log, sep='\n', file=out)
         if len(outcomes) % _PROGRESS_EVERY == 0:
@@ -121,7 +128,7 @@ def failure_text(outcome: Outcome, options: VerifyOptions,
     if len(outcome.violations) > 10:
         lines.append(f'  and {len(outcome.violations) - 10} more')
     lines += ['  faults:', *(f'    {line}' for line in outcome.log[-40:]),
-              f'  replay: {replay_command(outcome.seed, options)}']
+              f'  the whole seed: {replay_command(outcome.seed, options)}']
     return '\n'.join(lines)
 
 
@@ -135,6 +142,15 @@ def _counts_text(outcomes) -> list:
                 ('faults', [f'{kind}={faults[kind]}' for kind in sorted(KINDS)]),
                 ('operator commands (accepted/rejected)',
                  [f'{name}={accepted[name]}/{rejected[name]}' for name in COMMANDS]))]
+
+
+def _features_text(outcomes) -> list:
+    """Return in how many seeds each feature was present, and which ones other modes have."""
+    seeds = Counter(name for outcome in outcomes for name in outcome.scenario_features)
+    return [fill('seeds with: ' + '; '.join(f'{name}={seeds[name]}' for name in features.FEATURES),
+                 99, subsequent_indent='  ').replace('=', ' '),
+            'not exercised in this mode:',
+            *(f'  {names} (see {flag})' for flag, names in features.ELSEWHERE.items())]
 
 
 def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
@@ -155,7 +171,7 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
             f'{label} {sum(outcome.features.get(name, 0) for outcome in outcomes)}'
             for name, label in FEATURES.items())
         + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
-        *_counts_text(outcomes),
+        *_features_text(outcomes), *_counts_text(outcomes),
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '
         f'{wall_s:.0f} s on {options.workers} '

@@ -4,7 +4,8 @@
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.sim.checkers.checks import OverlapJudge
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.hardware.obstacles import parse_obstacle
 from robot_swarm_orch.sim.network import NetworkOptions
@@ -14,7 +15,7 @@ PITCH_M = 1.75
 NEAREST_M = 1.62  # the clearance of 1.7 m, less what a base may overshoot and stray
 
 
-class Fleet(Cluster):
+class Fleet(SimFleet):
     """Robots on a grid of cells; `ways` says for each where it starts, and where it goes."""
 
     def __init__(self, cells, ways, network=NetworkOptions(), seed=1, box='', edges=(),
@@ -29,7 +30,7 @@ class Fleet(Cluster):
         nodes = {f'r{number}': [site.node_names.index(names[cell]) for cell in way]
                  for number, way in enumerate(ways)}
         self.errands = Errands({name: iter(way[1:]) for name, way in nodes.items()})
-        super().__init__(site, len(ways), seed, ClusterOptions(
+        super().__init__(site, len(ways), seed, FleetOptions(
             robot=RobotConfig(scan_required=False, **robot), network=network, orders=False,
             coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=0),
             scans=bool(box)),

@@ -10,7 +10,8 @@ from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.parking import places_to_park
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -64,7 +65,7 @@ def test_an_area_never_holds_more_robots_than_it_takes_and_all_get_on(seed):
     goals = {f'r{index}': iter([rng.choice((sorted(inside), outside)[turn % 2])
                                 for turn in range(100)]) for index in range(6)}
     errands = Errands(goals)
-    cluster = Cluster(site, 6, seed, ClusterOptions(
+    cluster = SimFleet(site, 6, seed, FleetOptions(
         robot=RobotConfig(scan_required=False), coordinator=CoordinatorConfig(voters=('c1',)),
         network=BAD, coordinator_network=NetworkOptions(), orders=False, scans=False),
         leader=errands.lead, placement=[(f'r{index}', node) for index, node in enumerate(starts)])

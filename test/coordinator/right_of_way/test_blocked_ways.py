@@ -6,7 +6,8 @@ from itertools import cycle
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -35,8 +36,8 @@ class Aisle:
         self.site = ladder()
         left, right = self.node('0,0'), self.node('4,0')
         self.errands = Errands({'A': cycle([right, left]), 'B': cycle([left, right])})
-        self.cluster = Cluster(
-            self.site, 2, 1, ClusterOptions(
+        self.cluster = SimFleet(
+            self.site, 2, 1, FleetOptions(
                 robot=RobotConfig(scan_required=False),
                 coordinator=CoordinatorConfig(voters=('c1',)), network=network,
                 coordinator_network=NetworkOptions(), orders=False, scans=False),

@@ -9,7 +9,8 @@ from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.oncoming import Oncoming
 from robot_swarm_orch.coordinator.right_of_way.progress_watch import ProgressWatch
 from robot_swarm_orch.coordinator.right_of_way.running_plan import RunningPlan
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.site import load_site
@@ -131,7 +132,7 @@ def test_robots_on_their_way_into_and_out_of_a_free_zone_pass_in_its_only_corrid
                    'spare': ['parking', 'hall', 18, -2]}})
     node = site.node_named
     errands = Errands({'r1': iter([node('pad')]), 'r2': iter([node('west')])})
-    cluster = Cluster(site, 2, 1, ClusterOptions(
+    cluster = SimFleet(site, 2, 1, FleetOptions(
         coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=0), orders=False,
         step_s=0.05),
         leader=errands.lead, placement=[('r1', node('n4')), ('r2', node('n5'))])

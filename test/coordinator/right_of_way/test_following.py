@@ -159,7 +159,7 @@ def test_a_new_leader_knows_who_has_moved_up():
 
 @pytest.mark.tier('commit')
 def test_no_heir_is_named_while_a_coordinator_could_not_read_that(monkeypatch):
-    monkeypatch.setattr('robot_swarm_orch.sim.cluster.GROUP_ID', 0)
+    monkeypatch.setattr('robot_swarm_orch.sim.engine.coordinators.GROUP_ID', 0)
     fleet = convoy(2, 8)
     fleet.until(lambda: fleet.keeper.heirs or len(fleet.errands.reached) == 2)
     assert not fleet.keeper.heirs

@@ -18,7 +18,8 @@ import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.making_way import MakingWay
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -65,8 +66,8 @@ def read_scenario(path):
 
 def fleet(site, errands, placement, network, seed, scheduled=0):
     """Return robots that run errands under one coordinator."""
-    return Cluster(
-        site, len(placement), seed, ClusterOptions(
+    return SimFleet(
+        site, len(placement), seed, FleetOptions(
             robot=RobotConfig(scan_required=False),
             coordinator=CoordinatorConfig(voters=('c1',), robot_silent_s=3.0,
                                           schedule_robots_max=scheduled),

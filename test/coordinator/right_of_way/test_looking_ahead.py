@@ -36,7 +36,7 @@ def node(fleet, x, y):
 
 def views_of(fleet):
     views = []
-    fleet.overhear = lambda _, outputs: outputs.view and views.append(outputs.view)
+    fleet.listeners.append(lambda _, outputs: outputs.view and views.append(outputs.view))
     return views
 
 

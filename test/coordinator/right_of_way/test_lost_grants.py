@@ -7,7 +7,8 @@ from itertools import cycle, pairwise
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.reports import ReportBook
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -20,12 +21,13 @@ LANE = load_site({'nodes': {f'n{i}': [2 * i, 0] for i in range(30)},
 
 def share_of_copies(loss_ratio):
     """Return the share of grants that follow the one before within half a traffic period."""
-    cluster = Cluster(LANE, 1, 1, ClusterOptions(
+    cluster = SimFleet(LANE, 1, 1, FleetOptions(
         robot=RobotConfig(scan_required=False), coordinator=CoordinatorConfig(voters=('c1',)),
         network=NetworkOptions(loss_ratio=loss_ratio), orders=False, scans=False),
         leader=Errands({'r': cycle([29, 0])}).lead, placement=[('r', 0)])
     sent_s = []
-    cluster.overhear = lambda _, outputs: sent_s.extend(cluster.now_s for _ in outputs.grants)
+    cluster.listeners.append(
+        lambda _, outputs: sent_s.extend(cluster.now_s for _ in outputs.grants))
     cluster.run(3.0)
     sent_s.clear()
     cluster.run(25.0)

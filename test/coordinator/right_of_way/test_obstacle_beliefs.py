@@ -35,7 +35,7 @@ def announce(trial, what, lane=('b4', 'b5'), position=MIDDLE):
     start, end = map(fleet.world.site.node_names.index, lane)
     trial.until(1.0)
     for name in (*fleet.robots, *fleet.hosts):
-        fleet._tell_news(name, FloorNews('gone', 1, (
+        fleet.delivery.deliver(name, 'news', FloorNews('gone', 1, (
             Sighting(end, what, 0.0, start, 600.0, position=position),)))
 
 

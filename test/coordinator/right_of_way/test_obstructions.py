@@ -5,7 +5,8 @@
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.domain.operator_commands import Pause, Takeover
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop
@@ -22,7 +23,7 @@ def with_and_without_a_schedule(request, monkeypatch):
     monkeypatch.setattr(Floor, 'scheduled', request.param)
 
 
-class Floor(Cluster):
+class Floor(SimFleet):
     """Robots that start at some nodes; those named x... fail before the others set out."""
 
     scheduled = 0
@@ -34,7 +35,7 @@ class Floor(Cluster):
                  for edge in edges for name in edge[:2]}
         site = load_site({'nodes': {**nodes, **(moved or {})}, 'edges': edges, **site_keys})
         self.errands, self.entered = Errands({name: iter(()) for name in starts}), set()
-        super().__init__(site, len(starts), 1, ClusterOptions(
+        super().__init__(site, len(starts), 1, FleetOptions(
             robot=RobotConfig(scan_required=False), orders=False, scans=False, step_s=0.05,
             coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=self.scheduled)),
             leader=self.errands.lead,
@@ -123,7 +124,7 @@ def test_nobody_waits_for_a_dead_robot_that_had_the_same_goal():
 def test_a_fleet_that_is_paused_as_a_whole_obstructs_nothing():
     floor = Floor({'r': 'a0', 's': 'a4'}, [SHORT, LONG])
     views = []
-    floor.overhear = lambda _, outputs: views.append(outputs.view)
+    floor.listeners.append(lambda _, outputs: views.append(outputs.view))
     floor.operate(Pause())
     floor.run(6.0)
     assert {view.obstructed for view in views if view} == {()}

@@ -6,7 +6,8 @@ from itertools import cycle
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Pause
@@ -35,8 +36,8 @@ class Ring:
         self.site = ring()
         nodes = [self.site.node_names.index(f'n{number}') for number in range(COUNT)]
         errands = Errands({'A': cycle([nodes[9], nodes[3]]), 'B': cycle([nodes[3], nodes[9]])})
-        self.cluster = Cluster(
-            self.site, 2, 1, ClusterOptions(
+        self.cluster = SimFleet(
+            self.site, 2, 1, FleetOptions(
                 robot=RobotConfig(scan_required=False, speed_mps=0.8),
                 coordinator=CoordinatorConfig(voters=('c1',)), orders=False, scans=False),
             leader=errands.lead, placement=[('A', nodes[0]), ('B', nodes[6])])

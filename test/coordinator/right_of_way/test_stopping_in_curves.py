@@ -4,7 +4,8 @@
 
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.site import load_site
@@ -49,7 +50,7 @@ def test_pose_noise_does_not_strand_a_robot_that_lost_its_lease_in_a_junction(st
                   'g': [6, 0], 'w': [-2, 0], 'n': [0, 2]},
         'edges': [list(ends) for ends in ('ab', 'bx', 'xe', 'ef', 'fg', 'wx', 'xn')]})
     node = site.node_names.index
-    fleet = Cluster(site, 1, 1, ClusterOptions(
+    fleet = SimFleet(site, 1, 1, FleetOptions(
         robot=RobotConfig(scan_required=False), orders=False, scans=False, step_s=0.05,
         coordinator=CoordinatorConfig(voters=('c1',), schedule_robots_max=0)),
         leader=Errands({'r0': iter([node('g')])}).lead, placement=[('r0', node('a'))])

@@ -7,7 +7,8 @@ import random
 import pytest
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.next_units import NextUnits
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.site import load_site
@@ -39,7 +40,7 @@ def test_what_is_remembered_of_a_robot_is_what_would_be_found_anew(monkeypatch):
     starts = rng.sample(range(site.real_count), 6)
     errands = Errands({f'r{number}': iter([rng.randrange(site.real_count) for _ in range(50)])
                        for number in range(6)})
-    cluster = Cluster(site, 6, 1, ClusterOptions(
+    cluster = SimFleet(site, 6, 1, FleetOptions(
         robot=RobotConfig(scan_required=False), coordinator=CoordinatorConfig(voters=('c1',)),
         network=NetworkOptions(delay_s_min=0.1, loss_ratio=0.3), orders=False, scans=False),
         leader=errands.lead, placement=[(f'r{n}', node) for n, node in enumerate(starts)])

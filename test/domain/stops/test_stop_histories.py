@@ -14,10 +14,10 @@ import pytest
 from robot_swarm_orch.domain.stops import stop_set
 from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.edge.journal import MemoryJournal
+from robot_swarm_orch.sim.actors.stop_operators import StopOperators
 from robot_swarm_orch.sim.checkers.stop_checks import StopChecker
 from robot_swarm_orch.sim.network import Network, NetworkOptions
 from robot_swarm_orch.sim.stop_topics import KINDS, StopTopics
-from robot_swarm_orch.sim.verification.stop_operators import StopOperators
 
 pytestmark = pytest.mark.tier('commit')
 

@@ -10,8 +10,8 @@ from robot_swarm_orch.domain.stops.relay import PERIOD_S, relayed, StopAnnouncer
 from robot_swarm_orch.domain.stops.stop_latch import StopLatch
 from robot_swarm_orch.domain.stops.stop_set import stop_id, StopSet
 from robot_swarm_orch.edge.journal import FileJournal, Latch
-from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.verification.faults import FaultOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.verification.profiles import FaultOptions
 from robot_swarm_orch.sim.verification.trial import run_trial, Trial
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop, Reason
@@ -23,7 +23,7 @@ RELEASE = EmergencyStop('admin', 1, False, ends=(stop_id(STOP),), is_fleet=True)
 
 @pytest.fixture
 def cluster():
-    made = Cluster(SITE, 3, seed=8)
+    made = SimFleet(SITE, 3, seed=8)
     made.run(20.0, until=lambda: abs(made.world.v).min() > 0.3)
     yield made
     assert made.judges.violations() == []

@@ -12,7 +12,8 @@ from robot_swarm_orch.edge.free_zones.company import Company
 from robot_swarm_orch.edge.free_zones.fence import Fence
 from robot_swarm_orch.edge.free_zones.free_floor import way_round
 from robot_swarm_orch.sim.checkers.checks import InsideJudge
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.site import load_site
@@ -29,7 +30,7 @@ def fleet(count, seed, loss=0.0, at=(), orders=False, scans=False):
     names = list(at) + [f'park_{number + 1}' for number in range(count - len(at))]
     placement = [(f'r{number + 1:03d}', SITE.places[name].node)
                  for number, name in enumerate(names)]
-    return Cluster(SITE, count, seed, ClusterOptions(
+    return SimFleet(SITE, count, seed, FleetOptions(
         robot=RobotConfig(scan_required=scans), scans=scans,
         network=NetworkOptions(delay_s_mean=0.02, loss_ratio=loss),
         coordinator_network=NetworkOptions(delay_s_mean=0.002), orders=True,

@@ -9,7 +9,7 @@ import pytest
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.benchmarks.catalog import DayOptions
 from robot_swarm_orch.evaluation.benchmarks.driving.day import build_report
-from robot_swarm_orch.evaluation.benchmarks.driving.day_run import DayRun, fleet_of, scenario_of
+from robot_swarm_orch.evaluation.benchmarks.driving.day_run import DayRun, scenario_of, start
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -52,7 +52,7 @@ def test_the_fleet_has_circles_polygons_plugins_and_vehicles():
 
 @pytest.mark.parametrize('variant', ['passing_reference', 'narrow_reference'])
 def test_the_reference_knows_an_unseen_obstacle_and_its_end_at_once(variant):
-    fleet = fleet_of(replace(RUN, variant=variant, robots=1))
+    fleet = start(replace(RUN, variant=variant, robots=1)).fleet
     day = fleet.world.day
     fleet.run(60.0, lambda: any(one.visit.kind == 'forklift' for one in day.standing))
     forklift, = (one for one in day.standing if one.visit.kind == 'forklift')

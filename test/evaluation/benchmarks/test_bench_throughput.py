@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.benchmarks.catalog import ThroughputOptions
 from robot_swarm_orch.evaluation.benchmarks.driving import throughput
 from robot_swarm_orch.evaluation.benchmarks.driving.throughput_run import (
@@ -106,11 +107,15 @@ def test_the_congestion_free_bound_begins_with_the_nearest_order(start):
         pytest.approx(10 + drive_alone(Planner(site, RobotConfig()), start, yaw_rad, 3)[0])]
 
 
-def test_a_checkout_finds_the_benchmark_modules_that_it_lacks(tmp_path):
-    (tmp_path / 'robot_swarm_orch' / 'benchmarks').mkdir(parents=True)
-    for package in ('robot_swarm_orch', 'robot_swarm_orch/evaluation/benchmarks'):
-        (tmp_path / package / '__init__.py').touch()
-    assert in_checkout(str(tmp_path), quantile, list(range(1, 100_001)), 0.5) == 50_000
+@pytest.mark.parametrize('home', ['benchmarks', 'evaluation/benchmarks'])
+def test_a_checkout_runs_its_own_version_of_a_benchmark(tmp_path, home):
+    package = tmp_path / 'robot_swarm_orch'
+    (package / home).mkdir(parents=True)
+    (package / '__init__.py').touch()
+    with pytest.raises(ConfigError, match='release 0.3.0 or later'):
+        in_checkout(str(tmp_path), quantile, [1], 0.5)
+    (package / home / 'figures.py').write_text('def quantile(values, share): return len(values)')
+    assert in_checkout(str(tmp_path), quantile, list(range(100_000)), 0.5) == 100_000
 
 
 @pytest.mark.tier('rotation')

@@ -117,6 +117,7 @@ def of_seed(seed, ratio, **more):
             'goals_per_hour': 1000.0 * ratio, 'ghost_goals_per_hour': 1000.0, 'ghost_ratio': ratio,
             'contacts': 0, 'violations': [], 'longest_wait_s': 5.0 + seed, 'robots_stuck': 0,
             'safe_stops_per_robot_hour': 2.0 * seed, 'leader_traffic_share': 0.01,
+            'planner_share': 0.1,
             'decision_s': {'p50': 0.001 * seed, 'count': 600}, 'robot_seconds': 100.0,
             'wall_s': 1.0, 'broken': [], **more}
 

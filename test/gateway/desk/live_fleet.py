@@ -18,7 +18,7 @@ from robot_swarm_orch.gateway.server import WebServer
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.network.client.desk import Desk
 from robot_swarm_orch.network.client.simulation import is_paused
-from robot_swarm_orch.sim.cluster import COARSE_STEP_S
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S
 from robot_swarm_orch.site import load_site
 from virtual_fleet import QUESTIONS, read, VirtualFleet
 

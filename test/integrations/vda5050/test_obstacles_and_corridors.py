@@ -138,7 +138,7 @@ def test_a_vehicle_that_ignores_the_cancellation_keeps_its_base_reserved():
     ids=['circle', 'lossy', 'polygon'])
 def test_a_vehicle_passes_a_carton_in_a_corridor_that_the_schema_accepts(loss, keys):
     trip = Trip(hall(0, passing={'free_m': 2.0}, **keys), CARTON, corridors=True)
-    trip.fleet.broker = Network(5, NetworkOptions(loss_ratio=loss, duplicate_ratio=loss))
+    trip.fleet.vehicles.broker = Network(5, NetworkOptions(loss_ratio=loss, duplicate_ratio=loss))
     trip.arrives_by(90)
     order = trip.corridor_orders[0]
     assert 0.3 < trip.furthest_y_m < order['edges'][0]['corridor']['leftWidth'] < 1.5

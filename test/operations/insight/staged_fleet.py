@@ -9,7 +9,8 @@ A fleet in virtual time whose words are overheard: real agents, limiters, traffi
 from robot_swarm_orch.domain.stops.overview import StopOverview
 from robot_swarm_orch.operations.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.operations.insight.why import explain
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import EmergencyStop, Order, OrderKind
 
@@ -24,19 +25,21 @@ RING = load_site({
                'park_1': ['parking', 'p'], 'park_2': ['parking', 'q']}})
 
 
-class Staged(Cluster):
+class Staged(SimFleet):
     """A cluster, without customers by default, that remembers the newest word of everybody."""
 
     def __init__(self, robots=2, seed=1, site=RING, **options):
         """Start; nothing has happened yet."""
-        super().__init__(site, robots, seed, ClusterOptions(**{'orders': False, **options}))
+        super().__init__(site, robots, seed, FleetOptions(**{'orders': False, **options}))
         self.heard = {'view': (None, -1e9), 'lease': (None, -1e9)}
         self.told, self.grants, self.statuses, self.heard_s = {}, {}, {}, {}
         self.speakers = {}
+        self.listeners.append(self._coordinator_published)
+        self.robot_listeners.append(self._robot_published)
         self.overview = StopOverview()
         self.stops.subscribe(lambda state: self.overview.receive(state, self.now_s))
 
-    def _carry_out(self, name, outputs):
+    def _coordinator_published(self, name, outputs):
         for kind in self.heard:
             if getattr(outputs, kind) is not None:
                 self.heard[kind] = (getattr(outputs, kind), self.now_s)
@@ -44,14 +47,12 @@ class Staged(Cluster):
             self.speakers[name] = self.now_s
         self.grants.update({grant.robot: grant for grant in outputs.grants})
         self.statuses.update({status.order_id: status for status in outputs.statuses})
-        super()._carry_out(name, outputs)
 
-    def _publish_outputs(self, robot, outputs):
-        super()._publish_outputs(robot, outputs)
-        if robot.outputs.report is not None:
-            self.heard_s[robot.name] = self.now_s
-        if robot.outputs.safety is not None:
-            self.told[robot.name] = (robot.outputs.safety, self.now_s)
+    def _robot_published(self, name, outputs):
+        if outputs.report is not None:
+            self.heard_s[name] = self.now_s
+        if outputs.safety is not None:
+            self.told[name] = (outputs.safety, self.now_s)
 
     def picture(self) -> Picture:
         """Return what a listener knows by now."""
@@ -67,7 +68,7 @@ class Staged(Cluster):
             lease if now - lease_s < 1.0 else None, now - lease_s,
             waits_from_json(waits_to_json(waits)), silent,
             frozenset(name for name, at in self.speakers.items() if now - at < 3.0),
-            frozenset(self.stores), site=self.site,
+            frozenset(self.hosts), site=self.site,
             doors=self.replicas[leader].doors()[0] if leader else {},
             stops=tuple(self.overview.held(now)))
 

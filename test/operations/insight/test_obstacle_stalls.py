@@ -88,7 +88,7 @@ def test_an_obstacle_that_only_keeps_an_order_waiting_raises_an_alert_until_it_i
     run = one_robot_before_a_box({'at': 'P1'}, order_s=20.0)
     fleet = run.fleet
     for name in (*fleet.robots, *fleet.hosts):
-        fleet._tell_news(name, news_of(0.0, 'gone', 1, {(1, 2): (SOMETHING, 0.0)}))
+        fleet.delivery.deliver(name, 'news', news_of(0.0, 'gone', 1, {(1, 2): (SOMETHING, 0.0)}))
 
     def alerts_at(time_s):
         while fleet.now_s < time_s:

@@ -10,7 +10,7 @@ import pytest
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.operations.viz.scene import REMOVALS, Scene, SEARCHES_AT_ONCE
 from robot_swarm_orch.operations.viz.shapes import Kind, MODES, SEVERE
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.lock_sets import segment_segment_m
 from robot_swarm_orch.types import Mode, Pose, Reason
@@ -260,7 +260,7 @@ def test_zones_show_how_many_robots_are_in_each(scene):
 def film():
     """Return the drawings of a simulated fleet, five a second for 20 s, and its robots' ids."""
     site = load_site(default_site_file())
-    cluster = Cluster(site, 24, seed=5)
+    cluster = SimFleet(site, 24, seed=5)
     scene = Scene(site, route=cluster.planner.route)
     drawings = []
     for _ in range(100):

@@ -29,9 +29,10 @@ def study(factsheet_file='', site=RING, **settings):
 
 
 def test_a_fleet_starts_spread_over_the_cycle_with_the_chargers_that_it_lacks():
-    fleet = SizedFleet(study(charge_h=8.0), 4)
-    assert len(fleet.chargers) == 3 and [node for _, node in fleet.placement[:2]] == (
-        fleet.chargers[:2])
+    sized = SizedFleet(study(charge_h=8.0), 4)
+    fleet = sized.run.fleet
+    assert len(sized.chargers) == 3 and [node for _, node in fleet.placement[:2]] == (
+        sized.chargers[:2])
     assert fleet.world.battery[:2].tolist() == pytest.approx([0.375, 0.525])
     assert len(SizedFleet(study(charge_h=8.0), 4, adds_chargers=False).chargers) == 1
 
@@ -73,7 +74,7 @@ def test_vehicles_are_sized_by_their_factsheet(tmp_path):
 def test_a_share_of_the_fleet_follows_the_factsheet(tmp_path):
     path = write_factsheet(tmp_path, {'version': '3.0.0',
                                       'physicalParameters': {'maximumSpeed': 0.7}})
-    fleet = SizedFleet(study(path, vda5050_share=0.5), 4)
+    fleet = SizedFleet(study(path, vda5050_share=0.5), 4).run.fleet
     assert list(fleet.bought) == ['r001', 'r003']
     assert [fleet.config_of(name).speed_mps for name in fleet.robots] == [0.7, 1.5, 0.7, 1.5]
 

@@ -34,7 +34,8 @@ from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.evaluation.benchmarks.figures import above, summary
 from robot_swarm_orch.evaluation.benchmarks.harness import timed
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from robot_swarm_orch.util.compiled import IS_COMPILED
@@ -177,9 +178,10 @@ def urgent_to_nearest(costs_s):
 def measure_burst(options: AllocationBenchOptions) -> dict:
     """Hand 1,000 orders in at once; return what became of them in virtual time."""
     site = load_site({'name': 'bench', 'warehouse': {}})
-    cluster = Cluster(site, options.burst_robots, options.seed, ClusterOptions(
+    run = measured_run(site, options.burst_robots, options.seed, FleetOptions(
         orders=False, scans=False, robot=RobotConfig(scan_required=False),
         coordinator=CoordinatorConfig(voters=('c1',), queue_bound=BURST)))
+    cluster = run.fleet
     accepted_s, assigned_s, refused, robot_of = {}, {}, set(), {}
 
     def overhear(name, outputs):
@@ -191,14 +193,14 @@ def measure_burst(options: AllocationBenchOptions) -> dict:
             elif status.robot:
                 assigned_s.setdefault(status.order_id, cluster.now_s)
                 robot_of.setdefault(status.order_id, status.robot)
-    cluster.overhear = overhear
-    cluster.run(10.0)
+    cluster.listeners.append(overhear)
+    run.advance(10.0)
     rng, burst_s = Random(options.seed), cluster.now_s
     for number in range(BURST):
         order = Order(f'b{number:04d}', '', OrderKind.MOVE, rng.choice(site.storage),
                       rng.choice(site.stations))
         cluster.network.send(burst_s, 'client', 'c1', ('submit', order), True)
-    cluster.run(options.burst_s)
+    run.advance(options.burst_s)
     per_robot = Counter(robot_of.values())
     counts = sorted(per_robot.get(name, 0) for name in cluster.robots)
     first = sorted(assigned_s.values())[:options.burst_robots]

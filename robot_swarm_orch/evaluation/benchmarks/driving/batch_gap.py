@@ -25,12 +25,13 @@ STOPS_S = 10.0
 
 def simulated(seed: int) -> Tuple[Any, Dict[str, List[Tuple[int, int]]]]:
     """Return the fleet, and the (pick, drop) nodes of each robot's orders in turn."""
-    fleet, stream = make_fleet(SITE, ROBOTS, seed, lambda _: 0.0, {}, step_s=0.05)
+    run, stream = make_fleet(SITE, ROBOTS, seed, lambda _: 0.0, {}, step_s=0.05)
+    fleet: Any = run.fleet
     slots = iter(fleet.site.storage[:ORDERS])  # each once, so that no order waits for another
     batch = [stream.draw(next(slots)) for _ in range(ORDERS)]
     setattr(stream, 'refill', lambda _: [batch.pop() for _ in range(len(batch))])
     client, places = fleet.client, fleet.site.places
-    fleet.run(1e4, until=lambda: len(client.done_s) == ORDERS)
+    run.advance(1e4, until=lambda: len(client.done_s) == ORDERS)
     sequences = defaultdict(list)
     for name in sorted(client.orders, key=client.done_s.__getitem__):
         order = client.orders[name]

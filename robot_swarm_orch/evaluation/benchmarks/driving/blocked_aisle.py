@@ -16,22 +16,16 @@ from robot_swarm_orch.evaluation.benchmarks.catalog import ObstacleOptions
 from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation, side_by_side
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 
 ROBOTS, SETTLE_S, COUNT_S = 100, 120.0, 480.0
 _APART_M = 3.0
 KINDS = ('no box', 'reported', 'not reported')
-
-
-class Silent(Cluster):
-    """A fleet whose robots keep to themselves what they see."""
-
-    def _tell_news(self, to: object, news: object) -> None:
-        """Lose all of it."""
 
 
 def box_in_the_way(site: Site, is_street: bool) -> Obstacle:
@@ -51,9 +45,10 @@ def box_in_the_way(site: Site, is_street: bool) -> Obstacle:
 def run(kind: str, seed: int, is_street: bool) -> Document:
     """Return the orders done, and how soon 95 % of the robots and a restarted one knew."""
     site = load_site(default_site_file())
-    fleet: Any = (Silent if kind == 'not reported' else Cluster)(
-        site, ROBOTS, seed,
-        ClusterOptions(network=NetworkOptions(loss_ratio=0.2, delay_s_mean=0.005)))
+    trial = measured_run(site, ROBOTS, seed, FleetOptions(
+        network=NetworkOptions(loss_ratio=0.2, delay_s_mean=0.005),
+        shares_obstacles=kind != 'not reported'))
+    fleet: Any = trial.fleet
     box, end_s, figures = box_in_the_way(site, is_street), SETTLE_S + COUNT_S, {}
 
     def knowing(*names: str) -> int:
@@ -62,17 +57,17 @@ def run(kind: str, seed: int, is_street: bool) -> Document:
 
     def took_s(holds: Callable[[], object], most_s: float) -> Optional[float]:
         began_s = fleet.now_s
-        fleet.run(most_s, holds)
+        trial.advance(most_s, holds)
         return fleet.now_s - began_s if holds() else None
-    fleet.run(SETTLE_S)
+    trial.advance(SETTLE_S)
     if kind != 'no box':  # on nobody: a robot that has it at its side may not move
-        fleet.run(60.0, lambda: np.hypot(
+        trial.advance(60.0, lambda: np.hypot(
             fleet.world.x - box.x_m, fleet.world.y - box.y_m).min() > _APART_M)
         fleet.world.obstacles = (box,)
     if kind == 'reported':
-        fleet.run(end_s - fleet.now_s, knowing)
+        trial.advance(end_s - fleet.now_s, knowing)
         figures['known_s'] = took_s(lambda: knowing() >= 0.95 * ROBOTS, end_s - fleet.now_s)
-    fleet.run(end_s - fleet.now_s)
+    trial.advance(end_s - fleet.now_s)
     figures['orders'] = fleet.client.done_between(SETTLE_S, fleet.now_s)
     require_no_violation(fleet)
     if kind == 'reported':

@@ -9,7 +9,7 @@ drive for 8 h and charge in 1 h. These times are divided by `--compression`, but
 a trip to the charger weighs more than on a real day.
 """
 
-from typing import Optional
+from typing import Any, Optional
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
@@ -32,16 +32,17 @@ def run(seed: int, compression: float, top_up_below: float) -> Document:
         if any(start <= hour < end for start, end in PEAKS_H):
             return None
         return (60 if 6 <= hour < 22 else 20) / 3600.0
-    fleet, _ = make_fleet(
+    day, _ = make_fleet(
         SITE, 6, seed, rate, {'top_up_below': top_up_below}, step_s=0.05,
         robot=RobotConfig(scan_required=False, battery_drive_h=8.0 / compression),
         world=WorldOptions(drive_hours=8.0 / compression, charge_hours=1.0 / compression))
+    fleet: Any = day.fleet
     fleet.world.battery[:] = np.linspace(0.35, 0.6, 6)  # as charging only when low leaves them
     lowest, means = 1.0, []
     for _ in range(PEAKS_H[-1][1]):
         means.append(fleet.world.battery.mean())
         for _ in range(round(hour_s)):
-            fleet.run(1.0)
+            day.advance(1.0)
             lowest = min(lowest, fleet.world.battery.min())
     require_no_violation(fleet)
     peaks = [fleet.client.done_between(start * hour_s, end * hour_s) for start, end in PEAKS_H]

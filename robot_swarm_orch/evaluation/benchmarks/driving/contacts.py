@@ -29,9 +29,10 @@ from robot_swarm_orch.evaluation.benchmarks.harness import tell
 from robot_swarm_orch.evaluation.benchmarks.text import report_lines
 from robot_swarm_orch.maps.checked import checked_site
 from robot_swarm_orch.routing.planning import Planner
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.verification.verify import shared_out
 
 _SLICE_S = 0.5
@@ -135,16 +136,16 @@ def run_trial(job) -> Trial:
     starts, goals = placed_goals(site, TrafficBenchOptions(
         options.map, robots=options.robots, seed=seed))
     errands = Errands(goals())
-    cluster = Cluster(
-        site, options.robots, seed, ClusterOptions(
+    run = measured_run(
+        site, options.robots, seed, FleetOptions(
             robot=robot, network=network, orders=False, scans=False,
             coordinator=coordinator,
             coordinator_network=NetworkOptions(loss_ratio=min(0.1, network.loss_ratio))),
         planner=planner, leader=errands.lead, placement=starts)
+    cluster = run.fleet
     trouble = _Trouble(cluster, random.Random(f'trouble {seed}'))
-    while cluster.now_s < options.seconds - _SLICE_S / 2:
-        cluster.run(_SLICE_S)
-        trouble.stir()
+    run.every(_SLICE_S, trouble.stir)
+    run.advance(options.seconds)
     return Trial(
         seed, options.robots, options.robots * options.seconds, len(coordinator.voters),
         network.loss_ratio, network.delay_s_min + network.delay_s_mean, coordinator.lease_s,

@@ -14,7 +14,7 @@ from robot_swarm_orch.evaluation.benchmarks.harness import quiet_collector
 from robot_swarm_orch.sim.process_delays import RandomDelays
 from robot_swarm_orch.sim.scenarios import load_scenario, Scenario
 from robot_swarm_orch.sim.scenarios.day_checkers import DayCheckers
-from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.loading import content_of
 from robot_swarm_orch.site.vehicles.footprints import rectangle
@@ -112,36 +112,36 @@ def _mixed_fleet(count: int, has_polygons: bool) -> Dict[str, Document]:
             for number, kind in enumerate(kinds, 1)}
 
 
-def fleet_of(run: DayRun) -> ScenarioFleet:
-    """Return the fleet of a run, before its first step."""
-    fleet = ScenarioFleet(scenario_of(run), run.seed, DayCheckers)
+def start(run: DayRun) -> Run:
+    """Return a run before its first step, with a client that keeps two orders per robot open."""
+    scenario = scenario_of(run)
+    trial = Run(scenario, checkers=DayCheckers)
+    fleet = trial.fleet
     for name, robot in fleet.robots.items() if run.late else ():
         robot.delays = RandomDelays(Random(f'late {run.seed} {name}'), run.late)
-    return fleet
 
-
-def work(fleet: ScenarioFleet, until_s: float) -> None:
-    """Keep two orders per robot open until a time."""
-    while fleet.now_s < until_s - 1e-6:
+    def submit() -> None:
         while len(fleet.history) - fleet.finished_orders < 2 * len(fleet.robots):
-            fleet.submit(fleet.script.orders[len(fleet.history)].order)
+            fleet.submit(scenario.script.orders[len(fleet.history)].order)
         fleet.serve_client()
-        fleet.step()
+    trial.actors = [submit]  # in the place of the one that would submit all at once
+    return trial
 
 
 def measure(run: DayRun) -> Document:
     """Return what happened in a run; `orders_by_minute` is cumulative."""
-    started_s, fleet = process_time(), fleet_of(run)
+    started_s, trial = process_time(), start(run)
+    fleet = trial.fleet
     checkers, thresholds = fleet.judges, gc.get_threshold()
     quiet_collector()
     try:
-        work(fleet, 60.0 * run.minutes)
+        trial.advance(60.0 * run.minutes)
     except Exception as error:  # a crash of the fleet is a finding, and the other runs go on
         checkers.failed('the fleet', error)
     finally:
         gc.unfreeze()
         gc.set_threshold(*thresholds)
-        fleet.plugins.close()
+        trial.close()
     done_s: List[float] = [changes[-1][0] for changes in fleet.history.values()
                            if changes and changes[-1][1] == OrderState.DONE]
     delays_s, late_lanes = checkers.reopening.delays_s, checkers.reopening.violations

@@ -25,7 +25,9 @@ from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation,
 from robot_swarm_orch.evaluation.benchmarks.other_python import in_checkout
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from robot_swarm_orch.util.documents import Document, Json
@@ -89,25 +91,25 @@ class Stream:
 
 
 def make_fleet(drawing: Json, robots: int, seed: int, rate: _Rate, settings: Document,
-               inbound: float = 0.5, **options: Any) -> Tuple[Any, Stream]:
-    """Return a Cluster with one coordinator and no lidar, and its Stream."""
-    site, observe = load_site(drawing or default_site_file()), options.pop('observe', None)
-    fleet = Cluster(site, robots, seed, ClusterOptions(
+               inbound: float = 0.5, **options: Any) -> Tuple[Run, Stream]:
+    """Return the run of a fleet with one coordinator and no lidar, and its Stream."""
+    site = load_site(drawing or default_site_file())
+    run = measured_run(site, robots, seed, FleetOptions(
         robot=options.pop('robot', RobotConfig(scan_required=False)), scans=False, orders=False,
-        coordinator=CoordinatorConfig(voters=('c1',), **settings), **options), observe=observe)
-    stream = Stream(site, seed, inbound, max(10, robots // 4), rate, lambda: fleet.now_s)
-    fleet.client = Client(site, seed, robots, stream=stream)
-    return fleet, stream
+        coordinator=CoordinatorConfig(voters=('c1',), **settings), **options))
+    stream = Stream(site, seed, inbound, max(10, robots // 4), rate, lambda: run.fleet.now_s)
+    run.fleet.client = Client(site, seed, robots, stream=stream)
+    return run, stream
 
 
-def empty_m(fleet: Any, duration_s: float) -> float:
+def empty_m(run: Run, duration_s: float) -> float:
     """Run a fleet for whole seconds, and return how far its robots drove without a load."""
-    world, total_m = fleet.world, 0.0
+    world, client, total_m = run.fleet.world, run.fleet.client, 0.0
+    assert client is not None
     for _ in range(int(duration_s)):
         before = world.x.copy(), world.y.copy()
-        fleet.run(1.0)
-        loaded = {status.robot for status in fleet.client.status.values()
-                  if status.state in _LOADED}
+        run.advance(1.0)
+        loaded = {status.robot for status in client.status.values() if status.state in _LOADED}
         total_m += np.hypot(world.x - before[0], world.y - before[1])[
             [name not in loaded for name in world.robots]].sum()
     return total_m
@@ -123,12 +125,14 @@ def measure(site: str, seed: int, inbound: float, per_hour: float, settings: Doc
     def observe(name: str, took_s: float) -> None:
         if name == 'allocation_s':
             rounds_s.append(took_s)
-    fleet, stream = make_fleet(drawing, robots, seed, lambda _: per_hour / 3600.0 or None,
-                               settings, inbound, observe=observe, **options)
+    run, stream = make_fleet(drawing, robots, seed, lambda _: per_hour / 3600.0 or None,
+                             settings, inbound, **options)
+    fleet: Any = run.fleet
+    fleet.timing_listeners.append(observe)
     if per_hour:
         stream.fix_count(round(per_hour * duration_s / 3600.0))
-    fleet.run(SETTLE_S)
-    driven_m = empty_m(fleet, duration_s - SETTLE_S)
+    run.advance(SETTLE_S)
+    driven_m = empty_m(run, duration_s - SETTLE_S)
     require_no_violation(fleet)
     times_s = [done_s - stream.placed_s[name] for name, done_s in fleet.client.done_s.items()
                if done_s > SETTLE_S]

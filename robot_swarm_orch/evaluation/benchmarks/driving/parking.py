@@ -17,7 +17,8 @@ from robot_swarm_orch.evaluation.benchmarks.catalog import ParkingOptions
 from robot_swarm_orch.evaluation.benchmarks.figures import quantile
 from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation, side_by_side
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import Order, OrderKind, OrderState
 from robot_swarm_orch.util.documents import Document
@@ -67,9 +68,10 @@ def run(kind: str, robots: int, seed: int) -> Document:
     """Return the figures of one fleet; it may patch the coordinator of this process."""
     site = load_site({'name': 'hall', 'warehouse': {
         'columns': 2 * round(robots / 5), 'blocks': 2}})
-    fleet: Any = Cluster(site, robots, seed, ClusterOptions(
+    trial = measured_run(site, robots, seed, FleetOptions(
         robot=RobotConfig(scan_required=False), scans=False, orders=False,
         coordinator=CoordinatorConfig(voters=('c1',), park_near_demand=kind != KINDS[0])))
+    fleet: Any = trial.fleet
     stream = Stream(site, robots, seed, lambda: fleet.now_s)
     picked_s: Dict[str, float] = {}
     fleet.client = Client(site, seed, robots, stream=stream)
@@ -78,14 +80,14 @@ def run(kind: str, robots: int, seed: int) -> Document:
         for status in outputs.statuses:
             if status.state == OrderState.PICKING:
                 picked_s.setdefault(status.order_id, fleet.now_s)
-    fleet.overhear = overhear
+    fleet.listeners.append(overhear)
     if kind == KINDS[2]:
         park: Any = parking.places_to_park
         setattr(parking, 'places_to_park',
                 lambda *known: park(*known[:3], stream.next_ones(), *known[4:]))
     at_work = 0
     for _ in range(int(4 * QUARTER_S)):
-        fleet.run(1.0)
+        trial.advance(1.0)
         at_work += sum(bool(record.order_id)
                        for record in fleet.replicas['c1'].state.robots.values())
     require_no_violation(fleet)

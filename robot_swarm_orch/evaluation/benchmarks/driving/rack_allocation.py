@@ -28,7 +28,8 @@ from robot_swarm_orch.evaluation.benchmarks.figures import above, summary
 from robot_swarm_orch.evaluation.benchmarks.harness import (
     quiet_collector, require_no_violation, tell)
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, Site, written_out
 from robot_swarm_orch.site.format import SIDES
 from robot_swarm_orch.types import Order, OrderKind, OrderState
@@ -104,24 +105,26 @@ def measure(places: int, robots: int, duration_s: float, seed: int) -> Document:
     started_s, rounds_s = thread_time(), list[float]()
     site = load_site(rack_site(places))
     loading_s, orders = thread_time() - started_s, _Orders(site, Random(seed))
-    fleet = Cluster(site, robots, seed, ClusterOptions(
+    run = measured_run(site, robots, seed, FleetOptions(
         orders=False, scans=False, robot=RobotConfig(scan_required=False), step_s=0.05,
-        coordinator=CoordinatorConfig(voters=('c1',), queue_bound=2 * BURST)), leader=leader,
-        observe=lambda name, took_s: rounds_s.append(took_s) if name == 'allocation_s' else None)
-    fleet.run(4.0)
+        coordinator=CoordinatorConfig(voters=('c1',), queue_bound=2 * BURST)), leader=leader)
+    fleet = run.fleet
+    fleet.timing_listeners.append(
+        lambda name, took_s: rounds_s.append(took_s) if name == 'allocation_s' else None)
+    run.advance(4.0)
     for slot in orders.stock:  # the only replica, so the log need not carry these
         fleet.replicas['c1'].state.slots.put(slot, f'at_{slot}')
     fleet.client = Client(site, seed, robots, stream=orders)
     quiet_collector()
-    fleet.run(_START_S)
+    run.advance(_START_S)
     first = len(rounds_s)
     for tenth in range(10):
         tell(f'{10 * tenth} % of {duration_s:g} simulated seconds')
-        fleet.run(0.1 * duration_s)
+        run.advance(0.1 * duration_s)
     require_no_violation(fleet)
     times_s = summary(rounds_s[first:], _QUANTILES)
     orders.backlog = BURST
-    fleet.run(4.0)
+    run.advance(4.0)
     allocation_s = summary(_allocations_s(leaders[-1].dispatch.fleet, Random(seed)), _QUANTILES)
     return {'places': len(site.storage), 'nodes': site.real_count, 'robots': robots,
             'site_loading_s': loading_s, 'start_round_s': summary(rounds_s[:first], _QUANTILES),

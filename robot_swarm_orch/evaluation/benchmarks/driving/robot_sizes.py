@@ -12,7 +12,7 @@ from typing import Any
 from robot_swarm_orch.evaluation.benchmarks.catalog import SizesOptions
 from robot_swarm_orch.evaluation.benchmarks.harness import require_no_violation, side_by_side
 from robot_swarm_orch.operations.bringup import default_site_file
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.shelves import SMALL_RADIUS_M
 from robot_swarm_orch.site import load_site, read_site, written_out
 from robot_swarm_orch.util.documents import Document
@@ -29,8 +29,9 @@ def orders_of_small_ones(large: int, seed: int) -> int:
         drawing['robots'] = {'small': {'names': names, 'footprint_radius_m': SMALL_RADIUS_M}}
     else:
         drawing['footprint_radius_m'] = SMALL_RADIUS_M
-    fleet: Any = Cluster(load_site(drawing), SMALL + large, seed)
-    fleet.run(SETTLE_S + COUNT_S)
+    run = measured_run(load_site(drawing), SMALL + large, seed)
+    run.advance(SETTLE_S + COUNT_S)
+    fleet: Any = run.fleet
     require_no_violation(fleet)
     return sum(at_s > SETTLE_S and fleet.client.status[name].robot in names
                for name, at_s in fleet.client.done_s.items())

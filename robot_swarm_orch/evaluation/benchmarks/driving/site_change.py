@@ -17,8 +17,9 @@ from robot_swarm_orch.evaluation.benchmarks.catalog import SiteBenchOptions
 from robot_swarm_orch.evaluation.benchmarks.harness import side_by_side
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.verification.site_edits import SiteEdits
+from robot_swarm_orch.sim.injection.site_edits import SiteEdits
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site, read_site, Site, written_out
 from robot_swarm_orch.types import SiteChange
 from robot_swarm_orch.util.documents import Document
@@ -48,20 +49,21 @@ def edited(options: SiteBenchOptions) -> Tuple[Site, str, Site, List[str]]:
 def measure(options: SiteBenchOptions, changes: bool) -> Document:
     """Let one fleet drive; return its figures."""
     old, text, both, words = edited(options)
-    cluster = Cluster(old if changes else load_site(json.loads(text)), options.robots,
-                      options.seed)
+    run = measured_run(old if changes else load_site(json.loads(text)), options.robots,
+                       options.seed)
+    cluster = run.fleet
     cluster.client = Client(both, options.seed, options.robots)
     figures: Document = {}
-    cluster.run(options.settle_s - 60.0)
-    before = _moving(cluster, 60.0)
+    run.advance(options.settle_s - 60.0)
+    before = _moving(run, 60.0)
     if changes:
         started_s = cluster.now_s
-        _propose(cluster, text)
-        meanwhile = _moving(cluster, _PATIENCE_S, True)
+        run.injector.console.send(SiteChange(text, 'a benchmark', 'bench'))
+        meanwhile = _moving(run, _PATIENCE_S, True)
         figures = {'edits': words, 'took_s': cluster.now_s - started_s, 'moving_before': before,
                    'moving_meanwhile': meanwhile}
     from_s = cluster.now_s
-    cluster.run(options.count_s)
+    run.advance(options.count_s)
     cluster.judges.order.close({name: cluster.client.orders[name].drop
                                 for name in cluster.client.done_s})
     done = cluster.client.done_between(from_s, cluster.now_s)
@@ -69,21 +71,14 @@ def measure(options: SiteBenchOptions, changes: bool) -> Document:
             'violations': list(map(str, cluster.judges.violations()))}
 
 
-def _moving(cluster: Cluster, lasts_s: float, until_changed: bool = False) -> float:
+def _moving(run: Run, lasts_s: float, until_changed: bool = False) -> float:
     """Let the fleet drive for a while; return which share of the robots moved, on average."""
+    cluster = run.fleet
     shares, end_s = [], cluster.now_s + lasts_s
     while cluster.now_s < end_s:
-        cluster.run(1.0)
+        run.advance(1.0)
         shares.append(float((abs(cluster.world.v) > 0.02).mean()))
         if until_changed and all(replica.state.versions.number
                                  for replica in cluster.replicas.values()):
             break
     return sum(shares) / len(shares)
-
-
-def _propose(cluster: Cluster, text: str) -> None:
-    """Hand the new site's file to the leader, as an operator does."""
-    name = cluster.leader()
-    cluster.replicas[name].operate(
-        cluster.hosts[name].clock.at(cluster.now_s), SiteChange(text, 'a benchmark', 'bench'),
-        'change')

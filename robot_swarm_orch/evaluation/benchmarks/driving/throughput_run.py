@@ -1,20 +1,17 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""
-One run of the throughput benchmark: a fleet that always has orders, and where its time goes.
-
-This also runs on the package of an earlier release, so it imports only what that has.
-"""
+"""One run of the throughput benchmark: a fleet that always has orders, and where its time goes."""
 
 from collections import Counter, defaultdict
 from dataclasses import replace
 import gc
-from typing import Any, cast, Dict, List, Sequence, Set
+from typing import Any, Dict, List, Sequence, Set
 
 from robot_swarm_orch.config import CoordinatorConfig, RobotConfig
 from robot_swarm_orch.network.client.waiting import is_waiting
 from robot_swarm_orch.sim.client import Client
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.site_trial import bottleneck_of
 from robot_swarm_orch.sim.sizing.demand import Demand
 from robot_swarm_orch.sim.world import MOVING
@@ -63,7 +60,7 @@ class _Fleet:
                  has_oracle: bool = False):
         starts = [(name, site.node_names.index(node))
                   for group in groups for name, node in group['starts'].items()]
-        options = ClusterOptions(
+        options = FleetOptions(
             robot=robot_on(site), coordinator=CoordinatorConfig(voters=('c1',)), scans=False,
             orders=False, step_s=COARSE_STEP_S,
             own={name: robot_on(site, group['tools'])
@@ -71,13 +68,14 @@ class _Fleet:
         if ordinary_day:
             options = replace(options, scans=True, has_oracle=has_oracle,
                               world=replace(options.world, ordinary_day=ordinary_day))
-        self.cluster = Cluster(site, len(starts), seed, options, placement=starts)
+        self.run = measured_run(site, len(starts), seed, options, placement=starts)
+        self.cluster = self.run.fleet
         self._open: Dict[GroupOrders, Set[str]] = {
             GroupOrders(group, seed): set() for group in groups}
         self.order_of: Dict[str, str] = {}  # robot -> the order that it has
         self._advised_s: Dict[str, float] = defaultdict(float)  # until when
         self.client = self.cluster.client = Client(site, seed, len(starts), stream=self)
-        cast(Any, self.cluster).overhear = self._overhear
+        self.cluster.listeners.append(self._overhear)
 
     def refill(self, _: int) -> List[Order]:
         status, orders, self.order_of = self.client.status, [], {}
@@ -133,8 +131,8 @@ def measure(drawing: Dict[str, Any], groups: Sequence[Group], seed: int, settle_
     samples: Counter[str] = Counter()
     orders_s: Dict[str, float] = defaultdict(float)
     waits: Dict[int, float] = defaultdict(float)
-    while cluster.now_s < duration_s - _SAMPLE_S / 2:
-        cluster.run(_SAMPLE_S)
+
+    def sample() -> None:
         for robot in cluster.robots.values():
             activity = fleet.activity(robot)
             samples[activity] += cluster.now_s > settle_s
@@ -142,6 +140,8 @@ def measure(drawing: Dict[str, Any], groups: Sequence[Group], seed: int, settle_
                 waits[robot.report.held[0]] += _SAMPLE_S
         for name in fleet.order_of.values():
             orders_s[name] += _SAMPLE_S
+    fleet.run.every(_SAMPLE_S, sample)
+    fleet.run.advance(duration_s)
     failed = [f'order {name} failed: {status.reason}' for name, status in client.status.items()
               if status.state in (OrderState.FAILED, OrderState.REFUSED)]
     return {'per_hour': 3600.0 * client.done_between(settle_s, duration_s) / (

@@ -21,7 +21,7 @@ class Tracks:
     waits: List[np.ndarray] = field(default_factory=list)
 
     def add(self, cluster) -> None:
-        """Take a sample of a fleet in virtual time (`sim.cluster.Cluster`)."""
+        """Take a sample of a fleet in virtual time."""
         now_s, world = cluster.now_s, cluster.world
         self.times_s.append(now_s)
         self.xy.append(np.stack([world.x, world.y], axis=1).astype(np.float32))

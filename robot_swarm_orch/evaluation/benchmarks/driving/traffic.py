@@ -25,9 +25,10 @@ from robot_swarm_orch.maps.importer import format_of, ImportOptions, MOVINGAI, r
 from robot_swarm_orch.maps.movingai import read_map, read_scenario
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.checkers.panel import Judges
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import alone, Errands
 from robot_swarm_orch.sim.network import NetworkOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site, PlaceKind
 from robot_swarm_orch.types import Reason
@@ -149,24 +150,30 @@ def _scenario_nodes(site, options):
 
 def _run(options, site, robot, starts, errands, tracks) -> dict:
     """Let the fleet drive; return its figures."""
-    decisions = []
+    decisions, planning = [], []
 
     def observe(name, value_s):
-        if name == 'traffic_s':
-            decisions.append(value_s)
+        if name == 'planner_s':
+            planning.append(value_s)
+        elif name == 'traffic_s':  # a real leader's planner runs in a process of its own
+            decisions.append(value_s - sum(planning))
+            planning.clear()
     coordinator = CoordinatorConfig(
         voters=tuple(f'c{number + 1}' for number in range(options.coordinators)),
         allocation_period_s=_ALLOCATION_S)
     network = NetworkOptions(delay_s_min=options.delay_s, loss_ratio=options.loss)
-    cluster = Cluster(
-        site, options.robots, options.seed, ClusterOptions(
+    run = measured_run(
+        site, options.robots, options.seed, FleetOptions(
             robot=robot, coordinator=coordinator, network=network,
             coordinator_network=NetworkOptions(), orders=False, scans=False,
             world=WorldOptions(physics=options.physics)),
-        judges=_Judges, leader=errands.lead, placement=starts, observe=observe)
+        checkers=_Judges, leader=errands.lead, placement=starts)
+    cluster = run.fleet
+    cluster.timing_listeners.append(observe)
     longest_s, stuck, started = 0.0, set(), perf_counter()
-    while cluster.now_s < options.duration_s - _SLICE_S / 2:
-        cluster.run(_SLICE_S)
+
+    def sample():
+        nonlocal longest_s
         for one in cluster.robots.values():
             if one.report is not None and one.report.goal >= 0:
                 rest_s = cluster.now_s - one.still_since_s
@@ -178,6 +185,8 @@ def _run(options, site, robot, starts, errands, tracks) -> dict:
         if round(cluster.now_s) % 60 == 0:
             tell(f'{cluster.now_s:6.0f} s: {len(errands.reached)} goals reached, longest wait '
                  f'{longest_s:.0f} s, {perf_counter() - started:.0f} s wall time')
+    run.every(_SLICE_S, sample)
+    run.advance(options.duration_s)
     violations = cluster.judges.violations()
     return {
         'setting': {'map': options.map, 'scenario': options.scenario, 'nodes': site.real_count,
@@ -194,7 +203,8 @@ def _run(options, site, robot, starts, errands, tracks) -> dict:
         'safe_stops_per_robot_hour': (
             3600.0 * cluster.judges.safe_stops / options.robots / options.duration_s),
         'decision_s': summary(decisions),
-        'leader_traffic_share': cluster.measured_s.get('traffic_s', 0.0) / options.duration_s,
+        'leader_traffic_share': sum(decisions) / options.duration_s,
+        'planner_share': cluster.measured_s.get('planner_s', 0.0) / options.duration_s,
         'robot_seconds': options.robots * options.duration_s,
         'wall_s': perf_counter() - started}
 

@@ -9,6 +9,7 @@ from robot_swarm_orch.evaluation.benchmarks.figures import above, below, middle
 WAIT_S_MAX = 60.0           # at rest on the way for longer is called stuck
 NUISANCE_STOPS_MAX = 10.0   # safe stops an hour and robot while a coordinator leads
 LEADER_SHARE_MAX = 0.10     # of one core, for traffic decisions
+PLANNER_SHARE_MAX = 0.5     # of one core, for the planner's process
 # Of the ghost bound, by the number of robots up to which it is asked for.
 GHOST_RATIOS_MIN = ((100, 0.80), (300, 0.70), (600, 0.54))
 
@@ -29,7 +30,8 @@ def broken_bounds(figures: dict) -> List[str]:
         *above('safe stops per robot-hour', figures['safe_stops_per_robot_hour'],
                NUISANCE_STOPS_MAX),
         *above('cores for traffic', figures['leader_traffic_share'],
-               LEADER_SHARE_MAX if robots <= 100 else float('inf'))]
+               LEADER_SHARE_MAX if robots <= 100 else float('inf')),
+        *above("cores for the planner's process", figures['planner_share'], PLANNER_SHARE_MAX)]
 
 
 def over_seeds(reports: List[dict]) -> dict:

@@ -29,7 +29,8 @@ from robot_swarm_orch.nodes.client.connection import Connection
 from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.operations.bringup import default_site_file
 from robot_swarm_orch.raft import FileStore
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, read_site, Site
 from robot_swarm_orch.types import Lease
 from robot_swarm_orch.util.documents import Document
@@ -54,8 +55,9 @@ def warehouse_for(robots: int, path: Path) -> str:
 
 def record(site_file: str, robots: int, span_s: float) -> List[_Message]:
     """Return all that a coordinator receives from a working fleet."""
-    cluster = Cluster(load_site(site_file), robots, 1, ClusterOptions(
+    run = measured_run(load_site(site_file), robots, 1, FleetOptions(
         coordinator=CoordinatorConfig(voters=('c1',))))
+    cluster = run.fleet
     leader, messages = cluster.replicas['c1'], []
 
     def note(kind: str, receive: Callable[..., None], _: float, value: object) -> None:
@@ -63,9 +65,8 @@ def record(site_file: str, robots: int, span_s: float) -> List[_Message]:
         receive(cluster.now_s, value)
     for kind in _INPUTS:
         setattr(leader, kind, partial(note, kind, getattr(leader, kind)))
-    while cluster.now_s < span_s - 0.1:
-        cluster.run(min(5.0, span_s - cluster.now_s))
-        tell(f'{cluster.now_s:.0f} of {span_s:.0f} s in virtual time')
+    run.every(5.0, lambda: tell(f'{cluster.now_s:.0f} of {span_s:.0f} s in virtual time'))
+    run.advance(span_s)
     return [(one[0] - before[0], *one[1:])
             for before, one in zip(messages[:1] + messages, messages)]
 

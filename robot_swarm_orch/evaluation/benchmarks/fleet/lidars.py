@@ -10,7 +10,7 @@ room, and reads them as an edge node does, with every filter on. DDS is not incl
 from array import array
 from math import pi
 from time import thread_time
-from typing import Any, Callable, Dict, Iterator, List, Tuple
+from typing import Any, Callable, Dict, List, Tuple
 
 from builtin_interfaces.msg import Time
 import numpy as np
@@ -22,7 +22,8 @@ from robot_swarm_orch.evaluation.benchmarks.harness import tell
 from robot_swarm_orch.nodes.messages.range_input import RangeInput
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions, COARSE_STEP_S
+from robot_swarm_orch.sim.engine.options import COARSE_STEP_S, FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.types import STANDSTILL
 from sensor_msgs.msg import LaserScan, PointCloud2, PointField
@@ -33,7 +34,7 @@ _TWO_LIDARS = ('front x_m=0.2 y_m=0.1 yaw_rad=0.785 body_deg=134:136',
 _CLOUD = ('points type=cloud x_m=0.1 z_m=0.5',)
 
 
-class _TimedFleet(Cluster):
+class _TimedRobot:
     """One robot whose scans come from messages. `times_s` has the ticks in which it moves."""
 
     def __init__(self, site: Site, sensors: Tuple[str, ...], message: Callable[[], Any]):
@@ -41,30 +42,34 @@ class _TimedFleet(Cluster):
                             position_error_m=site.pose_error_m)
         options = EdgeParams(range_sensors=sensors, laser_no_echo=('nan',), laser_stray_m=0.04)
         self._input, self._message = RangeInput(options, robot, 'base', RobotTransforms), message
-        self.times_s: List[float] = []
-        self._checkers_s = 0.0  # of the latest tick; a real robot has no checkers
-        super().__init__(site, 1, 1, ClusterOptions(
+        self.run = measured_run(site, 1, 1, FleetOptions(
             robot=robot, step_s=COARSE_STEP_S, coordinator=CoordinatorConfig(voters=('c1',))))
+        self._fleet = self.run.fleet
+        self._fleet.sensors.scanners = dict.fromkeys(self._fleet.robots, self._begin_tick)
+        self._fleet.robot_listeners.append(self._end_tick)
+        self.times_s: List[float] = []
+        self._began_s, self._is_moving = 0.0, False
 
-    def _tick_steps(self, robot: Any, ranges: Any) -> Iterator[Any]:
-        seconds, nanoseconds = divmod(round(self.now_s * 1e9), 10**9)
-        motion, data = self.world.odometry(robot.index).motion, {}
+    def _clock_s(self) -> float:
+        """Return the CPU time without that of the checkers, which a real robot does not have."""
+        return thread_time() - self._fleet.cpu_s['judges']
+
+    def _begin_tick(self, robot: Any) -> Any:
+        now_s = self._fleet.now_s
+        seconds, nanoseconds = divmod(round(now_s * 1e9), 10**9)
+        motion, data = self._fleet.world.odometry(robot.index).motion, {}
         for topic in self._input.lasers:
             msg = self._message()
             msg.header = Header(frame_id=topic, stamp=Time(sec=seconds, nanosec=nanoseconds))
             data[topic] = serialize_message(msg)
-        began_s = thread_time()
+        self._began_s, self._is_moving = self._clock_s(), motion != STANDSTILL
         for topic, serialized in data.items():
-            self._input.receive(topic, serialized, motion, self.now_s)
-        robot.scan = self._input.scan(self.now_s, motion)
-        yield from super()._tick_steps(robot, None)
-        if motion != STANDSTILL:
-            self.times_s.append(thread_time() - began_s - self._checkers_s)
+            self._input.receive(topic, serialized, motion, now_s)
+        return self._input.scan(now_s, motion)
 
-    def _judge_tick(self, robot: Any, inputs: Any, outputs: Any) -> None:
-        began_s = thread_time()
-        super()._judge_tick(robot, inputs, outputs)
-        self._checkers_s = thread_time() - began_s
+    def _end_tick(self, name: str, outputs: object) -> None:
+        if self._is_moving:
+            self.times_s.append(self._clock_s() - self._began_s)
 
 
 def _ranges(count: int, random: np.random.Generator) -> np.ndarray:
@@ -99,9 +104,9 @@ def build_report(options: LidarBenchOptions) -> dict:
             ('two_lidars', _TWO_LIDARS, lambda: _scan(options.beams, random)),
             ('cloud', _CLOUD, lambda: _cloud(options.points, random))):
         tell(f'driving for {options.seconds:g} simulated seconds: {name}')
-        fleet = _TimedFleet(site, sensors, message)
-        fleet.run(options.seconds)
-        check(bool(fleet.times_s), f'the robot did not move with {name}: raise --seconds')
-        report[name] = {'driven_m': fleet.world.truth.driven_m,
-                        'tick_cpu_s': summary(fleet.times_s)}
+        robot = _TimedRobot(site, sensors, message)
+        robot.run.advance(options.seconds)
+        check(bool(robot.times_s), f'the robot did not move with {name}: raise --seconds')
+        report[name] = {'driven_m': robot.run.fleet.world.truth.driven_m,
+                        'tick_cpu_s': summary(robot.times_s)}
     return report

@@ -98,13 +98,14 @@ def with_charging(options: SizingOptions, study: Any, result: Document) -> Tuple
         study.settings, battery_h=options.battery_h, charge_h=scale * study.settings.charge_h))
     predicted = result['per_hour'] if scale == 1.0 else CapacityCurve(
         [measure(study, Run(FINE, robots))]).sustained(robots)
-    fleet: Any = SizedFleet(study, robots)
+    sized = SizedFleet(study, robots)
+    fleet = sized.run.fleet
     fleet.client = Client(fleet.site, 0, robots, stream=Backlog(study, robots))
-    fleet.run(300.0)
+    sized.run.advance(300.0)
     charge = fleet.world.battery.mean()
-    fleet.run(options.duration_s)
+    sized.run.advance(options.duration_s)
     done = fleet.client.done_between(300.0, fleet.now_s)
-    tell(f'{done} orders with {len(fleet.chargers)} chargers; the mean charge went from '
+    tell(f'{done} orders with {len(sized.chargers)} chargers; the mean charge went from '
          f'{charge:.0%} to {fleet.world.battery.mean():.0%}')
     return predicted, 3600.0 * done / options.duration_s
 

@@ -23,6 +23,8 @@ DURATIONS_S = {'traffic': 60.0, 'leader': 10.0, 'outage': 30.0, 'unreachable': 6
 """The scenarios, and their default durations."""
 LOSSY = Conditions(loss=0.1, jitter_s=0.05)
 DEMO_ROBOTS = 100
+# 0.2.0 is two commits; this is the earlier one.
+RELEASE_COMMITS = {'0.1.0': '6f2e686', '0.2.0': 'eb45212d', '0.3.0': 'b482f904'}
 
 
 @dataclass(frozen=True)
@@ -96,10 +98,11 @@ def _scenarios(options: NetworkOptions) -> Dict[str, float]:
 
 
 def _unpack(commit: str, folder: Path) -> Path:
-    """Return a folder with the sources of a commit; it uses this version's built messages."""
+    """Return a folder with the sources of a release or commit, for our built messages."""
     check(shutil.which('git') is not None, f'running commit {commit} needs git: install it')
     archive = subprocess.run(
-        ['git', 'archive', '--end-of-options', commit, PACKAGE, 'config', 'package.xml'],
+        ['git', 'archive', '--end-of-options', RELEASE_COMMITS.get(commit, commit), PACKAGE,
+         'config', 'package.xml'],
         cwd=Path(__file__).resolve().parents[4], capture_output=True, check=False)
     if archive.returncode:
         raise ConfigError(f'cannot read commit {commit}: {archive.stderr.decode().strip()}. Run '

@@ -20,7 +20,8 @@ from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.network.client.desk import Desk, Patience
 from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.operations.insight.why import explain, explain_fleet
-from robot_swarm_orch.sim.cluster import Cluster, ClusterOptions
+from robot_swarm_orch.sim.engine.options import FleetOptions
+from robot_swarm_orch.sim.scenarios.measuring import measured_run
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import FleetView, Lease, Order, OrderStatus, Report
 
@@ -39,18 +40,19 @@ class Moment:
 
 def record(site: Site, robots: int, duration_s: float, seed: int = 1) -> List[Moment]:
     """Return what a fleet at work says, a moment every `REPORT_S`."""
-    cluster = Cluster(site, robots, seed, ClusterOptions(
+    run = measured_run(site, robots, seed, FleetOptions(
         robot=RobotConfig(scan_required=False), scans=False))
+    cluster = run.fleet
     heard: Dict[str, Any] = {'statuses': [], 'view': None}
 
     def overhear(name: str, outputs: Any) -> None:
         heard['statuses'] += outputs.statuses
         heard['view'] = outputs.view or heard['view']
-    cluster.overhear = overhear
-    cluster.run(SETTLE_S)
+    cluster.listeners.append(overhear)
+    run.advance(SETTLE_S)
     moments: List[Moment] = []
     while len(moments) * REPORT_S < duration_s:
-        cluster.run(REPORT_S)
+        run.advance(REPORT_S)
         moments.append(Moment(
             tuple(robot.report for robot in cluster.robots.values() if robot.report is not None),
             tuple(heard['statuses']), heard['view']))

@@ -15,7 +15,9 @@ from robot_swarm_orch.coordinator.state.saga import PUBLIC
 from robot_swarm_orch.domain.command_descriptor import Descriptor, Kind
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS
 from robot_swarm_orch.domain.orders import OrderState
-from robot_swarm_orch.sim.scenarios.model import LEADER
+from robot_swarm_orch.sim.injection.catalog import TARGETED
+from robot_swarm_orch.sim.injection.kinds import Targets
+from robot_swarm_orch.sim.injection.process_faults import LEADER
 from robot_swarm_orch.sim.scenarios.parse_events import UNDONE_BY
 from robot_swarm_orch.sim.scenarios.parse_fleet import FLEET
 from robot_swarm_orch.sim.scenarios.queries import QUERIES
@@ -207,13 +209,18 @@ class RandomOperator:
 
     def _faults(self) -> Dict[str, Callable[[], None]]:
         """Return the events that are no requests; their names must exist on the first site."""
-        site, robots = self._fleet.site, list(self._fleet.robots)
-        devices = [*(one.name for one in site.devices), *(one.name for one in site.handovers)]
+        fleet = self._fleet
+        site, robots = fleet.site, list(fleet.robots)
+        relays = list(fleet.relays.names) if fleet.relays else []
+        hit = Targets(site, robots, list(fleet.hosts), relays, fleet.options.lidars)
+        listed = {name: (name, list(kind.choices(hit))) for name, kind in TARGETED.items()}
+        # The robots, the leader and the relays each get a weight of their own.
         faults: Dict[str, Tuple[str, list]] = {
             'kill': ('kill', robots), 'failover': ('kill', [LEADER]), 'load': ('load', robots),
             'disconnect': ('disconnect', [*robots, LEADER]), 'stop': ('stop', [*robots, FLEET]),
-            'fail': ('fail', [*devices, *site.chargers, *site.docks]),
-            'button': ('press', list(site.buttons)), 'message_loss': ('message_loss', [0.3])}
+            'fail': listed['fail'], 'button': ('press', list(site.buttons)),
+            'kill_relay': ('kill', relays), 'disconnect_relay': ('disconnect', relays)}
+        faults.update({name: fault for name, fault in listed.items() if name not in faults})
         return {name: partial(self._inject, action, targets)
                 for name, (action, targets) in faults.items() if targets}
 
@@ -224,6 +231,6 @@ class RandomOperator:
             return
         if event[action] == LEADER:
             event['for_s'] = self._rng.choice((0.1, 0.5, 2))
-        elif action in (*UNDONE_BY, 'message_loss'):
+        elif action in (*UNDONE_BY, *TARGETED):
             event['for_s'] = self._rng.choice((*_UNDO_AFTER_S, 12, 20))
         self._plan(event)

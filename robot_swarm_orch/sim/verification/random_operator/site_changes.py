@@ -8,7 +8,7 @@ from random import Random
 from typing import Collection
 
 from robot_swarm_orch.errors import SiteError
-from robot_swarm_orch.sim.verification.site_edits import SiteEdits
+from robot_swarm_orch.sim.injection.site_edits import SiteEdits
 from robot_swarm_orch.site import load_site, PlaceKind
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.merge_patch import apply_patch, patch_between
@@ -30,8 +30,9 @@ def draw_patch(rng: Random, site: Document, empty_slots: Collection[str]) -> Doc
     """Return one or two edits of the first site; so each change also takes the last one back."""
     changed, lanes = deepcopy(site), SiteEdits(site, rng)
     if rng.random() < 0.3:
-        rng.choice((lanes.add_place, lanes.remove_place, lanes.move_node,
-                    lanes.turn_street))(changed)
+        edits = (lanes.add_place, lanes.remove_place, lanes.move_node, lanes.turn_street)
+        # A new place could lie inside a wall, and coordinators do not read the map.
+        rng.choice(edits[1:] if 'building' in site else edits)(changed)
     if changed == site or rng.random() < 0.3:
         places = list(changed['places'])  # the fleet rejects the change of a full slot
         place, = rng.choices(places, [6 if name in empty_slots else 1 for name in places])

@@ -3,7 +3,7 @@
 """
 A simulated operator, who follows `docs/how_to/operate.md` while the fleet suffers faults.
 
-Each kind of fault in `faults.OPERATIONS` is one routine, from the first command until everything
+Each kind of fault in `operations.py` is one routine, from the first command until everything
 is undone. Routines run side by side, each with robots and nodes of its own. They are generators
 that yield whenever time has to pass.
 """
@@ -22,12 +22,11 @@ from robot_swarm_orch.domain.operator_commands import (
     AuditNote, Blockage, Clearance, DESCRIPTORS, Drain, Enrolment, generated_for, make_command,
     Pause, Retirement, Settlement, SlotWord, Stranding, Takeover, undone, Unloading)
 from robot_swarm_orch.sim.hardware.pallets import Spot
+from robot_swarm_orch.sim.injection.console import Waiting
+from robot_swarm_orch.sim.injection.floor_worker import FloorWorker
+from robot_swarm_orch.sim.injection.injector import Fault, Injector
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 from robot_swarm_orch.sim.stock_clerk import answer_differences
-from robot_swarm_orch.sim.verification.console import Waiting
-from robot_swarm_orch.sim.verification.faults import Fault, OPERATIONS
-from robot_swarm_orch.sim.verification.floor_worker import FloorWorker
-from robot_swarm_orch.sim.verification.injector import Injector
 from robot_swarm_orch.site.named_areas import part_names
 from robot_swarm_orch.site.node_names import node_name
 
@@ -47,22 +46,23 @@ class Operator:
     """
 
     def __init__(self, injector: Injector):
-        """Take over the operations from an injector."""
+        """Work on the fleet of an injector."""
         self.settled_drops: Set[str] = set()
-        self._injector, self._cluster = injector, injector.cluster
-        self._console, self._pallets = injector.console, self._cluster.world.pallets
+        self._injector, self._cluster = injector, injector.fleet
+        assert injector.fleet.world.pallets is not None
+        self._console, self._pallets = injector.console, injector.fleet.world.pallets
         self._floor = FloorWorker(self._cluster, self._console)
         self._routines: List[Tuple[str, Waiting[None]]] = []
         self._busy: Set[object] = set()  # robots, nodes and places that a routine works with
         self._loaded: Set[str] = set()   # robots that were loaded by hand
-        injector.handlers.update(dict.fromkeys(OPERATIONS, self._begin))
 
     @property
     def unfinished(self) -> List[str]:
         """Return the kinds of the routines that are under way."""
         return [kind for kind, _ in self._routines]
 
-    def _begin(self, fault: Fault, rng: Random) -> None:
+    def begin(self, fault: Fault, rng: Random) -> None:
+        """Begin the routine of a fault."""
         if self.unfinished.count(fault.kind) < _SAME_AT_ONCE:
             self._routines.append((fault.kind, getattr(self, '_' + fault.kind)(fault, rng)))
 
@@ -176,7 +176,7 @@ class Operator:
             self._injector.record(fault.kind, robot)
             if (yield from console.wait(_PATIENCE_S, partial(self._obeys_joystick, robot))):
                 yield from self._drive_within_reservation(robot, rng)
-            if self._injector.schedule.heal_s - self._cluster.now_s < _LEAVES_LANE_S:
+            if self._injector.end_s - self._cluster.now_s < _LEAVES_LANE_S:
                 yield from self._drive_beyond_reservation(robot, rng)
             yield from console.insist(Takeover(robot, False, _WHO))
 
@@ -318,7 +318,8 @@ class Operator:
         if not robot:
             return
         with self._claim(robot):
-            self._injector.switch_off(robot)
+            self._injector.kept_down.add(robot)
+            self._cluster.kill_robot(robot)
             yield from console.wait(1.0)
             yield from console.wait(until=partial(floor.is_stopped, robot))
             is_left = rng.random() < 0.6
@@ -332,7 +333,8 @@ class Operator:
             yield from self._recover_load(robot, rng)
             yield from console.wait(fault.lasts_s)
             yield from self._enrol(robot, rng)
-            self._injector.switch_on(robot)
+            self._injector.kept_down.remove(robot)
+            self._injector.restart_robot(robot)
             # Until it is resumed or gets an order, it stays where it is, also in a lane.
             yield from console.wait(rng.uniform(0.0, 5.0))
             yield from console.insist(Pause(robot, '', False, _WHO))

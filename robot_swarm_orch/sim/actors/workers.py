@@ -12,15 +12,18 @@ from robot_swarm_orch.domain.action_parameters import Work
 from robot_swarm_orch.domain.confirmations import Confirm, wait_in
 from robot_swarm_orch.raft import Entry, NORMAL
 from robot_swarm_orch.sim.checkers.workflow_checks import ConfirmationChecker, PlaceGroupChecker
-from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.verification.console import Console, listen
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.injection.console import Console
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import ButtonPress, Confirmation, Order, OrderKind, OrderState
 from robot_swarm_orch.util.codec import unpack
+from robot_swarm_orch.util.documents import Document
 
 ORDERS, PRESSES, TIMEOUT_S = 6, 2, 6.0
 BENCH = 'station_01'
-SITE = {'place_groups': {'racks': 'storage_*', 'stations': 'station_*'},
-        'buttons': {'call': {'order': {'kind': 'go', 'drop': BENCH}}, 'done': {'confirms': BENCH}}}
+SITE: Document = {
+    'place_groups': {'racks': 'storage_*', 'stations': 'station_*'},
+    'buttons': {'call': {'order': {'kind': 'go', 'drop': BENCH}}, 'done': {'confirms': BENCH}}}
 """What workers need in the site file."""
 
 _REMOTE = 'remote_call'
@@ -28,10 +31,16 @@ _IGNORED = ('w0', 'w3')  # only the button ends their waits, so that some time o
 _ENDED = (OrderState.DONE, OrderState.FAILED, OrderState.CANCELLED, OrderState.REFUSED)
 
 
+def suits(site: Site) -> bool:
+    """Return whether a site has what workers need."""
+    return (BENCH in site.places and set(SITE['place_groups']) <= set(site.place_groups)
+            and set(SITE['buttons']) <= set(site.buttons))
+
+
 class Workers:
     """A workload drawn from a seed, with its checkers."""
 
-    def __init__(self, cluster: Cluster, seed: int, until_s: float,
+    def __init__(self, cluster: SimFleet, seed: int, until_s: float,
                  console: Optional[Console] = None):
         """Plan orders and presses up to a time, and listen to the cluster."""
         rng = self._rng = random.Random(f'workers {seed}')
@@ -44,16 +53,8 @@ class Workers:
         self._states: Dict[str, OrderState] = {}
         self._seen: List[Tuple[str, int]] = []  # waits, the past ones too
         self._called: Set[str] = set()
-        listen(cluster, self._overhear)
-        committed = cluster.judges.committed
-
-        def witness(name: str, entry: Entry) -> None:
-            committed(name, entry)
-            self._committed(entry)
-        cluster.judges.committed = witness
-        for name in tuple(cluster.replicas):  # a replica gets its witness when it starts
-            cluster.kill_replica(name)
-            cluster.start_replica(name)
+        cluster.listeners.append(self._overhear)
+        cluster.judges.followers.append(self._committed)
 
     def _order(self, name: str) -> Order:
         rng = self._rng

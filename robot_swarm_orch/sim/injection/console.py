@@ -12,7 +12,7 @@ from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
 from robot_swarm_orch.domain.operator_commands import DESCRIPTORS, GroupAct, GroupVerb
-from robot_swarm_orch.sim.cluster import Cluster
+from robot_swarm_orch.sim.engine.fleet import SimFleet
 
 _T = TypeVar('_T')
 Waiting = Generator[None, None, _T]
@@ -34,21 +34,10 @@ def name_of(command: object) -> str:
     return type(command).__name__
 
 
-def listen(cluster: Cluster, listener: Callable[[str, Outputs], None]) -> None:
-    """Show the coordinators' outputs to a listener, before those that listen already."""
-    others = cluster.overhear
-
-    def overhear(name: str, outputs: Outputs) -> None:
-        listener(name, outputs)
-        if others is not None:
-            others(name, outputs)
-    setattr(cluster, 'overhear', overhear)
-
-
 class Console:
     """What `swarm` is to an operator. `accepted` and `rejected` count commands by name."""
 
-    def __init__(self, cluster: Cluster):
+    def __init__(self, cluster: SimFleet):
         """Listen for answers."""
         self.accepted: Counter[str] = Counter()
         self.rejected: Counter[str] = Counter()
@@ -56,7 +45,7 @@ class Console:
         self._cluster, self._ids = cluster, count(1)
         self._open: Dict[object, object] = {}   # request id -> command
         self._answers: Dict[object, bool] = {}  # request id -> whether it was accepted
-        listen(cluster, self._receive)
+        cluster.listeners.append(self._receive)
 
     def _receive(self, _: str, outputs: Outputs) -> None:
         for request_id, done, reason in outputs.answers:

@@ -8,19 +8,22 @@ or a later time. One that waits for another order is as good as that order, unle
 each other. Every other order is *due*, and while there is one, some order must advance.
 """
 
-from typing import Dict, List, Optional, Set, Tuple
+from typing import Callable, Dict, List, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import Bar, BY_ALARM, NEEDS_RECOVERY, OrderReason
 from robot_swarm_orch.domain.reasons import INFO
-from robot_swarm_orch.sim.checkers.liveness_checks import liveness_limits, longest_trip_s, STALL
+from robot_swarm_orch.sim.checkers.liveness_checks import STALL
+from robot_swarm_orch.sim.engine.participants import Observer
+from robot_swarm_orch.sim.scenarios.clean_up import CleanUp
 from robot_swarm_orch.sim.scenarios.fleet import ScenarioFleet
-from robot_swarm_orch.sim.verification.random_operator.clean_up import CleanUp
+from robot_swarm_orch.sim.scenarios.liveness_checkers import limits_of
 from robot_swarm_orch.util.documents import Document
 
 ENDING_MAX_S = 1200
+_FIRST_S = 0.1  # after the operator's last events
 _ROUND_S = 1.0
 _QUIET_ROUNDS = 3
 _LASTING_BARS = (Bar.NO_ROBOTS, Bar.NOT_ENROLLED, Bar.APPOINTMENT, Bar.LOW_BATTERY,
@@ -31,34 +34,28 @@ _NO_EXCUSES = (OrderReason.NO_PLACE, OrderReason.GROUP_UNUSABLE, OrderReason.BES
                OrderReason.IN_ALARM, *BY_ALARM, *NEEDS_RECOVERY)
 
 
-class Ending:
+class Ending(Observer):
     """Cleans up after the operator, until no order is due or the fleet has stalled."""
 
-    def __init__(self, fleet: ScenarioFleet, start_s: float):
-        """Take the limit of the liveness checker, which counts from `start_s`."""
-        world = fleet.options.world
-        speeds_mps = {robot.name: robot.config.speed_mps for robot in fleet.script.robots}
-        limits = liveness_limits(
-            len(speeds_mps), len(fleet.site.chargers), longest_trip_s(fleet.site, speeds_mps),
-            world.pick_s + world.drop_s, 3600.0 * world.charge_hours)
+    def __init__(self, fleet: ScenarioFleet, start_s: float, add: Callable[[Document], None]):
+        """Take the limit of the liveness checker, from `start_s` on; add: queues an event."""
+        limits, self._add = limits_of(fleet, len(fleet.site.chargers)), add
         self._limit_s, self._advanced_s = limits.advance_s + limits.charging_s, start_s
         self._seen: Set[Tuple[str, int, int]] = set()
-        self._fleet, self._clean_up, self._round_s = fleet, CleanUp(fleet), start_s
+        self._fleet, self._clean_up, self._round_s = fleet, CleanUp(fleet), start_s + _FIRST_S
         self._due: Dict[str, str] = {}  # order -> its reason or state
         self._quiet_rounds = 0
 
-    @property
-    def is_over(self) -> bool:
-        """Return whether the verdict is known."""
-        return (self._quiet_rounds >= _QUIET_ROUNDS
-                or self._fleet.now_s - self._advanced_s > self._limit_s)
+    def observe(self) -> None:
+        """Look at the orders and clean up, once a round."""
+        now_s, leader = round(self._fleet.now_s, 2), self._fleet.leading_replica()
+        if now_s >= round(self._round_s, 2) and leader is not None:
+            self._round_s = now_s + _ROUND_S
+            self._work(now_s, leader)
+        self.is_over = (self._quiet_rounds >= _QUIET_ROUNDS
+                        or now_s - self._advanced_s > self._limit_s)
 
-    def events(self) -> List[Document]:
-        """Look at the orders once a round, and return the events that clean up."""
-        fleet, now_s = self._fleet, round(self._fleet.now_s, 1)
-        if now_s < self._round_s or fleet.leader() is None:
-            return []
-        self._round_s, leader = now_s + _ROUND_S, fleet.replicas[fleet.leader()]
+    def _work(self, now_s: float, leader: Replica) -> None:
         live = leader.state.live
         states = {(name, order.leg, order.state) for name, order in live.items()}
         if not states <= self._seen:
@@ -68,13 +65,14 @@ class Ending:
                      for name, order in live.items() if not _may_wait([name], now_s, leader)}
         events = [{'at_s': now_s, **event} for event in self._clean_up.events(leader)]
         self._quiet_rounds = 0 if events or self._due else self._quiet_rounds + 1
-        return events
+        for event in events:
+            self._add(event)
 
     def findings(self) -> Tuple[str, ...]:
-        """Return the stall, if the run has ended with orders that are due."""
+        """Return the stall, if the time limit has passed with orders that are due."""
         orders = ', '.join(f'{name} ({why})' for name, why in self._due.items())
         return (f'{self._fleet.now_s:.2f} s: {STALL} no order has advanced since '
-                f'{self._advanced_s:.1f} s: {orders}',) if orders else ()
+                f'{self._advanced_s:.1f} s: {orders}',) if orders and self.is_over else ()
 
 
 def _reason(order: OrderRecord, leader: Replica) -> Optional[str]:

@@ -7,8 +7,8 @@ from typing import Iterable, List, Optional, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.sim import by_hand
-from robot_swarm_orch.sim.cluster import Cluster
-from robot_swarm_orch.sim.verification.console import Console, Waiting
+from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.injection.console import Console, Waiting
 from robot_swarm_orch.types import LoadStatus, STANDSTILL
 
 _AT_REST = 0.005       # [m/s; rad/s]
@@ -20,7 +20,7 @@ _CLEAR_OF_ROBOTS_M = 3.0
 class FloorWorker:
     """Works with the true state of the world. Robots are given by name."""
 
-    def __init__(self, cluster: Cluster, console: Console):
+    def __init__(self, cluster: SimFleet, console: Console):
         """Work on a cluster's floor."""
         self._cluster, self._world, self._console = cluster, cluster.world, console
 
@@ -98,8 +98,9 @@ class FloorWorker:
         joysticks = self._cluster.joysticks
 
         def has_arrived() -> bool:
-            joysticks[robot] = by_hand.joystick(self._world, robot, self._world.site.xy[node])
-            return joysticks[robot] is None
+            motion = by_hand.joystick(self._world, robot, self._world.site.xy[node])
+            joysticks[robot] = motion or STANDSTILL
+            return motion is None
         yield from self._console.wait(_DRIVE_S, has_arrived)
         joysticks[robot] = STANDSTILL
         yield from self._console.wait(0.5)

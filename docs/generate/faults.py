@@ -1,0 +1,41 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""The page with the faults of the simulator, from their catalog."""
+
+from dataclasses import fields
+from typing import Iterator
+
+from docs.generate.markdown import table
+from robot_swarm_orch.sim.injection.catalog import DRAWN, TARGETED
+from robot_swarm_orch.sim.verification.profiles import FaultOptions, PROFILES
+
+
+def blocks() -> Iterator[str]:
+    """Yield the page."""
+    yield '# Simulated faults'
+    yield ('Each of these faults can be an event of a [scenario](scenario_format.md#events), and\n'
+           '[`swarm verify`](../concepts/verification.md) draws from them.')
+    yield '## Faults with a target'
+    yield ('The event names the target, as in `{at_s: 5, for_s: 10, kill: leader}`. Without\n'
+           '`for_s`, the fault lasts until another event undoes it.')
+    yield table(('Action', 'Undone by', 'Target', 'Effect'), (
+        (f'`{name}`', kind.undone_by and f'`{kind.undone_by}`', kind.target, kind.description)
+        for name, kind in TARGETED.items()))
+    yield '## Faults that choose their target'
+    yield ('These are written as `{at_s: 5, inject: crash_leader}`. The fault ends after `for_s`\n'
+           '(3 s). `draw` is any number or text that seeds its choices. A fault that finds\n'
+           'nothing to hit does nothing: those of disks need `disks: true`, for example. The\n'
+           'operator of the profiles `operators` and `recovery` needs the actor `clients`.')
+    yield table(('Fault', 'Effect', 'Profiles'), (
+        (f'`{name}`', kind.description,
+         ', '.join(f'`{profile}`' for profile, kinds in PROFILES.items() if name in kinds))
+        for name, kind in DRAWN.items()))
+    yield '## Number and size'
+    yield 'The file of `swarm verify --faults` can set these keys. A range is `[least, most]`.'
+    yield table(('Key', 'Default', 'Meaning'), (
+        (f'`{one.name}`', _shown(one.default), one.metadata['doc'])
+        for one in fields(FaultOptions)))
+
+
+def _shown(default: object) -> str:
+    return f'`{list(default)}`' if isinstance(default, tuple) else f'`{default!r}`'

@@ -1,0 +1,89 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds motion without progress, from true positions and charges.
+
+A check for standstill misses a fleet that keeps driving and gets nothing done.
+"""
+
+from collections import Counter
+from typing import Dict, Sequence
+
+from robot_swarm_orch.sim.checkers.checker import Checker
+
+KNOWN_FAILURES = {
+    'low_robot_shuttles':
+        'traffic sends a robot with a low battery away from its charger, and dispatch sends it '
+        'back',
+    'drained_beside_charger':
+        'a robot with a low battery has to leave a working charger for other robots, and loses '
+        'more than it charges'}
+"""Faults of the product that are not fixed yet; see docs/limitations.md."""
+
+_VISITS_PER_TRIP = 2  # a robot that makes way passes a node on its way out, and back
+_EXTRA_TRIPS = 4      # the order's robot to a charger and to its goal, and the same for this one
+_USEFUL_CHARGE = 0.1
+_KEPT_SHARE = 0.5
+
+
+def known_failure_in(finding: str) -> str:
+    """Return the name of the known failure that a finding is, '' for any other."""
+    return next((name for name in KNOWN_FAILURES if f' {name}: ' in finding), '')
+
+
+class MotionChecker(Checker):
+    """
+    Reports a robot that is sent back and forth, and a battery that falls although it can charge.
+
+    Before some order advances, each robot may make one trip, and a few more lead to chargers and
+    goals. A robot may have to make way for each of these. Feed it only while no fault lasts.
+    """
+
+    def __init__(self, robots: Sequence[str], low: float):
+        """Take the state of charge below which a robot is due to charge."""
+        self._robots, self._low = robots, low
+        self._visits_max = _VISITS_PER_TRIP * (len(robots) + _EXTRA_TRIPS)
+        self._visits: Dict[str, Counter[str]] = {name: Counter() for name in robots}
+        self._charge_at_progress: Dict[str, float] = {}
+        self._nodes: Dict[str, str] = {}
+        self._charged_to: Dict[str, float] = {}  # of robots that were on a charger, and are low
+        self.most_visits_share = 0.0
+
+    def feed(self, time_s: float, has_advanced: bool, nodes: Sequence[str],
+             charges: Sequence[float], on_chargers: Sequence[bool]) -> None:
+        """
+        Take whether an order has just advanced, and the state of each robot.
+
+        That is its nearest node, its charge, and whether it is on a charger that has power.
+        """
+        for robot, node, charge, on_charger in zip(self._robots, nodes, charges, on_chargers):
+            self._check_visits(time_s, robot, has_advanced, node, charge)
+            self._check_charge(time_s, robot, charge, on_charger)
+            self._nodes[robot] = node
+
+    def _check_visits(self, time_s: float, robot: str, has_advanced: bool, node: str,
+                      charge: float) -> None:
+        visits = self._visits[robot]
+        lowest = min(charge, self._charge_at_progress.get(robot, charge))
+        if has_advanced or charge - lowest >= _USEFUL_CHARGE:
+            visits.clear()
+            lowest = charge
+        self._charge_at_progress[robot] = lowest
+        if node == self._nodes.get(robot):
+            return
+        visits[node] += 1
+        self.most_visits_share = max(self.most_visits_share, visits[node] / self._visits_max)
+        if visits[node] > self._visits_max:
+            name = 'low_robot_shuttles' if charge < self._low else 'shuttling'
+            self.report(time_s, f'{name}: {robot} has come to {node} {visits[node]} times, while '
+                        'no order has advanced', once=('visits', robot))
+
+    def _check_charge(self, time_s: float, robot: str, charge: float, on_charger: bool) -> None:
+        if charge >= self._low:
+            self._charged_to.pop(robot, None)
+        elif on_charger:
+            self._charged_to[robot] = max(charge, self._charged_to.get(robot, 0.0))
+        elif charge < _KEPT_SHARE * self._charged_to.get(robot, 0.0):
+            self.report(time_s, f'drained_beside_charger: {robot} was on a working charger with '
+                        f'{self._charged_to[robot]:.0%}, and has only {charge:.0%} left',
+                        once=('charge', robot))

@@ -1,0 +1,81 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Parses what verification adds to a scenario: `actors`, `faults` and `checks`."""
+
+from dataclasses import replace
+from math import inf
+from typing import Tuple
+
+from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.sim.actors import workers
+from robot_swarm_orch.sim.actors.cast import ActorSetup, ClientSetup
+from robot_swarm_orch.sim.injection.catalog import DRAWN
+from robot_swarm_orch.sim.injection.ranges import FaultRanges
+from robot_swarm_orch.sim.scenarios.model import Script
+from robot_swarm_orch.site import Site
+from robot_swarm_orch.util.sections import parameter_names, Section, shown
+
+CHECKS = ('liveness', 'features', 'breakdowns', 'overshoot')
+RANGE_KEYS = ('loss_ratio', 'duplicate_ratio', 'delay_s', 'hold_s', 'jump_s')
+"""The ranges from which faults draw while they are injected."""
+
+
+def with_verification(top: Section, site: Site, script: Script) -> Script:
+    """Return a script with the three keys."""
+    faults = top.section('faults', ('end_s', *RANGE_KEYS))
+    with faults.locating():
+        ranges = replace(FaultRanges(), **{key: _range(faults, key)  # type: ignore[arg-type]
+                                           for key in RANGE_KEYS if key in faults})
+    script = replace(
+        script, checks=top.name('checks', CHECKS, 'set of checks') if 'checks' in top else '',
+        actors=_actors(top), fault_ranges=ranges,
+        faults_end_s=faults.number('end_s', 0.0) if 'end_s' in faults else inf)
+    _check_needs(top, site, script)
+    return script
+
+
+def _range(faults: Section, key: str) -> Tuple[float, float]:
+    value = faults.values[key]
+    if not (isinstance(value, list) and len(value) == 2
+            and all(type(end) in (int, float) for end in value)):
+        raise ConfigError(f'{key} is {shown(value)}: it must be [least, most]')
+    return float(value[0]), float(value[1])
+
+
+def _actors(top: Section) -> ActorSetup:
+    given = top.section('actors', parameter_names(ActorSetup()))
+    clients = given.section('clients', parameter_names(ClientSetup())).applied_to(ClientSetup())
+    stops_from_s, clean_up_from_s = (given.number(key, 0.0) if key in given else None
+                                     for key in ('stops_from_s', 'clean_up_from_s'))
+    return ActorSetup(clients if 'clients' in given else None, stops_from_s,
+                      given.flag('workers'), given.flag('plugins'), clean_up_from_s)
+
+
+def _check_needs(top: Section, site: Site, script: Script) -> None:
+    """Reject actors and faults that lack what they work with."""
+    actors, pallets = script.actors, script.options.pallets
+    for event in script.events:
+        if event.fault and DRAWN[event.fault.kind].needs_clients and actors.clients is None:
+            raise top.error(f'inject: {event.target} needs random clients: add `actors: '
+                            f'{{clients: {{}}}}`, or use the event `{event.target}`')
+    needs = []
+    if actors.clients or actors.stops_from_s is not None:
+        needs += [(script.faults_end_s < inf, 'add `faults: {end_s: 30}`')]
+    if actors.clients:
+        needs += [
+            (pallets is not None and pallets.restocks, 'add `pallets: {restocks: true}`'),
+            (len(site.storage) > 1 and bool(site.stations),
+             'give the site a station and two storage places'),
+            (not script.orders, 'remove `orders`, because the clients order by themselves'),
+            (script.checks in ('', 'overshoot'),
+             'remove `checks`, because the clients check progress by themselves')]
+    if actors.workers:
+        needs += [(actors.clients is not None, 'add `clients: {}` beside the workers'),
+                  (workers.suits(site), f'add this to the site: {workers.SITE}')]
+    if actors.clean_up_from_s is not None:
+        needs += [(script.check_log, 'add `check_log: true`')]
+    for is_met, advice in needs:
+        if not is_met:
+            raise top.error(f'these actors cannot run: {advice}')
+    if script.checks == 'breakdowns' and any(one.order.legs for one in script.orders):
+        raise top.error('`checks: breakdowns` is for single transports and drives: remove `legs`')

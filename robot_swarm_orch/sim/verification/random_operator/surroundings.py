@@ -1,0 +1,48 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Adds relays, lidars, walls and an ordinary day to the site of the random operator."""
+
+from pathlib import Path
+from random import Random
+from typing import Collection, Optional, Tuple
+
+from robot_swarm_orch.sim.sites.lidar_faults import with_lidar_profiles
+from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, rate_of, with_room
+from robot_swarm_orch.sim.sites.walls import with_walls
+from robot_swarm_orch.util.documents import Document
+
+RELAYS, LIDARS, WALLS, TRACKED = 'relays', 'lidars', 'walls', 'tracked_vehicles'
+SURROUNDINGS = (RELAYS, LIDARS, WALLS, DAY, TRACKED)
+
+_SHARE = 0.2          # of the seeds have relays, as many have lidars, and as many walls
+_TRACKED_SHARE = 0.5  # of the seeds with an ordinary day
+_DAY_RATE = 12.0      # the operator works for well under a minute
+
+
+def surroundings_of(seed: int, relays: bool = False,
+                    ordinary_day: Optional[float] = None) -> Tuple[str, ...]:
+    """Return those of a seed; `relays` and `ordinary_day` are as on the command line."""
+    rng, has_day = Random(f'surroundings {seed}'), bool(rate_of(seed, ordinary_day))
+    drawn = {RELAYS: rng.random() < _SHARE or relays, LIDARS: rng.random() < _SHARE,
+             WALLS: rng.random() < _SHARE, DAY: has_day,
+             TRACKED: rng.random() < _TRACKED_SHARE and has_day}
+    return tuple(name for name in SURROUNDINGS if drawn[name])
+
+
+def with_surroundings(setup: Document, surroundings: Collection[str], folder: Path,
+                      ordinary_day: Optional[float] = None) -> Document:
+    """Return a scenario with some surroundings; the map of its walls is written to a folder."""
+    scenario = dict(setup)
+    if RELAYS in surroundings:
+        scenario['relays'] = 2
+    if LIDARS in surroundings:
+        scenario = with_lidar_profiles(scenario, [
+            name for name, robot in scenario['robots'].items() if not robot.get('vda5050')])
+    if WALLS in surroundings:
+        scenario.update(site=with_walls(scenario['site'], folder / scenario['name']), lidar=True)
+    if DAY in surroundings:  # robots pass what stands in a lane, where the site has room
+        world = {**scenario['world'], 'day_ends_s': scenario['duration_s'],
+                 'track_forklifts': TRACKED in surroundings}
+        scenario.update(ordinary_day=ordinary_day or _DAY_RATE, world=world,
+                        site=with_room(scenario['site']))
+    return scenario
