@@ -22,13 +22,16 @@ def blocks() -> Iterator[str]:
         (f'`{name}`', kind.undone_by and f'`{kind.undone_by}`', kind.target, kind.description)
         for name, kind in TARGETED.items()))
     yield '## Faults that choose their target'
+    operations = ', '.join(f'`{name}`' for name, kind in DRAWN.items() if kind.needs_clients)
     yield ('These are written as `{at_s: 5, inject: crash_leader}`. The fault ends after `for_s`\n'
-           '(3 s). `draw` is any number or text that seeds its choices. A fault that finds\n'
-           'nothing to hit does nothing: those of disks need `disks: true`, for example. The\n'
-           'operator of the profiles `operators` and `recovery` needs the actor `clients`.')
+           '(3 s). Some have a `size`, by default the middle of its range below. `draw` is any\n'
+           'number or text that seeds the choices. The summary names a fault that has found\n'
+           'nothing to hit, such as that of a disk without `disks: true`.')
+    yield f'These need the actor `clients`:\n{operations}.'
     yield table(('Fault', 'Effect', 'Profiles'), (
-        (f'`{name}`', kind.description,
-         ', '.join(f'`{profile}`' for profile, kinds in PROFILES.items() if name in kinds))
+        (f'`{name}`', kind.description + f' Range: `{kind.size}`.' * bool(kind.size),
+         ', '.join(f'`{profile}`' for profile, kinds in PROFILES.items() if name in kinds)
+         or 'at the start of `vehicles`')
         for name, kind in DRAWN.items()))
     yield '## Number and size'
     yield 'The file of `swarm verify --faults` can set these keys. A range is `[least, most]`.'

@@ -4,7 +4,7 @@
 A robot's agent together with the checks that every host runs around it.
 
 On a robot the host reads and writes ROS messages (`nodes/robot/hosted_robot.py`), in virtual time
-it is `sim/cluster.py`. In each control period the host calls `sense` with what is new, tells the
+it is `sim/engine/`. In each control period the host calls `sense` with what is new, tells the
 agent what that returns, publishes each of `velocities` and calls `sent` with it, and asks `tells`
 whether the neighbours shall hear of the robot now.
 """

@@ -3,6 +3,7 @@
 """The list of faults, their events in scenario files, and failed seeds as scenario files."""
 
 from dataclasses import replace
+from pathlib import Path
 import shlex
 
 import pytest
@@ -16,6 +17,7 @@ from robot_swarm_orch.sim.injection.kinds import drawn
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.verification.profiles import draw_schedule, FaultOptions, PROFILES
+from robot_swarm_orch.sim.verification.shrinking import shrink_failure
 from robot_swarm_orch.sim.verification.warehouse_scenarios import generate_warehouse
 
 SMALL = {'site': hall(), 'robots': 2, 'duration_s': 4, 'step_s': 0.1}
@@ -44,6 +46,50 @@ def test_the_supervisor_restarts_no_coordinator_that_the_scenario_has_killed():
     assert not run.fleet.replicas
 
 
+def test_a_fault_that_hits_nothing_is_named():
+    result = run_scenario(load_scenario({**SMALL, 'events': [{'at_s': 1, 'inject': 'full_disk'}]}))
+    assert 'nothing to hit:\n  1.0 s: full_disk' in result.summary()
+
+
+def test_injected_faults_end_without_ending_those_with_a_target():
+    run = Run(load_scenario({**SMALL, 'faults': {'end_s': 3}, 'events': [
+        {'at_s': 1, 'inject': 'storm', 'for_s': 1}, {'at_s': 1.5, 'message_loss': 0.3},
+        {'at_s': 1, 'inject': 'split', 'for_s': 9}, {'at_s': 1, 'disconnect': 'r001'}]}))
+    run.finish()
+    network = run.fleet.network
+    assert network.options.loss_ratio == 0.3 and network.is_open('c1', 'r002')
+    assert not network.is_open('c1', 'r001')
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('draw', range(4))
+def test_a_site_without_aisles_can_be_changed_at_random(draw):
+    result = run_scenario(load_scenario({
+        **SMALL, 'site': Path(__file__).parents[2] / 'examples/tutorial_site.yaml',
+        'events': [{'at_s': 2, 'inject': 'change_site', 'draw': draw}]}))
+    assert result.passed, result.summary()
+
+
+def test_a_run_with_clients_does_not_pass_before_the_fleet_has_recovered():
+    result = run_scenario(load_scenario({
+        **SMALL, **CLIENTS, 'actors': {'clients': {'from_s': 1, 'until_s': 2}},
+        'expect': [{'battery_above': 0.1}]}))
+    assert result.time_s == 4.0 and 'before the fleet had recovered' in result.violations[0]
+    assert '0 of 8 orders done' in result.summary()
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('runs', [0, 3])
+def test_a_failure_between_two_orders_is_still_one_after_shrinking(runs, tmp_path):
+    go = {'kind': 'go', 'robot': 'r1', 'drop': 'dock_1'}
+    result = run_scenario(load_scenario({
+        **SMALL, 'duration_s': 60, 'robots': {'r1': {'at': 'dock_1', 'battery': 0.9}},
+        'world': {'drive_hours': 0.02}, 'orders': [go, {**go, 'at_s': 50}],
+        'expect': [{'battery_never_below': 0.85}]}))
+    (tmp_path / 'small.yaml').write_text(shrink_failure(result, runs).yaml)
+    assert not result.passed and not run_scenario(load_scenario(tmp_path / 'small.yaml')).passed
+
+
 def test_a_new_kind_of_fault_needs_only_its_function(monkeypatch):
     @drawn()
     def empty_battery(injector, fault, rng):
@@ -68,6 +114,8 @@ def test_each_fault_can_be_injected_into_any_scenario(kind):
 
 def test_observers_look_after_each_step_and_can_end_a_run():
     class AtTwoSeconds(Observer):
+        awaits = 'two seconds had passed'
+
         def observe(self):
             self.is_over = run.fleet.now_s >= 2.0
 
@@ -92,6 +140,11 @@ def test_observers_look_after_each_step_and_can_end_a_run():
     ({**CLIENTS, 'orders': [{'kind': 'go', 'drop': 'dock_1'}]}, 'remove `orders`'),
     ({**CLIENTS, 'actors': {'clients': {}, 'workers': True}}, 'add this to the site'),
     ({'actors': {'clean_up_from_s': 1}}, 'check_log: true'),
+    ({'events': [{'inject': 'kill'}]}, 'write `kill: TARGET`'),
+    ({'events': [{'crash_leader': True}]}, 'write `inject: crash_leader`'),
+    ({'events': [{'at_s': 3, 'inject': 'storm'}], 'faults': {'end_s': 2}}, 'raise end_s'),
+    ({**CLIENTS, 'actors': {'clients': {'from_s': 5, 'until_s': 1}}}, 'is after until_s'),
+    ({'faults': {'delay_s': [500, 900]}}, 'must not exceed 60'),
     ({'faults': {'loss_ratio': 0.5}}, 'must be [least, most]'),
     ({'faults': {'loss_ratio': [0.5, 0.1]}}, 'minimum and maximum'),
     ({'checks': 'livenes'}, "did you mean 'liveness'")])

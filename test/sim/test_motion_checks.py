@@ -16,9 +16,9 @@ FOLDER = Path(__file__).with_name('known_failures')
 LOW = 0.3
 
 
-def findings(samples):
+def findings(samples, has_known_causes=True):
     """Return what the checker says about one robot, given (has_advanced, node, charge)."""
-    checker = MotionChecker(['r1'], LOW)
+    checker = MotionChecker(['r1'], LOW, has_known_causes)
     before = 0.0
     for time_s, (has_advanced, node, charge) in enumerate(samples):
         checker.feed(time_s, has_advanced, [node], [charge], [time_s and charge > before])
@@ -48,6 +48,12 @@ def test_other_motion_is_no_finding(samples):
 def test_a_battery_may_not_lose_half_of_what_it_had_on_a_charger(charges, is_found):
     found = findings((True, 'a', charge) for charge in charges)
     assert list(map(known_failure_in, found)) == ['drained_beside_charger'] * is_found
+
+
+def test_on_a_site_without_their_causes_the_same_symptoms_are_new_failures():
+    samples = [(False, node, charge) for node, charge in zip('ab' * 11, [0.1, 0.2] + [0.05] * 20)]
+    assert sorted(map(known_failure_in, findings(samples))) == sorted(KNOWN_FAILURES)
+    assert list(map(known_failure_in, findings(samples, has_known_causes=False))) == ['', '']
 
 
 @pytest.mark.tier('commit')

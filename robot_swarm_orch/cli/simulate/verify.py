@@ -120,8 +120,8 @@ def add_verify(verbs) -> None:
     add('--no-storage', action='store_false', dest='storage', default=None,
         help='leave these out of every seed')
     add('--shrink-runs', type=int, metavar='N',
-        help='most runs to spend on shrinking each failed seed; 0: only cut it off at its '
-        f'failure (default: {_SHRINK_RUNS}, with --operator {_OPERATOR_SHRINK_RUNS})')
+        help='most runs to spend on shrinking each failed seed; 0: save it whole '
+        f'(default: {_SHRINK_RUNS}, with --operator {_OPERATOR_SHRINK_RUNS})')
     add('--results', type=Path, metavar='JSONL',
         help='with --sites: append one JSON line per seed, and skip the seeds already there')
     add('--failures', type=Path, metavar='FOLDER',

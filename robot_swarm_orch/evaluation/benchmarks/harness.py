@@ -98,7 +98,7 @@ def family_cpu_s(pid: Optional[int] = None) -> float:
 
 
 def require_no_violation(fleet: Any) -> None:
-    """Raise BenchFailed if a `Cluster` has violated an invariant."""
+    """Raise BenchFailed if a `SimFleet` has violated an invariant."""
     if violations := fleet.judges.violations():
         raise BenchFailed(f'the fleet violated invariants: {violations[:5]}')
 

@@ -5,7 +5,7 @@
 from dataclasses import dataclass, replace
 from typing import List, Optional
 
-from robot_swarm_orch.config import check_ranges, param
+from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.sim.actors.customers import Customers
 from robot_swarm_orch.sim.actors.faulty_plugins import FaultyPlugins
 from robot_swarm_orch.sim.actors.stop_operators import StopOperators
@@ -29,6 +29,8 @@ class ClientSetup:
     def __post_init__(self) -> None:
         """Check ranges."""
         check_ranges(self)
+        check(self.from_s <= self.until_s, f'from_s {self.from_s:g} is after until_s '
+              f'{self.until_s:g}: both count from the start of the run')
 
 
 @dataclass(frozen=True)

@@ -29,6 +29,8 @@ _LOOK_STEPS = 10
 class RecoveryCheck(Observer):
     """`leader_found_s` and `orders_ended_s` count from the last fault."""
 
+    awaits = 'the fleet had recovered'
+
     def __init__(self, cast: Cast, injector: Injector):
         """Work out the limits for the orders that the clients have planned."""
         assert cast.clients is not None and cast.operator is not None

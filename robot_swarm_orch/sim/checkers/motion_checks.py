@@ -39,15 +39,19 @@ class MotionChecker(Checker):
     goals. A robot may have to make way for each of these. Feed it only while no fault lasts.
     """
 
-    def __init__(self, robots: Sequence[str], low: float):
-        """Take the state of charge below which a robot is due to charge."""
-        self._robots, self._low = robots, low
+    def __init__(self, robots: Sequence[str], low: float, has_known_causes: bool = False):
+        """
+        Take the state of charge below which a robot is due to charge.
+
+        has_known_causes: robots have to leave chargers on this site to make way, so that what
+        happens to a low one is a known failure.
+        """
+        self._robots, self._low, self._has_known_causes = robots, low, has_known_causes
         self._visits_max = _VISITS_PER_TRIP * (len(robots) + _EXTRA_TRIPS)
         self._visits: Dict[str, Counter[str]] = {name: Counter() for name in robots}
         self._charge_at_progress: Dict[str, float] = {}
         self._nodes: Dict[str, str] = {}
         self._charged_to: Dict[str, float] = {}  # of robots that were on a charger, and are low
-        self.most_visits_share = 0.0
 
     def feed(self, time_s: float, has_advanced: bool, nodes: Sequence[str],
              charges: Sequence[float], on_chargers: Sequence[bool]) -> None:
@@ -72,9 +76,9 @@ class MotionChecker(Checker):
         if node == self._nodes.get(robot):
             return
         visits[node] += 1
-        self.most_visits_share = max(self.most_visits_share, visits[node] / self._visits_max)
         if visits[node] > self._visits_max:
-            name = 'low_robot_shuttles' if charge < self._low else 'shuttling'
+            is_known = self._has_known_causes and charge < self._low
+            name = 'low_robot_shuttles' if is_known else 'shuttling'
             self.report(time_s, f'{name}: {robot} has come to {node} {visits[node]} times, while '
                         'no order has advanced', once=('visits', robot))
 
@@ -84,6 +88,7 @@ class MotionChecker(Checker):
         elif on_charger:
             self._charged_to[robot] = max(charge, self._charged_to.get(robot, 0.0))
         elif charge < _KEPT_SHARE * self._charged_to.get(robot, 0.0):
-            self.report(time_s, f'drained_beside_charger: {robot} was on a working charger with '
+            name = 'drained_beside_charger' if self._has_known_causes else 'battery_falls'
+            self.report(time_s, f'{name}: {robot} was on a working charger with '
                         f'{self._charged_to[robot]:.0%}, and has only {charge:.0%} left',
                         once=('charge', robot))

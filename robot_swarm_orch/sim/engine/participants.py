@@ -14,6 +14,9 @@ Actor = Callable[[], object]
 class Observer:
     """Checks or measures a run."""
 
+    awaits = ''
+    """What the run has to go on for, in words; most observers wait for nothing."""
+
     is_over = False
     """Whether the observer has its verdict, so that the run can end."""
 

@@ -3,7 +3,6 @@
 """Injects faults into a simulated fleet at their times, and ends them again."""
 
 from collections import Counter
-from contextlib import suppress
 from dataclasses import dataclass
 from heapq import heappop, heappush
 from itertools import count
@@ -47,7 +46,7 @@ class NoTarget(Exception):
 
 
 Inject = Callable[['Injector', Fault, Random], Optional[str]]
-"""Injects a fault; returns whom it has hit and how, or nothing if it has hit nobody."""
+"""Injects a fault; returns whom it has hit and how, '' for nobody, or None to `record` later."""
 
 
 class Injector:
@@ -63,6 +62,7 @@ class Injector:
         self.fleet, self.ranges, self.end_s, self.note = fleet, ranges, end_s, note
         self.console = Console(fleet)
         self.counts: Counter[str] = Counter()
+        self.missed: List[Fault] = []  # that found nothing to hit
         self.healed = False
         self.each_step: List[_Action] = []
         self.at_healing: List[_Action] = []
@@ -106,9 +106,7 @@ class Injector:
             heappop(self._later)[2]()
         while self._planned and self._planned[0][0] <= now_s and not self.healed:
             *_, fault, inject = heappop(self._planned)
-            with suppress(NoTarget):
-                if what := inject(self, fault, Random(f'{fault.draw}')):
-                    self.record(fault.kind, what)
+            self._inject(fault, inject)
         if now_s >= self.end_s and not self.healed:
             self._heal()
         if self._supervises and len(self.fleet.replicas) < len(self.fleet.hosts):
@@ -117,6 +115,16 @@ class Injector:
                     self.restart_later(name, SUPERVISOR_S)
         for action in self.each_step:
             action()
+
+    def _inject(self, fault: Fault, inject: Inject) -> None:
+        try:
+            what = inject(self, fault, Random(f'{fault.draw}'))
+        except NoTarget:
+            what = ''
+        if what:
+            self.record(fault.kind, what)
+        elif what is not None:
+            self.missed.append(fault)
 
     def _heal(self) -> None:
         """End all faults. The robots' clocks stay wrong, since nothing may depend on them."""

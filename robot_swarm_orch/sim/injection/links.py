@@ -3,7 +3,7 @@
 """Cuts the links of a simulated fleet, and makes them bad, for a while each."""
 
 from dataclasses import replace
-from typing import Dict, List, Sequence, Tuple
+from typing import Callable, Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.sim.injection.injector import Injector
 
@@ -20,16 +20,19 @@ class Links:
         self._networks = fleet.coordinator_network, fleet.network
         self._usual = [network.options for network in self._networks]
         self._spells: List[Dict[str, float]] = []  # each has fields of `NetworkOptions`
+        self._mends: List[Callable[[], None]] = []  # of the cuts that last
         injector.at_healing.append(self._heal)
 
     def cut(self, between_coordinators: Pairs, with_robots: Pairs, lasts_s: float) -> None:
         """Cut some directions for a while."""
         def mend() -> None:
+            self._mends.remove(mend)
             coordinators.mend_pairs(between_coordinators)
             everybody.mend_pairs(with_robots)
         coordinators, everybody = self._networks
         coordinators.cut_pairs(between_coordinators)
         everybody.cut_pairs(with_robots)
+        self._mends.append(mend)
         self._injector.later(lasts_s, mend)
 
     def isolate(self, coordinator: str, lasts_s: float, direction: str) -> None:
@@ -48,9 +51,14 @@ class Links:
         self._apply()
         self._injector.later(lasts_s, end)
 
+    def set_loss(self, loss_ratio: float) -> None:
+        """Change the share of messages that all links lose when no spell says otherwise."""
+        self._usual = [replace(usual, loss_ratio=loss_ratio) for usual in self._usual]
+        self._apply()
+
     def _heal(self) -> None:
-        for network in self._networks:
-            network.heal()
+        for mend in list(self._mends):
+            mend()
         self._spells.clear()
         self._apply()
 

@@ -2,7 +2,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Partitions, lost paths and bad links."""
 
-from dataclasses import replace
 from random import Random
 from typing import List, Set, Tuple
 
@@ -139,5 +138,4 @@ def cut(injector: Injector, target: str, begins: bool) -> None:
           lambda event, action, targets: repr(event.number(action, 0.0, 0.0, 1.0)))
 def message_loss(injector: Injector, target: str, begins: bool) -> None:
     """Lose messages on all links."""
-    for network in (injector.fleet.network, injector.fleet.coordinator_network):
-        network.options = replace(network.options, loss_ratio=float(target))
+    injector.part(Links).set_loss(float(target))

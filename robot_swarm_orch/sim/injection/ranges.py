@@ -43,6 +43,8 @@ class FaultRanges:
             check(0.0 <= low <= high,
                   f'{name} must be two numbers, minimum and maximum, not {low}, {high}')
             check(not name.endswith('ratio') or high < 1.0, f'{name} must stay below 1')
+        check(self.delay_s[1] <= 60.0, 'delay_s must not exceed 60')
+        check(self.hold_s[1] <= 600.0, 'hold_s must not exceed 600')
         check_ranges(self)
 
 

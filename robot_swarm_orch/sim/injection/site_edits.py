@@ -73,24 +73,32 @@ class SiteEdits:
 
     def remove_place(self, drawing: Drawing) -> str:
         """Remove a place and the dead end where it is."""
-        name = self._free_place(drawing)
+        free = sorted(drawing['places'].keys() - self._kept)
+        if not free:
+            return ''
+        name = self._rng.choice(free)
         node = drawing['places'][name][1]
         return f'{name} is removed' if self._without(drawing, {node}) else ''
 
     def remove_aisle(self, drawing: Drawing) -> str:
         """Remove the streets between two crossings, with all places on them."""
         site = load_site(drawing)
-        aisle = self._rng.choice(aisles_of(site))
+        aisles = aisles_of(site)
+        if not aisles:
+            return ''
+        aisle = self._rng.choice(aisles)
         nodes = {site.node_names[node] for node in aisle.nodes}
         return f'{aisle.name} is removed' if self._without(drawing, nodes) else ''
 
     def move_node(self, drawing: Drawing) -> str:
         """Move a node by some centimetres along its street, which stays straight."""
         nodes, kept = drawing['nodes'], {drawing['places'][name][1] for name in self._kept}
+        if nodes.keys() <= kept:
+            return ''
         name = self._rng.choice(sorted(nodes.keys() - kept))
         ways = [(nodes[b][0] - nodes[a][0], nodes[b][1] - nodes[a][1])
                 for a, b in (edge[:2] for edge in drawing['edges']) if name in (a, b)]
-        dx, dy = ways[0]
+        dx, dy = ways[0] if ways else (1.0, 0.0)  # a lift's cabin may have no lane
         if any(abs(dx * y - dy * x) > 1e-6 for x, y in ways):
             return ''  # a crossing
         shift = self._rng.uniform(-_SHIFT_M, _SHIFT_M) / hypot(dx, dy)
@@ -105,9 +113,6 @@ class SiteEdits:
         a, b = edges[index][:2]
         edges[index] = self._rng.choice(([b, a, 'oneway'], [a, b]))
         return f'{a} - {b} changes direction'
-
-    def _free_place(self, drawing: Drawing) -> str:
-        return self._rng.choice(sorted(drawing['places'].keys() - self._kept))
 
     def _without(self, drawing: Drawing, nodes: Set[str]) -> bool:
         """Take nodes out with all that hangs on them; False if a place that stays is there."""

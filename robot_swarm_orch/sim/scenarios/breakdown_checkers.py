@@ -28,6 +28,8 @@ _HANDLING = (OrderState.PICKING, OrderState.DROPPING, OrderState.SETTING_DOWN, O
 class BreakdownCheckers(ScenarioCheckers, Observer):
     """All checkers of a scenario of move and go orders whose faults never end."""
 
+    awaits = 'every order and robot had its verdict'
+
     def __init__(self, fleet: ScenarioFleet):
         """Derive the limits from the site and the fleet."""
         super().__init__(fleet)
@@ -45,12 +47,6 @@ class BreakdownCheckers(ScenarioCheckers, Observer):
     def observe(self) -> None:
         """End the run once every order and robot has its verdict."""
         self.is_over = self.breakdown.is_decided
-
-    def findings(self) -> List[str]:
-        """Report a run that has ended without a verdict or another finding."""
-        if self.is_over or self.violations():
-            return []
-        return [f'{self.cluster.now_s:.2f} s: not_settled: the run reached its time limit']
 
     def moved(self, happenings: Sequence[Happening]) -> None:
         """Follow the loads."""

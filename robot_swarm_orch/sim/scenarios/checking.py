@@ -37,10 +37,14 @@ class Checker:
         self.has_failed = False
 
     @property
+    def is_waiting(self) -> bool:
+        """Return whether the run has to go on for some expectation."""
+        return any(map(_is_awaited, self._open.values()))
+
+    @property
     def is_decided(self) -> bool:
         """Return whether the verdict is known; with nothing to wait for, only the end decides."""
-        return self.has_failed or self._awaits_any and not any(
-            map(_is_awaited, self._open.values()))
+        return self.has_failed or self._awaits_any and not self.is_waiting
 
     def update(self) -> None:
         """Decide what can be decided now."""

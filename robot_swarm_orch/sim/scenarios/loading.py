@@ -14,7 +14,8 @@ from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.sim.relays import relay_names
 from robot_swarm_orch.sim.scenarios.model import CAMERA_MODEL, Scenario, Script
 from robot_swarm_orch.sim.scenarios.parse_actors import with_verification
-from robot_swarm_orch.sim.scenarios.parse_events import EVENT_FORM, EVENT_KEYS, Names, parse_events
+from robot_swarm_orch.sim.scenarios.parse_events import (
+    EVENT_FORM, event_sections, Names, parse_events)
 from robot_swarm_orch.sim.scenarios.parse_expectations import parse_expectations
 from robot_swarm_orch.sim.scenarios.parse_fleet import check_vehicles, parse_fleet
 from robot_swarm_orch.sim.scenarios.parse_lidars import LIDAR_FORM, LIDAR_KEYS
@@ -78,7 +79,7 @@ def _scenario(document: Json, folder: Path, name: str) -> Scenario:
     duration_s = top.number('duration_s', _DURATION_S, 1.0)
     options, robots = parse_fleet(top, site)
     robot_names = tuple(robot.name for robot in robots)
-    sites = parse_changes(site, top.items('events', EVENT_KEYS), folder, duration_s, robot_names)
+    sites = parse_changes(site, event_sections(top), folder, duration_s, robot_names)
     versions = [site, *(changed for _, changed in sites.changes)]
     check_vehicles(top, robots, versions)
     orders = parse_orders(top, sites, robot_names, duration_s,

@@ -9,6 +9,7 @@ from typing import Tuple
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.actors import workers
 from robot_swarm_orch.sim.actors.cast import ActorSetup, ClientSetup
+from robot_swarm_orch.sim.engine.options import STEP_S
 from robot_swarm_orch.sim.injection.catalog import DRAWN
 from robot_swarm_orch.sim.injection.ranges import FaultRanges
 from robot_swarm_orch.sim.scenarios.model import Script
@@ -55,6 +56,9 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
     """Reject actors and faults that lack what they work with."""
     actors, pallets = script.actors, script.options.pallets
     for event in script.events:
+        if event.fault and event.at_s > script.faults_end_s + STEP_S:
+            raise top.error(f'inject: {event.target} comes at {event.at_s:g} s, after all faults '
+                            f'have ended: raise end_s, which is {script.faults_end_s:g}')
         if event.fault and DRAWN[event.fault.kind].needs_clients and actors.clients is None:
             raise top.error(f'inject: {event.target} needs random clients: add `actors: '
                             f'{{clients: {{}}}}`, or use the event `{event.target}`')
@@ -74,8 +78,7 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
                   (workers.suits(site), f'add this to the site: {workers.SITE}')]
     if actors.clean_up_from_s is not None:
         needs += [(script.check_log, 'add `check_log: true`')]
-    for is_met, advice in needs:
-        if not is_met:
-            raise top.error(f'these actors cannot run: {advice}')
+    if unmet := [advice for is_met, advice in needs if not is_met]:
+        raise top.error(f'these actors cannot run: {"; ".join(unmet)}')
     if script.checks == 'breakdowns' and any(one.order.legs for one in script.orders):
         raise top.error('`checks: breakdowns` is for single transports and drives: remove `legs`')

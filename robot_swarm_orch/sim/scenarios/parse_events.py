@@ -77,10 +77,19 @@ class Names:
         return Targets(site, self.robots, self.coordinators, self.relays, self.lidars)
 
 
+def event_sections(top: Section) -> List[Section]:
+    """Return the events with their keys checked."""
+    for section in top.items('events', None):
+        for key in section.values:
+            if key in DRAWN and key not in EVENT_KEYS:
+                raise section.error(f'{key} chooses its own target: write `inject: {key}`')
+    return top.items('events', EVENT_KEYS)
+
+
 def parse_events(top: Section, names: Names, duration_s: float) -> Tuple[Event, ...]:
     """Return the events, sorted by time."""
     parsed = sorted(((parse_event(section, names, duration_s), section)
-                     for section in top.items('events', EVENT_KEYS)),
+                     for section in event_sections(top)),
                     key=lambda pair: pair[0].at_s)
     events = tuple(event for event, _ in parsed)
     for number, (event, section) in enumerate(parsed):
@@ -140,6 +149,8 @@ def parse_event(section: Section, names: Names, duration_s: float) -> Event:
 
 
 def _injection(section: Section, at_s: float) -> Event:
+    if (name := section.text('inject')) in TARGETED:
+        raise section.error(f'{name} needs a target: write `{name}: TARGET` instead of `inject`')
     kind = DRAWN[section.name('inject', DRAWN, 'fault')]
     if 'size' in section and not kind.size:
         raise section.error(f'{kind.name} has no size: remove it')

@@ -123,6 +123,7 @@ class Result:
     encounters: Optional[Encounters] = None  # None without people
     pallets: Optional[Tuple[PalletResult, ...]] = None  # None unless they are simulated
     excused: Tuple[str, ...] = ()  # wrong deliveries and records that the fleet could not notice
+    faults_missed: Tuple[str, ...] = ()  # injected, but found nothing to hit
 
     @property
     def passed(self) -> bool:
@@ -146,6 +147,7 @@ class Result:
                 **({} if self.pallets is None else {
                     'pallets': [asdict(pallet) for pallet in self.pallets],
                     'excused': list(self.excused)}),
+                **({'faults_missed': list(self.faults_missed)} if self.faults_missed else {}),
                 **{key: [asdict(item) for item in getattr(self, key)]
                    for key in ('checks', 'orders', 'robots', 'events')}}
 
@@ -174,6 +176,7 @@ def _summary(result: Result) -> Iterator[str]:
                                 if check.outcome == FAILED])
     yield from _part('Rejected commands', [f'{event.time_s:.1f} s: {event.text}: {event.rejection}'
                                            for event in result.events if event.rejection])
+    yield from _part('Faults that found nothing to hit', list(result.faults_missed))
     yield from _part('Plugin failures', list(result.plugin_failures))
     yield from _part('Orders not done', [order.why for order in result.orders if order.why])
     yield from _part('Excused differences (the fleet could not know)', list(result.excused))

@@ -119,8 +119,7 @@ class Run:
         fleet = self.fleet
         while fleet.now_s < self._scenario.duration_s - 1e-6 and self._advance(_CHECK_STEPS):
             self._checker.update()
-            is_decided = self._checker.is_decided or any(one.is_over for one in self.observers)
-            if until() or not full and is_decided:
+            if until() or not full and self._is_decided():
                 break
             if fleet.steps % _SAMPLE_STEPS == 0:
                 self._recorder.sample()
@@ -132,6 +131,12 @@ class Run:
         result = self._result()
         self.close()
         return result
+
+    def _is_decided(self) -> bool:
+        awaited = [one for one in self.observers if one.awaits]
+        if awaited and not self._checker.has_failed:
+            return all(one.is_over for one in awaited) and not self._checker.is_waiting
+        return self._checker.is_decided
 
     def close(self) -> None:
         """End the processes of plugins, and free the event log and the cameras."""
@@ -170,6 +175,10 @@ class Run:
         with self._catching():
             for observer in self.observers:
                 findings += observer.findings()
+        if time_s >= self._scenario.duration_s and not (findings or fleet.judges.violations()):
+            findings += [f'{time_s:.2f} s: not_settled: the run reached its time limit before '
+                         f'{one.awaits}'
+                         for one in self.observers if one.awaits and not one.is_over]
         if fleet.finished_orders < len(fleet.history) and not self._has_crashed:
             with self._catching():
                 for order_id in fleet.history:
@@ -187,7 +196,7 @@ class Run:
         if script.check_log and self.director.client is not None and not self._has_crashed:
             with self._catching():
                 self.director.client.log.read_all(fleet.world.site)
-        orders = tuple(map(self._order, script.orders))
+        orders = (*map(self._order, script.orders), *self._orders_of_clients())
         robots = tuple(map(self._robot, fleet.robots))
         return Result(
             self._scenario, self._seed, time_s, checks,
@@ -195,7 +204,8 @@ class Run:
             tuple(self.director.log), self.director.skipped,
             round(fleet.world.truth.driven_m, 2), tuple(self._recorder.samples),
             tuple(plugin_failures), self._encounters.result(), self._pallets(),
-            () if fleet.judges.stock is None else tuple(fleet.judges.stock.excused()))
+            () if fleet.judges.stock is None else tuple(fleet.judges.stock.excused()),
+            tuple(f'{fault.at_s:.1f} s: {fault.kind}' for fault in self.injector.missed))
 
     def _pallets(self) -> Optional[Tuple[PalletResult, ...]]:
         pallets = self.fleet.world.pallets
@@ -216,6 +226,16 @@ class Run:
             name, state.name, next((robot for *_, robot in reversed(history) if robot), ''),
             timed.at_s, history[-1][0] if state in FINAL_STATES else None,
             '' if state == OrderState.DONE else self._why(name), history)
+
+    def _orders_of_clients(self) -> Iterator[OrderResult]:
+        """Yield the orders of the random clients, as far as those know them."""
+        clients = self.cast.clients
+        if clients is None:
+            return
+        submitted_s = {call.key: call.called_s for call in reversed(clients.history)}
+        for name in clients.orders:
+            _, state = clients.newest.get(name, (0, OrderState.UNKNOWN))
+            yield OrderResult(name, state.name, '', round(submitted_s[name], 2), None, '', ())
 
     def _robot(self, name: str) -> RobotResult:
         fleet, recorder, index = self.fleet, self._recorder, self.fleet.world.index_of[name]

@@ -37,6 +37,8 @@ _NO_EXCUSES = (OrderReason.NO_PLACE, OrderReason.GROUP_UNUSABLE, OrderReason.BES
 class Ending(Observer):
     """Cleans up after the operator, until no order is due or the fleet has stalled."""
 
+    awaits = 'the orders that are due had ended'
+
     def __init__(self, fleet: ScenarioFleet, start_s: float, add: Callable[[Document], None]):
         """Take the limit of the liveness checker, from `start_s` on; add: queues an event."""
         limits, self._add = limits_of(fleet, len(fleet.site.chargers)), add

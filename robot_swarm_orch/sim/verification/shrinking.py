@@ -58,11 +58,17 @@ def shrink_failure(result: Result, runs_max: int, scenario: Optional[Document] =
     Without `removes_settings`, only whole events and orders go, and the time limit stays. What is
     left is then still within the conditions under which the fleet has to make progress.
     """
-    whole = scenario or result.scenario.to_dict()
-    small = shrink(whole, result.time_s, partial(_fails_at, kind_of(findings_of(result)[0])),
-                   runs_max, partial(_show_progress, result.seed, runs_max), removes_settings)
-    if not removes_settings:
-        small['duration_s'] = result.scenario.duration_s
+    whole = dict(scenario or result.scenario.to_dict())
+    whole['duration_s'] = duration_s = result.scenario.duration_s
+    fails_at = partial(_fails_at, kind_of(findings_of(result)[0]))
+    small = whole
+    if runs_max:
+        small = shrink(whole, result.time_s, fails_at, runs_max,
+                       partial(_show_progress, result.seed, runs_max), removes_settings)
+        if not removes_settings or 'actors' in small:  # these need time once the fault is fixed
+            small['duration_s'] = duration_s
+        if fails_at(load_scenario(small)) is None:  # it depends on what came after it
+            small = whole
     return Shrunk(load_scenario(small).to_yaml(),
                   f'{_size(small)} of {_size(whole)} events and orders are left after shrinking')
 
@@ -141,15 +147,15 @@ class _Search:
 
 
 def _cut_off(scenario: Document, failed_s: float) -> Document:
-    """Return a scenario without what comes after its failure."""
-    earlier = {key: [item for item in scenario[key] if item.get('at_s', 0) <= failed_s]
-               for key in _LISTS if key in scenario}
-    latest_s = max([failed_s, *(one.get('by_s', 0) for one in scenario.get('expect', ()))])
-    duration_s = min(scenario.get('duration_s', inf), ceil(latest_s + _SLACK_S))
-    cut = {**scenario, **earlier, 'duration_s': duration_s}
+    """Return a scenario that ends soon after its failure, without the events after that."""
+    latest_s = max([failed_s, *(one.get('at_s', 0) for one in scenario.get('orders', ())),
+                    *(one.get('by_s', 0) for one in scenario.get('expect', ()))])
+    cut = {**scenario, 'events': [event for event in scenario.get('events', ())
+                                  if event.get('at_s', 0) <= failed_s],
+           'duration_s': min(scenario.get('duration_s', inf), ceil(latest_s + _SLACK_S))}
     try:
         load_scenario(cut)
-    except (ConfigError, SiteError):  # what is left names a later order
+    except (ConfigError, SiteError):  # an order needs a later change of the site
         return dict(scenario)
     return cut
 

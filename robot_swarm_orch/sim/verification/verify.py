@@ -167,10 +167,11 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
         f'limits: a leader within {bounds.leader_s:.1f} s and all orders ended within '
         f'{max(outcome.bounds.orders_s for outcome in outcomes):.0f} s of the last fault; robots '
         f'stopped within {bounds.rest_s:.2f} s of losing quorum',
-        'exercised: ' + ', '.join(
+        fill('exercised: ' + ', '.join(
             f'{label} {sum(outcome.features.get(name, 0) for outcome in outcomes)}'
             for name, label in FEATURES.items())
-        + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
+            + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
+            99, subsequent_indent='  '),
         *_features_text(outcomes), *_counts_text(outcomes),
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '

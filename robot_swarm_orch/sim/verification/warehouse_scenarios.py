@@ -113,6 +113,7 @@ def _actors(rng: Random, seed: int, schedule: Schedule, options: FaultOptions) -
     clients = {'orders': rng.randint(6, 10), 'until_s': schedule.heal_s}
     if schedule.profile == 'recovery':  # they order early, so that loads are under way
         clients.update(until_s=0.3 * schedule.heal_s, sequence_ratio=0.3)
+    clients['from_s'] = min(2.0, clients['until_s'])
     actors = {'clients': clients, 'plugins': not options.profile and seed % 10 in _PLUGIN_DIGITS}
     if schedule.profile in _PROFILES_WITH_STOPS or (
             not options.profile and _is_drawn(f'with stops {seed}', _STOPS_EVERY)):

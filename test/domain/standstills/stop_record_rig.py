@@ -48,9 +48,15 @@ class RecordedCluster(Staged):
         self.services, self.senders, self.robot_log = {}, {}, []
         self.domain = Domain(lambda *ends: self.network.is_open(*ends))
         super().__init__(*arguments, **options)
+        for name in self.replicas:
+            self._start_service(name)
+        self._check_tick, self.judges.ticked = self.judges.ticked, self._ticked
 
     def start_replica(self, name):
         super().start_replica(name)
+        self._start_service(name)
+
+    def _start_service(self, name):
         (self.folder / name).mkdir(exist_ok=True)
         endpoints = VirtualEndpoints(self.domain, name)
         endpoints.desk = lambda *_: Calls()
@@ -67,8 +73,8 @@ class RecordedCluster(Staged):
         super().kill_robot(name)
         self.senders.pop(name)[0]._disk.shutdown()  # nothing more is saved
 
-    def _judge_tick(self, robot, inputs, outputs):
-        super()._judge_tick(robot, inputs, outputs)
+    def _ticked(self, robot, inputs, outputs):
+        self._check_tick(robot, inputs, outputs)
         if robot.name not in self.senders:
             hosted = SimpleNamespace(robot=robot.name, agent=robot.agent, halted='',
                                      base_cause=lambda: None)
