@@ -13,7 +13,7 @@ pip, ros2 launch and ros2 run (bootstrap/ubuntu/).
 """
 
 import argparse
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 import os
 from pathlib import Path
 import shutil
@@ -38,6 +38,7 @@ CACHE = Path(os.environ.get('SWARM_CACHE') or ROOT / '.swarm').resolve()
 REQUIREMENTS = ROOT / 'requirements'
 TESTS = ('test/platforms/small_fleet.py', 'test/package/test_old_pyjwt.py',
          'test/network/link/test_sessions.py')
+SHORT_COLCON_TESTS = 'test/nodes/test_smoke.py'  # when it is another platform's turn
 _table = util_module('dependencies')
 # All but Numba, Ray and training, which are large and run on no robot.
 _PACKAGES = _table.needed_for(*_table.FULL, *set(_table.extras()) - {'planner', 'ray', 'training'})
@@ -68,6 +69,7 @@ class Platform:
     libraries: Optional[Callable[[], List[str]]]  # arguments for pip; None: as the manual says
     more_tests: Sequence[str] = ()
     cpp_messages: bool = False  # they do not depend on Python, and the suite builds Jazzy's
+    colcon_tests: Optional[str] = None  # on ubuntu: a path to which `colcon test` is narrowed
 
     def folders(self) -> Folders:
         """Return the folders of ./swarm's build, with the platform's virtual environment."""
@@ -127,7 +129,7 @@ def passes(platform: Platform, tests: Sequence[str], colcon_tests: Optional[str]
         python = find_or_install(platform.python, CACHE / 'pythons')
         if platform.libraries is None:
             return installation.passes(Machine(python, version, CACHE), fleet_tests, tests,
-                                       colcon_tests)
+                                       colcon_tests or platform.colcon_tests)
         set_up(platform, python)
         environment = run_environment(place, base_environment(place, sourced=False))
     except SetupError as error:
@@ -141,8 +143,11 @@ def named_platforms(name: str) -> List[Platform]:
     """Return one platform, `all`, or those of `ci`: the manual's, and the one whose turn it is."""
     if name != 'ci':
         return [platform for platform in PLATFORMS if name in ('all', platform.name)]
-    others = [platform for platform in PLATFORMS if platform.name != 'ubuntu']
-    return [*named_platforms('ubuntu'), others[current_turn(ROOT) % len(others)]]
+    ubuntu, = named_platforms('ubuntu')
+    in_turn = PLATFORMS[current_turn(ROOT) % len(PLATFORMS)]
+    if in_turn == ubuntu:
+        return [ubuntu]
+    return [replace(ubuntu, colcon_tests=SHORT_COLCON_TESTS), in_turn]
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -153,7 +158,7 @@ def main(arguments: Sequence[str]) -> int:
                         f'{installation.NO_TESTS}: leave it out. Put this before the platform')
     parser.add_argument('platform', nargs='?', default='all',
                         choices=['all', 'ci', *(platform.name for platform in PLATFORMS)],
-                        help='ci: ubuntu, and one of the others in turn')
+                        help='ci: the one whose turn it is, and ubuntu with a short `colcon test`')
     parser.add_argument('tests', nargs=argparse.REMAINDER,
                         help='arguments for pytest, to run other tests than the small fleet')
     options, began_s = parser.parse_args(arguments), time.monotonic()

@@ -10,6 +10,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import LANE, VOTERS  # noqa: E402,I100
+from robot_swarm_orch.domain.node_kinds import LEAN  # noqa: E402
 from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.types import Order, OrderKind  # noqa: E402
 
@@ -30,8 +31,8 @@ def test_after_a_rolling_upgrade_a_load_that_was_recorded_twice_is_recovered(new
     for spec in specs:
         fleet.run_python(spec.name, '-m', f'robot_swarm_orch.nodes.{spec.executable}',
                          *spec.arguments(bringup.write_parameters(spec, fleet.folder)),
-                         cwd=old, env={**fleet.environment, 'PYTHONPATH': path})
-    watcher = fleet.watcher  # a fresh copy of the code compiles its kernels first
+                         cwd=old, env={**fleet.environment, **dict(LEAN), 'PYTHONPATH': path})
+    watcher = fleet.watcher
     watcher.until(lambda: any(report.held for report in watcher.reports.values()),
                   'the robot has joined', patience_s=600.0)
     for slot in ('left', 'right'):

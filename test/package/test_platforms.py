@@ -63,10 +63,15 @@ def test_all_platforms_run_and_one_failure_fails_the_run(platforms, monkeypatch,
     assert platforms.main(['newest']) == 0
 
 
-def test_ci_has_ubuntu_in_every_turn_and_the_other_platforms_in_turns(platforms, monkeypatch):
-    for turn, other in (('10', 'oldest'), ('11', 'newest')):
+def test_ci_installs_on_ubuntu_in_every_turn_and_tests_each_platform_in_its_own(
+        platforms, monkeypatch):
+    short = ('ubuntu', platforms.SHORT_COLCON_TESTS)
+    assert (ROOT / platforms.SHORT_COLCON_TESTS).is_file()
+    for turn, expected in (('9', [short, ('oldest', None)]), ('10', [('ubuntu', None)]),
+                           ('11', [short, ('newest', None)])):
         monkeypatch.setenv('SWARM_TURN', turn)
-        assert [one.name for one in platforms.named_platforms('ci')] == ['ubuntu', other]
+        chosen = platforms.named_platforms('ci')
+        assert [(one.name, one.colcon_tests) for one in chosen] == expected
 
 
 @pytest.mark.parametrize('status, last_line', [(0, 'suite'), (1, 'platforms')])

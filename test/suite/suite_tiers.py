@@ -5,7 +5,7 @@ A pytest plugin that runs the chosen tiers, and skips the other tests with the r
 
   quick     a test without a mark; `./swarm test` and `colcon test` run these
   commit    a longer test, or one that needs a large tool; CI runs all of these
-  rotation  more seeds and sizes, and long benchmarks; CI runs those whose turn it is
+  rotation  more seeds, sizes and long cases, and benchmarks; CI runs those whose turn it is
 
 `pytest.mark.tier('commit')` marks a file, a test or a case. Its options `only` and `but` are
 patterns that choose among the ids of a test's cases. The last tier that applies counts.
