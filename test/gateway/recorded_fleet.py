@@ -4,6 +4,7 @@
 
 from pathlib import Path
 import tempfile
+from unittest.mock import patch
 
 from robot_swarm_orch.coordinator.event_log import chronicle_file, report_store
 from robot_swarm_orch.coordinator.event_log.chronicle_writer import Bounds, ChronicleWriter
@@ -12,7 +13,7 @@ from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery
 from robot_swarm_orch.network.client.port import GetReport
 from robot_swarm_orch.raft import NORMAL
-from robot_swarm_orch.sim.engine.fleet import SimFleet
+from robot_swarm_orch.sim.checkers.panel import Judges
 from robot_swarm_orch.util.codec import unpack
 from virtual_fleet import VirtualFleet
 
@@ -26,19 +27,14 @@ class Recorded:
         """Start the fleet, and listen to its commits from the first one on."""
         self._folder = tempfile.TemporaryDirectory()
         self._state, self._notes = FleetState(), Notebook()
-        start, recorded = SimFleet.start_replica, self
+        construct = Judges.__init__
 
-        def start_replica(cluster, name):
-            if not hasattr(cluster, 'is_recorded'):
-                cluster.is_recorded, witness = True, cluster.judges.committed
-                cluster.judges.committed = lambda who, entry: (
-                    recorded._apply(entry), witness(who, entry))[1]
-            start(cluster, name)
-        SimFleet.start_replica = start_replica
-        try:
+        def construct_and_listen(judges, cluster):
+            construct(judges, cluster)
+            witness = judges.committed
+            judges.committed = lambda who, entry: (self._apply(entry), witness(who, entry))[1]
+        with patch.object(Judges, '__init__', construct_and_listen):
             super().__init__(*given, **more)
-        finally:
-            SimFleet.start_replica = start
 
     def _apply(self, entry):
         if entry.index <= self._state.index:
