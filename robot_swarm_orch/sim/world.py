@@ -26,7 +26,7 @@ from typing import Optional, Sequence, Tuple
 
 import numpy as np
 
-from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
+from robot_swarm_orch.config import check, check_choice, check_ranges, param, RobotConfig
 from robot_swarm_orch.domain.ordinary_day import ordinary_day_param
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.building import read_building
@@ -34,6 +34,7 @@ from robot_swarm_orch.sim.day.floor_plan import FloorPlan
 from robot_swarm_orch.sim.day.visitors import OrdinaryDay, RobotZones
 from robot_swarm_orch.sim.gazebo.controls import Requests
 from robot_swarm_orch.sim.gazebo.shown import Thing
+from robot_swarm_orch.sim.hardware.base_profiles import IDEAL, PROFILES as BASES
 from robot_swarm_orch.sim.hardware.bodies import clearances
 from robot_swarm_orch.sim.hardware.brakes import Brakes
 from robot_swarm_orch.sim.hardware.doors import Doors
@@ -57,6 +58,7 @@ _RESTS = 1e-3
 _CHARGERS_WITHOUT_TREE = 40 if IS_COMPILED else 6
 # People allow a robot this long to notice them, besides its reaction time [s].
 _NOTICE_S = 0.3
+_SCAN_SECTORS = 4  # of a lidar that turns while its robot moves
 
 REST_SHARE = 0.2
 """What a robot at rest uses of its battery, as a share of what it uses while driving."""
@@ -104,12 +106,16 @@ class WorldOptions:
     day_ends_s: float = param(
         0.0, 'when the ordinary day ends and the floor is cleared; 0: never [s]', 0.0, 1e9)
     track_forklifts: bool = param(False, 'send the positions of manual forklifts to the fleet')
+    base: str = param(IDEAL, 'flaws of the bases and their localizers: ideal, typical or harsh')
 
     def __post_init__(self):
         """Check ranges and names."""
         check_ranges(self)
         check(self.physics in PHYSICS,
               f'physics {self.physics!r} is not {" or ".join(sorted(PHYSICS))}')
+        check_choice('base', self.base, (IDEAL, *BASES))
+        check(self.base == IDEAL or (self.physics == 'kinematic' and not self.pose_bias_m),
+              f'base {self.base!r} needs physics kinematic, and no pose_bias_m')
         check(self.drive in DRIVES, f'drive {self.drive!r} is not {" or ".join(DRIVES)}')
         check(self.drive == 'forces' or self.physics == 'gazebo',
               f'drive {self.drive!r} needs physics gazebo')
@@ -191,7 +197,7 @@ class World:
         if len({node for _, node in placement}) < len(placement):
             raise SiteError('two robots are placed on the same node')
         self.config = config
-        self.options = options
+        self.options, self._base = options, BASES.get(options.base)
         self.robots = tuple(robot for robot, _ in placement)
         self.index_of = {robot: i for i, robot in enumerate(self.robots)}
         own = [sized((configs or {}).get(robot, config), site, robot) for robot in self.robots]
@@ -320,7 +326,9 @@ class World:
         obeys as late as a real base would, or at once if that moment is over. The watchdog counts
         from there too, less `age_s`: the age of the stamp, for a base that times out by stamps.
         """
-        due = (self.time_s if sent_s is None else sent_s) + self.config.actuation_delay_s
+        sent_s = self.time_s if sent_s is None else sent_s
+        due = (self.bodies.due_s(robot, sent_s) if self._base
+               else sent_s + self.config.actuation_delay_s)
         self._count += 1
         heappush(self._coming, (due, self._count, robot, motion.speed_mps, motion.yaw_rate_radps,
                                 age_s))
@@ -557,6 +565,9 @@ class World:
     def odometry(self, robot: int) -> Odometry:
         """Return what a robot's localisation says, with its error, and the wheels' speeds."""
         bodies, error = self.bodies, self._pose_error
+        if self._base:
+            return Odometry(Pose(*bodies.estimates[:, robot].tolist()), self._wheels_say(robot),
+                            self.time_s, self._base.pose_error_m)
         pose = Pose(bodies.x.item(robot) + error.item(0, robot),
                     bodies.y.item(robot) + error.item(1, robot), bodies.yaw.item(robot))
         return Odometry(pose, self._wheels_say(robot), self.time_s, self.options.pose_noise_m)
@@ -574,12 +585,23 @@ class World:
 
     def scans(self, robots=None) -> np.ndarray:
         """Return laser ranges (n, beams) [m] of the given robot indices (default all)."""
+        if self._base:
+            return self._late_scans(robots, self._base.scan_age_s)
         ranges = self._scanner.ranges(self.x, self.y, self.yaw, robots,
                                       *self._shapes(LASER_HEIGHT_M))
         if self.options.gazebo_model:
             self.bodies.replace_scans(ranges, range(len(ranges)) if robots is None else robots,
                                       self.options.scan_range_m)
         return ranges
+
+    def _late_scans(self, robots, age_s: float) -> np.ndarray:
+        """Return scans that began `age_s` ago, with each sector from the poses of its moment."""
+        sectors, shapes = [], self._shapes(LASER_HEIGHT_M)
+        for sector in range(_SCAN_SECTORS):
+            poses = self.bodies.poses_before(age_s * (1.0 - sector / _SCAN_SECTORS))
+            ranges = self._scanner.ranges(*poses, robots, *shapes)
+            sectors.append(np.array_split(ranges, _SCAN_SECTORS, axis=1)[sector])
+        return np.hstack(sectors)
 
     def cast_rays(self, robot: int, origin: Pose, beams: int, range_m: float,
                   height_m: float) -> np.ndarray:
@@ -604,7 +626,8 @@ class World:
     def scan_value(self, ranges) -> Scan:
         """Return one row of `scans` as a value."""
         return Scan(ranges, self._scanner.angle_min_rad, self._scanner.angle_step_rad,
-                    self.options.scan_range_m, self.time_s)
+                    self.options.scan_range_m,
+                    self.time_s - self._base.scan_age_s if self._base else self.time_s)
 
     def request_load(self, robot: int, request: LoadRequest) -> None:
         """Hand a request to a robot's payload device; a repeated `action_id` starts nothing."""

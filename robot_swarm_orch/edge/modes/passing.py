@@ -8,7 +8,7 @@ import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.edge.modes.lane import LaneMode, position
 from robot_swarm_orch.edge.passing.path_following import (
-    base_ahead, PathFollower, point_of, stopping_room_m)
+    base_ahead, noise_region_m, PathFollower, point_of, stopping_room_m)
 from robot_swarm_orch.edge.passing.planning import Plan
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.safety import clamp, scan_detail
@@ -83,7 +83,8 @@ def _has_rejoined(agent: AgentState, plan: Plan, odometry: Odometry, estimate: O
     """Return whether the robot is on its lane, lined up, and the rest of its path is that lane."""
     lane, config = plan.lane, agent.config
     stations_m, off_m = lane.locate(np.array([point_of(odometry.pose), point_of(estimate.pose)]))
-    within_m = max(0.6 * config.arrive_m, 0.4 * (config.position_error_m - odometry.pose_error_m))
+    within_m = max(0.6 * config.arrive_m, 0.4 * (config.position_error_m - odometry.pose_error_m),
+                   noise_region_m(config, odometry))
     if not off_m.max() <= within_m or stations_m[0] < (plan.after_m or 0.0) - config.arrive_m:
         return False
     rest = plan.path[np.abs(plan.path - point_of(estimate.pose)).argmin():]

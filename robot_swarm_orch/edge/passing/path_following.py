@@ -21,6 +21,8 @@ STRAY_M = 0.2
 """From this far beyond the free width, a robot creeps back by itself [m]."""
 
 _AIM_M, _AIM_S = 0.15, 0.4  # how far ahead on the path the robot aims
+_AIM_ERRORS = 2.5           # or so many pose errors, so that a jump of the pose is no sharp bend
+_END_SHARE = 0.8            # of the region in which a pass ends; the rest is for further jumps
 _TURN_FIRST_RAD = 0.5       # with a larger error it stops and turns
 _GAIN_PER_S = 3.0
 _YAW_RATE_SHARE = 0.5       # of the robot's limit, in curves
@@ -38,6 +40,11 @@ def progress_on(plan: Plan, pose: Pose) -> int:
     return int(np.abs(plan.path - point_of(pose)).argmin())
 
 
+def noise_region_m(config: RobotConfig, body: Odometry) -> float:
+    """Return within what distance a robot cannot know that it is off a point, and may stay."""
+    return min(1.5 * body.pose_error_m, 0.9 * (config.position_error_m - body.pose_error_m))
+
+
 class PathFollower(Follower):
     """Steers along a path, within the same limits of acceleration and jerk as on lanes."""
 
@@ -47,10 +54,12 @@ class PathFollower(Follower):
         pose, speed_mps = state.pose, max(0.0, state.motion.speed_mps)
         index = progress_on(plan, pose)
         rest, left_m = plan.path[index:], abs(plan.path[-1] - point_of(pose))
-        if left_m <= 0.5 * self.config.arrive_m:
+        if left_m <= max(0.5 * self.config.arrive_m,
+                         _END_SHARE * noise_region_m(self.config, body)):
             edge = plan.lane.edges[plan.lane.index_at(plan.lane.station_of(point_of(pose)))]
             return self._turn_to(body, edge.yaw_rad)
-        aim = rest[min(len(rest) - 1, round((_AIM_M + _AIM_S * speed_mps) / SPACING_M))]
+        aim_m = max(_AIM_M, _AIM_ERRORS * body.pose_error_m) + _AIM_S * speed_mps
+        aim = rest[min(len(rest) - 1, round(aim_m / SPACING_M))]
         error = wrap_rad(phase(aim - point_of(pose)) - pose.yaw_rad)
         turn_radps = self._turn(error, state.motion.yaw_rate_radps)
         if abs(error) > _TURN_FIRST_RAD:

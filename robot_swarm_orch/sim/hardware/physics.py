@@ -2,7 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ways in which simulated bases may move, by name (`bodies.py` says what each offers)."""
 
+from robot_swarm_orch.sim.hardware.base_profiles import IDEAL
 from robot_swarm_orch.sim.hardware.bodies import KinematicBodies
+from robot_swarm_orch.sim.hardware.real_bases import RealBases
+
+
+def _kinematic_bodies(site, config, options, *more):
+    """Return bodies that move as told, or with the flaws of the options' base."""
+    return (KinematicBodies if options.base == IDEAL else RealBases)(site, config, options, *more)
 
 
 def _mujoco_bodies(*arguments):
@@ -34,4 +41,4 @@ def check_physics(name: str) -> None:
 
 
 DRIVES = 'forces', 'wheels'
-PHYSICS = {'kinematic': KinematicBodies, 'mujoco': _mujoco_bodies, 'gazebo': _gazebo_bodies}
+PHYSICS = {'kinematic': _kinematic_bodies, 'mujoco': _mujoco_bodies, 'gazebo': _gazebo_bodies}

@@ -12,6 +12,7 @@ from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig,
 from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
 from robot_swarm_orch.network.link.settings import RELAYS_MAX
 from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S, FleetOptions, VehicleSetup
+from robot_swarm_orch.sim.hardware.base_profiles import PROFILES as BASES
 from robot_swarm_orch.sim.injection.process_faults import LEADER
 from robot_swarm_orch.sim.network import NetworkOptions
 from robot_swarm_orch.sim.relays import relay_names
@@ -39,7 +40,8 @@ _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s
            'command_ttl_max_s')
 _ROBOT_KEYS = ['at', 'battery', 'vda5050', 'corridors', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
-               'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s', 'track_forklifts')
+               'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s', 'track_forklifts',
+               'base')
 _COORDINATOR_KEYS = parameter_names(CoordinatorConfig(), ('node_id', 'voters', 'join'))
 
 
@@ -63,6 +65,7 @@ def parse_fleet(top: Section, site: Site) -> Tuple[FleetOptions, Tuple[RobotSetu
 def _depends_on_timing(top: Section, robots: Tuple[RobotSetup, ...]) -> bool:
     """Return whether what happens within one control period may matter to a scenario."""
     return (any(map(top.values.get, ('events', 'people', 'network', 'coordinator', 'actors')))
+            or 'base' in top.section('world', _WORLD_KEYS)
             or any('by_s' in expected for expected in top.items('expect', None))
             or any(key in top.section('robot', _FLEET_KEYS) for key in _SHARED)
             or any(robot.is_vda5050 or robot.config.camera or robot.lidars for robot in robots))
@@ -90,7 +93,12 @@ def _options(top: Section, site: Site) -> FleetOptions:
                         'multiplies the rates')
     per_minute = float(day) if isinstance(day, bool) else top.number('ordinary_day', 0.0)
     lidar = has_lidars(top) or bool(per_minute) and 'lidar' not in top
-    default = RobotConfig(scan_required=lidar)
+    base = top.section('world', _WORLD_KEYS).applied_to(WorldOptions()).base
+    default = replace(RobotConfig(scan_required=lidar),
+                      **BASES[base].robot_settings if base in BASES else {})
+    if base in BASES and site.pose_error_m < default.position_error_m:
+        raise top.error(f'a {base} base needs a site with a pose_error_m of at least '
+                        f'{default.position_error_m:g}; this one has {site.pose_error_m:g}')
     error_m = min(default.position_error_m, site.pose_error_m)
     robot = top.section('robot', _FLEET_KEYS).applied_to(replace(
         default, footprint_radius_m=site.footprint_radius_m, position_error_m=error_m,
