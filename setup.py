@@ -73,6 +73,7 @@ setup(
     entry_points={
         'console_scripts': [
             f'action_node = {NAME}.nodes.action_node:main',
+            f'cmd_vel_watchdog = {NAME}.nodes.cmd_vel_watchdog:main',
             f'coordinator_node = {NAME}.nodes.coordinator_node:main',
             f'device_node = {NAME}.nodes.device_node:main',
             f'edge_node = {NAME}.nodes.edge_node:main',

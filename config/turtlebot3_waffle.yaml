@@ -2,8 +2,6 @@
 # From the maker's robot description and navigation settings. Braking, the watchdog and the pose
 # error are not known: copy this file, and measure them with `swarm robot check --drive --update`.
 # See docs/how_to/commission.md.
-#
-# turtlebot3_node has no timeout on cmd_vel. Add one, or the robot drives on if its edge node dies.
 /**:
   ros__parameters:
     footprint_radius_m: 0.24       # from the wheel axle to the rear corners
@@ -11,6 +9,7 @@
     yaw_rate_radps: 1.0            # as in its Nav2 settings
     base_frame: base_footprint     # the child frame of its odometry
     cmd_vel_stamped: true          # as enable_stamped_cmd_vel of its driver
+    cmd_vel_watchdog: true         # turtlebot3_node has no timeout on cmd_vel
     battery_full: 100.0            # its driver reports percent
     laser_no_echo: ['zero', 'nan'] # open floor is 0.0 on the LDS-01, and NaN on the LDS-02
     laser_range_m: 3.5             # of the LDS-01; the driver of the LDS-02 claims 100 m

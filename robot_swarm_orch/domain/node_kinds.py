@@ -23,7 +23,10 @@ It takes 110 MiB and half a second at each start, and on sites below some 5,000 
 their bound without it (docs/project/decisions.md).
 """
 
-_ALL = (('nodes.params:HostParams', ''), ('telemetry.health:HealthParams', ''))
+WATCHDOG = 'cmd_vel_watchdog'
+"""The executable and node that stops a base beside an edge node. It is no part of a fleet."""
+
+_ALL = (('nodes.params:HostParams', ''), ('operations.telemetry.health:HealthParams', ''))
 
 
 class NodeKind(NamedTuple):
@@ -49,14 +52,14 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
     # robots' hardware, which is never late. So simulated robots' computers step back.
     'edge': NodeKind(
         'robot.yaml', 'edge node, on a robot or hosting simulated robots',
-        (('nodes.robot.settings:EdgeParams', ''), ('link.settings:LinkParams', ''),
-         ('recorder.settings:RecorderParams', ''),
+        (('nodes.robot.settings:EdgeParams', ''), ('network.link.settings:LinkParams', ''),
+         ('operations.recorder.settings:RecorderParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
          ('perception.onboard.options:EffortOptions', ''), ('config:RobotConfig', ''),
          ('edge.free_zones.neighbours:AvoidanceConfig', 'avoidance.')), 5, LEAN),
     'relay': NodeKind(
         'relay.yaml', 'relay node, which connects robots on Wi-Fi; docs/how_to/network.md',
-        (('link.settings:RelayParams', ''),)),
+        (('network.link.settings:RelayParams', ''),)),
     'sim': NodeKind(
         'sim.yaml', 'simulation node',
         (('nodes.simulation.settings:SimParams', ''), ('config:RobotConfig', '')),
@@ -64,7 +67,7 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
     # Drawing is the first thing to give way.
     'viz': NodeKind(
         'viz.yaml', 'node that draws the fleet for RViz and Foxglove',
-        (('viz.settings:VizParams', ''),), 10),
+        (('operations.viz.settings:VizParams', ''),), 10),
     # What waits for a person or a program gives way to coordinators.
     'gateway': NodeKind(
         'gateway.yaml', 'gateway node, which serves the HTTP API; docs/how_to/integrate.md',
@@ -74,11 +77,13 @@ KINDS: Mapping[str, NodeKind] = MappingProxyType({
         (('nodes.action.settings:ActionParams', ''),), 2),
     'vda5050': NodeKind(
         'vda5050.yaml', 'node that controls VDA 5050 vehicles; docs/how_to/vda5050.md',
-        (('vda5050.settings:MasterConfig', ''), ('config:RobotConfig', '')), environment=LEAN),
+        (('integrations.vda5050.settings:MasterConfig', ''), ('config:RobotConfig', '')),
+        environment=LEAN),
     'vda5050_robot': NodeKind(
         'vda5050_robot.yaml', 'node that runs a robot under a VDA 5050 master control; '
         'docs/how_to/vda5050.md',
-        (('vda5050.settings:ObedienceConfig', ''), ('nodes.robot.settings:EdgeParams', ''),
+        (('integrations.vda5050.settings:ObedienceConfig', ''),
+         ('nodes.robot.settings:EdgeParams', ''),
          ('perception.onboard.options:DetectorOptions', ''),
          ('perception.onboard.options:EffortOptions', ''),
          ('config:RobotConfig', '')),

@@ -30,7 +30,7 @@ from robot_swarm_orch.about import resolve_files, resolve_pages
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.launch_checks import (
-    client_arguments, judge, robot_hint, uses_relays, values_of)
+    client_arguments, judge, robot_hint, uses_relays, values_of, watchdog_of)
 from robot_swarm_orch.nodes.launch_inputs import check_inputs
 from robot_swarm_orch.nodes.launch_respawn import Command
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG, GIVES_WAY
@@ -172,6 +172,8 @@ def actions(plans: Tuple[FleetPlan, ...], given: Dict[str, str]) -> List[Action]
         for spec in specs:
             dds = node_variables(environment, uses_relays(spec))
             result += Keeper(spec, given['log_level'].lower(), coordinators, dds).start(respawn)
+            if watchdog := watchdog_of(spec):
+                result += Keeper(watchdog, given['log_level'].lower(), dds=dds).start(respawn)
         if coordinators:
             words = client_arguments(plan, specs) + ['--orders'] * (has_orders and plan.simulate)
             result += ClientKeeper(words, plan.domain).start(respawn)

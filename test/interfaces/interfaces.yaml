@@ -759,6 +759,7 @@ parameters:
     camera_threads: integer, default 1, 1 to 64, read-only
     check_load_id: bool, default True, read-only
     cmd_vel_stamped: bool, default True, read-only
+    cmd_vel_watchdog: bool, default False, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only
     cpu_error: double, default 0.97, 0.0 to 1024.0, read-only
@@ -1069,6 +1070,7 @@ parameters:
     camera_threads: integer, default 1, 1 to 64, read-only
     check_load_id: bool, default True, read-only
     cmd_vel_stamped: bool, default True, read-only
+    cmd_vel_watchdog: bool, default False, read-only
     command_ttl_max_s: double, default 30.0, 0.1 to 3600.0, read-only
     confirmed_defaults: string_array, default [''], read-only
     cpu_error: double, default 0.97, 0.0 to 1024.0, read-only

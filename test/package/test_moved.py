@@ -9,6 +9,7 @@ import sys
 
 import pytest
 import robot_swarm_orch
+from robot_swarm_orch.domain.node_kinds import KINDS
 from robot_swarm_orch.moved import current_path, MOVED
 from robot_swarm_orch.util.dependencies import DEPENDENCIES
 
@@ -107,3 +108,9 @@ def test_no_module_hides_an_old_path():
 def test_other_modules_are_missing_as_ever(name):
     with pytest.raises(ModuleNotFoundError, match=f'robot_swarm_orch.{name}'):
         import_module(f'robot_swarm_orch.{name}')
+
+
+def test_the_table_of_node_kinds_names_no_old_path():
+    modules = {f'robot_swarm_orch.{place.partition(":")[0]}'
+               for kind in KINDS.values() for place, _ in kind.settings}
+    assert {module for module in modules if current_path(module) != module} == set()

@@ -4,6 +4,7 @@
 
 from functools import partial
 from math import inf
+import re
 import time
 from typing import Any, Dict, Optional
 
@@ -12,6 +13,7 @@ from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
 from robot_swarm_orch.config import check
+from robot_swarm_orch.domain.node_kinds import WATCHDOG
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.commissioning.recorder import Recorder
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
@@ -27,6 +29,7 @@ from sensor_msgs.msg import LaserScan, PointCloud2
 _LATCHED = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
 _TWISTS = {type_name(one): one for one in (TwistStamped, Twist)}
 _DISCOVERY_S, _LISTEN_S = 10.0, 4.0  # longer than the edge node waits for TF
+_JOYSTICK = re.compile('teleop_twist_joy|joy_teleop')  # silent until a button is held
 _CLOCK_STANDS_S, _CATCH_UP_S = 5.0, 0.2
 
 
@@ -128,18 +131,20 @@ class LiveRobot:
         """Find out which type the base takes, and that nothing else commands it."""
         name, node = self._cmd_vel, self._node
         subscribers = [one for one in node.get_subscriptions_info_by_topic(name)
-                       if 'rosbag2' not in one.node_name]
+                       if 'rosbag2' not in one.node_name and one.node_name != WATCHDOG]
         types = sorted({one.topic_type for one in subscribers})
-        others = _names(node.get_publishers_info_by_topic(name))
+        publishers = node.get_publishers_info_by_topic(name)
+        others = [one for one in publishers if one.node_name != WATCHDOG]
         if smoother := smoother_warning(name, (one.node_name for one in subscribers)):
             report.fail('cmd_vel', smoother, '')
         elif not _TWISTS.keys() & types:
             report.fail('cmd_vel', f'no node subscribes to {name} with Twist or TwistStamped',
                         "start the base's driver, or set --cmd-vel-topic")
-        elif others and will_drive:
-            report.fail('cmd_vel', f'{others} also publishes on {name}',
-                        'stop it for the test drive')
         else:
+            _check_others(name, others, report, will_drive)
+            if len(others) < len(publishers):
+                report.ok(WATCHDOG, f'{WATCHDOG} stops the base when {name} is silent',
+                          cmd_vel_watchdog=True)
             self._message = next(message for kind, message in _TWISTS.items() if kind in types)
             report.ok('cmd_vel', f'{name}: the base takes {self._message.__name__}',
                       cmd_vel_stamped=self._message is TwistStamped)
@@ -159,6 +164,27 @@ class LiveRobot:
             self._publisher.publish(msg if self._message is TwistStamped else msg.twist)
         self._record(PERIOD_S)
         return float(1e-9 * now.nanoseconds)
+
+
+def _check_others(topic: str, publishers: list, report: Report, will_drive: bool) -> None:
+    """Let joysticks publish on `cmd_vel`, and report all that would stop an edge node."""
+    allowed = report.listed('other_drivers')
+    publishers = [one for one in publishers if one.node_name not in allowed]
+    joysticks = [one for one in publishers if _JOYSTICK.search(one.node_name)]
+    if joysticks:
+        report.warn('joystick', f'{_names(joysticks)} also publishes on {topic}, so it is listed '
+                    'in other_drivers', 'while its button is held, the base gets the commands of '
+                    'both; take the robot over first',
+                    other_drivers=[*allowed, *sorted({one.node_name for one in joysticks})])
+    others = [one for one in publishers if one not in joysticks]
+    if others and will_drive:
+        report.fail('rival', f'{_names(others)} also publishes on {topic}',
+                    'stop it for the test drive')
+    elif others:
+        report.warn('rival', f'{_names(others)} also publishes on {topic}, which stops an edge '
+                    'node even if it is idle', 'stop it or remap its output; of Nav2, only the '
+                    'localization is needed. If it only sends while a person drives, list it in '
+                    'other_drivers')
 
 
 def _names(endpoints: list) -> str:

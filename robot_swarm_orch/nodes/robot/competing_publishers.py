@@ -18,6 +18,7 @@ from typing import FrozenSet, Iterable, Iterator, Optional
 
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
+from robot_swarm_orch.domain.node_kinds import WATCHDOG
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.topics import CMD_VEL, ODOM, Topic
 
@@ -40,16 +41,18 @@ class CompetingPublishers:
     """Watches the topics of one robot that must have a single publisher."""
 
     def __init__(self, node: Node, message: Optional[type], guests: Iterable[str] = (),
-                 robots: int = 1):
+                 robots: int = 1, needs_watchdog: bool = False):
         """
         Look at the topics of a node, which publishes `cmd_vel` as `message`; None: it does not.
 
         guests: names of nodes that may publish too, such as a joystick's. robots: in the process.
+        needs_watchdog: also complain if `cmd_vel_watchdog` is not among the publishers.
         """
         self.word = ''
         self._was_found, self._due_s = False, 0.0
-        self._topics = [_Watched(node, topic, kind, frozenset(guests))
+        self._topics = [_Watched(node, topic, kind, frozenset((*guests, WATCHDOG)))
                         for topic, kind in ((CMD_VEL, message), (ODOM, ODOM.message)) if kind]
+        self._node, self._needs_watchdog = node, needs_watchdog and message is not None
         self._alone_s = max(PERIOD_S, robots * len(self._topics) / QUESTIONS_PER_S)
 
     def look(self, now_s: float) -> str:
@@ -58,8 +61,17 @@ class CompetingPublishers:
             found = '; '.join(filter(None, (topic.look(now_s) for topic in self._topics)))
             self._due_s = now_s + (PERIOD_S if found else self._alone_s * uniform(0.5, 1.0))
             self.word = found if self._was_found else ''
+            if self._needs_watchdog and (missing := self._missing_watchdog()):
+                self.word, self._due_s = missing, now_s + PERIOD_S
             self._was_found = bool(found)
         return self.word
+
+    def _missing_watchdog(self) -> str:
+        name = self._node.resolve_topic_name(CMD_VEL.template)
+        if any(one.node_name == WATCHDOG for one in self._node.get_publishers_info_by_topic(name)):
+            return ''
+        return (f'{WATCHDOG} is set, but that node does not publish on {name}: use '
+                f'robot.launch.py, or ros2 run robot_swarm_orch {WATCHDOG}')
 
     def close(self) -> None:
         """Listen to nobody any more."""

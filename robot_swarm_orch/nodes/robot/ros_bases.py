@@ -65,8 +65,9 @@ class RosBases(BodyHost[Any]):
         hosted.wiring = wiring_of(hosted, node, self.site_id, stops_in, self._options,
                                   (len(self._hosted), len(self._robots)))
         message: type = TwistStamped if self._options.cmd_vel_stamped else Twist
-        hosted.rivals = CompetingPublishers(node, message if agent.uses_cmd_vel else None,
-                                            self._options.other_drivers, len(self._robots))
+        hosted.rivals = CompetingPublishers(
+            node, message if agent.uses_cmd_vel else None, self._options.other_drivers,
+            len(self._robots), self._options.cmd_vel_watchdog and not self._options.robots)
         self.resources.callback(hosted.rivals.close)
         if len(self._robots) == 1 and agent.uses_cmd_vel:
             self._cmd_vel = node.resolve_topic_name(CMD_VEL.template)

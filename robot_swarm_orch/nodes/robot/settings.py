@@ -149,6 +149,9 @@ class EdgeParams:
     battery_full: float = param(
         1.0, 'percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3',
         1.0, 1000.0)
+    cmd_vel_watchdog: bool = param(
+        False, 'the base has no timeout on cmd_vel: robot.launch.py starts cmd_vel_watchdog, and '
+        'the robot stands while that is missing')
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

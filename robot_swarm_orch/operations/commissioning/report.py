@@ -60,6 +60,10 @@ class Report:
         """Return a number as proposed so far, or as in the file that is updated."""
         return float({**self._earlier, **self.parameters}.get(name, default))
 
+    def listed(self, name: str) -> List[str]:
+        """Return a list of names, from the same sources."""
+        return list({**self._earlier, **self.parameters}.get(name, ()))
+
     def ok(self, check: str, text: str, **parameters: Json) -> None:
         """Note a check that passed, and the parameters that follow from it."""
         self.parameters.update(parameters)

@@ -30,6 +30,16 @@ node.create_subscription(LaserScan, '/r1/scan', lambda scan: out.publish(PointCl
     data=struct.pack('<6f', 2, 0, 0, 2, 0, 1))), qos)
 rclpy.spin(node)
 """
+IDLE_PUBLISHERS = """
+import rclpy
+from geometry_msgs.msg import TwistStamped
+rclpy.init()
+nodes = [rclpy.create_node(name, namespace='/r1')
+         for name in ('teleop_twist_joy_node', 'docking_server')]
+for node in nodes:
+    node.create_publisher(TwistStamped, 'cmd_vel', 10)
+rclpy.spin(node)
+"""
 
 
 def with_mock(new_fleet, *arguments):
@@ -54,6 +64,18 @@ def test_a_base_that_takes_twist_is_recognized_and_a_second_odometry_is_a_fault(
     node.create_publisher(Odometry, '/r1/odom', 1)
     done = fleet.cli(*command(fleet, '--update'))
     assert done.returncode == 1 and 'all publish it' in done.stdout
+
+
+def test_at_rest_a_joystick_is_allowed_and_any_other_publisher_is_named(new_fleet):
+    fleet = with_mock(new_fleet)
+    fleet.run_python('others', '-c', IDLE_PUBLISHERS)
+    fleet.run_python('watchdog', '-m', 'robot_swarm_orch.nodes.cmd_vel_watchdog', '--ros-args',
+                     '-r', '__ns:=/r1')
+    fleet.until(lambda: fleet.watcher.node.count_publishers('/r1/cmd_vel') == 3, 'all are on')
+    done = fleet.cli(*command(fleet))
+    assert '/r1/docking_server also publishes on /r1/cmd_vel, which stops' in done.stdout
+    written = yaml.safe_load((fleet.folder / 'r1.yaml').read_text())['/**']['ros__parameters']
+    assert written['other_drivers'] == ['teleop_twist_joy_node'] and written['cmd_vel_watchdog']
 
 
 def test_a_scan_in_the_frame_of_a_3d_cloud_is_not_taken_for_a_2d_lidar(new_fleet):

@@ -1,0 +1,97 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Stops a base that has no timeout of its own when `cmd_vel` falls silent.
+
+It sits beside the topic, not between the edge node and the base: were it in between, its own death
+would leave the base driving. It hears its own stop, so it repeats that once per timeout.
+"""
+
+import signal
+import sys
+import time
+from typing import List, Optional
+
+from geometry_msgs.msg import Twist, TwistStamped
+from rcl_interfaces.msg import ParameterDescriptor
+import rclpy
+from rclpy.executors import SingleThreadedExecutor
+from rclpy.node import Node
+from rclpy.qos import QoSProfile, ReliabilityPolicy
+from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.domain.node_kinds import WATCHDOG
+from robot_swarm_orch.nodes.process.running import EXIT_CONFIG
+
+TIMEOUT_S = 0.2
+_TIMEOUTS_S = (0.02, 2.0)
+_DELIVERY_S = 0.1  # for the last stop, before the process ends
+
+
+class Watchdog:
+    """Publishes a stop whenever no velocity has come for a while, by the steady clock."""
+
+    def __init__(self, node: Node, timeout_s: float, is_stamped: bool):
+        """Listen to `cmd_vel`; the silence counts from now."""
+        self._node, self._timeout_s, self._is_stamped = node, timeout_s, is_stamped
+        message = TwistStamped if is_stamped else Twist
+        self._publisher = node.create_publisher(message, 'cmd_vel', 1)
+        node.create_subscription(
+            message, 'cmd_vel', self._postpone,
+            QoSProfile(depth=1, reliability=ReliabilityPolicy.BEST_EFFORT), raw=True)
+        self._due_s = time.monotonic() + timeout_s
+
+    def _postpone(self, data: bytes = b'') -> None:
+        self._due_s = time.monotonic() + self._timeout_s
+
+    def stop_base(self) -> None:
+        """Publish a velocity of zero."""
+        stop = TwistStamped()
+        stop.header.stamp = self._node.get_clock().now().to_msg()
+        self._publisher.publish(stop if self._is_stamped else stop.twist)
+        self._postpone()
+
+    def step(self, executor: SingleThreadedExecutor) -> None:
+        """Wait for a velocity, and stop the base if none comes in time."""
+        executor.spin_once(max(0.0, self._due_s - time.monotonic()))
+        if time.monotonic() >= self._due_s:
+            self.stop_base()
+
+
+def _watchdog_of(node: Node) -> Watchdog:
+    """Return the watchdog that a node's parameters describe; exit if they are wrong."""
+    any_type = ParameterDescriptor(dynamic_typing=True, read_only=True)
+    timeout_s = node.declare_parameter('timeout_s', TIMEOUT_S, any_type).value
+    is_stamped = node.declare_parameter('cmd_vel_stamped', True, any_type).value
+    low_s, high_s = _TIMEOUTS_S
+    if not (type(timeout_s) in (int, float) and low_s <= timeout_s <= high_s
+            and isinstance(is_stamped, bool)):
+        node.get_logger().fatal(
+            f'timeout_s must be {low_s:g} to {high_s:g} s, and cmd_vel_stamped true or false; '
+            f'they are {timeout_s!r} and {is_stamped!r}')
+        sys.exit(EXIT_CONFIG)
+    node.get_logger().info(f'stopping the base when {node.resolve_topic_name("cmd_vel")} is '
+                           f'silent for {timeout_s:g} s')
+    return Watchdog(node, timeout_s, is_stamped)
+
+
+def main(args: Optional[List[str]] = None) -> None:
+    """Run until SIGINT or SIGTERM, and stop the base once more then."""
+    signals: List[int] = []
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, lambda number, frame: signals.append(number))
+    rclpy.init(args=args, signal_handler_options=SignalHandlerOptions.NO)
+    node = Node(WATCHDOG, start_parameter_services=False)
+    executor = SingleThreadedExecutor()
+    executor.add_node(node)
+    watchdog = _watchdog_of(node)
+    try:
+        while not signals:
+            watchdog.step(executor)
+    finally:
+        watchdog.stop_base()
+        time.sleep(_DELIVERY_S)
+        rclpy.shutdown()
+
+
+if __name__ == '__main__':
+    main()

@@ -1,0 +1,89 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""`cmd_vel_watchdog` as a process, beside an edge node, and in the plan of a launch."""
+
+from pathlib import Path
+import signal
+
+import pytest
+
+pytest.importorskip('rclpy', reason='ROS is not installed')
+pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from geometry_msgs.msg import Twist, TwistStamped  # noqa: E402,I100
+from rclpy import spin_once  # noqa: E402
+from robot_swarm_orch.errors import ConfigError  # noqa: E402
+from robot_swarm_orch.nodes.launch_checks import watchdog_of  # noqa: E402
+from robot_swarm_orch.nodes.process.running import EXIT_CONFIG  # noqa: E402
+from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers  # noqa: E402
+from robot_swarm_orch.operations.bringup import ProcessSpec  # noqa: E402
+
+pytestmark = pytest.mark.dds
+
+CONFIG = Path(__file__).resolve().parents[2] / 'config'
+
+
+def start(fleet, *parameters):
+    words = [word for one in parameters for word in ('-p', one)]
+    return fleet.run_python('watchdog', '-m', 'robot_swarm_orch.nodes.cmd_vel_watchdog',
+                            '--ros-args', *words)
+
+
+@pytest.mark.parametrize('message', [TwistStamped, Twist])
+def test_a_base_is_stopped_when_commands_end_and_when_the_watchdog_does(new_fleet, message):
+    fleet, speeds, is_stamped = new_fleet(robots=()), [], message is TwistStamped
+    node, command = fleet.watcher.node, TwistStamped()
+    command.twist.linear.x = 0.2
+    node.create_subscription(
+        message, '/cmd_vel', lambda msg: speeds.append(getattr(msg, 'twist', msg).linear.x), 10)
+    publisher = node.create_publisher(message, '/cmd_vel', 1)
+
+    def last_is(speed_mps):
+        spin_once(node, executor=fleet.watcher.executor, timeout_sec=0.0)
+        return speeds[-1:] == [speed_mps]
+
+    def drives():
+        publisher.publish(command if is_stamped else command.twist)
+        return last_is(0.2)
+    watchdog = start(fleet, f'cmd_vel_stamped:={is_stamped}', 'timeout_s:=1')
+    fleet.until(lambda: last_is(0.0), 'it stops a base whose state it does not know')
+    fleet.until(drives, 'the base drives')
+    fleet.until(lambda: last_is(0.0), 'the base is stopped')
+    fleet.until(drives, 'the base drives again')
+    watchdog.send_signal(signal.SIGTERM)
+    fleet.until(lambda: last_is(0.0) and watchdog.poll() == 0, 'it ends with a stop')
+
+
+def test_a_robot_that_needs_the_watchdog_stands_without_it_and_takes_it_for_no_rival(new_fleet):
+    fleet, times_s = new_fleet(robots=()), iter(range(10 ** 6))
+    node = fleet.watcher.node
+    node.create_publisher(TwistStamped, 'cmd_vel', 1)
+    rivals = CompetingPublishers(node, TwistStamped, needs_watchdog=True)
+    assert 'cmd_vel_watchdog is set, but' in rivals.look(next(times_s))
+    start(fleet)
+    fleet.until(lambda: not rivals.look(next(times_s)), 'the watchdog is found')
+    assert not rivals.look(next(times_s))
+
+
+def test_a_wrong_timeout_is_explained(new_fleet):
+    fleet = new_fleet(robots=())
+    assert start(fleet, 'timeout_s:=200').wait(60.0) == EXIT_CONFIG
+    assert 'timeout_s must be 0.02 to 2 s' in fleet.said('watchdog')
+
+
+def edge_node(file, **parameters):
+    return ProcessSpec('edge', 'edge_node', '/r1', parameters, (str(CONFIG / file),),
+                       remappings=(('cmd_vel', '/cmd_vel'),))
+
+
+@pytest.mark.parametrize('file', ['turtlebot3_burger.yaml', 'turtlebot3_waffle.yaml'])
+def test_a_launch_starts_it_on_the_topic_of_a_turtlebot_3(file):
+    spec = watchdog_of(edge_node(file, cmd_vel_stamped=False))
+    assert (spec.namespace, spec.remappings) == ('/r1', (('cmd_vel', '/cmd_vel'),))
+    assert spec.parameters == {'timeout_s': 0.2, 'cmd_vel_stamped': False, 'use_sim_time': False}
+    with pytest.raises(ConfigError, match='set watchdog_s to at least 0.25'):
+        watchdog_of(edge_node(file, watchdog_s=0.2))
+
+
+def test_other_bases_and_simulated_ones_get_none():
+    assert watchdog_of(edge_node('turtlebot4.yaml')) is None
+    assert watchdog_of(edge_node('turtlebot3_burger.yaml', robots=['r001'])) is None
