@@ -17,7 +17,10 @@ from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.control.late_commands import limit_late, PUBLISH_TOLERANCE_M
 from robot_swarm_orch.edge.monitors.frozen_odometry import FrozenOdometry
 from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
+from robot_swarm_orch.edge.passing.surroundings import peer_reach_m
 from robot_swarm_orch.edge.ports import Outputs
+from robot_swarm_orch.edge.poses import relative
+from robot_swarm_orch.edge.ranging.obstacle_memory import RANGE_M, Vantage
 from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.types import Grant, GrantStatus, Mode, Motion, Odometry, Peer, STANDSTILL
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy as clock_remedy
@@ -93,6 +96,17 @@ class RobotProgram:
         if self._gate.jump:
             self._jump, self._jump_s = self._gate.jump, now_s
         return body
+
+    def vantage(self, wheels: Optional[Odometry], body: Optional[Odometry],
+                now_s: float) -> Optional[Vantage]:
+        """Return where a point cloud is read, by wheel odometry and the pose on the map."""
+        if wheels is None or body is None:
+            return wheels and Vantage(wheels)
+        pose, robots = body.pose, []
+        for peer in self.agent.peers.near(pose.x_m, pose.y_m, RANGE_M, now_s, self.agent.robot):
+            center = relative(pose, peer.pose)
+            robots.append((complex(center.x_m, center.y_m), peer_reach_m(peer)))
+        return Vantage(wheels, robots)
 
     def _control_s(self, now_s: float, ros_s: float) -> float:
         """

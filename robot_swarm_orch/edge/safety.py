@@ -19,8 +19,10 @@ Rules, the most restrictive wins:
     Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
     sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
     within the sensors' range.
--   *Neighbours*: the same, with the circle of each neighbour where it was heard and where it would
-    be by now.
+-   *Low obstacles*: before what a point cloud has shown within the base, the robot stops where its
+    lowest beam still meets it, so that it sees the obstacle being taken away.
+-   *Neighbours*: as the scan, with the circle of each neighbour where it was heard and where it
+    would be by now.
 -   *Camera*: while it says that the lane is blocked, the robot stops short of the end of the lane
     as it was last seen clear: how near the obstacle is nobody knows, but it was not in there. Of
     another lane than that ahead nothing was seen. With a required camera the rule holds always.
@@ -41,6 +43,7 @@ it. The margins are chosen so that a robot which follows another at full speed u
 authority reaches the end of its base first, and never meets these two rules.
 """
 
+from cmath import rect
 from functools import lru_cache
 from math import copysign, cos, hypot, inf, isfinite, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
@@ -50,7 +53,8 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen_ahead
+from robot_swarm_orch.edge.ranging.coverage import (
+    GRID_M, low_obstacles, may_have_gaps, unseen_ahead)
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
@@ -75,7 +79,8 @@ class Situation:
 
     __slots__ = ('active', 'emergency', 'mode', 'fenced', 'inside', 'lease_left_s', 'in_doubt',
                  'working', 'odometry_age_s', 'control_s', 'now_s', 'body', 'base', 'scan',
-                 'peers', 'sight', 'wanted', 'rival', 'stays', 'people', 'must_reverse')
+                 'peers', 'sight', 'wanted', 'rival', 'stays', 'people', 'must_reverse',
+                 'is_passing')
 
     def __init__(self):
         """Start with the situation in which nothing is known: stand."""
@@ -98,6 +103,7 @@ class Situation:
         self.peers: Iterable[Peer] = ()
         self.sight: Optional[Sight] = None
         self.must_reverse = False                # the lane is driven with the camera facing away
+        self.is_passing = False                  # it has the nodes to drive round an obstacle
         self.people: Collection[Tuple[float, float]] = ()  # where some were just seen [m; map]
         self.wanted: Motion = STANDSTILL
 
@@ -225,7 +231,7 @@ class Limiter:
         self.react_s = config.tick_s + config.actuation_delay_s  # of a process that is on time
         self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
         self._rays = (None, None, None)
-        self._rules = (self._scan, self._range, self._peers, self._people)
+        self._rules = (self._scan, self._low_obstacles, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
             self._rules += (self._camera, self._depth, self._blind_camera)
@@ -310,6 +316,31 @@ class Limiter:
             ahead = hidden
         return (self._approach_mps(ahead - speed * age, config.scan_margin_m), Reason.SCAN,
                 scan_detail(round(float(ahead), 2), is_blind), False)
+
+    def _low_obstacles(self, s: Situation) -> Tuple[float, Reason, str, bool]:
+        """Return (speed, reason, detail, stand) by what drops out of a point cloud's view."""
+        config, pose, scan = self.config, s.body.pose, s.scan
+        allowed, detail = config.speed_mps, ''
+        if scan is None or not scan.sources or s.wanted.speed_mps <= 0.0:
+            return allowed, Reason.SCAN, detail, False
+        age_s, motion = max(0.0, s.control_s - scan.taken_s), s.body.motion
+        turn = rect(1.0, pose.yaw_rad - motion.yaw_rate_radps * age_s)
+        for points, view_m in low_obstacles(scan):
+            on_map = (points - motion.speed_mps * age_s) * turn
+            ahead_m = self._obstacle_m(s, on_map.real, on_map.imag)
+            if ahead_m >= s.base.to_stop_m(pose.x_m, pose.y_m):
+                continue
+            if view_m is None:  # a little before the rule of the scan, so that this detail shows
+                margin_m, code = config.scan_margin_m + _BREADTH_M, SafetyDetail.SCAN_REMEMBERED
+            else:
+                body = self._body()  # a circle meets some points only when they are beside it
+                margin_m = view_m - (body.reach_m() if body.polygon else 0.0)
+                code = SafetyDetail.SCAN_OBSTACLE
+            if margin_m > config.scan_margin_m and not s.is_passing:
+                speed = self._approach_mps(ahead_m, margin_m)
+                if speed < allowed:
+                    allowed, detail = speed, code(distance_m=round(float(ahead_m), 2))
+        return allowed, Reason.SCAN, detail, False
 
     def _range(self, s):
         """Return (speed, reason, detail, stand) by how far the laser sees."""

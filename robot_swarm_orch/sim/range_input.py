@@ -5,6 +5,7 @@
 from typing import List, Optional, Sequence
 
 from robot_swarm_orch.edge.ranging.merge import merge
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.ranging.sensor import RangeSensor
 from robot_swarm_orch.sim.hardware.lidars import Cloud, Lidar
 from robot_swarm_orch.types import Motion, Scan
@@ -17,16 +18,18 @@ class SimulatedRangeInput:
         """Start without any scan."""
         self._lidars, self._stale_s = lidars, stale_s
         self._sensors = [RangeSensor(lidar.setup.model, stale_s) for lidar in lidars]
+        self.has_clouds = any(lidar.setup.profile.rings_deg for lidar in lidars)
         self._scans: List[Optional[Scan]] = [None] * len(lidars)
 
-    def scan(self, now_s: float, stamp_offset_s: float, motion: Motion) -> Optional[Scan]:
+    def scan(self, now_s: float, stamp_offset_s: float, motion: Motion,
+             vantage: Optional[Vantage] = None) -> Optional[Scan]:
         """Read what is new, and return the limiter's input."""
         for number, (lidar, sensor) in enumerate(zip(self._lidars, self._sensors)):
             if (raw := lidar.poll()) is not None:
                 taken_s = raw.taken_s + stamp_offset_s
                 if isinstance(raw, Cloud):
                     self._scans[number] = sensor.read_cloud(
-                        raw.points_m.reshape(-1, 3), lidar.transform, taken_s, motion)
+                        raw.points_m.reshape(-1, 3), lidar.transform, taken_s, motion, vantage)
                 else:
                     self._scans[number] = sensor.read(
                         raw._replace(taken_s=taken_s), lidar.mount, motion)

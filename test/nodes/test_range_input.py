@@ -73,10 +73,7 @@ def test_an_empty_cloud_shows_nothing_as_free(settings):
     assert np.isnan(ranges.receive('points', cloud(SCENE, width=0), STANDSTILL, 0.).ranges_m).all()
 
 
-@pytest.mark.parametrize('points, figures', [
-    (SCENE, "12 degrees down from 0.60 m above base_frame, and is 0.56 m high at the robot's"),
-    (SCENE * (-1, 1, 1), 'can drive into it: add')], ids=['floor ahead', 'nothing ahead'])
-def test_the_edge_node_warns_once_that_it_forgets_low_obstacles(points, figures):
+def test_the_edge_node_says_once_which_low_obstacles_it_misses():
     rig = InputRig(RobotConfig(footprint_radius_m=0.4), range_sensors=('points type=cloud',))
     tf, events = RobotTransforms(), []
     tf.shared.add('base_link', 'tilted', (*PLACE, *TILT.as_quat()), None)
@@ -84,10 +81,11 @@ def test_the_edge_node_warns_once_that_it_forgets_low_obstacles(points, figures)
     rig.event_log.event = lambda *event, **fields: events.append((*event, fields.get('reason')))
     inbox, = rig.hosted._ranges_in.values()
     for now_s in (0.0, 0.1):
-        inbox.send(cloud(TILT.inv().apply(points - PLACE)))
+        inbox.send(cloud(TILT.inv().apply(SCENE - PLACE)))
         rig.hosted._read_ranges(now_s)
     (event, level, text), = events
-    assert (event, level) == ('lidar_blind_zone', 'warning') and figures in text
+    assert (event, level) == ('lidar_blind_zone', 'warning') and 'objects from 0.13 m high' in text
+    assert 'within 2.1 m of its front' in text and '12 degrees down from 0.60 m' in text
     assert text.startswith('points is a point cloud') and 'add a 2D lidar' in text
 
 

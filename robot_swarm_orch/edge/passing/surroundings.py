@@ -38,11 +38,16 @@ def sensed_points(body: Odometry, scan: Scan, sight: Optional[Sight],
     return points[np.isfinite(points)] if len(points) else NO_POINTS
 
 
+def peer_reach_m(peer: Peer) -> float:
+    """Return within what distance of its last position a robot's returns can be."""
+    return peer.footprint_radius_m + _PEER_MARGIN_M + _PEER_LAG_S * abs(peer.motion.speed_mps)
+
+
 def without_peers(points: np.ndarray, peers: Iterable[Peer]) -> np.ndarray:
     """Return the points that belong to no robot of the fleet."""
     for peer in peers:
-        points = points[np.abs(points - complex(peer.pose.x_m, peer.pose.y_m)) > (
-            peer.footprint_radius_m + _PEER_MARGIN_M + _PEER_LAG_S * abs(peer.motion.speed_mps))]
+        away_m = np.abs(points - complex(peer.pose.x_m, peer.pose.y_m))
+        points = points[away_m > peer_reach_m(peer)]
     return points
 
 

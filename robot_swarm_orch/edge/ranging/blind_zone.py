@@ -1,39 +1,59 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""
-The warning that a robot forgets obstacles below the lowest beam of a point cloud.
-
-`clouds.flatten` frees the floor up to a direction's farthest point, including the cone below the
-lowest beam, and nothing remembers what was seen there before.
-"""
+"""What a point cloud cannot show: the floor below its lowest beam, and very low objects."""
 
 from math import atan, degrees, radians, tan
+from typing import NamedTuple, Optional
 
 import numpy as np
 from robot_swarm_orch.domain.transforms import compose, Transform
+from robot_swarm_orch.edge.ranging.model import SensorModel
 
-LOW_OBSTACLE_REMEDY = ('add a 2D lidar near the floor to range_sensors, or keep low objects such '
-                       'as pallets and cartons off the lanes')
+LOW_OBSTACLE_REMEDY = ('keep that floor clear when the edge node starts, or add a 2D lidar near '
+                       'the floor to range_sensors')
 
 _AHEAD_RAD = radians(30.0)
 _POINTS_MAX = 20_000  # that are looked at, since this runs in a control tick
 
 
-def low_obstacle_warning(xyz: np.ndarray, pose: Transform, footprint_m: float) -> str:
-    """Return the warning, to follow a topic's name. xyz: a cloud in the frame that has `pose`."""
-    text = ('is a point cloud: the robot forgets an obstacle that drops below the lowest beam or '
-            'inside the minimum range as it comes closer, and can drive into it')
+class BlindZone(NamedTuple):
+    """The lowest beam ahead of a robot; heights are in the base frame."""
+
+    sensor_m: float
+    slope: float  # downwards; at most 0 if no beam points down
+    front_m: float  # from the sensor to the robot's front
+    floor_m: float  # lower points count as floor
+
+    def lowest_object_m(self, step_m: float) -> float:
+        """Return the lowest object that is met by a beam, if the robot moves so far per cloud."""
+        if self.slope <= 0.0:
+            return self.sensor_m
+        return self.floor_m + self.slope * step_m
+
+    def warning(self, step_m: float) -> str:
+        """Return what is missed, to follow a topic's name; step_m: as for `lowest_object_m`."""
+        if self.sensor_m <= self.floor_m:  # as for a cloud in the base's frame
+            return ('is a point cloud in a frame on the floor, so its beams are unknown, and the '
+                    "robot can forget a low obstacle; send it in the sensor's frame")
+        text = (f'is a point cloud: the robot stops for objects from '
+                f'{self.lowest_object_m(step_m):.2f} m high')
+        if self.slope <= 0.0:
+            return f'{text}, since no beam ahead points down'
+        length_m = max(0.0, (self.sensor_m - self.floor_m) / self.slope - self.front_m)
+        return (f'{text}, and remembers them. It misses a low one that is put down within '
+                f'{length_m:.1f} m of its front, or is there at the start: the lowest beam points '
+                f'{degrees(atan(self.slope)):.0f} degrees down from {self.sensor_m:.2f} m')
+
+
+def blind_zone_of(xyz: np.ndarray, pose: Transform, footprint_m: float,
+                  model: SensorModel) -> Optional[BlindZone]:
+    """Return the zone of a cloud in the frame that has `pose`; None if it has no point ahead."""
     some = xyz[np.linspace(0, len(xyz) - 1, min(len(xyz), _POINTS_MAX)).astype(int)]
     some = some[np.isfinite(some).all(axis=1) & some.any(axis=1)].astype(float)
     x_m, y_m, z_m = np.array(compose(pose, (*some.T, 0.0, 0.0, 0.0, 1.0))[:3])
     ahead_m, left_m, down_m = x_m - pose[0], y_m - pose[1], pose[2] - z_m
     is_ahead = (np.abs(left_m) < tan(_AHEAD_RAD) * ahead_m) & (np.hypot(x_m, y_m) > footprint_m)
     if not is_ahead.any():
-        return text
+        return None
     slope = float((down_m[is_ahead] / np.hypot(ahead_m, left_m)[is_ahead]).max())
-    hidden_m = pose[2] - slope * max(0.0, footprint_m - pose[0])
-    if slope <= 0.0 or hidden_m <= 0.0:  # as for a cloud in the base's frame, with no viewpoint
-        return text
-    return (f'{text}. The lowest beam seen ahead points {degrees(atan(slope)):.0f} degrees down '
-            f"from {pose[2]:.2f} m above base_frame, and is {hidden_m:.2f} m high at the robot's "
-            'front')
+    return BlindZone(pose[2], slope, max(0.0, footprint_m - pose[0]), model.min_height_m)

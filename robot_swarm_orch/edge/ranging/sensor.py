@@ -8,12 +8,13 @@ from typing import List, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.domain.transforms import Transform
 from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
-from robot_swarm_orch.edge.ranging.clouds import flatten
+from robot_swarm_orch.edge.ranging.clouds import flatten, level
 from robot_swarm_orch.edge.ranging.coverage import Coverage
 from robot_swarm_orch.edge.ranging.covers import CoverMonitor
 from robot_swarm_orch.edge.ranging.filters import FrozenSectors, on_body, StrayFilter
 from robot_swarm_orch.edge.ranging.merge import around_center, merge
 from robot_swarm_orch.edge.ranging.model import interpret, Mount, SensorModel, Sweep
+from robot_swarm_orch.edge.ranging.obstacle_memory import ObstacleMemory, Vantage
 from robot_swarm_orch.types import Motion, Scan
 
 # Faster than this, a scan must change from one to the next [m/s or rad/s]. A noisy one always
@@ -35,6 +36,7 @@ class RangeSensor:
         self._stale_s, self._taken_s, self._farthest_m = stale_s, -inf, 0.0
         self._recent: List[Tuple[Scan, float]] = []  # with the angle measured; the newest first
         self._looks_around = False
+        self._memory = ObstacleMemory()
 
     @property
     def _is_frozen(self) -> bool:
@@ -58,14 +60,24 @@ class RangeSensor:
         measured = np.count_nonzero(ranges[:len(sweep.ranges_m)] >= 0.0)
         return self._bridged(scan, abs(sweep.angle_step_rad) * float(measured), motion)
 
-    def read_cloud(self, xyz: np.ndarray, pose: Transform, taken_s: float, motion: Motion) -> Scan:
-        """Return the same for rows of (x, y, z) in the frame that has `pose` on the base."""
-        sweep, mount, is_obstacle = flatten(xyz, pose, self.model, taken_s)
-        scan = self._filtered(sweep, mount, motion, is_cloud=True)
+    def read_cloud(self, xyz: np.ndarray, pose: Transform, taken_s: float, motion: Motion,
+                   vantage: Optional[Vantage] = None) -> Scan:
+        """
+        Return the same for rows of (x, y, z) in the frame that has `pose` on the base.
+
+        vantage: None without odometry; the robot then stands, and remembers nothing.
+        """
+        cloud = level(xyz, pose, self.model)
+        sweep, is_obstacle = flatten(cloud, taken_s)
+        scan = self._filtered(sweep, cloud.mount, motion, is_cloud=True)
         is_floor = np.isfinite(scan.ranges_m) & ~is_obstacle
         reach_m = np.minimum(np.where(is_floor, scan.ranges_m, inf), scan.range_max_m)
         scan.ranges_m[is_floor] = inf
-        return _from_center(scan, Coverage.of(scan, complex(mount.x_m, mount.y_m), reach_m))
+        sources = [Coverage.of(scan, complex(*cloud.mount[:2]), reach_m)]
+        if vantage is not None:
+            is_trusted = ~np.isnan(scan.ranges_m) & (not scan.frozen)
+            sources.append(self._memory.update(cloud, is_trusted, taken_s, vantage))
+        return _from_center(scan, *sources)
 
     def _completed(self, sweep: Sweep) -> Sweep:
         """Return a sweep with the beams without an echo that its driver has cut off its ends."""
@@ -128,7 +140,7 @@ class RangeSensor:
         return self._farthest_m
 
 
-def _from_center(scan: Scan, source: Coverage) -> Scan:
-    return Scan(*around_center(source.returns(), (source,)),
-                scan.range_max_m - abs(source.origin), scan.taken_s, scan.view, scan.frozen,
-                (source,))
+def _from_center(scan: Scan, *sources: Coverage) -> Scan:
+    returns = np.concatenate([source.returns() for source in sources])
+    return Scan(*around_center(returns, sources), scan.range_max_m - abs(sources[0].origin),
+                scan.taken_s, scan.view, scan.frozen, sources)

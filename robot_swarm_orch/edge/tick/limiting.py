@@ -32,6 +32,9 @@ def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = Fa
         s.inside = s.inside and not agent.docks.supervisor.is_outside
     s.body, s.base, s.wanted = tick.estimate, tick.base, wanted
     s.scan, s.sight, s.must_reverse = inputs.scan, inputs.sight, agent.steering.must_reverse
+    plan = agent.passing.requested
+    s.is_passing = agent.where.is_passing or (
+        plan is not None and set(plan.nodes).issubset(agent.book.held))
     agent.people.look(inputs.now_s, inputs.sight, agent.site)
     s.people = agent.people.places(inputs.now_s, agent.site)
     if tick.estimate is not None and inputs.odometry is not None:

@@ -5,8 +5,8 @@
 from typing import Optional
 
 import numpy as np
-from robot_swarm_orch.edge.ranging.blind_zone import low_obstacle_warning
-from robot_swarm_orch.edge.ranging.clouds import flatten
+from robot_swarm_orch.edge.ranging.blind_zone import blind_zone_of
+from robot_swarm_orch.edge.ranging.clouds import flatten, level
 from robot_swarm_orch.edge.ranging.model import Mount, Sweep
 from robot_swarm_orch.nodes.messages.laser import LaserMount
 from robot_swarm_orch.nodes.messages.laser_mounting import LaserMounting
@@ -48,10 +48,11 @@ class LidarRecorder:
                 self._add(data, sweep, echoes_m(sweep), None if pose is None else Mount(*pose))
         elif transform := self.mounting.find_in_space(msg.header.frame_id, arrival_s):
             xyz = read_points(msg)
-            if not lidar.scans:
-                lidar.warning = low_obstacle_warning(xyz, transform, self._footprint_m)
-            sweep, mount, is_obstacle = flatten(xyz, transform, lidar.stated, taken_s)
-            self._add(data, sweep, np.where(is_obstacle, sweep.ranges_m, np.nan), mount)
+            if lidar.blind_zone is None:
+                lidar.blind_zone = blind_zone_of(xyz, transform, self._footprint_m, lidar.stated)
+            cloud = level(xyz, transform, lidar.stated)
+            sweep, is_obstacle = flatten(cloud, taken_s)
+            self._add(data, sweep, np.where(is_obstacle, sweep.ranges_m, np.nan), cloud.mount)
         return taken_s
 
     def _add(self, data: bytes, sweep: Sweep, ranges: np.ndarray, mount: Optional[Mount]) -> None:

@@ -13,9 +13,10 @@ from typing import Any, Callable, Optional, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.domain.transforms import yaw_of
 from robot_swarm_orch.edge.monitors.laser_faults import FrozenScanMonitor
-from robot_swarm_orch.edge.ranging.blind_zone import low_obstacle_warning
+from robot_swarm_orch.edge.ranging.blind_zone import blind_zone_of, BlindZone
 from robot_swarm_orch.edge.ranging.entries import sensor_model
 from robot_swarm_orch.edge.ranging.model import Mount, SensorModel, Sweep
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.ranging.sensor import MOVES_MPS, RangeSensor
 from robot_swarm_orch.nodes.messages.laser_mounting import (  # noqa: F401 - released
     LaserMounting, LaserPose, TF_COMES_S, TILT_RAD)
@@ -119,16 +120,17 @@ class Laser:
         self.pose: Optional[LaserPose] = None  # as of the last scan
         self._mount = LaserMount()  # of that pose
         self._footprint_m = footprint_m
-        self.blind_zone = ''  # the warning about it, once a cloud has come
+        self.blind_zone: Optional[BlindZone] = None  # once a cloud has shown it
 
     def read_bytes(self, data: bytes, moves: bool, now_s: float) -> Optional[Scan]:
         """Return what `read` does, without knowing how fast the robot moves."""
         return self.read(data, _MOVING if moves else STANDSTILL, now_s)
 
-    def read(self, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
+    def read(self, data: bytes, motion: Motion, now_s: float,
+             vantage: Optional[Vantage] = None) -> Optional[Scan]:
         """Return the scan of the base frame; None while TF has yet to say where the laser sits."""
         if self.is_cloud:
-            return self._read_cloud(sensor_fields(data, PointCloud2), motion, now_s)
+            return self._read_cloud(sensor_fields(data, PointCloud2), motion, now_s, vantage)
         msg = sensor_fields(data, LaserScan, 'intensities')
         pose = self.mounting.find(msg.header.frame_id, now_s)
         if pose is None:
@@ -138,7 +140,8 @@ class Laser:
             self._mount = LaserMount(*pose, keeps_clear_m=self._keeps_clear_m, sensor=self.sensor)
         return self._mount.read(msg, motion=motion)
 
-    def _read_cloud(self, msg: PointCloud2, motion: Motion, now_s: float) -> Optional[Scan]:
+    def _read_cloud(self, msg: PointCloud2, motion: Motion, now_s: float,
+                    vantage: Optional[Vantage]) -> Optional[Scan]:
         pose = self.mounting.find_in_space(msg.header.frame_id, now_s)
         if pose is None:
             return None
@@ -148,6 +151,6 @@ class Laser:
                    'frame, or correct the mount or footprint_radius_m')
         self.pose = LaserPose(pose[0], pose[1], yaw_of(pose[3:]))
         xyz = read_points(msg)
-        if not self.blind_zone:
-            self.blind_zone = low_obstacle_warning(xyz, pose, self._footprint_m)
-        return self.sensor.read_cloud(xyz, pose, seconds_of(msg.header.stamp), motion)
+        if self.blind_zone is None:
+            self.blind_zone = blind_zone_of(xyz, pose, self._footprint_m, self.sensor.model)
+        return self.sensor.read_cloud(xyz, pose, seconds_of(msg.header.stamp), motion, vantage)

@@ -10,6 +10,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
 from robot_swarm_orch.edge.ranging.entries import sensor_entries
 from robot_swarm_orch.edge.ranging.merge import is_usable, merge
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.nodes.messages.laser import Laser
 from robot_swarm_orch.types import Motion, Scan
@@ -35,24 +36,27 @@ class RangeInput:
             entry.topic: Laser(entry.options, base_frame, config.scan_stale_s, transforms, robot,
                                clear_m, entry.is_cloud, config.footprint_radius_m)
             for entry in sensor_entries(options)}
+        self.has_clouds = any(laser.is_cloud for laser in self.lasers.values())
         self.rejected: Dict[str, str] = {}
         self._scans: Dict[str, Scan] = {}
         self._merged: Optional[Scan] = None
         self._were_usable: List[bool] = []  # for each scan, when they were merged
 
-    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
+    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float,
+                vantage: Optional[Vantage] = None) -> Optional[Scan]:
         """Take a serialized message; return its scan, or None while waiting for TF."""
         if not self._config.scan_required:
             self._scans.setdefault(topic, _UNUSABLE)
         laser = self.lasers[topic]
         has_warned = bool(laser.blind_zone)
         try:
-            scan = laser.read(data, motion, now_s)
+            scan = laser.read(data, motion, now_s, vantage)
         except WireError as error:
             self.rejected[topic] = str(error)
             raise
         if laser.blind_zone and not has_warned:
-            self._warn(f'{topic} {laser.blind_zone}: {LOW_OBSTACLE_REMEDY}')
+            step_m = self._config.speed_mps * self._config.tick_s
+            self._warn(f'{topic} {laser.blind_zone.warning(step_m)}; {LOW_OBSTACLE_REMEDY}')
         if scan is not None:
             self._scans[topic], self._merged = scan, None
             self.rejected.pop(topic, None)

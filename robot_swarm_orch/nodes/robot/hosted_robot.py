@@ -171,7 +171,7 @@ class HostedRobot(FleetRobot):
 
     def _senses(self, body, now_s):
         """Return what laser, camera and payload say, and whether others drive."""
-        self._read_ranges(now_s)
+        self._read_ranges(now_s, body)
         return {'scan': self._scan, 'load': self._load, 'battery': self._battery,
                 'manual': self._manual,
                 'docking': None if self._docking is None else self._docking.state(),
@@ -209,13 +209,15 @@ class HostedRobot(FleetRobot):
         self._map_frame.check(msg.header.frame_id)
         return read_pose(msg)
 
-    def _read_ranges(self, now_s):
+    def _read_ranges(self, now_s, body=None):
         """Take the newest message of each range sensor, and merge them."""
         seen, ranges = self.program.odometry, self._ranges
         motion = STANDSTILL if seen is None else seen.motion
+        vantage = self.program.vantage(seen, body, now_s) if ranges.has_clouds else None
         for name, inbox in self._ranges_in.items():
             if (data := inbox.newest_bytes()) is not None:
-                self._heard(Reason.STALE_SCAN, partial(ranges.receive, name), data, motion, now_s)
+                self._heard(Reason.STALE_SCAN, partial(ranges.receive, name), data, motion, now_s,
+                            vantage)
         self._scan = ranges.scan(self.program.control_s, motion)
         if self._scan is not None and self._scan.taken_s == -inf:
             self._faults.setdefault(Reason.STALE_SCAN, 'waiting for its transform')

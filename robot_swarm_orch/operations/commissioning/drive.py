@@ -16,6 +16,7 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, wrap_rad
 from robot_swarm_orch.edge.poses import distance_m
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.operations.commissioning import motion_checks, stops
@@ -109,7 +110,8 @@ class Drive:
                 continue
             self._read_s[lidar.topic] = taken_s
             try:
-                self._path.receive(lidar.topic, data, self._motion, self._now_s)
+                self._path.receive(lidar.topic, data, self._motion, self._now_s,
+                                   Vantage(self._recording.odometry[-1]))
             except WireError as error:
                 raise _Abort('scan', f'{lidar.stream.name}: {error}', '') from error
             scan = self._path.scan(self._now_s, self._motion)
@@ -234,7 +236,8 @@ class Drive:
             raise _Abort('watchdog', 'the base keeps driving when cmd_vel stops: it has no '
                          f'watchdog, or one of more than {_WATCHDOG_MAX_S:g} s',
                          'set a timeout in its driver, such as cmd_vel_timeout of '
-                         'diff_drive_controller, and connect no velocity smoother')
+                         'diff_drive_controller, or run cmd_vel_watchdog of this package; connect '
+                         'no velocity smoother')
         self._rest(None if by_watchdog else STANDSTILL)
         errors = motion_checks.odometry_errors(self._recording)
         return stops.by_lidar(self._recording, self._fit(commanded_s, False), commanded_s,

@@ -19,6 +19,7 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.poses import distance_m, ORIGIN, transformed
 from robot_swarm_orch.edge.ranging.filters import in_sectors
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.safety import Limiter, Situation
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.errors import WireError
@@ -185,7 +186,7 @@ def _ticks(recording: Recording, path: RangePath,
                 newest = queue.popleft()[1]
             if newest is not None:
                 with suppress(WireError):  # the scan then grows old, as on the robot
-                    path.receive(topic, newest, seen.motion, now_s)
+                    path.receive(topic, newest, seen.motion, now_s, Vantage(seen))
         yield now_s - start_s, _situation(seen, path.scan(now_s, seen.motion), now_s), seen.motion
         next_s = min([odometry[0].taken_s + delay_s if odometry else inf,
                       *(queue[0][0] for queue in queues.values() if queue)])

@@ -11,8 +11,10 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.monitors.map_match import OccupancyMap
 from robot_swarm_orch.edge.poses import ORIGIN, pose_at, transformed
+from robot_swarm_orch.edge.ranging.blind_zone import BlindZone
 from robot_swarm_orch.edge.ranging.filters import in_sectors
 from robot_swarm_orch.edge.ranging.model import SensorModel, Sweep
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.types import Motion, Odometry, Pose, Scan
 from robot_swarm_orch.util.documents import Json
 
@@ -96,13 +98,14 @@ class Lidar:
     messages: List[Tuple[float, bytes]] = field(default_factory=list)  # the latest, with stamps
     settings: Dict[str, Json] = field(default_factory=dict)  # laser_* values, without the prefix
     assumed: Dict[str, Json] = field(default_factory=dict)  # the same, for the prediction only
-    warning: str = ''  # of a cloud: what it misses close to the robot
+    blind_zone: Optional[BlindZone] = None  # of a cloud
 
 
 class RangePath(Protocol):
     """The edge node's path from lidar messages to the limiter's scan."""
 
-    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float) -> Optional[Scan]:
+    def receive(self, topic: str, data: bytes, motion: Motion, now_s: float,
+                vantage: Optional[Vantage] = None) -> Optional[Scan]:
         """Take a message; raises WireError."""
 
     def scan(self, control_s: float, motion: Motion) -> Optional[Scan]:

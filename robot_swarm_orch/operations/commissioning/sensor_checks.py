@@ -7,7 +7,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
 from robot_swarm_orch.operations.commissioning.lidar_checks import check_lidars
 from robot_swarm_orch.operations.commissioning.lidar_mount import check_mount
-from robot_swarm_orch.operations.commissioning.recording import Recording, Stream
+from robot_swarm_orch.operations.commissioning.recording import Lidar, Recording, Stream
 from robot_swarm_orch.operations.commissioning.report import Report, rounded_up
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy
 
@@ -25,8 +25,7 @@ def check_sensors(recording: Recording, report: Report) -> None:
     _check_stream('odom', odom, recording, report)
     for lidar in recording.lidars:
         _check_stream('scan', lidar.stream, recording, report)
-        if lidar.warning:
-            report.warn('blind_zone', f'{lidar.stream.name} {lidar.warning}', LOW_OBSTACLE_REMEDY)
+        _check_blind_zone(lidar, report)
     _check_rings(recording, report)
     if recording.is_bag and not -_AHEAD_S <= odom.age_s <= 0.5 * _ROBOT.odometry_stale_s:
         report.warn('clock', f'{odom.name} is stamped {ahead_words(-odom.age_s)} in the recording',
@@ -40,6 +39,16 @@ def check_sensors(recording: Recording, report: Report) -> None:
                     'record odometry, the lidars and TF together, for ten seconds or more')
     _check_pose(recording, report)
     _check_battery(recording, report)
+
+
+def _check_blind_zone(lidar: Lidar, report: Report) -> None:
+    """State the lowest object that a robot stops for, by a point cloud and at its full speed."""
+    if lidar.blind_zone is None:
+        return
+    periods_s = np.diff([scan.taken_s for scan in lidar.scans])
+    period_s = max(_ROBOT.tick_s, float(np.median(periods_s)) if len(periods_s) else 0.0)
+    warning = lidar.blind_zone.warning(report.value('speed_mps', _ROBOT.speed_mps) * period_s)
+    report.warn('blind_zone', f'{lidar.stream.name} {warning}', LOW_OBSTACLE_REMEDY)
 
 
 def _check_rings(recording: Recording, report: Report) -> None:

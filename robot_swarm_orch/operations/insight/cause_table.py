@@ -181,6 +181,12 @@ class Why(ReasonTable):
     SCAN_SHORT_RANGE = SCAN_BLIND.variant(
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
+    SCAN_REMEMBERED = Row(
+        WARNING, '{gait}: it remembers an obstacle that is too near and too low to see ({detail})',
+        'waits before an obstacle that it can no longer see',
+        'remove the obstacle; then take the robot over and drive it back until it sees that '
+        'floor, or restart its edge node',
+        'remove the obstacle, then drive the robot back two meters by hand')
     ODOM_FROZEN = Row(
         ERROR, 'is stopped: its odometry is frozen, or its base does not respond{since}',
         'is stopped: its drive does not respond', 'check that the base is on and its stop button '

@@ -185,6 +185,8 @@ def _scan(subject: Subject) -> Cause:
         return subject.cause(Why.SCAN_SHORT_RANGE)
     if detail.code is SafetyDetail.SCAN_BLIND:
         return subject.cause(Why.SCAN_BLIND)
+    if detail.code is SafetyDetail.SCAN_REMEMBERED:
+        return subject.cause(Why.SCAN_REMEMBERED)
     return subject.cause(Why.SCAN, distance=detail and f' about {detail}',
                          advice=None if subject.is_stopped else '')
 

@@ -52,8 +52,12 @@ class Sensors:
         if robot.range_input is None:
             robot.range_input = SimulatedRangeInput(self.lidars[robot.name],
                                                     fleet.options.robot.scan_stale_s)
-        return robot.range_input.scan(fleet.now_s, robot.stamp_offset_s,
-                                      fleet.world.odometry(robot.index).motion)
+        body, vantage = fleet.world.odometry(robot.index), None
+        if robot.range_input.has_clouds:
+            wheels = replace(fleet.world.wheel_odometry(robot.index),
+                             taken_s=body.taken_s + robot.stamp_offset_s)
+            vantage = robot.program.vantage(wheels, body, robot.clock.at(fleet.now_s))
+        return robot.range_input.scan(fleet.now_s, robot.stamp_offset_s, body.motion, vantage)
 
     def _odometry(self, robot: SimRobot) -> Optional[Odometry]:
         fleet = self._fleet

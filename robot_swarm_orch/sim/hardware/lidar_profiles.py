@@ -106,6 +106,9 @@ PROFILES: Dict[str, LidarProfile] = {
         25.0, 936, -135.0, (0.05, 40.0), 0.01, inf, SensorModel(no_echo=('inf',)), view_deg=270.0,
         dropouts=0.001),
     'vlp16': LidarProfile(
-        10.0, 1800, -180.0, (0.4, 100.0), 0.015, nan, SensorModel(), dropouts=0.005,
+        10.0, 1800, -180.0, (0.9, 100.0), 0.015, nan, SensorModel(), dropouts=0.005,
         rings_deg=tuple(range(-15, 16, 2))),
+    'os1_32': LidarProfile(
+        10.0, 1024, -180.0, (0.5, 90.0), 0.01, nan, SensorModel(), dropouts=0.005,
+        rings_deg=tuple(np.linspace(-21.2, 21.2, 32).tolist())),
 }

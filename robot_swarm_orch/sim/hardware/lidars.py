@@ -4,13 +4,14 @@
 
 from dataclasses import dataclass, fields
 from enum import Enum
-from math import atan2, cos, hypot, inf, sin
+from math import atan2, hypot, inf
 from typing import (
     Collection, Iterable, List, NamedTuple, Optional, Sequence, Tuple, TYPE_CHECKING, Union)
 
 import numpy as np
 from robot_swarm_orch.config import check
 from robot_swarm_orch.domain.transforms import planar, Transform
+from robot_swarm_orch.edge.poses import compose
 from robot_swarm_orch.edge.ranging.model import Mount, SensorModel, Sweep
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.hardware.lidar_profiles import LidarProfile, PROFILES
@@ -180,21 +181,37 @@ class Lidar:
                                 ranges * np.sin(up))), now_s)
 
     def _cast_rings(self, first_rad: float, slopes: np.ndarray) -> np.ndarray:
-        """Return horizontal distances (azimuths, rings) to the floor and the sides of things."""
+        """Return horizontal distances (azimuths, rings) to the floor and to things."""
         hits_m = np.where(slopes < 0.0, -_CLOUD_HEIGHT_M / slopes, inf)
         for top_m in {inf, *(thing.height_m for thing in self._world.obstacles)}:
             away_m = self._cast(first_rad, top_m)[:, None]
             hits_m = np.minimum(hits_m, np.where(_CLOUD_HEIGHT_M + away_m * slopes <= top_m,
                                                  away_m, inf))
+        return np.asarray(np.minimum(hits_m, self._cast_tops(first_rad, slopes)))
+
+    def _cast_tops(self, first_rad: float, slopes: np.ndarray) -> np.ndarray:
+        origin, profile = self._origin(first_rad), self.setup.profile
+        ways = np.exp(1j * (origin.yaw_rad + profile.step_rad * np.arange(profile.beams_per_turn)))
+        hits_m = np.full((len(ways), len(slopes)), inf)
+        for thing in self._world.obstacles:
+            if (thing.height_m < _CLOUD_HEIGHT_M and thing.is_there(self._world.time_s)
+                    and not thing.is_hidden_from_lidar):
+                down = slopes < 0.0
+                away_m = (thing.height_m - _CLOUD_HEIGHT_M) / slopes[down]
+                center = complex(thing.x_m - origin.x_m, thing.y_m - origin.y_m)
+                is_hit = np.abs(ways[:, None] * away_m - center) <= thing.radius_m
+                hits_m[:, down] = np.minimum(hits_m[:, down], np.where(is_hit, away_m, inf))
         return hits_m
+
+    def _origin(self, first_rad: float) -> Pose:
+        world, robot, mount = self._world, self._robot, self.mount
+        return compose(Pose(world.x[robot], world.y[robot], world.yaw[robot]),
+                       Pose(mount.x_m, mount.y_m, mount.yaw_rad + first_rad))
 
     def _cast(self, first_rad: float, height_m: float) -> np.ndarray:
         """Return the true distances, all around, to what is at least so high."""
-        world, robot, mount, profile = self._world, self._robot, self.mount, self.setup.profile
+        profile = self.setup.profile
         if self.fault is LidarFault.COVERED:
             return np.zeros(profile.beams_per_turn)
-        yaw = world.yaw[robot]
-        origin = Pose(world.x[robot] + mount.x_m * cos(yaw) - mount.y_m * sin(yaw),
-                      world.y[robot] + mount.x_m * sin(yaw) + mount.y_m * cos(yaw),
-                      yaw + mount.yaw_rad + first_rad)
-        return world.cast_rays(robot, origin, profile.beams_per_turn, profile.range_m[1], height_m)
+        return self._world.cast_rays(self._robot, self._origin(first_rad), profile.beams_per_turn,
+                                     profile.range_m[1], height_m)

@@ -14,6 +14,7 @@ from scipy.spatial import cKDTree
 
 _RACK_M, _HALF_M = 1.0, 0.4  # spacing and half width
 _RACKS_SEEN = 4
+_RINGS_MAX = 16  # more would only cost time
 _CLEAR_M = 2.0  # from the center of a rack to the nearest lane, along x or y
 
 
@@ -22,7 +23,8 @@ def with_lidars(scenario: Document, robots: Sequence[str]) -> Document:
     rng = Random(f'lidars {scenario["seed"]}')
     racks, farthest_m = _racks([scenario['site'], *(
         event['change_site'] for event in scenario['events'] if 'change_site' in event)])
-    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m]
+    suitable = [name for name, one in PROFILES.items() if one.range_m[1] >= farthest_m
+                and len(one.rings_deg) <= _RINGS_MAX]
     events = [{**event, 'change_site': {**event['change_site'], 'racks': racks}}
               if 'change_site' in event else event for event in scenario['events']]
     fleet, site = dict(scenario['robots']), load_site(scenario['site'])

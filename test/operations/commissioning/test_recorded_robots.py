@@ -243,7 +243,7 @@ def test_two_corner_lidars_get_their_own_settings_which_an_update_keeps(check):
 def test_a_robot_with_only_a_point_cloud_is_checked(check):
     done = check(tour(TOUR, Sensor(topic='points', is_cloud=True), namespace='/r1/'))
     assert done.drives and done.written['range_sensors'] == ['points type=cloud']
-    assert 'WARN  /r1/points is a point cloud: the robot forgets an obstacle' in done.text
+    assert 'WARN  /r1/points is a point cloud' in done.text
     assert '-> add a 2D lidar near the floor' in done.text
 
 

@@ -16,6 +16,7 @@ from builtin_interfaces.msg import Time
 import numpy as np
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.config import check, CoordinatorConfig, RobotConfig
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.evaluation.benchmarks.catalog import LidarBenchOptions
 from robot_swarm_orch.evaluation.benchmarks.figures import summary
 from robot_swarm_orch.evaluation.benchmarks.harness import tell
@@ -57,14 +58,15 @@ class _TimedRobot:
     def _begin_tick(self, robot: Any) -> Any:
         now_s = self._fleet.now_s
         seconds, nanoseconds = divmod(round(now_s * 1e9), 10**9)
-        motion, data = self._fleet.world.odometry(robot.index).motion, {}
+        wheels, data = self._fleet.world.wheel_odometry(robot.index), {}
+        motion = wheels.motion
         for topic in self._input.lasers:
             msg = self._message()
             msg.header = Header(frame_id=topic, stamp=Time(sec=seconds, nanosec=nanoseconds))
             data[topic] = serialize_message(msg)
         self._began_s, self._is_moving = self._clock_s(), motion != STANDSTILL
         for topic, serialized in data.items():
-            self._input.receive(topic, serialized, motion, now_s)
+            self._input.receive(topic, serialized, motion, now_s, Vantage(wheels))
         return self._input.scan(now_s, motion)
 
     def _end_tick(self, name: str, outputs: object) -> None:

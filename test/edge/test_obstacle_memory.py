@@ -1,0 +1,104 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""When an obstacle of a point cloud is remembered and when it is forgotten, on drawn clouds."""
+
+import numpy as np
+import pytest
+from robot_swarm_orch.edge.ranging.model import SensorModel
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
+from robot_swarm_orch.edge.ranging.sensor import RangeSensor
+from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
+
+HEIGHT_M = 0.5
+# Boxes as their lowest and highest corner.
+CARTON = (3.0, -0.2, 0.0), (3.4, 0.2, 0.3)
+PERSON = (2.9, -0.1, 0.0), (3.1, 0.1, 1.8)
+FORKS = (3.0, -0.3, 0.2), (4.0, 0.3, 0.26)
+LIDAR = np.arange(-180, 180, 0.5), np.arange(-15, 16, 2)
+DEPTH_CAMERA = np.arange(-40, 40, 0.5), np.arange(-29, 30, 1)
+
+
+class Robot:
+    """A sensor above a flat floor, whose beams are cast by the slab method."""
+
+    def __init__(self, sensor=LIDAR):
+        self._around, self._up = (np.radians(one).ravel() for one in np.meshgrid(*sensor))
+        self._sensor, self._now_s = RangeSensor(SensorModel(), 0.5), 0.0
+
+    def look(self, x_m, *boxes, yaw_rad=0.0, odom_x_m=0.0, robots=(), more=()):
+        """Return the distance to the nearest obstacle."""
+        def rays(around):
+            flat = np.cos(self._up)
+            return np.column_stack((flat * np.cos(around), flat * np.sin(around),
+                                    np.sin(self._up))) + 1e-9
+        ways, origin = rays(self._around + yaw_rad), np.array([x_m, 0.0, HEIGHT_M])
+        lengths = np.where(ways[:, 2] < 0.0, -HEIGHT_M / ways[:, 2], np.inf)
+        for box in boxes:
+            cuts = (np.array(box)[:, None] - origin) / ways
+            enters, leaves = cuts.min(axis=0).max(axis=1), cuts.max(axis=0).min(axis=1)
+            lengths = np.where((0.0 < enters) & (enters < leaves), np.minimum(lengths, enters),
+                               lengths)
+        self._now_s += 0.1
+        odometry = Odometry(Pose(x_m + odom_x_m, 0.0, yaw_rad), STANDSTILL, self._now_s)
+        scan = self._sensor.read_cloud(
+            np.vstack((rays(self._around) * lengths[:, None], *more)),
+            (0.0, 0.0, HEIGHT_M, 0.0, 0.0, 0.0, 1.0), self._now_s, STANDSTILL,
+            Vantage(odometry, robots))
+        return np.fmin.reduce(scan.ranges_m)
+
+    def approach(self, *boxes):
+        return [self.look(x_m, *boxes) for x_m in np.arange(0.0, 2.71, 0.1)][-1]
+
+
+@pytest.mark.parametrize('sensor', [LIDAR, DEPTH_CAMERA], ids=['lidar', 'depth camera'])
+@pytest.mark.parametrize('box', [CARTON, FORKS], ids=['carton', 'raised forks'])
+def test_what_drops_below_the_lowest_beam_stays_until_that_floor_is_seen(sensor, box):
+    robot = Robot(sensor)
+    assert robot.approach(box) == pytest.approx(0.3, abs=0.05)
+    for yaw_rad in np.linspace(0.0, 2.0 * np.pi, 12):
+        assert robot.look(2.7, yaw_rad=yaw_rad) == pytest.approx(0.3, abs=0.05)
+    assert [robot.look(x_m) for x_m in np.arange(2.7, 1.0, -0.1)][-1] == np.inf
+
+
+def test_creeping_over_the_last_beam_that_hits_frees_nothing():
+    robot = Robot()
+    for x_m in np.arange(2.2, 2.3, 0.001):  # the lowest ring leaves the top at 2.254
+        assert robot.look(x_m, CARTON) == pytest.approx(3.0 - x_m, abs=0.05)
+
+
+def test_a_person_who_leaves_is_forgotten_at_once():
+    robot = Robot()
+    robot.approach(PERSON)
+    assert robot.look(2.7) == np.inf
+
+
+def test_a_person_who_steps_over_a_hidden_obstacle_does_not_take_it_along():
+    robot = Robot()
+    robot.approach(CARTON)
+    robot.look(2.7, CARTON, ((3.0, -0.3, 0.0), (3.5, 0.3, 1.8)))
+    assert robot.look(2.7, CARTON) == pytest.approx(0.3, abs=0.05)
+
+
+def test_what_only_the_lowest_ring_has_met_is_forgotten_from_the_same_place():
+    robot = Robot()
+    assert robot.look(2.2, CARTON) == pytest.approx(0.8, abs=0.05)
+    assert robot.look(2.2) == np.inf
+
+
+def test_odometry_that_is_reset_moves_no_obstacle():
+    robot = Robot()
+    robot.approach(CARTON)
+    assert robot.look(2.7, CARTON, odom_x_m=-2.7) == pytest.approx(0.3, abs=0.05)
+
+
+def test_another_robot_is_not_remembered():
+    robot = Robot()
+    for x_m in np.arange(0.0, 2.71, 0.1):
+        robot.look(x_m, CARTON, robots=[(complex(3.2 - x_m), 0.5)])
+    assert robot.look(2.7) == np.inf
+
+
+def test_a_single_point_stops_the_robot_but_is_not_remembered():
+    robot = Robot()
+    assert robot.look(0.0, more=[(0.6, 0.0, -0.3)]) == pytest.approx(0.6, abs=0.01)
+    assert robot.look(0.1) == np.inf
