@@ -38,9 +38,12 @@ def check_lidars(recording: Recording, report: Report) -> None:
     surveys = [Survey(lidar, recording) for lidar in recording.lidars]
     for lidar, survey in zip(recording.lidars, surveys):
         is_blind = _check_body(lidar, survey, len(surveys) == 1, report)
+        is_body = is_blind.copy()
         # A direction of a cloud without points is unseen, whatever the reason.
         is_proven = lidar.is_cloud or _check_silence(lidar, survey, is_blind, report)
         _propose(lidar, body_deg=as_text(sectors(is_blind)))
+        lidar.slits_deg = as_text(one for one in sectors(is_blind)
+                                  if not is_body[one].any() and survey.is_slit(one))
         if not lidar.is_cloud:
             _check_values(lidar, _uncovered(lidar, recording), is_proven, report)
             _check_blind_zone(lidar, recording.footprint_m, report)

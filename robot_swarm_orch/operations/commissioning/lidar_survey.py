@@ -26,6 +26,7 @@ _STOP_M, _NOISE_M = 0.05, 0.02  # around the footprint, where the limiter stops;
 _PARTS = 5  # of the tour; the body shows in all but one
 _UNMOVED_MAX_DEG = 45  # of a part of the body that no turn has confirmed
 _FLICKER_DEG = 6
+_SLIT_DEG, _SLIT_OFF_RAD = 12, radians(15.0)  # its largest width; how far from ahead it begins
 _FAR_M = 3.0
 
 
@@ -122,6 +123,11 @@ class Survey:
         has_echoes = np.isfinite(self._ranges_m[:, self.is_scanned]).mean() > 0.5
         is_aside = self.has_moved and has_echoes and not self.is_ahead[sector].any()
         return bool(len(sector) <= 30 and (is_at_end or is_aside))
+
+    def is_slit(self, sector: np.ndarray) -> bool:
+        """Return whether a sector is too narrow and too far aside to hide an approach."""
+        off_rad = self.off_ahead_rad[sector].min()
+        return bool(len(sector) <= _SLIT_DEG and _SLIT_OFF_RAD <= off_rad < 0.5 * pi)
 
     def has_missed_objects(self, sector: np.ndarray) -> bool:
         """Return whether a silent sector has faced things that other beams saw from as far."""

@@ -94,10 +94,10 @@ class _OpenRoad(Limiter):
 
 def check_prediction(recording: Recording, report: Report,
                      show: Callable[[str], None]) -> Prediction:
-    """Add the finding on how often the robot would stop; filter stray returns if that helps."""
+    """Add the finding on how often the robot would stop; keep only the proposals that help."""
     if recording.is_bag:
         check_gaps(recording, report)
-    found = predict(recording, report, show)
+    found = _without_needless_slits(predict(recording, report, show), recording, report, show)
     for name, value_for, text in (
             ('stray_m', lambda *_: _STRAY_M, 'a very narrow object must repeat to count'),
             ('body_range_m', _body_range_m, 'echoes as near as the body count as unseen')):
@@ -114,6 +114,27 @@ def check_prediction(recording: Recording, report: Report,
                 del lidar.settings[name]
     _judge(found, report)
     return found
+
+
+def _without_needless_slits(found: Prediction, recording: Recording, report: Report,
+                            show: Callable[[str], None]) -> Prediction:
+    """Withdraw the narrow blind sectors if it is they that stop the robot."""
+    lidars = [lidar for lidar in recording.lidars if lidar.slits_deg]
+    if not (lidars and found.ticks[Cause.BLIND]):
+        return found
+    proposed = [lidar.settings['body_deg'] for lidar in lidars]
+    for lidar, sectors in zip(lidars, proposed):
+        lidar.settings['body_deg'] = [one for one in sectors if one not in lidar.slits_deg]
+    without = predict(recording, report, show)
+    if without.ticks[Cause.BLIND] >= found.ticks[Cause.BLIND]:
+        for lidar, sectors in zip(lidars, proposed):
+            lidar.settings['body_deg'] = sectors
+        return found
+    slits = '; '.join(f'{lidar.stream.name} at {", ".join(lidar.slits_deg)}' for lidar in lidars)
+    report.ok('slits', 'narrow sectors without echoes are not listed as blind, since they would '
+              f'stop the robot and hide nothing that it approaches: {slits}',
+              **recording.lidar_parameters())
+    return without
 
 
 def _body_range_m(lidar: Lidar, recording: Recording) -> float:

@@ -98,6 +98,7 @@ class Lidar:
     messages: List[Tuple[float, bytes]] = field(default_factory=list)  # the latest, with stamps
     settings: Dict[str, Json] = field(default_factory=dict)  # laser_* values, without the prefix
     assumed: Dict[str, Json] = field(default_factory=dict)  # the same, for the prediction only
+    slits_deg: List[str] = field(default_factory=list)  # of body_deg: silent, and harmless
     blind_zone: Optional[BlindZone] = None  # of a cloud
 
 

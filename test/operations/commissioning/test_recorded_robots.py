@@ -244,7 +244,7 @@ def test_a_robot_with_only_a_point_cloud_is_checked(check):
     done = check(tour(TOUR, Sensor(topic='points', is_cloud=True), namespace='/r1/'))
     assert done.drives and done.written['range_sensors'] == ['points type=cloud']
     assert 'WARN  /r1/points is a point cloud' in done.text
-    assert '-> add a 2D lidar near the floor' in done.text
+    assert 'add a 2D lidar near the floor' in done.text
 
 
 def lidar_3d(scan='ouster/scan', frame='os_lidar', cloud_frame=None):
@@ -290,3 +290,12 @@ def test_a_shipped_file_has_valid_parameters_and_reads_open_floor(check, tmp_pat
         assert type(defaults[key]) is (tuple if isinstance(stated, list) else type(stated))
     shutil.copy(CONFIG / f'{name}.yaml', tmp_path / 'r1.yaml')
     assert check(tour(REST, Sensor(open_floor(value))), '--update').drives
+
+
+@pytest.mark.parametrize('first_deg, last_deg, is_withdrawn', [(18, 27, True), (5, 14, False),
+                                                               (18, 40, False)])
+def test_a_blind_sector_is_withdrawn_only_if_it_can_hide_no_approach(check, first_deg, last_deg,
+                                                                     is_withdrawn):
+    done = check(tour(TOUR, Sensor(sector(first_deg, last_deg, inf))))
+    assert 'counts as blind' in done.text
+    assert ('not listed as blind' in done.text) == done.drives == is_withdrawn
