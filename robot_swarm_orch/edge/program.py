@@ -106,7 +106,12 @@ class RobotProgram:
         for peer in self.agent.peers.near(pose.x_m, pose.y_m, RANGE_M, now_s, self.agent.robot):
             center = relative(pose, peer.pose)
             robots.append((complex(center.x_m, center.y_m), peer_reach_m(peer)))
-        return Vantage(wheels, robots)
+        agent = self.agent
+        footprint = agent.site.polygon_of(agent.robot) if agent.site else None
+        if footprint is None:
+            return Vantage(wheels, robots, agent.config.footprint_radius_m)
+        return Vantage(wheels, robots, min(max(sign * corner[axis] for corner in footprint.empty)
+                                           for axis in (0, 1) for sign in (1.0, -1.0)))
 
     def _control_s(self, now_s: float, ros_s: float) -> float:
         """

@@ -231,7 +231,7 @@ class Limiter:
         self.react_s = config.tick_s + config.actuation_delay_s  # of a process that is on time
         self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
         self._rays = (None, None, None)
-        self._rules = (self._scan, self._low_obstacles, self._range, self._peers, self._people)
+        self._rules = (self._low_obstacles, self._scan, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
             self._rules += (self._camera, self._depth, self._blind_camera)
@@ -320,23 +320,25 @@ class Limiter:
     def _low_obstacles(self, s: Situation) -> Tuple[float, Reason, str, bool]:
         """Return (speed, reason, detail, stand) by what drops out of a point cloud's view."""
         config, pose, scan = self.config, s.body.pose, s.scan
-        allowed, detail = config.speed_mps, ''
-        if scan is None or not scan.sources or s.wanted.speed_mps <= 0.0:
+        allowed, detail = inf, ''
+        if scan is None or not scan.sources:
             return allowed, Reason.SCAN, detail, False
-        age_s, motion = max(0.0, s.control_s - scan.taken_s), s.body.motion
+        age_s, motion, body = max(0.0, s.control_s - scan.taken_s), s.body.motion, self._body()
         turn = rect(1.0, pose.yaw_rad - motion.yaw_rate_radps * age_s)
         for points, view_m in low_obstacles(scan):
-            on_map = (points - motion.speed_mps * age_s) * turn
-            ahead_m = self._obstacle_m(s, on_map.real, on_map.imag)
-            if ahead_m >= s.base.to_stop_m(pose.x_m, pose.y_m):
-                continue
             if view_m is None:  # a little before the rule of the scan, so that this detail shows
                 margin_m, code = config.scan_margin_m + _BREADTH_M, SafetyDetail.SCAN_REMEMBERED
-            else:
-                body = self._body()  # a circle meets some points only when they are beside it
+                nearest_m = float(np.abs(points).min())
+                if not body.polygon and nearest_m < config.footprint_radius_m + _BREADTH_M:
+                    return 0.0, Reason.SCAN, code(distance_m=round(nearest_m, 2)), True
+            else:  # a circle meets some points only when they are beside it
                 margin_m = view_m - (body.reach_m() if body.polygon else 0.0)
                 code = SafetyDetail.SCAN_OBSTACLE
-            if margin_m > config.scan_margin_m and not s.is_passing:
+            if s.is_passing or s.wanted.speed_mps <= 0.0 or margin_m <= config.scan_margin_m:
+                continue
+            on_map = (points - motion.speed_mps * age_s) * turn
+            ahead_m = self._obstacle_m(s, on_map.real, on_map.imag)
+            if ahead_m < s.base.to_stop_m(pose.x_m, pose.y_m):
                 speed = self._approach_mps(ahead_m, margin_m)
                 if speed < allowed:
                     allowed, detail = speed, code(distance_m=round(float(ahead_m), 2))

@@ -4,13 +4,14 @@
 Stops a base that has no timeout of its own when `cmd_vel` falls silent.
 
 It sits beside the topic, not between the edge node and the base: were it in between, its own death
-would leave the base driving. It hears its own stop, so it repeats that once per timeout.
+would leave the base driving. It repeats its stop a few times and then falls silent, so that it
+does not block the other inputs of a multiplexer.
 """
 
 import signal
 import sys
 import time
-from typing import List, Optional
+from typing import List, Optional, Union
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rcl_interfaces.msg import ParameterDescriptor
@@ -23,7 +24,8 @@ from robot_swarm_orch.domain.node_kinds import WATCHDOG
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG
 
 TIMEOUT_S = 0.2
-_TIMEOUTS_S = (0.02, 2.0)
+_TIMEOUTS_S = (0.01, 2.0)
+_STOPS = 10
 _DELIVERY_S = 0.1  # for the last stop, before the process ends
 
 
@@ -36,11 +38,17 @@ class Watchdog:
         message = TwistStamped if is_stamped else Twist
         self._publisher = node.create_publisher(message, 'cmd_vel', 1)
         node.create_subscription(
-            message, 'cmd_vel', self._postpone,
-            QoSProfile(depth=1, reliability=ReliabilityPolicy.BEST_EFFORT), raw=True)
+            message, 'cmd_vel', self._hear,
+            QoSProfile(depth=1, reliability=ReliabilityPolicy.BEST_EFFORT))
         self._due_s = time.monotonic() + timeout_s
+        self._stops_left = _STOPS  # the base may have been driving before this process began
 
-    def _postpone(self, data: bytes = b'') -> None:
+    def _hear(self, msg: Union[Twist, TwistStamped]) -> None:
+        self._postpone()
+        if (msg.twist if isinstance(msg, TwistStamped) else msg) != Twist():
+            self._stops_left = _STOPS
+
+    def _postpone(self) -> None:
         self._due_s = time.monotonic() + self._timeout_s
 
     def stop_base(self) -> None:
@@ -48,13 +56,17 @@ class Watchdog:
         stop = TwistStamped()
         stop.header.stamp = self._node.get_clock().now().to_msg()
         self._publisher.publish(stop if self._is_stamped else stop.twist)
-        self._postpone()
 
     def step(self, executor: SingleThreadedExecutor) -> None:
         """Wait for a velocity, and stop the base if none comes in time."""
         executor.spin_once(max(0.0, self._due_s - time.monotonic()))
-        if time.monotonic() >= self._due_s:
+        if time.monotonic() < self._due_s:
+            return
+        self._postpone()
+        if self._stops_left:
             self.stop_base()
+            if self._publisher.get_subscription_count() > 1:  # else only this node has heard it
+                self._stops_left -= 1
 
 
 def _watchdog_of(node: Node) -> Watchdog:

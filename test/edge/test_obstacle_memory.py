@@ -7,7 +7,7 @@ import pytest
 from robot_swarm_orch.edge.ranging.model import SensorModel
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.ranging.sensor import RangeSensor
-from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
+from robot_swarm_orch.types import Motion, Odometry, Pose, STANDSTILL
 
 HEIGHT_M = 0.5
 # Boxes as their lowest and highest corner.
@@ -21,11 +21,11 @@ DEPTH_CAMERA = np.arange(-40, 40, 0.5), np.arange(-29, 30, 1)
 class Robot:
     """A sensor above a flat floor, whose beams are cast by the slab method."""
 
-    def __init__(self, sensor=LIDAR):
+    def __init__(self, sensor=LIDAR, **model):
         self._around, self._up = (np.radians(one).ravel() for one in np.meshgrid(*sensor))
-        self._sensor, self._now_s = RangeSensor(SensorModel(), 0.5), 0.0
+        self._sensor, self.now_s = RangeSensor(SensorModel(**model), 0.5), 0.0
 
-    def look(self, x_m, *boxes, yaw_rad=0.0, odom_x_m=0.0, robots=(), more=()):
+    def look(self, x_m, *boxes, yaw_rad=0.0, odometry=None, more=(), blind_m=0.0, **vantage):
         """Return the distance to the nearest obstacle."""
         def rays(around):
             flat = np.cos(self._up)
@@ -38,16 +38,18 @@ class Robot:
             enters, leaves = cuts.min(axis=0).max(axis=1), cuts.max(axis=0).min(axis=1)
             lengths = np.where((0.0 < enters) & (enters < leaves), np.minimum(lengths, enters),
                                lengths)
-        self._now_s += 0.1
-        odometry = Odometry(Pose(x_m + odom_x_m, 0.0, yaw_rad), STANDSTILL, self._now_s)
+        self.now_s += 0.1
+        lengths[lengths < blind_m] = np.nan
+        odometry = odometry or Odometry(Pose(x_m, 0.0, yaw_rad), STANDSTILL, self.now_s)
         scan = self._sensor.read_cloud(
             np.vstack((rays(self._around) * lengths[:, None], *more)),
-            (0.0, 0.0, HEIGHT_M, 0.0, 0.0, 0.0, 1.0), self._now_s, STANDSTILL,
-            Vantage(odometry, robots))
+            (0.0, 0.0, HEIGHT_M, 0.0, 0.0, 0.0, 1.0), self.now_s, STANDSTILL,
+            Vantage(odometry, **vantage))
+        self.ahead_m = np.fmin.reduce(np.array_split(scan.ranges_m, 9)[4])
         return np.fmin.reduce(scan.ranges_m)
 
-    def approach(self, *boxes):
-        return [self.look(x_m, *boxes) for x_m in np.arange(0.0, 2.71, 0.1)][-1]
+    def approach(self, *boxes, **more):
+        return [self.look(x_m, *boxes, **more) for x_m in np.arange(0.0, 2.71, 0.1)][-1]
 
 
 @pytest.mark.parametrize('sensor', [LIDAR, DEPTH_CAMERA], ids=['lidar', 'depth camera'])
@@ -55,7 +57,7 @@ class Robot:
 def test_what_drops_below_the_lowest_beam_stays_until_that_floor_is_seen(sensor, box):
     robot = Robot(sensor)
     assert robot.approach(box) == pytest.approx(0.3, abs=0.05)
-    for yaw_rad in np.linspace(0.0, 2.0 * np.pi, 12):
+    for yaw_rad in np.linspace(0.0, 2.0 * np.pi, 60):
         assert robot.look(2.7, yaw_rad=yaw_rad) == pytest.approx(0.3, abs=0.05)
     assert [robot.look(x_m) for x_m in np.arange(2.7, 1.0, -0.1)][-1] == np.inf
 
@@ -85,10 +87,32 @@ def test_what_only_the_lowest_ring_has_met_is_forgotten_from_the_same_place():
     assert robot.look(2.2) == np.inf
 
 
-def test_odometry_that_is_reset_moves_no_obstacle():
+@pytest.mark.parametrize('pose', [Pose(0.0, 0.0, 0.0), Pose(2.3, 0.0, 0.0), Pose(2.7, 0.0, 1.5)])
+def test_odometry_that_jumps_moves_no_obstacle(pose):
     robot = Robot()
     robot.approach(CARTON)
-    assert robot.look(2.7, CARTON, odom_x_m=-2.7) == pytest.approx(0.3, abs=0.05)
+    robot.look(2.7, CARTON, odometry=Odometry(pose, STANDSTILL, robot.now_s))
+    assert robot.ahead_m == pytest.approx(0.3, abs=0.05)
+
+
+def test_odometry_that_is_silent_while_the_robot_brakes_moves_no_obstacle():
+    robot = Robot()
+    robot.approach(CARTON)
+    last = Odometry(Pose(2.7, 0.0, 0.0), Motion(0.4, 0.0), robot.now_s)
+    for _ in range(30):
+        robot.look(2.8, CARTON, odometry=last)
+    robot.look(2.8, CARTON)
+    assert robot.ahead_m == pytest.approx(0.2, abs=0.05)
+
+
+def test_no_echo_frees_nothing_within_the_minimum_range():
+    assert Robot(no_echo=('nan',)).approach(PERSON, blind_m=0.9) == pytest.approx(0.2, abs=0.05)
+
+
+def test_nothing_is_remembered_where_the_robot_itself_is():
+    robot = Robot()
+    robot.approach(CARTON)
+    assert robot.look(2.7, body_m=0.8) == np.inf
 
 
 def test_another_robot_is_not_remembered():

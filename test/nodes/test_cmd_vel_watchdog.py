@@ -62,12 +62,13 @@ def test_a_robot_that_needs_the_watchdog_stands_without_it_and_takes_it_for_no_r
     start(fleet)
     fleet.until(lambda: not rivals.look(next(times_s)), 'the watchdog is found')
     assert not rivals.look(next(times_s))
+    assert 'another type' in CompetingPublishers(node, Twist, needs_watchdog=True).look(0.0)
 
 
 def test_a_wrong_timeout_is_explained(new_fleet):
     fleet = new_fleet(robots=())
     assert start(fleet, 'timeout_s:=200').wait(60.0) == EXIT_CONFIG
-    assert 'timeout_s must be 0.02 to 2 s' in fleet.said('watchdog')
+    assert 'timeout_s must be 0.01 to 2 s' in fleet.said('watchdog')
 
 
 def edge_node(file, **parameters):

@@ -93,7 +93,7 @@ def test_every_executable_has_its_main():
     for name, module, function in entries:
         folder = ROOT / 'robot_swarm_orch' / Path(*module.split('.'))
         path = folder / '__init__.py' if folder.is_dir() else folder.with_suffix('.py')
-        assert re.search(rf'(?m)^(def {function}\(|{function} = entry_point\()',
+        assert re.search(rf'(?m)^(def {function}\(|class {function}\b|{function} = entry_point\()',
                          path.read_text()), name
 
 

@@ -27,7 +27,9 @@ _BELOW_TOP_M = 0.03  # a beam that only grazes the top proves nothing
 _SAME_VIEW_M, _SAME_BEAM_M = 0.01, 0.002  # without more motion, the beam that hit can also clear
 _IN_FULL_VIEW_M = 0.15  # with beams so far below its top, a cell is replaced by what is seen now
 _POINTS_MIN = 2  # a single point is dust or noise
-_JUMP_M, _JUMP_MPS = 0.3, 5.0  # odometry that moves further has been reset
+_STALE_S = 0.5  # older odometry does not say where a cloud was taken
+_JUMP_M, _JUMP_RAD = 0.1, 0.1  # odometry that moves so much more than its speeds has been reset
+_SPEED_UP_MPS, _SPEED_UP_RADPS = 1.0, 3.0  # each second, between two measurements of the speeds
 _BINS = round(RANGE_M / _CELL_M) + 3
 
 
@@ -37,10 +39,12 @@ class Vantage(NamedTuple):
 
     odometry: in the frame of its wheels. robots: center (x + iy, in the base frame) and radius of
     other robots. They are not remembered, since they drive away and say where they are.
+    body_m: the radius of a circle within its own body, where no obstacle can be.
     """
 
     odometry: Odometry
     robots: Sequence[Tuple[complex, float]] = ()
+    body_m: float = 0.0
 
 
 class _Cells(NamedTuple):
@@ -59,24 +63,30 @@ class ObstacleMemory:
         """Remember nothing."""
         self._cells = _Cells(np.zeros(0, complex), np.zeros(0), np.zeros(0))
         self._pose = ORIGIN  # of the base in the memory's frame, which never jumps
-        self._last: Optional[Tuple[Pose, float]] = None  # the odometry of the last cloud
+        self._last: Optional[Odometry] = None  # as of the last cloud
+        self._nearest_m = inf  # of all echoes: the sensor may be blind within that
         self._way_m = 0.0
 
     def update(self, cloud: LevelCloud, is_trusted: np.ndarray, taken_s: float,
                vantage: Vantage) -> Coverage:
         """Take in the trusted directions of a cloud; return all obstacles, and no free floor."""
-        self._move(pose_at(vantage.odometry, taken_s), taken_s)
+        is_located = self._move(vantage.odometry, taken_s)
+        is_trusted = is_trusted & is_located
         sensor = compose(self._pose, Pose(*cloud.mount[:3]))
         origin, turn = complex(sensor.x_m, sensor.y_m), rect(1.0, sensor.yaw_rad)
-        slopes = _lowest_slopes(cloud, is_trusted)
+        self._nearest_m = min(self._nearest_m, float(cloud.ranges_m.min(initial=inf)))
+        slopes, is_silent = _lowest_slopes(cloud, is_trusted)
         found, is_occupied = _find(cloud, is_trusted, vantage.robots, self._way_m)
 
-        old = self._cells.where(np.abs(self._cells.points - origin) < RANGE_M)
+        points, center = self._cells.points, complex(self._pose.x_m, self._pose.y_m)
+        old = self._cells.where((np.abs(points - origin) < RANGE_M)
+                                & (np.abs(points - center) >= vantage.body_m))
         local = (old.points - origin) / turn
         ranges, beams = np.abs(local), beams_of(local.real, local.imag, cloud.beam_count)
         # The steepest slope at which a beam still meets each cell.
         meets = (self._sure_tops_m(old) - cloud.height_m) / np.maximum(ranges, _CELL_M)
         is_passed = slopes[beams, _bins(ranges) + 2] <= meets
+        is_passed &= ~is_silent[beams] | (ranges > self._nearest_m + 2.0 * _CELL_M)
         is_hidden = slopes[beams, 0] > meets
         lowest_m = cloud.height_m + slopes[beams, 0] * np.maximum(ranges, _CELL_M)
         is_replaced = (lowest_m <= old.tops_m - _IN_FULL_VIEW_M) & is_occupied[
@@ -87,15 +97,17 @@ class ObstacleMemory:
                               found._replace(points=origin + turn * found.points))
         return self._coverage(cloud, (self._cells.points - origin) / turn, slopes[:, 0])
 
-    def _move(self, pose: Pose, taken_s: float) -> None:
-        if not isfinite(pose.x_m + pose.y_m + pose.yaw_rad):
-            return
-        (last, last_s), self._last = self._last or (pose, taken_s), (pose, taken_s)
-        moved_m = distance_m(last, pose)
-        if moved_m <= _JUMP_M + _JUMP_MPS * abs(taken_s - last_s):
-            step = relative(last, pose)
-            self._pose = compose(self._pose, step)
-            self._way_m += moved_m + abs(step.yaw_rad)  # as for a point 1 m away
+    def _move(self, odometry: Odometry, taken_s: float) -> bool:
+        """Follow the robot to where it took a cloud; return False if that is not known."""
+        pose = pose_at(odometry, taken_s)
+        if not (abs(taken_s - odometry.taken_s) <= _STALE_S
+                and isfinite(pose.x_m + pose.y_m + pose.yaw_rad)):
+            return False
+        now = Odometry(pose, odometry.motion, taken_s)
+        step = _step(self._last or now, now)
+        self._last, self._pose = now, compose(self._pose, step)
+        self._way_m += distance_m(ORIGIN, step) + abs(step.yaw_rad)  # as for a point 1 m away
+        return True
 
     def _sure_tops_m(self, cells: _Cells) -> np.ndarray:
         """Return the heights up to which a beam is certain to hit."""
@@ -118,18 +130,36 @@ class ObstacleMemory:
             np.full(len(beams), 2.0 * pi, np.float32), hidden_m=hidden_m.astype(np.float32))
 
 
+def _step(before: Odometry, after: Odometry) -> Pose:
+    """Return how a robot has moved: by its poses, or by its speeds if the poses have jumped."""
+    step, passed_s = relative(before.pose, after.pose), abs(after.taken_s - before.taken_s)
+    motions = before.motion, after.motion
+    most_mps = max(abs(one.speed_mps) for one in motions) + _SPEED_UP_MPS * passed_s
+    most_radps = max(abs(one.yaw_rate_radps) for one in motions) + _SPEED_UP_RADPS * passed_s
+    if (distance_m(ORIGIN, step) <= _JUMP_M + most_mps * passed_s
+            and abs(step.yaw_rad) <= _JUMP_RAD + most_radps * passed_s):
+        return step
+    return pose_at(Odometry(ORIGIN, after.motion, 0.0), min(passed_s, _STALE_S))
+
+
 def _bins(ranges_m: np.ndarray) -> np.ndarray:
     return np.minimum(ranges_m * (1.0 / _CELL_M), _BINS - 1).astype(np.intp)
 
 
-def _lowest_slopes(cloud: LevelCloud, is_trusted: np.ndarray) -> np.ndarray:
-    """Return by direction and range the slope of the lowest beam that got so far; inf: none."""
+def _lowest_slopes(cloud: LevelCloud, is_trusted: np.ndarray) -> Tuple[np.ndarray, np.ndarray]:
+    """
+    Return by direction and range the slope of the lowest beam that got so far; inf: none.
+
+    Also return the directions without any point. Where such a one is trusted, no echo is stated to
+    mean free, and it counts as a level beam.
+    """
     slopes = np.full(cloud.beam_count * _BINS, inf, np.float32)
     np.minimum.at(slopes, cloud.beams * _BINS + _bins(cloud.ranges_m), cloud.up_m / cloud.ranges_m)
     table = np.minimum.accumulate(slopes.reshape(-1, _BINS)[:, ::-1], axis=1)[:, ::-1]
-    table[table[:, 0] == inf] = 0.0  # trusted without any point: no echo is stated to mean free
+    is_silent = table[:, 0] == inf
+    table[is_silent] = 0.0
     table[~is_trusted] = inf
-    return table
+    return table, is_silent
 
 
 def _cell_indices(x_m: np.ndarray, y_m: np.ndarray) -> Tuple[np.ndarray, np.ndarray]:

@@ -6,7 +6,7 @@ from functools import partial
 from math import inf
 import re
 import time
-from typing import Any, Dict, Optional
+from typing import Any, Dict, Optional, Set
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.executors import SingleThreadedExecutor
@@ -142,12 +142,11 @@ class LiveRobot:
                         "start the base's driver, or set --cmd-vel-topic")
         else:
             _check_others(name, others, report, will_drive)
-            if len(others) < len(publishers):
-                report.ok(WATCHDOG, f'{WATCHDOG} stops the base when {name} is silent',
-                          cmd_vel_watchdog=True)
             self._message = next(message for kind, message in _TWISTS.items() if kind in types)
             report.ok('cmd_vel', f'{name}: the base takes {self._message.__name__}',
                       cmd_vel_stamped=self._message is TwistStamped)
+            _check_watchdog({one.topic_type for one in publishers if one.node_name == WATCHDOG},
+                            type_name(self._message), report)
 
     def step(self, motion: Optional[Motion]) -> float:
         """Publish a velocity, or none, and record for one period; return the time of the call."""
@@ -164,6 +163,15 @@ class LiveRobot:
             self._publisher.publish(msg if self._message is TwistStamped else msg.twist)
         self._record(PERIOD_S)
         return float(1e-9 * now.nanoseconds)
+
+
+def _check_watchdog(published: Set[str], base_type: str, report: Report) -> None:
+    if base_type in published:
+        report.ok(WATCHDOG, f'{WATCHDOG} stops the base when cmd_vel is silent',
+                  cmd_vel_watchdog=True)
+    elif published:
+        report.fail(WATCHDOG, f'{WATCHDOG} does not publish {base_type}, which the base takes',
+                    'correct its parameter cmd_vel_stamped')
 
 
 def _check_others(topic: str, publishers: list, report: Report, will_drive: bool) -> None:

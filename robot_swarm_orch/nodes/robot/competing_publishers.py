@@ -19,6 +19,7 @@ from typing import FrozenSet, Iterable, Iterator, Optional
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.domain.node_kinds import WATCHDOG
+from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.topics import CMD_VEL, ODOM, Topic
 
@@ -52,7 +53,7 @@ class CompetingPublishers:
         self._was_found, self._due_s = False, 0.0
         self._topics = [_Watched(node, topic, kind, frozenset((*guests, WATCHDOG)))
                         for topic, kind in ((CMD_VEL, message), (ODOM, ODOM.message)) if kind]
-        self._node, self._needs_watchdog = node, needs_watchdog and message is not None
+        self._node, self._message, self._needs_watchdog = node, message, needs_watchdog
         self._alone_s = max(PERIOD_S, robots * len(self._topics) / QUESTIONS_PER_S)
 
     def look(self, now_s: float) -> str:
@@ -68,7 +69,11 @@ class CompetingPublishers:
 
     def _missing_watchdog(self) -> str:
         name = self._node.resolve_topic_name(CMD_VEL.template)
-        if any(one.node_name == WATCHDOG for one in self._node.get_publishers_info_by_topic(name)):
+        types = {one.topic_type for one in self._node.get_publishers_info_by_topic(name)
+                 if one.node_name == WATCHDOG}
+        if types and self._message and type_name(self._message) not in types:
+            return f'{WATCHDOG} publishes another type on {name}: correct its cmd_vel_stamped'
+        if types:
             return ''
         return (f'{WATCHDOG} is set, but that node does not publish on {name}: use '
                 f'robot.launch.py, or ros2 run robot_swarm_orch {WATCHDOG}')

@@ -56,6 +56,13 @@ def _bounded(items: dict, size: int) -> BoundedDict:
     return made
 
 
+def _record(name: str, *items: Any) -> tuple:
+    """Return a named tuple; fields that a later release has added get their defaults."""
+    kind = class_named(name)
+    added = getattr(kind, '_fields', ())[len(items):]
+    return tuple.__new__(kind, (*items, *(kind._field_defaults[field] for field in added)))
+
+
 def _random(state: tuple) -> Random:
     generator = Random(0)
     generator.setstate(state)
@@ -66,7 +73,7 @@ _BUILDERS: Dict[str, Callable[..., Any]] = {
     'tuple': lambda *items: items,
     'set': lambda *items: set(items),
     'frozenset': lambda *items: frozenset(items),
-    'record': lambda name, *items: tuple.__new__(class_named(name), items),
+    'record': _record,
     'enum': lambda name, member: class_named(name).__members__[member],
     'bounded': _bounded,
     'complex': complex,

@@ -11,6 +11,7 @@ from robot_swarm_orch.operations.recorder.allowed import class_named
 from robot_swarm_orch.operations.recorder.mcap_format import attachments_in
 from robot_swarm_orch.operations.recorder.recording_file import decode, TABLES
 from robot_swarm_orch.operations.recorder.replay import Player, recorded
+from robot_swarm_orch.operations.recorder.restore import _record
 
 # `recorded_fleets.obstacle_file()` as release 0.3.0 wrote it.
 FILE = Path(__file__).with_name('obstacle_0.3.0.mcap').read_bytes()
@@ -31,3 +32,8 @@ def test_a_recording_of_release_0_3_0_opens_and_replays():
 def test_an_old_path_allows_no_more_than_the_new_one(name):
     with pytest.raises(RecordingError, match='not allowed'):
         class_named(name)
+
+
+def test_a_record_of_an_earlier_release_gets_the_fields_that_were_added():
+    coverage = _record('edge.ranging.coverage:Coverage', *range(8))
+    assert coverage._replace(lag_s=1.0).hidden_m is None
