@@ -19,7 +19,7 @@ Rules, the most restrictive wins:
     Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
     sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
     within the sensors' range.
--   *Low obstacles*: before what a point cloud has shown within the base, the robot stops where its
+-   *Low obstacles*: before what a point cloud has shown on its way ahead, the robot stops where its
     lowest beam still meets it, so that it sees the obstacle being taken away.
 -   *Neighbours*: as the scan, with the circle of each neighbour where it was heard and where it
     would be by now.
@@ -55,10 +55,10 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.ranging.coverage import (
     GRID_M, low_obstacles, may_have_gaps, unseen_ahead)
-from robot_swarm_orch.edge.track.track_geometry import Base
+from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
-    Mode, Motion, Odometry, Peer, Reason, Safety, Scan, Sight, STANDSTILL)
+    Mode, Motion, Odometry, Peer, Pose, Reason, Safety, Scan, Sight, STANDSTILL)
 
 # What counts as a hand's breadth [m].
 _BREADTH_M = 0.05
@@ -338,7 +338,7 @@ class Limiter:
                 continue
             on_map = (points - motion.speed_mps * age_s) * turn
             ahead_m = self._obstacle_m(s, on_map.real, on_map.imag)
-            if ahead_m < s.base.to_stop_m(pose.x_m, pose.y_m):
+            if ahead_m < _straight_m(s.base, pose):
                 speed = self._approach_mps(ahead_m, margin_m)
                 if speed < allowed:
                     allowed, detail = speed, code(distance_m=round(float(ahead_m), 2))
@@ -524,6 +524,15 @@ class Limiter:
         allowed = stoppable_speed_mps(best - config.peer_margin_m, self.react_s,
                                       config.brake_mps2)
         return allowed, Reason.PEER, who, False
+
+
+def _straight_m(base: Base, pose: Pose) -> float:
+    """Return how far a robot will drive straight on, with the lane that it is waiting for."""
+    edge, left_m = base.next_edge, base.to_stop_m(pose.x_m, pose.y_m)
+    if edge is not None and base.waits and not (
+            base.edges and abs(wrap_rad(edge.yaw_rad - base.edges[-1].yaw_rad)) > BEND_RAD):
+        return left_m + edge.length_m
+    return left_m
 
 
 def _contact_round_m(base, pose, x, y, gap):

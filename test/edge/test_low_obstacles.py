@@ -43,7 +43,7 @@ class Approach:
         return self.run.finish(full=True, until=is_over)
 
     def stops(self):
-        self.drive(lambda: self.world.x[0] > 1.0 and self.world.v[0] < 0.005)
+        self.drive(lambda: self.world.x[0] > 0.1 and self.world.v[0] < 0.005)
 
     def arrives(self):
         return self.drive(lambda: self.fleet.finished_orders).orders[0].state == 'DONE'
@@ -55,7 +55,7 @@ def drawn(seed, **site):
     radius_m = rng.uniform(*radii_m)
     thing = Obstacle(rng.uniform(4.5, 5.5), rng.uniform(-1.0, 1.0) * (radius_m + 0.2), radius_m,
                      kind)
-    lidar = f"{rng.choice(['vlp16', 'os1_32'])} {rng.choice(['center', 'front'])}"
+    lidar = f"{rng.choice(['vlp16', 'os1_32', 'mid360'])} {rng.choice(['center', 'front'])}"
     return Approach(lidar, rng.uniform(0.5, 1.5), thing, seed, **site)
 
 
@@ -64,7 +64,7 @@ def drawn(seed, **site):
 def test_a_robot_stops_before_an_obstacle_and_drives_on_when_that_is_gone(seed):
     approach = drawn(seed)
     approach.stops()
-    assert 0.1 < approach.gap_m < 2.0
+    assert approach.gap_m > 0.1 and not approach.fleet.finished_orders
     approach.world.obstacles = ()
     assert approach.arrives()
 

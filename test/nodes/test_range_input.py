@@ -11,12 +11,14 @@ pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from input_rig import InputRig  # noqa: E402,I100
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.config import RobotConfig  # noqa: E402
+from robot_swarm_orch.edge.poses import ORIGIN  # noqa: E402
 from robot_swarm_orch.edge.ranging.coverage import is_strip_free  # noqa: E402
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage  # noqa: E402
 from robot_swarm_orch.errors import ConfigError, WireError  # noqa: E402
 from robot_swarm_orch.nodes.messages.range_input import RangeInput  # noqa: E402
 from robot_swarm_orch.nodes.robot.settings import EdgeParams  # noqa: E402
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms  # noqa: E402
-from robot_swarm_orch.types import STANDSTILL  # noqa: E402
+from robot_swarm_orch.types import Odometry, STANDSTILL  # noqa: E402
 from scipy.spatial.transform import Rotation  # noqa: E402
 from sensor_msgs.msg import LaserScan, PointCloud2, PointField  # noqa: E402
 from std_msgs.msg import Header  # noqa: E402
@@ -87,6 +89,15 @@ def test_the_edge_node_says_once_which_low_obstacles_it_misses():
     assert (event, level) == ('lidar_blind_zone', 'warning') and 'objects from 0.13 m high' in text
     assert 'within 2.1 m of its front' in text and '12 degrees down from 0.60 m' in text
     assert text.startswith('points is a point cloud') and 'add a 2D lidar' in text
+
+
+def test_a_robot_that_stands_before_a_remembered_obstacle_says_what_to_do():
+    ranges, vantage = range_input('points type=cloud'), Vantage(Odometry(ORIGIN, STANDSTILL, 0.0))
+    for points, is_held in (([*SCENE, (0.9, 0.0, 0.2), (0.9, 0.02, 0.2)], False), (SCENE, True)):
+        ranges.receive('points', cloud(TILT.inv().apply(np.array(points) - PLACE)), STANDSTILL,
+                       0.0, vantage)
+        ranges.scan(0.0, STANDSTILL)
+        assert any('drive the robot back' in text for text in ranges.warnings(0.0)) == is_held
 
 
 def test_each_lidar_has_its_own_settings_and_a_silent_one_is_named():

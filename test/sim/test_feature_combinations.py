@@ -10,7 +10,7 @@ import pytest
 from robot_swarm_orch.cli import main
 from robot_swarm_orch.sim.checkers.workflow_checks import PlaceGroupChecker
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
-from robot_swarm_orch.sim.scenarios.feature_checkers import CombinationCheckers, PAIRS
+from robot_swarm_orch.sim.scenarios.feature_checkers import PAIRS
 from robot_swarm_orch.sim.sites.combinations import (
     FEATURES, features_of, generate_combination, ROWS)
 from robot_swarm_orch.sim.verification import combination_trial
@@ -48,7 +48,7 @@ def test_a_feature_that_no_robot_uses_is_not_covered():
     row = generate_combination(1, ('polygon', 'door', 'docking', 'groups', 'confirmations'))
     order = {'order_id': 'o', 'kind': 'go', 'robot': 'small1', 'drop': 'charger_1'}
     idle = replace(row, scenario={**row.scenario, 'orders': [order], 'events': []})
-    record = run_generated(idle, checkers=CombinationCheckers).record
+    record = run_generated(idle, checks='features').record
     assert (record.failure, record.covered) == ('', [])
 
 

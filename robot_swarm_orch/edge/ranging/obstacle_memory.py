@@ -76,7 +76,6 @@ class ObstacleMemory:
         origin, turn = complex(sensor.x_m, sensor.y_m), rect(1.0, sensor.yaw_rad)
         self._nearest_m = min(self._nearest_m, float(cloud.ranges_m.min(initial=inf)))
         slopes, is_silent = _lowest_slopes(cloud, is_trusted)
-        found, is_occupied = _find(cloud, is_trusted, vantage.robots, self._way_m)
 
         points, center = self._cells.points, complex(self._pose.x_m, self._pose.y_m)
         old = self._cells.where((np.abs(points - origin) < RANGE_M)
@@ -87,6 +86,8 @@ class ObstacleMemory:
         meets = (self._sure_tops_m(old) - cloud.height_m) / np.maximum(ranges, _CELL_M)
         is_passed = slopes[beams, _bins(ranges) + 2] <= meets
         is_passed &= ~is_silent[beams] | (ranges > self._nearest_m + 2.0 * _CELL_M)
+        tall = old._replace(points=local).where(~is_passed & (old.tops_m > cloud.height_m))
+        found, is_occupied = _find(cloud, is_trusted, tall, vantage.robots, self._way_m)
         is_hidden = slopes[beams, 0] > meets
         lowest_m = cloud.height_m + slopes[beams, 0] * np.maximum(ranges, _CELL_M)
         is_replaced = (lowest_m <= old.tops_m - _IN_FULL_VIEW_M) & is_occupied[
@@ -179,12 +180,13 @@ def _with_neighbors(grid: np.ndarray, combine: np.ufunc) -> np.ndarray:
     return grid
 
 
-def _find(cloud: LevelCloud, is_trusted: np.ndarray, robots: Sequence[Tuple[complex, float]],
-          way_m: float) -> Tuple[_Cells, np.ndarray]:
+def _find(cloud: LevelCloud, is_trusted: np.ndarray, tall: _Cells,
+          robots: Sequence[Tuple[complex, float]], way_m: float) -> Tuple[_Cells, np.ndarray]:
     """
     Return the occupied cells in the sensor's frame, and which coarse cells are at or beside one.
 
     A cell has the highest top around it. Otherwise a shoe would stay behind when a person leaves.
+    `tall` cells that still stand count too, since the minimum range can hide their upper part.
     """
     hits = np.flatnonzero(cloud.is_obstacle & (cloud.ranges_m < RANGE_M) & is_trusted[cloud.beams])
     x_m, y_m, ranges = cloud.x_m[hits], cloud.y_m[hits], cloud.ranges_m[hits]
@@ -192,6 +194,8 @@ def _find(cloud: LevelCloud, is_trusted: np.ndarray, robots: Sequence[Tuple[comp
     fine, coarse = indices[0] * _SIDE + indices[1], _coarse(indices)
     ups = np.full((_SIDE // 2) ** 2, -inf, np.float32)
     np.maximum.at(ups, coarse, cloud.up_m[hits])
+    np.maximum.at(ups, _coarse(_cell_indices(tall.points.real, tall.points.imag)),
+                  (tall.tops_m - cloud.height_m).astype(np.float32))
     ups = _with_neighbors(ups, np.maximum)
     counts = _with_neighbors(np.bincount(coarse, minlength=len(ups)), np.add)
     nearest = np.full(_SIDE * _SIDE, inf, np.float32)

@@ -10,13 +10,14 @@ from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.commissioning.bag_files import messages_in
 from robot_swarm_orch.nodes.commissioning.recorder import frame_of, Recorder
 from robot_swarm_orch.operations.commissioning.topic_choice import (
-    CLOUD, namespace_in, ODOMETRY, SCAN)
+    check_readable, CLOUD, namespace_in, ODOMETRY, SCAN)
 
 
 def read_bag(path: Path, recorder: Recorder, show: Callable[[str], None]) -> None:
     """Read a file, or all files in a bag's folder; raises ConfigError."""
     show(f'finding the topics of {path}')
     types, samples = _topics_in(path, show)
+    check_readable(types)
     listed = ', '.join(sorted(types)[:20]) or 'none'
     for kinds in ((ODOMETRY,), (SCAN, CLOUD)):
         check(not set(kinds).isdisjoint(types.values()), f'{path} has no {" or ".join(kinds)} '

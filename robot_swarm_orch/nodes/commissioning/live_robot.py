@@ -20,7 +20,8 @@ from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
 from robot_swarm_orch.operations.commissioning.drive import PERIOD_S
 from robot_swarm_orch.operations.commissioning.report import Report
-from robot_swarm_orch.operations.commissioning.topic_choice import CLOUD, range_topics
+from robot_swarm_orch.operations.commissioning.topic_choice import (
+    check_readable, CLOUD, range_topics)
 from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.clock_skew import NO_CLOCK
 from robot_swarm_orch.util.missing_packages import importing
@@ -58,6 +59,7 @@ class LiveRobot:
             recorder.choose(published, {}, f'/{recorder.robot}/')
             rounds += all(recorder.names[key] in published for key in ('odom', 'scan'))
         published, namespace = self._published(), f'/{recorder.robot}/'
+        check_readable(published)
         recorder.choose(published, {}, namespace, self._samples(published, namespace))
 
     def _samples(self, published: Dict[str, str], namespace: str) -> Dict[str, bytes]:

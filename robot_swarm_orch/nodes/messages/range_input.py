@@ -6,8 +6,9 @@ from math import inf
 from typing import Any, Callable, Dict, Iterator, List, Optional
 
 import numpy as np
-from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
+from robot_swarm_orch.edge.ranging.coverage import low_obstacles
 from robot_swarm_orch.edge.ranging.entries import sensor_entries
 from robot_swarm_orch.edge.ranging.merge import is_usable, merge
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
@@ -17,6 +18,7 @@ from robot_swarm_orch.types import Motion, Scan
 
 # Stands for the scans of an optional lidar that publishes, but has sent none that can be used.
 _UNUSABLE = Scan(np.full(1, np.nan, np.float32), 0.0, 0.0, 0.0, -inf)
+_NEAR_M = 0.1  # beyond the margin at which the robot stops
 
 
 class RangeInput:
@@ -39,6 +41,7 @@ class RangeInput:
         self.has_clouds = any(laser.is_cloud for laser in self.lasers.values())
         self.rejected: Dict[str, str] = {}
         self._scans: Dict[str, Scan] = {}
+        self._stands = False
         self._merged: Optional[Scan] = None
         self._were_usable: List[bool] = []  # for each scan, when they were merged
 
@@ -69,6 +72,7 @@ class RangeInput:
             for scan in scans:
                 if not is_usable(scan, control_s, stale_s):
                     return scan
+        self._stands = abs(motion.speed_mps) < STILL_MPS
         are_usable = [is_usable(scan, control_s, stale_s) for scan in scans]
         if self._merged is None or are_usable != self._were_usable:
             self._merged, self._were_usable = merge(scans, control_s, stale_s, motion), are_usable
@@ -83,3 +87,11 @@ class RangeInput:
                 fault = fault or 'it has sent nothing usable within scan_stale_s: check its driver'
             if fault:
                 yield f'the lidar on {topic} is not trusted, because {fault}'
+        if self._stands and self._merged is not None and self._is_held_by_memory(self._merged):
+            yield ('it remembers a low obstacle that is too near to see: remove that, then drive '
+                   'the robot back by hand, or restart its edge node')
+
+    def _is_held_by_memory(self, scan: Scan) -> bool:
+        near_m = self._config.footprint_radius_m + self._config.scan_margin_m + _NEAR_M
+        return any(view_m is None and np.abs(points).min() < near_m
+                   for points, view_m in low_obstacles(scan))

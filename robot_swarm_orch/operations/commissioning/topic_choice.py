@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds one robot's topics by their types, in a bag or in the ROS graph."""
 
+import re
 from types import MappingProxyType
 from typing import Dict, List, Mapping, Optional, Tuple
 
@@ -16,6 +17,7 @@ _INPUTS = {'odom': (ODOMETRY, 'odom'),
            'battery_state': ('sensor_msgs/msg/BatteryState', 'battery_state')}
 # Topics of the same types that are something else.
 _OTHERS = ('initialpose', 'set_pose', 'costmap', 'mask', 'ground_truth')
+_LIVOX = re.compile(r'livox\w*/msg/CustomMsg')
 
 
 def namespace_in(types: Mapping[str, str], robot: str, odom: Optional[str]) -> str:
@@ -32,6 +34,14 @@ def namespace_in(types: Mapping[str, str], robot: str, odom: Optional[str]) -> s
     check(len(spaces) < 2, f'the recording has several robots ({", ".join(sorted(bases))}), but '
           f'not {robot}: give the namespace of one as ROBOT')
     return next(iter(spaces), '/')
+
+
+def check_readable(types: Mapping[str, str]) -> None:
+    """Raise ConfigError if the only lidar sends its maker's own message, as a Livox does."""
+    livox = [name for name, kind in types.items() if _LIVOX.fullmatch(kind)]
+    check(not livox or not {SCAN, CLOUD}.isdisjoint(types.values()),
+          f"{', '.join(livox)} has Livox's own message type, which cannot be read: set "
+          "xfer_format to 0 in the driver's launch file, so that it sends a PointCloud2")
 
 
 def range_topics(types: Mapping[str, str], namespace: str, given: Mapping[str, str]) -> List[str]:

@@ -111,4 +111,7 @@ PROFILES: Dict[str, LidarProfile] = {
     'os1_32': LidarProfile(
         10.0, 1024, -180.0, (0.5, 90.0), 0.01, nan, SensorModel(), dropouts=0.005,
         rings_deg=tuple(np.linspace(-21.2, 21.2, 32).tolist())),
+    'mid360': LidarProfile(
+        10.0, 500, -180.0, (0.1, 40.0), 0.02, nan, SensorModel(), dropouts=0.005,
+        rings_deg=tuple(np.linspace(-7.0, 52.0, 40).tolist())),
 }

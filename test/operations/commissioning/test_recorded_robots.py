@@ -101,6 +101,16 @@ def test_messages_in_the_write_ahead_log_of_a_killed_recorder_are_read(tmp_path)
         assert list(messages_in(bag, print))[-1][2] == b'*'
 
 
+def test_a_livox_with_its_own_message_type_is_answered_with_the_setting(check, tmp_path):
+    bag = write_bag(tmp_path / 'a', tour(REST, Sensor()))
+    (bag / 'metadata.yaml').unlink()
+    with closing(sqlite3.connect(bag / 'a.db3')) as database:
+        database.executescript("UPDATE topics SET type = 'livox_ros_driver2/msg/CustomMsg' "
+                               "WHERE name = '/scan'")
+    done = check(bag)
+    assert done.code == 2 and 'set xfer_format to 0' in done.text
+
+
 def test_a_battery_of_ros_melodic_is_read(tmp_path):
     with rosbag1.Writer(tmp_path / 'a.bag') as writer:
         topic = writer.add_connection('/battery', 'sensor_msgs/msg/BatteryState',
