@@ -38,7 +38,7 @@ class BlindZone(NamedTuple):
         text = (f'is a point cloud: the robot stops for objects from '
                 f'{self.lowest_object_m(step_m):.2f} m high')
         if self.slope <= 0.0:
-            return f'{text}, since no beam ahead points down'
+            return f'{text}, since no beam points down'
         length_m = max(0.0, (self.sensor_m - self.floor_m) / self.slope - self.front_m)
         return (f'{text}, and remembers them. It misses a low one that is put down within '
                 f'{length_m:.1f} m of its front, or is there at the start: the lowest beam points '
@@ -47,13 +47,15 @@ class BlindZone(NamedTuple):
 
 def blind_zone_of(xyz: np.ndarray, pose: Transform, footprint_m: float,
                   model: SensorModel) -> Optional[BlindZone]:
-    """Return the zone of a cloud in the frame that has `pose`; None if it has no point ahead."""
+    """Return the zone of a cloud in the frame that has `pose`; None if it has no points."""
     some = xyz[np.linspace(0, len(xyz) - 1, min(len(xyz), _POINTS_MAX)).astype(int)]
     some = some[np.isfinite(some).all(axis=1) & some.any(axis=1)].astype(float)
     x_m, y_m, z_m = np.array(compose(pose, (*some.T, 0.0, 0.0, 0.0, 1.0))[:3])
     ahead_m, left_m, down_m = x_m - pose[0], y_m - pose[1], pose[2] - z_m
-    is_ahead = (np.abs(left_m) < tan(_AHEAD_RAD) * ahead_m) & (np.hypot(x_m, y_m) > footprint_m)
-    if not is_ahead.any():
+    is_outside = np.hypot(x_m, y_m) > footprint_m
+    is_ahead = is_outside & (np.abs(left_m) < tan(_AHEAD_RAD) * ahead_m)
+    is_used = is_ahead if is_ahead.any() else is_outside  # as for a sensor that looks back
+    if not is_used.any():
         return None
-    slope = float((down_m[is_ahead] / np.hypot(ahead_m, left_m)[is_ahead]).max())
+    slope = float((down_m[is_used] / np.hypot(ahead_m, left_m)[is_used]).max())
     return BlindZone(pose[2], slope, max(0.0, footprint_m - pose[0]), model.min_height_m)
