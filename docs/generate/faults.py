@@ -34,7 +34,8 @@ def blocks() -> Iterator[str]:
          or 'at the start of `vehicles`')
         for name, kind in DRAWN.items()))
     yield '## Number and size'
-    yield 'The file of `swarm verify --faults` can set these keys. A range is `[least, most]`.'
+    yield ('The file of `swarm verify --faults faults.yaml` can set these keys. A range is '
+           '`[least, most]`.')
     yield table(('Key', 'Default', 'Meaning'), (
         (f'`{one.name}`', _shown(one.default), one.metadata['doc'])
         for one in fields(FaultOptions)))

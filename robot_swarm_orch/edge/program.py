@@ -101,7 +101,7 @@ class RobotProgram:
                 now_s: float) -> Optional[Vantage]:
         """Return where a point cloud is read, by wheel odometry and the pose on the map."""
         if wheels is None or body is None:
-            return wheels and Vantage(wheels)
+            return None if wheels is None else Vantage(wheels)
         pose, robots = body.pose, []
         for peer in self.agent.peers.near(pose.x_m, pose.y_m, RANGE_M, now_s, self.agent.robot):
             center = relative(pose, peer.pose)

@@ -19,8 +19,8 @@ Rules, the most restrictive wins:
     Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
     sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
     within the sensors' range.
--   *Low obstacles*: before what a point cloud has shown on its way ahead, the robot stops where its
-    lowest beam still meets it, so that it sees the obstacle being taken away.
+-   *Low obstacles*: before what a point cloud has shown on its way ahead, the robot stops where
+    its lowest beam still meets it, so that it sees the obstacle being taken away.
 -   *Neighbours*: as the scan, with the circle of each neighbour where it was heard and where it
     would be by now.
 -   *Camera*: while it says that the lane is blocked, the robot stops short of the end of the lane

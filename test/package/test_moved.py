@@ -55,6 +55,7 @@ def test_every_module_of_a_release_is_still_there_or_has_an_alias(release):
     ('vda5050.navigation.map_settings', 'integrations.vda5050.navigation.map_settings'),
     ('standstills.positions', 'site.positions')])
 def test_a_module_moves_with_its_package(old, new):
+    sys.modules.pop(f'robot_swarm_orch.{old}', None)  # only the first import warns
     with pytest.warns(DeprecationWarning, match=new):
         found = import_module(f'robot_swarm_orch.{old}')
     assert found is import_module(f'robot_swarm_orch.{new}')

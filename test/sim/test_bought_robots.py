@@ -18,7 +18,7 @@ from robot_swarm_orch.site import load_site
 
 BOUGHT = ('r001', 'r002', 'r003')
 OPTIONS = FleetOptions(robot=replace(ROBOT, scan_required=False), coordinator=COORDINATOR,
-                         world=WORLD, scans=False)
+                       world=WORLD, scans=False)
 WRONG = (Faults(ignores_cancel=True), Faults(late_s=0.5), Faults(late_s=3.0),
          Faults(malformed_every=2), Faults(is_offline=True), Faults(is_deaf=True))
 FAULTY_S, WHOLE_S = 60.0, 60.0

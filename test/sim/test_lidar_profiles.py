@@ -137,7 +137,8 @@ def test_a_corner_lidar_measures_from_its_corner():
 def test_a_3d_lidar_sees_the_floor_and_a_low_pallet_and_looks_over_it():
     x_m, _, z_m = reading('vlp16', Obstacle(2.5, 0.0, 0.4)).points_m[900].T
     assert x_m[1:3] == pytest.approx(2.1, abs=0.05)
-    assert z_m[[0, 3, 4]] == pytest.approx(-0.5, abs=0.02)
+    assert z_m[3:5] == pytest.approx(0.144 - 0.5, abs=0.01)  # its top
+    assert z_m[[0, 5]] == pytest.approx(-0.5, abs=0.02)
     assert np.isnan(x_m[8:]).all()
 
 

@@ -29,7 +29,7 @@ def test_resting_robots_leave_out_ticks_but_no_report_and_delay_no_order(monkeyp
     scenario = load_scenario({**SHUTTLE, 'world': {'pick_s': 4.9, 'drop_s': 5.0}})
     sparing, full = Run(scenario), Run(scenario)
     time_s = sparing.finish().time_s
-    monkeypatch.setattr(type(full.fleet), '_skips_ticks', False)
+    monkeypatch.setattr(type(full.fleet), 'skips_ticks', False)
     assert time_s == pytest.approx(full.finish().time_s, abs=0.11)
     assert sparing.fleet.robots['r1'].reports >= full.fleet.robots['r1'].reports - 1
     assert sparing.fleet.agent_ticks < 0.8 * full.fleet.agent_ticks

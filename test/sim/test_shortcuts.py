@@ -25,7 +25,7 @@ BOX = ((1.0, 0.4), (-0.6, 0.4), (-0.6, -0.4), (1.0, -0.4))
 def trace():
     """Return all that a small fleet with lidars does while it loses messages and a robot."""
     fleet = SimFleet(SITE, 3, 1, FleetOptions(network=NetworkOptions(loss_ratio=0.1)),
-                    judges=StrictJudges)
+                     judges=StrictJudges)
     fleet.run(8.0)
     fleet.kill_robot('r001')
     fleet.run(1.0)

@@ -31,7 +31,7 @@ class RobotTicks:
         """Run a tick; ranges: of the robot's ideal lidar."""
         fleet, program = self._fleet, robot.program
         odometry = self._sensors.read(robot, ranges)
-        messages = self._take_messages(robot)
+        messages = self._collect_messages(robot)
         robot.asked, robot.has_told = None, False
         if robot.delays is not None:
             yield TickPoint.READ
@@ -89,7 +89,7 @@ class RobotTicks:
         if robot.delays is not None:
             yield TickPoint.FINISHED
 
-    def _take_messages(self, robot: SimRobot) -> dict:
+    def _collect_messages(self, robot: SimRobot) -> dict:
         """Return what has arrived for `Inputs`; neighbors and site go straight to the agent."""
         fleet = self._fleet
         if fleet.relays is not None and robot.name in fleet.relayed_peers:

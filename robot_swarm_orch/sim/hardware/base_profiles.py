@@ -3,7 +3,7 @@
 """What real bases and their localizers do with commands and poses. The figures are assumed."""
 
 from dataclasses import dataclass
-from typing import Dict, Tuple
+from typing import Any, Dict, Tuple
 
 IDEAL = 'ideal'
 
@@ -22,7 +22,7 @@ class BaseProfile:
     scan_age_s: float  # when a scan arrives; it is taken over that time, while the robot moves
 
     @property
-    def robot_settings(self) -> Dict[str, float]:
+    def robot_settings(self) -> Dict[str, Any]:
         """Return the parameters that `swarm robot check` would find for such a robot."""
         return {'actuation_delay_s': self.delay_s[1], 'watchdog_s': 0.5,
                 'position_error_m': round(2.5 * self.pose_error_m, 2)}

@@ -40,7 +40,7 @@ class RealBases:
         self.x, self.y, self.yaw = np.array(poses, dtype=float).T.copy()
         self.v, self.w = np.zeros(count), np.zeros(count)
         self._steady_slip = self._rng.uniform(-self.profile.slip, 0.0, (2, count))
-        self._varying_slip = np.zeros((2, count))
+        self._varying_slip: np.ndarray = np.zeros((2, count))
         self._due_s = np.zeros(count)  # of the last command
         self.estimates = self._poses + _FIRST_ERROR_SHARE * self._errors()
         self._since_update = np.zeros((2, count))  # way and turn
