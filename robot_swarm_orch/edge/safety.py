@@ -55,7 +55,7 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.ranging.coverage import (
     GRID_M, low_obstacles, may_have_gaps, unseen_ahead)
-from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD
+from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
     Mode, Motion, Odometry, Peer, Pose, Reason, Safety, Scan, Sight, STANDSTILL)
@@ -528,11 +528,8 @@ class Limiter:
 
 def _straight_m(base: Base, pose: Pose) -> float:
     """Return how far a robot will drive straight on, with the lane that it is waiting for."""
-    edge, left_m = base.next_edge, base.to_stop_m(pose.x_m, pose.y_m)
-    if edge is not None and base.waits and not (
-            base.edges and abs(wrap_rad(edge.yaw_rad - base.edges[-1].yaw_rad)) > BEND_RAD):
-        return left_m + edge.length_m
-    return left_m
+    edge = base.awaited_straight_on
+    return base.to_stop_m(pose.x_m, pose.y_m) + (0.0 if edge is None else edge.length_m)
 
 
 def _contact_round_m(base, pose, x, y, gap):

@@ -88,11 +88,19 @@ class Base:
 
     def move_up(self, room_m: float) -> None:
         """Extend the straight section by `room_m` into the awaited edge, unless that turns."""
-        edge = self.next_edge
-        if edge is not None and self.waits and not (
-                self.edges and abs(wrap_rad(edge.yaw_rad - self.edges[-1].yaw_rad)) > BEND_RAD):
+        edge = self.awaited_straight_on
+        if edge is not None:
             self.edges += (edge,)
             self.straight_m += room_m
+
+    @property
+    def awaited_straight_on(self) -> Optional[Edge]:
+        """Return the awaited edge if it continues the straight section, else None."""
+        edge = self.next_edge
+        if edge is None or not self.waits:
+            return None
+        turns = self.edges and abs(wrap_rad(edge.yaw_rad - self.edges[-1].yaw_rad)) > BEND_RAD
+        return None if turns else edge
 
     def has_moved_up(self, body: Odometry, within_m: float) -> bool:
         """Return whether the robot has advanced as far as permitted into the awaited edge."""
