@@ -22,7 +22,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen, unseen_ahead
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
-from robot_swarm_orch.edge.safety import ABOVE_FLOOR, Limiter, scan_detail, Situation, SURVEY_M
+from robot_swarm_orch.edge.safety import Limiter, scan_detail, Situation, SURVEY_M
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import Outline
@@ -204,15 +204,11 @@ class PolygonLimiter(Limiter):
         return (self._approach_mps(room, config.scan_margin_m), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
 
-    def _depth(self, s: Situation) -> Verdict:
-        if self._polygon and s.body is not None and s.sight is not None and s.sight.obstacles:
-            pose, rate = s.body.pose, s.wanted.yaw_rate_radps
-            could_turn = self._rates[rate < 0.0] > 0.0
-            points = np.array(s.sight.obstacles) @ (1.0, 1j) - complex(pose.x_m, pose.y_m)
-            self._avoid_turning_into(points * _turn(-pose.yaw_rad - self._lead_rad))
-            if could_turn and not (s.wanted.speed_mps or self._rates[rate < 0.0]):
-                return 0.0, Reason.DETECTION, ABOVE_FLOOR, True
-        return super()._depth(s)
+    def _bars_turn(self, s: Situation, points: np.ndarray) -> bool:
+        if not self._polygon or s.body is None:
+            return False
+        self._avoid_turning_into(points * _turn(-s.body.pose.yaw_rad - self._lead_rad))
+        return not (s.wanted.speed_mps or self._rates[s.wanted.yaw_rate_radps < 0.0])
 
     def _body(self) -> Outline:
         return Outline(self.config.footprint_radius_m, self._polygon)

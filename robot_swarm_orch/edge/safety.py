@@ -19,16 +19,14 @@ Rules, the most restrictive wins:
     Anything inside the footprint circle plus a hand's breadth stops turning as well. What no
     sensor sees counts as occupied (`ranging/coverage.py`), and the robot must be able to stop
     within the sensors' range.
--   *Low obstacles*: before what a point cloud has shown on its way ahead, the robot stops where
-    its lowest beam still meets it, so that it sees the obstacle being taken away.
+-   *Low obstacles*: the robot stops where a point cloud or a depth camera still shows what lies on
+    its way (`low_obstacle_rule.py`).
 -   *Neighbours*: as the scan, with the circle of each neighbour where it was heard and where it
     would be by now.
 -   *Camera*: while it says that the lane is blocked, the robot stops short of the end of the lane
     as it was last seen clear: how near the obstacle is nobody knows, but it was not in there. Of
     another lane than that ahead nothing was seen. With a required camera the rule holds always.
     Without a fresh and usable image the robot is slow, whatever else holds.
--   *Depth*: as the scan, with what a depth camera shows above the floor. Before what lies within
-    the base the margin is the camera's, or more, so that it stays in view.
 -   *People*: near where a robot of the fleet has just seen somebody, all are slow.
 -   *Yaw rate*: never above `yaw_rate_radps`, whichever driver asks (`limit_yaw`).
 
@@ -43,7 +41,6 @@ it. The margins are chosen so that a robot which follows another at full speed u
 authority reaches the end of its base first, and never meets these two rules.
 """
 
-from cmath import rect
 from functools import lru_cache
 from math import copysign, cos, hypot, inf, isfinite, sin, sqrt
 from typing import Collection, Iterable, Optional, Tuple
@@ -53,12 +50,12 @@ import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.edge.ranging.coverage import (
-    GRID_M, low_obstacles, may_have_gaps, unseen_ahead)
+from robot_swarm_orch.edge.low_obstacle_rule import LowObstacleRule
+from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen_ahead
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import (
-    Mode, Motion, Odometry, Peer, Pose, Reason, Safety, Scan, Sight, STANDSTILL)
+    Mode, Motion, Odometry, Peer, Reason, Safety, Scan, Sight, STANDSTILL)
 
 # What counts as a hand's breadth [m].
 _BREADTH_M = 0.05
@@ -67,7 +64,6 @@ _TURNS_M = _BREADTH_M + 0.02
 
 _BEYOND_ANY_SCAN_M = 1000.0
 SURVEY_M = 10.0  # how far `free_m` looks for unseen floor
-ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 # A camera that looked in a direction this far off saw another lane [rad].
 _SAME_LANE_RAD = 0.17
 # So near to where a person was seen robots are slow [m].
@@ -231,10 +227,12 @@ class Limiter:
         self.react_s = config.tick_s + config.actuation_delay_s  # of a process that is on time
         self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
         self._rays = (None, None, None)
-        self._rules = (self._low_obstacles, self._scan, self._range, self._peers, self._people)
+        low_obstacles = LowObstacleRule(config, self._body, self._obstacle_m, self._approach_mps,
+                                        self._bars_turn)
+        self._rules = (low_obstacles, self._scan, self._range, self._peers, self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
-            self._rules += (self._camera, self._depth, self._blind_camera)
+            self._rules += (self._camera, self._blind_camera)
 
     def limit(self, situation: Situation) -> Safety:
         """
@@ -316,33 +314,6 @@ class Limiter:
             ahead = hidden
         return (self._approach_mps(ahead - speed * age, config.scan_margin_m), Reason.SCAN,
                 scan_detail(round(float(ahead), 2), is_blind), False)
-
-    def _low_obstacles(self, s: Situation) -> Tuple[float, Reason, str, bool]:
-        """Return (speed, reason, detail, stand) by what drops out of a point cloud's view."""
-        config, pose, scan = self.config, s.body.pose, s.scan
-        allowed, detail = inf, ''
-        if scan is None or not scan.sources:
-            return allowed, Reason.SCAN, detail, False
-        age_s, motion, body = max(0.0, s.control_s - scan.taken_s), s.body.motion, self._body()
-        turn = rect(1.0, pose.yaw_rad - motion.yaw_rate_radps * age_s)
-        for points, view_m in low_obstacles(scan):
-            if view_m is None:  # a little before the rule of the scan, so that this detail shows
-                margin_m, code = config.scan_margin_m + _BREADTH_M, SafetyDetail.SCAN_REMEMBERED
-                nearest_m = float(np.abs(points).min())
-                if not body.polygon and nearest_m < config.footprint_radius_m + _BREADTH_M:
-                    return 0.0, Reason.SCAN, code(distance_m=round(nearest_m, 2)), True
-            else:  # a circle meets some points only when they are beside it
-                margin_m = view_m - (body.reach_m() if body.polygon else 0.0)
-                code = SafetyDetail.SCAN_OBSTACLE
-            if s.is_passing or s.wanted.speed_mps <= 0.0 or margin_m <= config.scan_margin_m:
-                continue
-            on_map = (points - motion.speed_mps * age_s) * turn
-            ahead_m = self._obstacle_m(s, on_map.real, on_map.imag)
-            if ahead_m < _straight_m(s.base, pose):
-                speed = self._approach_mps(ahead_m, margin_m)
-                if speed < allowed:
-                    allowed, detail = speed, code(distance_m=round(float(ahead_m), 2))
-        return allowed, Reason.SCAN, detail, False
 
     def _range(self, s):
         """Return (speed, reason, detail, stand) by how far the laser sees."""
@@ -429,17 +400,9 @@ class Limiter:
                 if sight.what else f'lane blocked ({sight.sure:.2f})')
         return self._approach_mps(room, config.camera_margin_m), Reason.DETECTION, word, False
 
-    def _depth(self, s):
-        """Return (speed, reason, detail, stand) by what a depth camera shows above the floor."""
-        config, pose = self.config, s.body.pose
-        if s.sight is None or not s.sight.obstacles or s.wanted.speed_mps <= 0.0:
-            return config.speed_mps, Reason.DETECTION, '', False
-        x, y = (np.array(s.sight.obstacles) - (pose.x_m, pose.y_m)).T
-        ahead, margin = self._obstacle_m(s, x, y), config.scan_margin_m
-        if ahead < s.base.to_stop_m(pose.x_m, pose.y_m):
-            margin = max(margin, config.camera_margin_m,
-                         s.sight.obstacles_from_m - self._body().reach_m())
-        return self._approach_mps(ahead, margin), Reason.DETECTION, ABOVE_FLOOR, False
+    def _bars_turn(self, s, points):
+        """Return whether points, from its centre [m; map], keep the robot from turning."""
+        return False
 
     def _body(self):
         """Return the robot's outline as it is loaded."""
@@ -524,12 +487,6 @@ class Limiter:
         allowed = stoppable_speed_mps(best - config.peer_margin_m, self.react_s,
                                       config.brake_mps2)
         return allowed, Reason.PEER, who, False
-
-
-def _straight_m(base: Base, pose: Pose) -> float:
-    """Return how far a robot will drive straight on, with the lane that it is waiting for."""
-    edge = base.awaited_straight_on
-    return base.to_stop_m(pose.x_m, pose.y_m) + (0.0 if edge is None else edge.length_m)
 
 
 def _contact_round_m(base, pose, x, y, gap):
