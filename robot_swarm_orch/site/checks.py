@@ -52,11 +52,12 @@ def check_connected(names, arcs, among=None, who='robots'):
                         + ': add edges, or check the directions of one-way lanes', lost)
 
 
-def check_streets(names, xy, segments, clearance_m, racks):
+def check_streets(names, xy, segments, clearance_m, racks, sensed_m=None):
     """
     Raise SiteError for streets that lead through a node of others, or through a rack.
 
     clearance_m: a lock_sets.Clearance. Nearer than half of it, a body covers a point.
+    sensed_m: by segment, how much nearer racks may be, since robots steer by their lidar there.
     """
     half_m = rooms_of(clearance_m, len(xy), len(segments)).segments
     starts, ends = _ends(xy, segments)
@@ -69,6 +70,8 @@ def check_streets(names, xy, segments, clearance_m, racks):
                 f'{names[a]} - {names[b]} through {names[node]}' for (a, b), node in through)
             + ': split the lane at that node, or move the node aside',
             {names[node] for pair, node in through for node in (*pair, node)})
+    if sensed_m:
+        half_m = half_m - [sensed_m.get(tuple(segment), 0.0) for segment in segments]
     found = _through_racks(starts, ends, racks, half_m)
     if found:
         hit = [segments[index] for index in found]
@@ -76,7 +79,8 @@ def check_streets(names, xy, segments, clearance_m, racks):
             f'lanes closer than {half_m[found[0]]:.3f} m (footprint radius plus pose error) to a '
             'rack: '
             + some(f'{names[a]} - {names[b]}' for a, b in hit)
-            + ': move the lane or correct the rack', {names[n] for pair in hit for n in pair})
+            + ': move the lane, correct the rack, or list the lane in `narrow`',
+            {names[n] for pair in hit for n in pair})
 
 
 def _ends(xy, segments):

@@ -32,6 +32,7 @@ from robot_swarm_orch.site.handovers import handovers_of, is_handover
 from robot_swarm_orch.site.load_kinds import load_kinds_of
 from robot_swarm_orch.site.lock_sets import lock_sets, release_distances, rooms_of
 from robot_swarm_orch.site.model import Area, by_node, Place, PlaceKind, Site, with_curves
+from robot_swarm_orch.site.narrow import NARROW_FORM, narrow_lanes_of, with_narrow
 from robot_swarm_orch.site.passing import with_passing
 from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
 from robot_swarm_orch.site.storage_racks import check_sides
@@ -63,7 +64,8 @@ SITE_FORM = {'name': str, 'nodes': {}, 'edges': [str], 'places': {...: (str, str
                                'area': str}},
              'place_groups': {...: str}, 'buttons': BUTTONS_FORM, 'assigned': {...: str},
              'escape': {'keep_clear': str, 'refuges': str}, 'building': {},
-             'passing': {'not_in': str}, 'deep_lanes': {...: {'places': str}}, **DRIVING_FORM}
+             'passing': {'not_in': str}, 'deep_lanes': {...: {'places': str}},
+             'narrow': NARROW_FORM, **DRIVING_FORM}
 _KEYS = {'footprint_radius_m', 'pose_error_m', 'zone_size_m', 'pass_cost_s', 'against_cost_s',
          'warehouse', 'racks', 'levels', *SITE_FORM}
 
@@ -220,18 +222,19 @@ def _build(drawing, site_id) -> Site:
     layout = Layout(names, arcs, places, areas, curves)
     driving = driving_of(drawing, layout, xy, rides, only)
     bodies = swept_bodies_of(xy, arcs, robots, only, driving, (untyped_m, error))
-    narrow = {}
+    narrow, too_wide = narrow_lanes_of(drawing, layout), {}
     if bodies is None:
-        check_streets(names, xy, segments, clearance, racks)
+        check_streets(names, xy, segments, clearance, racks, dict.fromkeys(narrow, error))
     else:
         clearance = rooms_of(clearance, len(xy), len(segments))._replace(bodies=bodies)
         check_apart(names, xy, clearance)
         check_streets(names, xy, segments, 2.0 * error, racks[:0])
-        narrow = bodies.check_racks(names, racks)
+        too_wide = bodies.check_racks(names, racks, narrow)
     zones = zones_of(drawn_zones, spots, names, xy, (radius, error)) if drawn_zones else ()
-    if narrow and not driving:
+    if too_wide and not driving:
         driving = {name: DrivingRules(xy) for name in (*(kind.name for kind in robots), '')}
-    driving = {kind: with_load_lanes(kind, rules, narrow.get(kind, ()), layout, rides, only, zones)
+    driving = {kind: with_load_lanes(kind, rules, too_wide.get(kind, ()), layout, rides, only,
+                                     zones)
                for kind, rules in driving.items()}
     locks, conflicts = lock_sets(xy, segments, clearance)
     check_locks(names, segments, arcs, locks, [place.node for place in places.values()], devices)
@@ -262,7 +265,9 @@ def _build(drawing, site_id) -> Site:
     site = replace(site, free_m=free_widths_of(part(drawing, 'edges', list), names),
                    building=building_of(drawing.get('building'), {
                        level for device in devices for level, _ in device.levels}))
-    site = with_passing(site, drawing.get('passing'))
+    site = with_narrow(with_passing(site, drawing.get('passing')), drawing, narrow)
+    if narrow:
+        site = replace(site, hash=bits_of((site.hash, tuple(sorted(narrow)))))
     handovers = handovers_of(drawn_devices, site.places)
     if handovers:
         site = replace(site, handovers=handovers, hash=bits_of((site.hash, tuple(

@@ -246,6 +246,13 @@ class PassingRules:
     not_in: Tuple[str, ...] = ()  # names of areas
 
 
+class WallGap(NamedTuple):
+    """The gap that a body keeps at a narrow place to the wall in a direction of the map."""
+
+    gap_m: float
+    toward_rad: float
+
+
 def with_curves(nodes: FrozenSet[int], curves: Tuple[Curve, ...],
                 names: Tuple[str, ...]) -> FrozenSet[int]:
     """Return some nodes, and those of all curves that have both ends among them."""
@@ -346,6 +353,14 @@ class Site:
     merged_from: Optional[tuple] = field(default=None, repr=False)
     passing: PassingRules = field(default=PassingRules(), repr=False)
     deep_lanes: Mapping[str, DeepLane] = field(default_factory=dict, repr=False)
+    # The width of lanes on which robots steer by their lidar, in both directions [m].
+    narrow: Mapping[Tuple[int, int], float] = field(default_factory=dict, repr=False)
+    wall_gaps: Mapping[int, WallGap] = field(default_factory=dict, repr=False)  # by node
+
+    @cached_property
+    def narrow_nodes(self) -> FrozenSet[int]:
+        """Return the ends of the narrow lanes."""
+        return frozenset(a for a, _ in self.narrow)
 
     @property
     def has_polygons(self) -> bool:

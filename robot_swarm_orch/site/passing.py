@@ -51,7 +51,7 @@ def is_off_limits(site: Site, node: int) -> bool:
 
 def passing_width_m(site: Site, a: int, b: int) -> Tuple[float, float]:
     """Return how far to the left and right of a lane's center line a passing body may be [m]."""
-    if (not site.passing.is_allowed or (a, b) not in site.free_m
+    if (not site.passing.is_allowed or (a, b) not in site.free_m or (a, b) in site.narrow
             or is_off_limits(site, a) or is_off_limits(site, b)):
         return NO_WIDTH
     left_m, right_m = site.free_m[a, b]
@@ -67,5 +67,6 @@ def may_steer_on(site: Site, robot: str, a: int, b: int) -> bool:
     """Return whether a lane may be part of a pass, which ignores doors, loads and yaw rules."""
     rules = site.driving_of(robot)
     return (site.is_street(a, b) and a not in site.guards and b not in site.guards
+            and (a, b) not in site.narrow
             and not (site.deep_lane_at(a) or site.deep_lane_at(b))
             and rules.may_turn(a) and rules.may_turn(b) and not rules.offset_rad(a, b))

@@ -298,6 +298,11 @@ class _Merged:
                     for (a, b), speed_mps in one.plain.speeds.items()
                     if one is drawn or (one.ids[a], one.ids[b]) not in drawn.arcs},
             free_m={(drawn.ids[a], drawn.ids[b]): sides for (a, b), sides in plain.free_m.items()},
+            narrow={way: width_m for one in (self._old, self._new)
+                    for (a, b), width_m in one.plain.narrow.items()
+                    if (way := (one.ids[a], one.ids[b])) in lengths and (
+                        one is drawn or {way, way[::-1]}.isdisjoint(drawn.arcs))},
+            wall_gaps={drawn.ids[node]: gap for node, gap in plain.wall_gaps.items()},
             only={drawn.ids[node]: kinds for node, kinds in plain.only.items()},
             driving={kind: rules.renumbered(drawn.ids, self._xy)
                      for kind, rules in plain.driving.items()},

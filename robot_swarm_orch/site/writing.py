@@ -36,6 +36,7 @@ _WHAT = {
     'orientations': 'lanes that are driven forwards, backwards or sideways (left, right)',
     'no_turn': 'nodes and areas where robots must not turn',
     'empty_only': 'lanes that robots may drive only without a load',
+    'narrow': 'lanes with their width [m], and places, where robots steer by their lidar',
     'passing': 'whether and where robots drive around obstacles',
     'racks': 'obstacles for simulated lidars and drawings: [x min, y min, x max, y max] [m]'}
 _OTHER = 'see docs/reference/site_format.md'

@@ -12,7 +12,7 @@ lock too much but never too little.
 from dataclasses import dataclass
 from functools import lru_cache
 from math import atan2, hypot, pi
-from typing import Dict, FrozenSet, List, Mapping, Optional, Sequence, Tuple
+from typing import Collection, Dict, FrozenSet, List, Mapping, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -83,16 +83,21 @@ class SweptBodies:
         return np.asarray([_clear_from_m(ray, self._bodies[one], self._bodies[two])
                            for ray, one, two in zip(rays, places, others)], dtype=float)
 
-    def check_racks(self, names: Sequence[str], racks: np.ndarray) -> Dict[str, List[Spot]]:
+    def check_racks(self, names: Sequence[str], racks: np.ndarray,
+                    sensed: Collection[Lane] = ()) -> Dict[str, List[Spot]]:
         """
         Return for each type the nodes and lanes where only its load would touch a rack.
 
         Raises SiteError if an empty robot could touch one, on a lane or by turning at a node.
+        sensed: the narrow lanes, on which and at whose ends the position error does not count.
         """
+        exact = {*sensed, *((a,) for a, _ in sensed)}
         boxes = [_Body(np.asarray([(x0, y0), (x1, y0), (x1, y1), (x0, y1)]),
                        frozenset([(0.0, 0.0, pi, 0.0)]), 0.0) for x0, y0, x1, y1 in racks]
 
         def touches(place: Spot, outline: Outline) -> bool:
+            if place in exact:
+                outline = frozenset((*arc[:3], 0.0) for arc in outline)
             body = self._body(place, outline)
             reach_m = max((arc[0] for arc in outline), default=0.0) + self._error_m
             near = ((body.points.max(axis=0) + reach_m > racks[:, :2])
