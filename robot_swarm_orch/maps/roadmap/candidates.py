@@ -11,8 +11,10 @@ from math import cos, radians, sin
 from typing import Dict, NamedTuple, Optional
 
 import numpy as np
+from robot_swarm_orch.maps.roadmap.doorways import Doorways
 from robot_swarm_orch.maps.roadmap.space import EPSILON_M, left_of, lengths, Space
 from robot_swarm_orch.maps.roadmap.tracks import track_points
+from robot_swarm_orch.site.narrow import NARROW_GAP_M
 from scipy.ndimage import gaussian_filter
 from scipy.spatial import cKDTree
 
@@ -27,6 +29,9 @@ _WALLS_WITHIN_M = 2.5
 _NEW, _NEAR_WALL, _WRONG_SIDE, _LEFT_HALF, _TIGHT = 1.3, 0.6, 1.0, 0.05, 3.0
 _SLANT, _OFF_WALLS = 1.2, 0.5
 _OFF_HEADING_GAPS = 2.0
+_NARROW, _NARROW_SLANT = 4.0, 0.5
+# Costs per lane.
+_NARROW_BEND_M, _SQUEEZE_M, _IN_DOORWAY_M = 1.5, 3.0, 12.0
 
 
 class Candidates(NamedTuple):
@@ -43,6 +48,8 @@ class Candidates(NamedTuple):
     axes: np.ndarray
     near_points: cKDTree
     near_lanes: cKDTree
+    is_narrow: np.ndarray
+    doorways: Doorways
 
 
 def axes_of(vectors: np.ndarray) -> np.ndarray:
@@ -51,8 +58,8 @@ def axes_of(vectors: np.ndarray) -> np.ndarray:
     return np.where(is_zero[..., 1], ALONG_X, np.where(is_zero[..., 0], ALONG_Y, SLANTED))
 
 
-def find_candidates(space: Space, nodes: np.ndarray, places: Dict[int, Optional[float]],
-                    extra: np.ndarray) -> Candidates:
+def find_candidates(space: Space, doorways: Doorways, nodes: np.ndarray,
+                    places: Dict[int, Optional[float]], extra: np.ndarray) -> Candidates:
     """
     Return candidates whose first points are `nodes`, and which include the points `extra`.
 
@@ -62,11 +69,15 @@ def find_candidates(space: Space, nodes: np.ndarray, places: Dict[int, Optional[
     facing = {node: np.array([cos(radians(yaw) - space.yaw_rad),
                               sin(radians(yaw) - space.yaw_rad)])
               for node, yaw in places.items() if yaw is not None}
-    through = _through_cells(space, anchors)
+    through = _through_cells(space.wide, anchors)
     approaches = [nodes[node] - gaps * space.gap_m * ahead
                   for node, ahead in facing.items() for gaps in (1.01, 1.5)]
     essential = np.vstack([extra, _medial_axis(space), *approaches])
-    points = np.vstack([essential, track_points(space, through, anchors)])
+    tracks = track_points(space.wide, through, anchors)
+    if space is not space.wide:
+        essential = np.vstack([essential, doorways.approaches(), _around(space, anchors)])
+        tracks = np.vstack([tracks, track_points(space, space.grid >= space.side_m, anchors)])
+    points = np.vstack([essential, tracks])
     chosen = np.sort(np.unique(points.round(7), axis=0, return_index=True)[1])
     chosen = chosen[(space.room_m(points[chosen]) >= space.side_m)
                     & (cKDTree(nodes).query(points[chosen])[0] >= space.gap_m)]
@@ -74,14 +85,18 @@ def find_candidates(space: Space, nodes: np.ndarray, places: Dict[int, Optional[
     tree = cKDTree(points)
     lanes = _lanes(space, tree, len(nodes), len(nodes) + int((chosen < len(essential)).sum()))
     starts, ends = points[lanes[:, 0]], points[lanes[:, 1]]
-    costs = _costs(space, through, starts, ends)
+    costs = _costs(space.wide, through, starts, ends)
+    is_narrow = space.are_narrow(starts, ends)
+    costs[is_narrow] = _narrow_costs(space, starts[is_narrow], ends[is_narrow])[:, None]
+    if space is not space.wide:
+        costs += _IN_DOORWAY_M * doorways.blocking(points)[lanes].sum(axis=1, keepdims=True)
     for node, ahead in facing.items():
         own = np.flatnonzero(lanes[:, 0] == node)
         inwards = starts[own] - ends[own]
         off = 1.0 - inwards @ ahead / lengths(inwards)
         costs[own] += _OFF_HEADING_GAPS * space.gap_m * off.clip(max=1.0)[:, None]
     return Candidates(points, lanes, costs, axes_of(ends - starts), tree,
-                      cKDTree((starts + ends) / 2.0, balanced_tree=False))
+                      cKDTree((starts + ends) / 2.0, balanced_tree=False), is_narrow, doorways)
 
 
 def _through_cells(space: Space, places: np.ndarray) -> np.ndarray:
@@ -95,16 +110,16 @@ def _through_cells(space: Space, places: np.ndarray) -> np.ndarray:
 
 def _medial_axis(space: Space) -> np.ndarray:
     """Return points midway between walls; they lead through doors and bends at any angle."""
-    room = space.grid[1:-1, 1:-1]
-    is_ridge = np.zeros(room.shape, bool)
-    for one, two in ((space.grid[:-2, 1:-1], space.grid[2:, 1:-1]),
-                     (space.grid[1:-1, :-2], space.grid[1:-1, 2:])):
-        is_ridge |= (room >= one) & (room >= two) & (2 * room - one - two > 0.25 * space.step_m)
-    rows, columns = np.nonzero(is_ridge & (room >= space.side_m)
-                               & (room < space.side_m + space.gap_m))
-    widest_first = np.argsort(-room[rows, columns], kind='stable')
-    points = (np.column_stack([columns, rows])[widest_first] + 1) * space.step_m
+    points = space.ridge(space.side_m, space.wide.side_m + space.gap_m)
     return points[np.unique(points // (0.4 * space.gap_m), axis=0, return_index=True)[1]]
+
+
+def _around(space: Space, places: np.ndarray) -> np.ndarray:
+    """Return points on rings around the places that are close to a wall."""
+    turns = np.exp(2j * np.pi * np.arange(24) / 24)
+    ring = space.gap_m * np.concatenate([1.01 * turns, 1.5 * turns[::2]])
+    close = places[space.wide.room_m(places) < space.wide.ahead_m + space.gap_m / 4.0]
+    return (close[:, None] + np.column_stack([ring.real, ring.imag])).reshape(-1, 2)
 
 
 def _lanes(space: Space, tree: cKDTree, nodes: int, essential: int) -> np.ndarray:
@@ -140,6 +155,16 @@ def _direction_costs(space: Space, middles: np.ndarray, vectors: np.ndarray) -> 
     off_rad = abs(np.angle((vectors @ (1.0, 1j)) ** 4 * walls.conj())) / 4.0
     return np.where(is_angled, _OFF_WALLS * (off_rad / radians(15.0)).clip(max=2.0),
                     _SLANT * (axes_of(vectors) == SLANTED))
+
+
+def _narrow_costs(space: Space, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+    """Return the costs of new narrow lanes, which rise steeply as the gap to a wall closes."""
+    vectors = ends - starts
+    gaps_m = np.array([space.at(space.grid, starts + part * vectors)
+                       for part in np.linspace(0.0, 1.0, 25)]) - space.radius_m
+    squeeze = (2.0 * NARROW_GAP_M / gaps_m.clip(min=0.8 * NARROW_GAP_M)) ** 2
+    rate = _NARROW + _NARROW_SLANT * (axes_of(vectors) == SLANTED) + 2.0 * squeeze.mean(axis=0)
+    return lengths(vectors) * rate + _NARROW_BEND_M + _SQUEEZE_M * squeeze.max(axis=0)
 
 
 def _costs(space: Space, through: np.ndarray, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:

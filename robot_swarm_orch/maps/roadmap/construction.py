@@ -2,11 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """Lays the lanes for all places of a draft, and finds out which places they reach."""
 
-from typing import List, NamedTuple, Set
+from typing import List, NamedTuple, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.roadmap import traffic
 from robot_swarm_orch.maps.roadmap.candidates import Candidates, find_candidates
+from robot_swarm_orch.maps.roadmap.doorways import Doorways
 from robot_swarm_orch.maps.roadmap.draft import Draft, is_two_way
 from robot_swarm_orch.maps.roadmap.finishing import Layout
 from robot_swarm_orch.maps.roadmap.network import Network
@@ -24,6 +25,12 @@ class _Attempt(NamedTuple):
     is_joined: np.ndarray
     parking: List[int]
     missed: List[int]
+    reached: int
+    is_complete: bool
+
+    def score(self) -> Tuple[int, int]:
+        """Return what is greater for a better attempt."""
+        return self.reached, len(self.parking)
 
 
 class Construction(NamedTuple):
@@ -47,13 +54,26 @@ class Construction(NamedTuple):
 def construct(draft: Draft, space: Space, robots: int) -> Construction:
     """Lay the lanes; the draft loses the generated lanes that are too close to its places."""
     draft.clear_places(space.gap_m)
-    best = _best_attempt(draft, space, robots)
+    doorways = Doorways(space)
+    best = None
+    if _may_be_wide(draft, space):
+        best = _best_attempt(draft, space.wide, doorways, robots)
+    if best is None or space is not space.wide and not best.is_complete:
+        narrow = _best_attempt(draft, space, doorways, robots)
+        best = narrow if best is None else max(best, narrow, key=_Attempt.score)
     joined = {node for node, is_joined in zip(draft.nodes, best.is_joined) if is_joined}
     return Construction(draft, Layout(best.network, best.is_joined, len(draft.nodes)),
                         best.parking, joined, best.network.points[best.is_joined])
 
 
-def _best_attempt(draft: Draft, space: Space, robots: int) -> _Attempt:
+def _may_be_wide(draft: Draft, space: Space) -> bool:
+    """Return whether all places that lack lanes have the room for ordinary ones."""
+    new = set(draft.places_by_node()) - draft.with_lanes()
+    return space is space.wide or all(
+        space.wide.room_m(space.from_map(draft.nodes[node])) >= space.wide.side_m for node in new)
+
+
+def _best_attempt(draft: Draft, space: Space, doorways: Doorways, robots: int) -> _Attempt:
     """Build the network. If lanes shut out places or parking, build those first."""
     number = {name: index for index, name in enumerate(draft.nodes)}
     nodes = np.array([space.from_map(at) for at in draft.nodes.values()])
@@ -61,7 +81,7 @@ def _best_attempt(draft: Draft, space: Space, robots: int) -> _Attempt:
     on_lanes = [np.linspace(a, b, 2 * min(int(lengths(b - a) / space.gap_m), 200) + 1)
                 for a, b in kept]
     candidates = find_candidates(
-        space, nodes, {number[node]: yaw for node, yaw in draft.yaws_deg().items()},
+        space, doorways, nodes, {number[node]: yaw for node, yaw in draft.yaws_deg().items()},
         np.vstack([np.zeros((0, 2)), *on_lanes]))
     parking = max(0, robots - sum(kind == 'parking' for kind, _ in draft.places.values()))
     with_lanes = draft.with_lanes()
@@ -77,7 +97,7 @@ def _best_attempt(draft: Draft, space: Space, robots: int) -> _Attempt:
         attempts.append(last)
         if not last.missed and (len(last.parking) == parking or len(attempts) > 1):
             break
-    return min(attempts, key=lambda attempt: (len(attempt.missed), -len(attempt.parking)))
+    return max(attempts, key=_Attempt.score)
 
 
 def _network(draft: Draft, space: Space, candidates: Candidates) -> Network:
@@ -106,5 +126,6 @@ def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
     parked += add_parking(network, served, parking - len(parked))
     add_passing_bays(network)
     is_joined = traffic.joined(network, served)
-    return _Attempt(network, is_joined, [node for node in parked if is_joined[node]],
-                    [node for node in nodes if not is_joined[node]])
+    parked, reached = [node for node in parked if is_joined[node]], int(is_joined[wanted].sum())
+    return _Attempt(network, is_joined, parked, [node for node in nodes if not is_joined[node]],
+                    reached, reached == len(wanted) and len(parked) == parking)

@@ -10,7 +10,8 @@ their lanes give way to walls, keep-out areas and new places.
 from copy import deepcopy
 from math import dist, isfinite
 import re
-from typing import Collection, Dict, Iterator, List, Mapping, Optional, Sequence, Set, Tuple
+from typing import (
+    Collection, Dict, FrozenSet, Iterator, List, Mapping, Optional, Sequence, Set, Tuple)
 
 import numpy as np
 from robot_swarm_orch.maps.drawing import need
@@ -19,9 +20,11 @@ from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.maps.roadmap.space import lengths, Space
 from robot_swarm_orch.site.curves import is_curved
 from robot_swarm_orch.site.format import (
-    check_known, kind_of, listed, matching, number_in, part, places_of, point_of)
+    check_keys, check_known, kind_of, listed, matching, number_in, number_or_nan, part, places_of,
+    point_of)
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.site.model import Shelf
+from robot_swarm_orch.site.narrow import NARROW_FORM
 from robot_swarm_orch.util.documents import Json
 
 NODE_PREFIX = 'wp'
@@ -34,8 +37,8 @@ class Draft:
     """
     A site that need not be valid.
 
-    nodes, edges, places, headings: as in a site file. rest: its other keys. referenced: the names
-    that those mention.
+    nodes, edges, places, headings: as in a site file. narrow_places: as in its key `narrow`.
+    rest: its other keys. referenced: the names that those mention.
     """
 
     def __init__(self, site: Mapping[str, Json], places: Sequence[PlacePose]):
@@ -57,8 +60,13 @@ class Draft:
         self.headings: List[Json] = part(site, 'headings', list)
         need(all(isinstance(entry, dict) for entry in self.headings),
              'each entry of headings must be like {places: [dock_1], yaw_deg: 90}')
+        narrow = part(site, 'narrow', dict)
+        check_keys('narrow', narrow, NARROW_FORM)
+        self.narrow_places = {str(name): entry
+                              for name, entry in part(narrow, 'places', dict).items()}
+        self._widths_m = _narrow_widths_m(part(narrow, 'lanes', list))
         self.rest = {key: value for key, value in site.items()
-                     if key not in ('nodes', 'edges', 'places', 'headings')}
+                     if key not in ('nodes', 'edges', 'places', 'headings', 'narrow')}
         self.referenced = set(_words(self.rest))
         self._racks: Dict[Point, List[str]] = {}  # the places at each point
         for name, (_, node) in self.places.items():
@@ -105,6 +113,15 @@ class Draft:
         """Return whether a junction may be put on a lane."""
         return not is_curved(row) and not self.referenced.issuperset(row[:2])
 
+    def is_drawn(self, row: Sequence[Json]) -> bool:
+        """Return whether a lane stays as it is, whatever the map shows."""
+        return is_curved(row) or not any(
+            _is_generated(node) and node not in self.referenced for node in row[:2])
+
+    def narrow_width_m(self, row: Sequence[Json]) -> Optional[float]:
+        """Return the width of a lane, if the site lists it as narrow."""
+        return self._widths_m.get(frozenset(row[:2]))
+
     def remove_nodes(self, names: Collection[str]) -> None:
         """Remove nodes with their lanes and places."""
         self.nodes = {name: at for name, at in self.nodes.items() if name not in names}
@@ -120,10 +137,13 @@ class Draft:
     def clear_walls(self, space: Space) -> None:
         """Remove the generated lanes that are too close to a wall or keep-out area."""
         generated = self.generated()
-        self.edges = [
-            row for row in self.edges if generated.isdisjoint(row[:2]) or is_curved(row)
-            or space.least_room_m(*(space.from_map(self.nodes[name]) for name in row[:2]))
-            >= space.side_m - _TOLERANCE_M]
+
+        def is_clear(row: Sequence[Json]) -> bool:
+            own = space.wide if self.narrow_width_m(row) is None else space
+            ends = (own.from_map(self.nodes[name]) for name in row[:2])
+            return own.least_room_m(*ends) >= own.side_m - _TOLERANCE_M
+        self.edges = [row for row in self.edges
+                      if generated.isdisjoint(row[:2]) or is_curved(row) or is_clear(row)]
         self.remove_nodes(generated - self.with_lanes())
 
     def clear_places(self, gap_m: float) -> None:
@@ -157,6 +177,8 @@ class Draft:
             node = self.places[place.name][1]
             if lengths(np.subtract(self.nodes[node], at)) > _TOLERANCE_M:
                 self.edges = [row for row in self.edges if node not in row[:2]]
+                self.narrow_places = {name: entry for name, entry in self.narrow_places.items()
+                                      if node not in self.places.get(name, ())[1:]}
             else:
                 at = self.nodes[node]
         elif rack := self._rack_for(place, at):
@@ -195,6 +217,13 @@ class Draft:
 def is_two_way(row: Sequence[Json]) -> bool:
     """Return whether an entry of `edges` may be driven in both directions."""
     return len(row) < 3 or str(row[2]).lower() != 'oneway'
+
+
+def _narrow_widths_m(rows: Sequence[Json]) -> Dict[FrozenSet[str], float]:
+    for row in rows:
+        need(isinstance(row, (list, tuple)) and len(row) == 3 and isfinite(number_or_nan(row[2])),
+             f'narrow: the lane {str(row)[:60]} must be like [a, b, 0.9]')
+    return {frozenset((str(a), str(b))): number_or_nan(width_m) for a, b, width_m in rows}
 
 
 def _words(value: Json) -> Iterator[str]:

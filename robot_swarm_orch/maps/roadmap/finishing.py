@@ -56,8 +56,12 @@ class Layout:
             return False
         space = self._space
         room_m = min(space.least_room_m(start, bend), space.least_room_m(bend, end),
-                     space.side_m + _SPARE_M)
+                     space.wide.side_m + _SPARE_M)
         if space.least_room_m(start, end) < room_m - 0.02 or not self._fits(a, b, node):
+            return False
+        *were_narrow, is_narrow = space.are_narrow(np.array([start, bend, start]),
+                                                   np.array([bend, end, end]))
+        if is_narrow and not any(were_narrow):
             return False
         for pair in own:
             del self.lanes[pair]

@@ -54,7 +54,7 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     spots = list(dict.fromkeys(one.nodes[node] for one in (draft, before)
                                for node in one.places_by_node()))
     masked, racks = without_racks(floor, spots) if avoid_racks else (floor, [])
-    space = Space(masked, robot_of(site))
+    space = Space(masked, robot_of(site)).with_narrow_lanes()
     trials = count(1)
 
     def lay_lanes(trial: Draft) -> Construction:

@@ -14,6 +14,7 @@ from scipy.spatial import cKDTree
 
 _BAY_EVERY_GAPS = 6.0
 _SPARE_M = 0.05
+_OFF_DOORWAY_GAPS = 0.8
 _FAR_ATTEMPTS = 12
 
 
@@ -51,7 +52,9 @@ def _can_stand(network: Network) -> np.ndarray:
     """Return a mask of the unused points where a robot can stand."""
     space = network.space
     return (network.point_fits & ~network.is_on_lane & ~network.is_node
-            & (space.at(space.grid, network.points) >= space.ahead_m + _SPARE_M))
+            & (space.at(space.grid, network.points) >= space.ahead_m + _SPARE_M)
+            & (network.candidates.doorways.distance_m(network.points)
+               >= _OFF_DOORWAY_GAPS * space.gap_m))
 
 
 def _add_siding(network: Network, near: np.ndarray, within_m: float) -> Optional[int]:
@@ -67,6 +70,7 @@ def _add_siding(network: Network, near: np.ndarray, within_m: float) -> Optional
     roots, ends, chosen = roots[fits], ends[fits], np.tile(chosen, 2)[fits]
     costs = (0.15 * away_m[roots] + lengths(points[ends] - points[roots])
              + space.room_m(points[ends]) + (network.candidates.axes[chosen] == SLANTED)
+             + network.candidates.is_narrow[chosen] * network.candidates.costs[chosen, 0] / 3.0
              + 10.0 * _is_in_passage(network, points[ends]))
     route = [int(roots[costs.argmin()]), int(ends[costs.argmin()])]
     return _finish(network, route)

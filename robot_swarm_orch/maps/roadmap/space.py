@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Distances to walls, in a frame whose axes follow the building."""
 
+from copy import copy
 from math import ceil, cos, sin, sqrt
 from typing import Mapping, Tuple
 
@@ -12,7 +13,9 @@ from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import Point
 from robot_swarm_orch.maps.map_file import Floor
 from robot_swarm_orch.maps.occupancy import turn_of_walls
+from robot_swarm_orch.maps.sensed_walls import open_edges
 from robot_swarm_orch.site.format import errors_in, number_of
+from robot_swarm_orch.site.narrow import NARROW_GAP_M
 from robot_swarm_orch.util.documents import Json
 from scipy.ndimage import map_coordinates
 
@@ -20,6 +23,7 @@ EPSILON_M = 1e-6
 _CELLS_MAX, _CORNERS_MAX = 3_000_000, 16_000_000
 _STEP_MIN_M = 0.03
 _FREE_MAX_M = 5.0
+_ROUNDING_M = 0.002
 
 
 def lengths(vectors: np.ndarray) -> np.ndarray:
@@ -41,11 +45,12 @@ def robot_of(site: Mapping[str, Json]) -> RobotConfig:
             position_error_m=number_of(site, 'pose_error_m', default.position_error_m))
 
 
-def _distances(free: np.ndarray, pixel_m: float) -> Tuple[np.ndarray, float]:
+def _distances(free: np.ndarray, pixel_m: float,
+               is_framed: bool = True) -> Tuple[np.ndarray, float]:
     """Return exact distances to walls at the corners of divided pixels, and their pitch [m]."""
     import cv2
     parts = max(1, min(ceil(pixel_m / _STEP_MIN_M), int(sqrt(_CORNERS_MAX / free.size))))
-    free = np.pad(free.repeat(parts, axis=0).repeat(parts, axis=1), 1)
+    free = np.pad(free.repeat(parts, axis=0).repeat(parts, axis=1), 1, constant_values=not is_framed)
     corners = free[1:, 1:] & free[1:, :-1] & free[:-1, 1:] & free[:-1, :-1]
     room: np.ndarray = cv2.distanceTransform(corners.view('u1'), cv2.DIST_L2,
                                              cv2.DIST_MASK_PRECISE)
@@ -59,12 +64,13 @@ class Space:
 
     gap_m: the least distance between two robots. side_m, ahead_m: from a robot to a wall beside
     it, and to one that it drives towards. grid: `room_m` at multiples of `step_m`, as [y, x].
+    wide: the space of ordinary lanes, which is this one unless it came from `with_narrow_lanes`.
     """
 
     def __init__(self, floor: Floor, robot: RobotConfig):
         """Measure a floor; raises SiteError if it is all kept out of."""
         import cv2
-        self.floor = floor
+        self.floor, self.wide, self.radius_m = floor, self, robot.footprint_radius_m
         self.side_m = wall_clearance_m(robot)
         self.ahead_m = wall_clearance_m(robot, is_ahead=True)
         # To a lidar, another robot is a wall that is off by its own pose error.
@@ -82,8 +88,32 @@ class Space:
         outline = np.column_stack(floor.middles(rows, columns)) @ self._axes.T
         self._corner, size = outline.min(axis=0), np.ptp(outline, axis=0)
         self.step_m = max(_STEP_MIN_M, sqrt(size.prod() / _CELLS_MAX))
-        xs, ys = (np.arange(0.0, side + self.step_m, self.step_m) for side in size)
-        self.grid = np.array([self.room_m(np.column_stack([xs, np.full_like(xs, y)])) for y in ys])
+        self._size_m = size
+        self.grid = self._sampled()
+
+    def with_narrow_lanes(self) -> 'Space':
+        """
+        Return the space of robots that may steer by their lidar, and so come close to walls.
+
+        What no lidar sees keeps its ordinary distance: its `room_m` is that much less.
+        """
+        floor, space = self.floor, copy(self)
+        space.side_m = space.ahead_m = self.radius_m + NARROW_GAP_M - _ROUNDING_M
+        if space.side_m >= self.side_m:
+            return self
+        unseen = open_edges(floor, self.radius_m)
+        if floor.keep_out is not None:
+            unseen |= floor.keep_out
+        if unseen.any():
+            room_m = _distances(~unseen, floor.resolution_m, is_framed=False)[0]
+            room_m -= self.side_m - space.side_m
+            space._room_m = np.minimum(self._room_m, room_m.clip(min=0.0, out=room_m), out=room_m)
+            space.grid = space._sampled()
+        return space
+
+    def _sampled(self) -> np.ndarray:
+        xs, ys = (np.arange(0.0, side + self.step_m, self.step_m) for side in self._size_m)
+        return np.array([self.room_m(np.column_stack([xs, np.full_like(xs, y)])) for y in ys])
 
     def from_map(self, point: Point) -> np.ndarray:
         """Return a point of the map frame in this one."""
@@ -106,18 +136,36 @@ class Space:
         return cells[index[..., 1].clip(0, cells.shape[0] - 1),
                      index[..., 0].clip(0, cells.shape[1] - 1)]
 
+    def ridge(self, low_m: float, high_m: float) -> np.ndarray:
+        """Return the points of the grid that are midway between walls, with room in a range."""
+        room = self.grid[1:-1, 1:-1]
+        is_ridge = np.zeros(room.shape, bool)
+        for one, two in ((self.grid[:-2, 1:-1], self.grid[2:, 1:-1]),
+                         (self.grid[1:-1, :-2], self.grid[1:-1, 2:])):
+            is_ridge |= (room >= one) & (room >= two) & (2 * room - one - two > 0.25 * self.step_m)
+        rows, columns = np.nonzero(is_ridge & (room >= low_m) & (room < high_m))
+        widest_first = np.argsort(-room[rows, columns], kind='stable')
+        return (np.column_stack([columns, rows])[widest_first] + 1) * self.step_m
+
     def least_room_m(self, start: np.ndarray, end: np.ndarray) -> float:
         """Return the distance from a lane to the nearest wall."""
         count = int(lengths(end - start) / _STEP_MIN_M) + 2
         return float(self.room_m(np.linspace(start, end, count)).min())
 
-    def are_drivable(self, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+    def are_drivable(self, starts: np.ndarray, ends: np.ndarray,
+                     tolerance_m: float = 0.0) -> np.ndarray:
         """Return for lanes (N, 2) whether the limiter lets a robot drive them to either end."""
         length_m = lengths(ends - starts).clip(min=EPSILON_M)
         along, beyond_m = (ends - starts) / length_m[:, None], self.ahead_m - self.side_m
         reach_m = self._reach_m(starts - beyond_m * along, along, length_m + 2.0 * beyond_m,
-                                self.side_m)
+                                self.side_m - tolerance_m)
         return np.isinf(reach_m)
+
+    def are_narrow(self, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+        """Return for lanes (N, 2) whether they lack the clearance of ordinary lanes."""
+        if self.wide is self:
+            return np.zeros(len(starts), bool)
+        return ~self.wide.are_drivable(starts, ends, _ROUNDING_M)
 
     def free_m(self, start: np.ndarray, end: np.ndarray) -> float:
         """Return the width of the free strip to the left of a lane."""
