@@ -21,6 +21,7 @@ class SafetyDetail(ReasonTable):
     SCAN_SHORT_RANGE = Code(WARNING, 'blind from range_max, {range_m:.2f} m')
     SCAN_BLIND = Code(WARNING, 'blind from {distance_m:.2f} m')
     SCAN_REMEMBERED = Code(WARNING, 'out of view at {distance_m:.2f} m')
+    SCAN_TOO_NARROW = Code(WARNING, '{free_m:.2f} m free, {needed_m:.2f} m needed')
     SCAN_OBSTACLE = Code(INFO, '{distance_m:.2f} m')
     OBJECT_AHEAD = Code(INFO, '{what} ahead ({confidence:.2f})')
     POSE_ERROR = Code(ERROR, 'pose error {error_m:.3f} m > {allowed_m:.3f} m')

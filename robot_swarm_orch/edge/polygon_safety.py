@@ -201,7 +201,7 @@ class PolygonLimiter(Limiter):
         hidden = self._unseen_m(scan, way + turned, way - self._lead_rad,
                                 self._needed_m(speed) + speed * age)
         room = min(ahead, hidden) - body.motion.speed_mps * age
-        return (self._approach_mps(room, config.scan_margin_m), Reason.SCAN,
+        return (self._approach_mps(room, self._margin_m), Reason.SCAN,
                 scan_detail(round(float(min(ahead, hidden)), 2), hidden < ahead), False)
 
     def _bars_turn(self, s: Situation, points: np.ndarray) -> bool:

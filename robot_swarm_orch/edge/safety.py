@@ -76,7 +76,7 @@ class Situation:
     __slots__ = ('active', 'emergency', 'mode', 'fenced', 'inside', 'lease_left_s', 'in_doubt',
                  'working', 'odometry_age_s', 'control_s', 'now_s', 'body', 'base', 'scan',
                  'peers', 'sight', 'wanted', 'rival', 'stays', 'people', 'must_reverse',
-                 'is_passing')
+                 'is_passing', 'steers_freely', 'margin_m')
 
     def __init__(self):
         """Start with the situation in which nothing is known: stand."""
@@ -100,6 +100,8 @@ class Situation:
         self.sight: Optional[Sight] = None
         self.must_reverse = False                # the lane is driven with the camera facing away
         self.is_passing = False                  # it has the nodes to drive round an obstacle
+        self.steers_freely = False               # between walls: it goes where it is heading
+        self.margin_m = inf                      # to the scan, if less than `scan_margin_m`
         self.people: Collection[Tuple[float, float]] = ()  # where some were just seen [m; map]
         self.wanted: Motion = STANDSTILL
 
@@ -226,6 +228,7 @@ class Limiter:
         self.config = config
         self.react_s = config.tick_s + config.actuation_delay_s  # of a process that is on time
         self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
+        self._margin_m = config.scan_margin_m
         self._rays = (None, None, None)
         low_obstacles = LowObstacleRule(config, self._body, self._obstacle_m, self._approach_mps,
                                         self._bars_turn)
@@ -241,6 +244,7 @@ class Limiter:
         To stop at a bend or at the goal is driving as wanted: it is not named as a reason.
         """
         self.obstacle_room_m = inf
+        self._margin_m = min(self.config.scan_margin_m, situation.margin_m)
         reason = _why_stand(situation, self.config)
         if reason is not None:
             return Safety(0.0, reason, True, situation.emergency
@@ -312,7 +316,7 @@ class Limiter:
         is_blind = hidden < ahead
         if is_blind:
             ahead = hidden
-        return (self._approach_mps(ahead - speed * age, config.scan_margin_m), Reason.SCAN,
+        return (self._approach_mps(ahead - speed * age, self._margin_m), Reason.SCAN,
                 scan_detail(round(float(ahead), 2), is_blind), False)
 
     def _range(self, s):
@@ -369,7 +373,7 @@ class Limiter:
         left = left ** 2
         turning = np.sqrt(np.maximum((radius + _TURNS_M) ** 2 - left, 0.0))
         near = np.maximum(np.sqrt(np.maximum(radius ** 2 - left, 0.0)),
-                          turning - self.config.scan_margin_m)
+                          turning - self._margin_m)
         return float((along[hit] - near).min())
 
     def _round_m(self, s, ranges, yaw):
@@ -456,6 +460,8 @@ class Limiter:
 
     def _way(self, s):
         """Return the direction of driving: of the edge, or the heading where there is none."""
+        if s.steers_freely:
+            return s.body.pose.yaw_rad
         if s.base.corner is not None:
             return s.base.spot(s.body.pose.x_m, s.body.pose.y_m).yaw_rad
         ahead = s.base.ahead

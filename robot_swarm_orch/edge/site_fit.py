@@ -9,6 +9,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.control.orientation import why_unable
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.narrow import why_too_inexact
 
 
 def config_on(site: Site, robot: str, config: RobotConfig) -> RobotConfig:
@@ -33,6 +34,8 @@ def why_not_on(site: Site, robot: str, config: RobotConfig, driver: object,
         return (f'{robot} cannot have a polygon footprint, since {type(driver).__name__} does not '
                 'use cmd_vel and its turns cannot be limited: give its type a footprint_radius_m '
                 'instead')
+    if why := why_too_inexact(site, robot, config.footprint_radius_m, config.position_error_m):
+        return f'{robot} cannot use this site: {why}'
     barred = site.barred_to(robot)
     for zone in site.free_zones:
         if not barred.issuperset(zone.doors):

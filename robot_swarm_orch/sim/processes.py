@@ -225,8 +225,8 @@ class SimRobot:
                 and not (self.grants or self.commands or self.stops or self.call or self.site))
 
     def note_free_zone(self, motion: Motion) -> None:
-        """No driver asks during a pass, or in a free zone, where any allowed speed may be used."""
-        if self.agent.where.is_passing:
+        """No driver asks in a pass, a narrow lane, or a free zone, where any speed may be used."""
+        if self.agent.where.is_passing or self.agent.situation.steers_freely:
             self.asked = self.agent.situation.wanted
         elif self.asked is None and self.agent.where.zone() is not None:
             safety = self.agent.safety

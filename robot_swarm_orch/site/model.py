@@ -480,7 +480,7 @@ class Site:
 
     def may_move_up(self, a: int, b: int) -> bool:
         """Return whether a robot may enter the street from a to b while another one leaves b."""
-        return (self.joins(a, b) and len(self.lock_set(a, b)) == 2
+        return (self.joins(a, b) and len(self.lock_set(a, b)) == 2 and (a, b) not in self.narrow
                 and a not in self.guards and b not in self.guards
                 and not any(a in zone.points or b in zone.points for zone in self.free_zones))
 

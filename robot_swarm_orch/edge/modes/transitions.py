@@ -9,6 +9,7 @@ from robot_swarm_orch.edge.modes.docking import DockingMode
 from robot_swarm_orch.edge.modes.free_zone import FreeZoneMode
 from robot_swarm_orch.edge.modes.lane import LaneMode
 from robot_swarm_orch.edge.modes.mode import DrivingMode
+from robot_swarm_orch.edge.modes.narrow import is_narrow_ahead, NarrowMode
 from robot_swarm_orch.edge.modes.passing import PassingMode
 from robot_swarm_orch.edge.modes.passive import PassiveMode
 from robot_swarm_orch.edge.modes.plugin import PluginMode
@@ -33,6 +34,7 @@ TRANSITIONS: Tuple[Transition, ...] = (
     Transition('passing', lambda agent, tick: agent.where.is_passing),
     Transition('docking', lambda agent, tick: agent.docks.is_engaged),
     Transition('free_zone', lambda agent, tick: agent.where.zone() is not None),
+    Transition('narrow', is_narrow_ahead),
     Transition('vehicle', lambda agent, tick: (
         agent.guide is not None and agent.guide.is_self_guided)),
     Transition('plugin', lambda agent, tick: agent.guide is not None),
@@ -48,7 +50,8 @@ class DrivingModes:
         self._modes = {
             'manual': passive, 'unlocalized': passive, 'free_zone': FreeZoneMode(), 'lane': lane,
             'docking': DockingMode(plugin if has_plugin else lane), 'plugin': plugin,
-            'passing': PassingMode(), 'vehicle': VehicleMode(), 'corridor': CorridorMode()}
+            'passing': PassingMode(), 'vehicle': VehicleMode(), 'corridor': CorridorMode(),
+            'narrow': NarrowMode()}
         self.name = 'unlocalized'
         self.active: DrivingMode = passive
 

@@ -22,7 +22,7 @@ from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.corner_curves import drives_round
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.free_zones import FreeZone
-from robot_swarm_orch.types import Mode, Nodes, Odometry
+from robot_swarm_orch.types import Mode, Nodes, Odometry, Pose
 
 _CREEP_MPS = 0.06
 """Slower than this the robot has as good as arrived [m/s]."""
@@ -75,18 +75,20 @@ class RoadmapPosition:
         return None if self.floor is None else self.floor.zone_of(self.track)
 
     def sense(self, track: Track, seen: Odometry, body: Odometry, asked_mps: float,
-              goal: int) -> None:
+              goal: int, steered: Optional[Pose] = None) -> None:
         """
         Note where on its track a robot is that drives by itself.
 
         seen: odometry as it was measured. body: carried forward to now. asked_mps: the speed that
-        the base was told last. goal: a node, -1 for none.
+        the base was told last. goal: a node, -1 for none. steered: the pose by which it reaches
+        nodes, if it steers by its scan.
         """
         x, y, held = seen.pose.x_m, seen.pose.y_m, frozenset(self._book.held)
         speed = max(abs(seen.motion.speed_mps), asked_mps)
         if self.zone() is not None and self._sense_zone(held, seen, speed):
             return
-        track.pass_nodes(x, y, speed < _CREEP_MPS)
+        at = steered or seen.pose
+        track.pass_nodes(at.x_m, at.y_m, speed < _CREEP_MPS)
         self.committed = track.committed(body.pose.x_m, body.pose.y_m,
                                          max(abs(body.motion.speed_mps), asked_mps))
         self.is_inside = self.would_be_inside(track, held, seen, speed)

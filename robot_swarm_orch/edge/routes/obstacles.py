@@ -213,6 +213,7 @@ class Obstacles:
         """Return whether returns in a lane prove that it is impassable, without a try."""
         return (site.guards.keys().isdisjoint(lane)  # they may be of the closed door
                 and site.barred_to(self._robot).isdisjoint(lane)  # or of a narrow lane's walls
+                and lane not in site.narrow
                 and sum(passing_width_m(site, *lane)) < 4.0 * self._config.footprint_radius_m)
 
     def _half_width_m(self, site: Site) -> float:

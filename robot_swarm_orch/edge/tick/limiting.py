@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the safety limiter on the motion that a driving mode wants."""
 
+from math import inf
 from typing import Iterable
 
 from robot_swarm_orch.domain.kinematics import stop_distance_m
@@ -12,11 +13,13 @@ from robot_swarm_orch.types import Mode, Motion, Peer, Pose, Safety
 _AT_WORK = (Phase.DOCKING, Phase.WORKING, Phase.SETTLING)
 
 
-def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = False) -> Safety:
+def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = False,
+          steers_freely: bool = False, margin_m: float = inf) -> Safety:
     """
     Return what the limiter allows, and keep it as `agent.safety`.
 
-    avoids_peers: the driving mode has its own check against other robots.
+    avoids_peers: the driving mode has its own check against other robots. steers_freely: the
+    corridor lies along the robot's heading. margin_m: to the scan, if less than the configured one.
     """
     s, inputs, runner = agent.situation, tick.inputs, agent.runner
     s.control_s, s.now_s = inputs.control_s, inputs.now_s
@@ -31,6 +34,7 @@ def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = Fa
         s.working = s.working or agent.docks.holds_robot
         s.inside = s.inside and not agent.docks.supervisor.is_outside
     s.body, s.base, s.wanted = tick.estimate, tick.base, wanted
+    s.steers_freely, s.margin_m = steers_freely, margin_m
     s.scan, s.sight, s.must_reverse = inputs.scan, inputs.sight, agent.steering.must_reverse
     plan = agent.passing.requested
     s.is_passing = agent.where.is_passing or (

@@ -4,8 +4,8 @@
 Roadmap corners that a robot may take as a curve, and its position on that curve.
 
 `routing/corner_curves.py` has the shape of such a curve, its speeds, and why it is safe;
-`rounded_track.py` leads a robot through. Doorways, lifts and free zones have no curves, nor do
-bends that are sharper than a right angle: there a robot stops and turns on the spot.
+`rounded_track.py` leads a robot through. Doorways, lifts, narrow lanes and free zones have no
+curves, nor do bends that are sharper than a right angle: there a robot stops and turns on the spot.
 """
 
 from bisect import bisect_right
@@ -165,7 +165,7 @@ class Corners:
     def _lay(self, a: int, b: int, c: int) -> Optional[Corner]:
         site = self.roadmap.site
         if not (site.guards.keys().isdisjoint((a, b, c)) and site.is_street(a, b)
-                and site.is_street(b, c)):
+                and site.is_street(b, c)) or b in site.narrow_nodes:
             return None
         before, after = self.roadmap.edge(a, b), self.roadmap.edge(b, c)
         turn = abs(wrap_rad(after.yaw_rad - before.yaw_rad))

@@ -219,7 +219,8 @@ class RoundTrack(Track):
             return run
         edge, after = run.edges[number:number + 2]
         corner = self._corners.at(edge.a, edge.b, after.b)
-        if corner is None:
+        narrow = self.roadmap.site.narrow
+        if corner is None or narrow and any((one.a, one.b) in narrow for one in run.edges[:number]):
             return run
         around = RoundBase(run, corner, number)
         if corner is not before:

@@ -187,6 +187,11 @@ class Why(ReasonTable):
         'remove the obstacle; then take the robot over and drive it back until it sees that '
         'floor, or restart its edge node',
         'remove the obstacle, then drive the robot back two meters by hand')
+    SCAN_TOO_NARROW = Row(
+        WARNING, '{gait}: its lidar shows less room on this narrow lane than the map ({detail})',
+        'does not fit through the passage ahead',
+        'open the door fully, or remove what stands there; if the passage is free, the map or the '
+        "robot's localization is wrong there", 'open the door fully, or clear the passage')
     ODOM_FROZEN = Row(
         ERROR, 'is stopped: its odometry is frozen, or its base does not respond{since}',
         'is stopped: its drive does not respond', 'check that the base is on and its stop button '

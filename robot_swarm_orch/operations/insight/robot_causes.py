@@ -183,6 +183,8 @@ def _scan(subject: Subject) -> Cause:
     detail = subject.detail
     if detail.code is SafetyDetail.SCAN_SHORT_RANGE:
         return subject.cause(Why.SCAN_SHORT_RANGE)
+    if detail.code is SafetyDetail.SCAN_TOO_NARROW:
+        return subject.cause(Why.SCAN_TOO_NARROW)
     if detail.code is SafetyDetail.SCAN_BLIND:
         return subject.cause(Why.SCAN_BLIND)
     if detail.code is SafetyDetail.SCAN_REMEMBERED:

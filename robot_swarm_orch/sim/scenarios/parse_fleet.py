@@ -92,7 +92,7 @@ def _options(top: Section, site: Site) -> FleetOptions:
         raise top.error(f'ordinary_day is {shown(day)}: it must be true, false or a number that '
                         'multiplies the rates')
     per_minute = float(day) if isinstance(day, bool) else top.number('ordinary_day', 0.0)
-    lidar = has_lidars(top) or bool(per_minute) and 'lidar' not in top
+    lidar = has_lidars(top) or bool(per_minute or site.narrow) and 'lidar' not in top
     base = top.section('world', _WORLD_KEYS).applied_to(WorldOptions()).base
     default = replace(RobotConfig(scan_required=lidar),
                       **BASES[base].robot_settings if base in BASES else {})

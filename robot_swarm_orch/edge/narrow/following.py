@@ -1,0 +1,49 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""Follows a lane closely: the robot heads for its line at a steeper angle than on open floor."""
+
+from math import atan2, copysign, sin
+
+from robot_swarm_orch.domain.kinematics import stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.control.motion import edge_to_face, Follower, SLOW_MPS
+from robot_swarm_orch.edge.track.track_geometry import Base
+from robot_swarm_orch.types import Motion, Odometry
+
+OVERRUN_M = 0.04
+"""A base whose computer dies comes to rest at most this far beyond the line that it heads for."""
+
+_AIM_M, _AIM_S = 0.25, 0.6  # how far ahead on the line the robot aims
+_STEER_MAX_RAD = 0.7
+_TURN_FIRST_RAD = 0.3       # with a larger error it stops and turns
+_GAIN_PER_S = 3.0
+
+
+class CloseFollower(Follower):
+    """Steers by pure pursuit. It stops and turns at nodes as the ordinary follower does."""
+
+    def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
+        """Return the velocity to command now, for the state in which it will act."""
+        config, state = self.config, self.reckoner.after_delay(body)
+        edge, ends = edge_to_face(state, base)
+        if edge is None or ends or not base.edges:
+            return super().drive(body, base, speed_limit_mps)
+        pose, speed_mps = state.pose, max(0.0, state.motion.speed_mps)
+        left_m = edge.left_m(pose.x_m, pose.y_m)
+        # With an aim within the limiter's margin, the opposite wall could stop the robot.
+        aim_m = max(_AIM_M, config.scan_margin_m) + _AIM_S * speed_mps
+        steer_rad = min(atan2(abs(left_m), aim_m), _STEER_MAX_RAD, base.steer_max_rad)
+        off_rad = wrap_rad(pose.yaw_rad - edge.yaw_rad)
+        error_rad = wrap_rad(-copysign(steer_rad, left_m) - off_rad)
+        turn_radps = self._turn(error_rad, state.motion.yaw_rate_radps)
+        if abs(error_rad) > _TURN_FIRST_RAD:
+            return self._command(self._speed_to(0.0), turn_radps if speed_mps < SLOW_MPS else 0.0)
+
+        across_m = OVERRUN_M + (abs(left_m) if left_m * off_rad < 0.0 else 0.0)
+        limit_mps = min(
+            speed_limit_mps * min(1.0, 2.0 - 2.0 * abs(error_rad) / _TURN_FIRST_RAD),
+            stoppable_speed_mps(across_m / max(abs(sin(off_rad)), 1e-3), config.react_s,
+                                config.brake_mps2))
+        if speed_mps >= SLOW_MPS:
+            turn_radps = copysign(min(abs(turn_radps), _GAIN_PER_S * abs(error_rad)), turn_radps)
+        return self._command(self._next_speed(
+            speed_mps, limit_mps, base.to_stop_m(pose.x_m, pose.y_m), base.slack_m), turn_radps)
