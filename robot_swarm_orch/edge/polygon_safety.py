@@ -4,8 +4,9 @@
 The safety limiter on a site with polygon footprints: rules of `safety.py` in another form.
 
 -   *Yaw envelope*: lock sets assume that a polygon robot has the yaw of its lane, except at a node
-    where it may turn. Outside that envelope it stops. It drives only onto lanes whose envelope it
-    is in, and turns no faster than it could stop inside the envelope if this process died.
+    where it may turn. Outside that envelope it stops, and turns back only if a jump of its pose
+    explains that. It drives only onto lanes whose envelope it is in, and turns no faster than it
+    could stop inside the envelope if this process died.
 -   *Scan*: the corridor is the polygon, as it is oriented now, moved along the lane; turning stops
     before the polygon would meet a point. A turn sweeps new space on all sides, so a robot with a
     blind sector near its body only steers within the envelope.
@@ -23,6 +24,7 @@ from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_
 from robot_swarm_orch.edge.ranging.coverage import GRID_M, may_have_gaps, unseen, unseen_ahead
 from robot_swarm_orch.edge.reservation.roadmap_position import RoadmapPosition
 from robot_swarm_orch.edge.safety import Limiter, scan_detail, Situation, SURVEY_M
+from robot_swarm_orch.edge.track.goal_regions import yaw_jump_rad
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.vehicles.footprints import Polygon
 from robot_swarm_orch.site.vehicles.outlines import Outline
@@ -106,7 +108,8 @@ class PolygonLimiter(Limiter):
             return safety
         config, yaw = self.config, body.pose.yaw_rad + self._lead_rad
         if self._node_m == inf and not self._is_in_envelope(situation, yaw):
-            return Safety(0.0, Reason.POSE, True, 'the heading is outside the yaw envelope here')
+            return Safety(0.0, Reason.POSE, not self._allow_turning_back(yaw, body),
+                          'the heading is outside the yaw envelope here')
         aligned_mps = self._aligned_mps(situation, body, yaw)
         speed, self.is_held_for_yaw = min(safety.speed_limit_mps, aligned_mps), aligned_mps == 0.0
         fastest = max(abs(body.motion.speed_mps), min(speed, abs(situation.wanted.speed_mps)))
@@ -133,6 +136,20 @@ class PolygonLimiter(Limiter):
         return self._fits(self._envelope, yaw, MEASURED_SHARE) and (
             self._driving is None or ahead is None
             or abs(wrap_rad(self._driving.yaw_rad(ahead.a, ahead.b, yaw) - yaw)) < 0.25 * pi)
+
+    def _allow_turning_back(self, yaw: float, body: Odometry) -> bool:
+        """Allow only the turn into an envelope that a jump of the pose has left; False if none."""
+        config = self.config
+        off = min((wrap_rad(one - yaw) for one in self._envelope), key=abs, default=inf)
+        jump_rad = min(yaw_jump_rad(body), MEASURED_SHARE * self._error_rad)
+        if not 0.0 < abs(off) - MEASURED_SHARE * self._error_rad <= jump_rad:
+            return False
+        side = int(off < 0.0)
+        self._rates[1 - side] = 0.0
+        self._rates[side] = min(self._rates[side], stoppable_speed_mps(
+            abs(off) + self.steer_max_rad, config.react_s, config.yaw_acceleration_radps2))
+        self.is_held_for_yaw = True
+        return self._driving is None
 
     def _fits(self, yaws: Sequence[float], yaw: float, share: float) -> bool:
         return any(abs(wrap_rad(yaw - one)) <= share * self._error_rad for one in yaws)

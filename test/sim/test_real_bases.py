@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Bases with delay, dead band, slip and a localizer that jumps, alone and on a tour."""
 
+from base_maneuvers import errand, MANEUVERS
 from base_tours import SITE, tour
 import numpy as np
 import pytest
@@ -9,9 +10,12 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
+from robot_swarm_orch.sim.verification.random_operator.setups import draw_setup
+from robot_swarm_orch.sim.verification.random_operator.surroundings import (
+    BASE_OF, LIDARS, surroundings_of, with_surroundings)
 from robot_swarm_orch.sim.world import World, WorldOptions
 from robot_swarm_orch.site import load_site
-from robot_swarm_orch.types import Motion
+from robot_swarm_orch.types import LoadAction, LoadRequest, LoadStatus, Motion, STANDSTILL
 
 IDEAL_TURNS = 1.2, 1.7  # of each robot on the tour, with an ideal base
 
@@ -48,6 +52,29 @@ def test_the_pose_jumps_but_stays_within_the_stated_error(base):
     assert np.abs(np.diff(errors)).max() > PROFILES[base].jump_m
 
 
+@pytest.mark.parametrize('base', PROFILES)
+def test_an_estimated_yaw_is_wrapped(base):
+    assert all(abs(world.odometry(0).pose.yaw_rad) <= np.pi for seed in range(1, 9) for world in [
+        World(load_site(SITE), [('r001', load_site(SITE).places['east'].node)], RobotConfig(),
+              seed, WorldOptions(base=base))])
+
+
+def test_docking_drives_the_wheels_late_and_ends_at_rest_on_the_dock():
+    site = load_site(SITE)
+    world = World(site, [('r001', site.places['east'].node)], RobotConfig(), 1,
+                  WorldOptions(base='harsh'))
+    speeds = []
+    for step in range(200):
+        world.command(0, STANDSTILL)
+        if step == 10:
+            world.request_load(0, LoadRequest('a', LoadAction.DOCK, '', 'east'))
+        world.step(0.05)
+        speeds.append(world.odometry(0).motion.speed_mps)
+    assert world.load(0).status == LoadStatus.DONE
+    assert not any(speeds[:13]) and min(speeds) == pytest.approx(-0.15) and speeds[-1] == 0.0
+    assert world.x[0] == pytest.approx(12.6, abs=0.02)
+
+
 @pytest.mark.parametrize('base, error', [('harsh', 'pose_error_m of at least 0.4'),
                                          ('rough', 'ideal, typical')])
 def test_a_base_that_cannot_run_is_explained(base, error):
@@ -64,3 +91,54 @@ def test_harsh_bases_pass_and_dock_without_needless_turns(seed):
     assert [order.state for order in done.result.orders] == ['DONE', 'DONE']
     assert not (done.result.violations or done.touches)
     assert (done.turns - IDEAL_TURNS).max() <= 1.5
+
+
+# The seeds that failed: the robot crept below its dead band, or stopped for good because a jump
+# had put its yaw outside the envelope, or the docking device left it outside its heading.
+FAILED = [('box', 1), ('gentle', 4), ('polygon', 1), ('polygon_heading', 3),
+          ('polygon_docking', 4), ('heading_and_docking', 3)]
+
+
+def assert_ends_well(done):
+    assert done.result.orders[0].state == 'DONE' and not done.result.violations
+    assert done.ignored_s < 2.0 and done.turns < 2.0 and done.dockings in (0, 3)
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('maneuver, seed', FAILED)
+def test_a_harsh_base_neither_creeps_nor_hunts(maneuver, seed):
+    assert_ends_well(errand('harsh', maneuver, seed))
+
+
+@pytest.mark.tier('rotation')
+@pytest.mark.parametrize('base', PROFILES)
+@pytest.mark.parametrize('maneuver', sorted(set(MANEUVERS) - {'exact_heading'}))
+def test_every_maneuver_ends(maneuver, base):
+    assert_ends_well(errand(base, maneuver, 2))
+
+
+@pytest.mark.tier('commit')
+def test_a_heading_of_one_degree_is_reached_as_far_as_the_localizer_can_tell():
+    done = errand('harsh', 'exact_heading', 2)
+    assert done.result.orders[0].state == 'DONE' and done.ignored_s < 2.0
+
+
+@pytest.mark.tier('commit')
+def test_a_harsh_base_that_misses_its_dock_stops_inside_the_reserved_space():
+    beyond_m = []
+
+    def miss(fleet):
+        fleet.world.docking_faults['shelf'] = 'overshoot'
+        beyond_m.append(fleet.world.y[0] - 3.6)
+    done = errand('harsh', 'docking', 1, miss, duration_s=40)
+    assert done.dockings >= 3 and not done.result.violations  # it backs out, and tries again
+    assert 0.0 < max(beyond_m) <= SITE['pose_error_m']
+
+
+def test_the_random_operator_meets_real_bases_and_dense_lidars(tmp_path):
+    assert set(BASE_OF) <= {name for seed in range(100) for name in surroundings_of(seed)}
+    scenario = with_surroundings(draw_setup(3), ('harsh_base', LIDARS), tmp_path)
+    assert load_scenario(scenario).script.options.world.base == 'harsh'
+    lidars = [robot.get('lidars') for seed in range(12) for robot in with_surroundings(
+        draw_setup(seed), (LIDARS,), tmp_path)['robots'].values()]
+    assert ['os1_32 center'] in lidars and ['mid360 center'] in lidars

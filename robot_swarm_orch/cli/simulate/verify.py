@@ -43,9 +43,9 @@ seed 15 on, another feature is lidars with real drivers' quirks and faults.
 
 With --operator, a random operator submits orders of every kind, sends every
 command and query and changes the site, sensibly or not, while robots and the
-leader fail. Some seeds have relays, lidar profiles, walls, people and boxes to
-pass, tracked forklifts, or storage. A seed fails on an exception, a stall, a
-stock error or another violated invariant.
+leader fail. Some seeds have relays, real bases, lidar profiles, walls, people
+and boxes to pass, tracked forklifts, or storage. A seed fails on an exception,
+a stall, a stock error or another violated invariant.
 
 Runs are deterministic. In every mode, a failing seed is shrunk to a short
 scenario for `swarm simulate`, and the exit status is 1. A known failure is

@@ -17,14 +17,18 @@ elsewhere, is not bound by the jerk: safety never waits for comfort.
 
 No two wheels are alike, and a floor may be greasy on one side. How far the base veers off by
 itself for each metre is learnt from the headings that the odometry gives, and steered against.
+Its dead band is learnt too (`dead_band.py`), and the last bit of a way or turn is driven above it.
 """
 
 from collections import deque
-from math import ceil, cos, sin, sqrt
+from math import ceil, copysign, cos, sin, sqrt
 from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.kinematics import stop_distance_m, stoppable_speed_mps, wrap_rad
+from robot_swarm_orch.edge.control.dead_band import DeadBand
+from robot_swarm_orch.edge.track.goal_regions import (
+    arrival_region_m, turn_region_rad, yaw_jump_rad)
 from robot_swarm_orch.edge.track.roadmap import Edge, Spot
 from robot_swarm_orch.edge.track.track_geometry import Base, BEND_RAD, Progress
 from robot_swarm_orch.routing.corner_curves import DRIVEN_SHARE, PLANNED_SHARE
@@ -43,6 +47,8 @@ _SLACK_KEPT_M = 0.005
 # by so much that a robot which has to stand would turn back [rad].
 _STEER_RAD_PER_M = 2.4
 _STEER_MAX_RAD = 1.8 * BEND_RAD
+# A polygon leaves room in its yaw envelope for jumps of its pose, but steers with this share.
+_STEER_KEPT_SHARE = 0.4
 # A base whose computer dies at full speed may leave the line by this much before it stands [m].
 _DRIFT_M = 0.04
 # Below this speed and this near to the stopping point, the turn at a bend begins [m/s, m].
@@ -119,6 +125,7 @@ class Reckoner:
         self.commanded = STANDSTILL         # the last one sent
         self.acceleration_mps2 = 0.0        # by which its speed differs from the one before
         self.veer_radpm = 0.0               # how far the base turns left by itself [rad/m]
+        self.dead_band = DeadBand()
         self._sent = deque(maxlen=64)       # (acts from [s], motion), oldest first
         self._decided = (0.0, STANDSTILL)   # the newest of them, had it been sent on time
         self._is_withheld = False           # whether standstill was published in its place
@@ -162,6 +169,9 @@ class Reckoner:
     def at(self, odometry: Odometry, when_s: float) -> Odometry:
         """Return the state at a control time; odometry comes in the order it was taken."""
         sent = self._sent
+        if self._seen is None or odometry.taken_s != self._seen.taken_s:
+            self.dead_band.observe(STANDSTILL if self._is_withheld else self.commanded,
+                                   odometry.motion, self.config)
         self._learn(odometry)
         if self._is_withheld or (when_s + self.config.actuation_delay_s - self._decided[0]
                                  > self.config.watchdog_s):
@@ -262,7 +272,7 @@ class Follower:
 
     def progress(self, body: Odometry, base: Base) -> Progress:
         """Return how far the robot is along the base."""
-        return base.progress(body, self.config.arrive_m)
+        return base.progress(body, arrival_region_m(self.config, body))
 
     def drive(self, body: Odometry, base: Base, speed_limit_mps: float) -> Motion:
         """Return the velocity to command now, for the state in which it will act."""
@@ -282,14 +292,14 @@ class Follower:
         if ends:
             speed = (self._next_speed(motion.speed_mps, SLOW_MPS, room, base.slack_m)
                      if self.reckoner.commanded.speed_mps > 0.0 else 0.0)
-            return self._command(speed, self._turn(error, motion.yaw_rate_radps))
+            return self._command(speed, self._turn_on_spot(error, motion.yaw_rate_radps))
         if abs(error) > BEND_RAD * 2.0:
             # The limiter measures room along the edge. Across it there is only the slack.
             slow, across_mps = motion.speed_mps < SLOW_MPS, stoppable_speed_mps(
                 base.slack_m - abs(spot.left_m), self.config.react_s, self.config.brake_mps2)
             return self._command(
                 min(self._speed_to(0.0), across_mps) if motion.speed_mps < _ASTRAY_MPS else 0.0,
-                self._turn(error, motion.yaw_rate_radps) if slow else 0.0)
+                self._turn_on_spot(error, motion.yaw_rate_radps) if slow else 0.0)
         limit = min(speed_limit_mps, self.config.speed_mps, self._speed_for_bend(base, pose))
         rate = 0.0
         if base.corner is not None:
@@ -302,8 +312,18 @@ class Follower:
     def _turn_to(self, body: Odometry, yaw_rad: float) -> Motion:
         """Return the velocity that turns a standing robot on the spot to a yaw."""
         state = self.reckoner.after_delay(body)
-        return self._command(0.0, self._turn(wrap_rad(yaw_rad - state.pose.yaw_rad),
-                                             state.motion.yaw_rate_radps))
+        return self._command(0.0, self._turn_on_spot(wrap_rad(yaw_rad - state.pose.yaw_rad),
+                                                     state.motion.yaw_rate_radps))
+
+    def _turn_on_spot(self, error: float, rate: float) -> float:
+        """Return the yaw rate as `_turn` does, but above the dead band, or 0 near the end."""
+        wanted, slowest = self._turn(error, rate), self.reckoner.dead_band.turning.slowest
+        if abs(wanted) >= slowest:
+            return wanted
+        braking_rad = stop_distance_m(abs(rate), 0.0, self.config.yaw_acceleration_radps2)
+        if abs(error) <= braking_rad + turn_region_rad(self.config, slowest):
+            return 0.0
+        return copysign(slowest, error)
 
     def _command(self, speed, rate):
         """Return a velocity whose yaw rate the base can reach within the period."""
@@ -331,11 +351,13 @@ class Follower:
         config, pose = self.config, state.pose
         speed = state.motion.speed_mps
         back = -_STEER_RAD_PER_M / (1.0 + max(0.0, speed)) * spot.left_m
-        most_rad = min(_STEER_MAX_RAD, base.steer_max_rad)
+        most_rad = min(_STEER_MAX_RAD, max(_STEER_KEPT_SHARE * base.steer_max_rad,
+                                           base.steer_max_rad - yaw_jump_rad(state)))
         aim = spot.yaw_rad + max(-most_rad, min(most_rad, back))
         off_line = abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
         limit = min(limit, self._speed_for_heading(off_line))
-        target = self._next_speed(speed, limit, room, base.slack_m)
+        target = max(self._next_speed(speed, limit, room, base.slack_m),
+                     min(limit, self.reckoner.dead_band.driving.slowest))
         most = _DRIFT_M / (config.react_s * max(
             0.05, stop_distance_m(max(speed, target), config.react_s, config.brake_mps2)))
         rate = self._turn(wrap_rad(aim - pose.yaw_rad), state.motion.yaw_rate_radps - turning)

@@ -105,4 +105,6 @@ def follow(agent: AgentState, tick: Tick, follower: Follower, track: Track, esti
            base: Base) -> Motion:
     """Return the limited velocity that follows a base."""
     wanted = agent.steering.follow(follower, estimate, base, track, tick.inputs.scan)
-    return clamp(wanted, limit(agent, tick, wanted))
+    safety = limit(agent, tick, wanted)
+    motion = clamp(wanted, safety)
+    return agent.reckoner.dead_band.end_approach(motion, safety) if wanted.speed_mps else motion

@@ -8,7 +8,7 @@ import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.edge.modes.lane import LaneMode, position
 from robot_swarm_orch.edge.passing.path_following import (
-    base_ahead, noise_region_m, PathFollower, point_of, stopping_room_m)
+    base_ahead, PathFollower, point_of, stopping_room_m)
 from robot_swarm_orch.edge.passing.planning import Plan
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
 from robot_swarm_orch.edge.safety import clamp, scan_detail
@@ -16,6 +16,7 @@ from robot_swarm_orch.edge.tick.limiting import limit
 from robot_swarm_orch.edge.tick.passing import (
     is_inside, is_lined_up, passing_mps, start_if_granted, usable_nodes)
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
+from robot_swarm_orch.edge.track.goal_regions import noise_region_m
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.types import Motion, Odometry, Reason, STANDSTILL
 

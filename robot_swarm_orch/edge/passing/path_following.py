@@ -13,6 +13,7 @@ from robot_swarm_orch.edge.control.motion import Follower, SLOW_MPS
 from robot_swarm_orch.edge.passing.path_search import GAP_M, SPACING_M
 from robot_swarm_orch.edge.passing.planning import Plan
 from robot_swarm_orch.edge.passing.wide_lane import WideLane
+from robot_swarm_orch.edge.track.goal_regions import noise_region_m
 from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.types import Motion, Odometry, Pose
@@ -38,11 +39,6 @@ def point_of(pose: Pose) -> complex:
 def progress_on(plan: Plan, pose: Pose) -> int:
     """Return the index of the nearest point of a plan's path."""
     return int(np.abs(plan.path - point_of(pose)).argmin())
-
-
-def noise_region_m(config: RobotConfig, body: Odometry) -> float:
-    """Return within what distance a robot cannot know that it is off a point, and may stay."""
-    return min(1.5 * body.pose_error_m, 0.9 * (config.position_error_m - body.pose_error_m))
 
 
 class PathFollower(Follower):

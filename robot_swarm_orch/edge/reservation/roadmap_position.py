@@ -15,6 +15,7 @@ from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.control.driver_limits import DriverLimits
 from robot_swarm_orch.edge.reservation.authority import AuthorityBook
 from robot_swarm_orch.edge.reservation.moving_block import MovingBlock
+from robot_swarm_orch.edge.track.goal_regions import arrival_region_m
 from robot_swarm_orch.edge.track.nearest_node import lanes_beside, locate, node_below
 from robot_swarm_orch.edge.track.roadmap import roadmap_of
 from robot_swarm_orch.edge.track.rounded_track import locate_round, RoundTrack
@@ -88,7 +89,8 @@ class RoadmapPosition:
         if self.zone() is not None and self._sense_zone(held, seen, speed):
             return
         at = steered or seen.pose
-        track.pass_nodes(at.x_m, at.y_m, speed < _CREEP_MPS)
+        region_m = 0.0 if steered else arrival_region_m(self._config, seen)  # walls are exact
+        track.pass_nodes(at.x_m, at.y_m, speed < _CREEP_MPS, region_m)
         self.committed = track.committed(body.pose.x_m, body.pose.y_m,
                                          max(abs(body.motion.speed_mps), asked_mps))
         self.is_inside = self.would_be_inside(track, held, seen, speed)

@@ -132,11 +132,11 @@ class RoundTrack(Track):
         """Return whether the robot follows a curve, which a new track would not know of."""
         return self._found(pose.x_m, pose.y_m) is not None
 
-    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
+    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool, region_m: float = 0.0) -> bool:
         """Move `nodes[0]` on; past a corner where its curve ends, for who stands in the middle."""
         found = self._found(x_m, y_m)
         if found is None:
-            return Track.pass_nodes(self, x_m, y_m, at_rest)
+            return Track.pass_nodes(self, x_m, y_m, at_rest, region_m)
         corner, spot = found
         self._stands_s = self._stands_s + self.config.tick_s if at_rest else 0.0
         if self._stands_s < _STANDS_S and spot.way_m < corner.end_m:
@@ -147,7 +147,7 @@ class RoundTrack(Track):
         if spot.way_m < corner.middle_m:
             return False
         self.nodes = self.nodes[1:]
-        super().pass_nodes(x_m, y_m, at_rest)
+        super().pass_nodes(x_m, y_m, at_rest, region_m)
         return True
 
     def left_behind_m(self, x_m: float, y_m: float, tolerance_m: float) -> float:

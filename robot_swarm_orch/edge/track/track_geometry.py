@@ -182,12 +182,16 @@ class Track:
             self._first = nodes, self.roadmap.edge(nodes[0], nodes[1]) if drives else None
         return self._first[1]
 
-    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool) -> bool:
-        """Move `nodes[0]` on to the last node passed, or arrived at; return whether it changed."""
+    def pass_nodes(self, x_m: float, y_m: float, at_rest: bool, region_m: float = 0.0) -> bool:
+        """
+        Move `nodes[0]` on to the last node passed, or arrived at; return whether it changed.
+
+        region_m: how far short of a node a robot at rest has arrived, if more than `arrive_m`.
+        """
         changed = False
         while len(self.nodes) > 1:
             edge = self.first
-            short = self.config.arrive_m if at_rest else 0.0
+            short = max(self.config.arrive_m, region_m) if at_rest else 0.0
             if (self._rides_on(x_m, y_m) if edge is None
                     else edge.along_m(x_m, y_m) < edge.length_m - short):
                 break

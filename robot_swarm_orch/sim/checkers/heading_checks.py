@@ -63,7 +63,8 @@ class HeadingChecker(Checker):
             if route and not (node in route and other in route):
                 continue  # it only crosses this lane
             ex, ey = site.xy[other] - site.xy[node]
-            if dx * ex + dy * ey > 0.0 and abs(dx * ey - dy * ex) < _AT_NODE_M * hypot(ex, ey):
+            # A robot that is further beside a lane than along it is on another lane of the node.
+            if abs(dx * ey - dy * ex) < min(dx * ex + dy * ey, _AT_NODE_M * hypot(ex, ey)):
                 leaves = speed * (cos(yaw) * ex + sin(yaw) * ey) > 0.0
                 lane = (node, other) if leaves else (other, node)
                 names = ' -> '.join(site.node_names[end] for end in lane)

@@ -9,10 +9,11 @@ from typing import Callable, Dict, Optional
 import numpy as np
 from robot_swarm_orch.sim.engine.base import FleetBase
 from robot_swarm_orch.sim.engine.options import STEPS_PER_TICK
+from robot_swarm_orch.sim.hardware.base_profiles import IDEAL
 from robot_swarm_orch.sim.hardware.lidars import Lidar
 from robot_swarm_orch.sim.processes import SimRobot
 from robot_swarm_orch.sim.range_input import SimulatedRangeInput
-from robot_swarm_orch.types import Odometry, Scan, Sight
+from robot_swarm_orch.types import Odometry, Reason, Scan, Sight
 
 Camera = Callable[[str, Optional[Odometry], float], Optional[Sight]]
 """Takes a robot, its pose and the time [s]."""
@@ -66,6 +67,8 @@ class Sensors:
         is_stale = fleet.now_s < robot.odometry_until_s and robot.program.odometry is not None
         if is_rejected or is_stale:
             return None
+        if fleet.world.options.base != IDEAL:
+            fleet.world.bodies.note_lost(robot.index, robot.agent.safety.reason == Reason.POSE)
         odometry = fleet.world.odometry(robot.index)
         if robot.stamp_offset_s:
             odometry = replace(odometry, taken_s=odometry.taken_s + robot.stamp_offset_s)

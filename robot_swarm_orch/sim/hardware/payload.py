@@ -40,6 +40,8 @@ class PayloadDevice:
         if request.action == LoadAction.CANCEL:
             if self._status == LoadStatus.RUNNING:
                 self._status, self._reason = LoadStatus.CANCELLED, 'cancelled'
+                if self._drive is not None:
+                    self._drive.release()
             return
         if request.action_id in self._seen or self._status == LoadStatus.RUNNING:
             return

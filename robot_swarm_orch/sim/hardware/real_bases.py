@@ -3,21 +3,22 @@
 """Kinematic bases with the flaws of a `BaseProfile`: delay, dead band, slip and jumping poses."""
 
 from collections import deque
-from math import exp, pi, sqrt
-from typing import Any, Deque, Mapping, Tuple
+from math import exp, inf, pi, sqrt
+from typing import Any, Deque, Dict, List, Mapping, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.sim.hardware.base_profiles import PROFILES
 from robot_swarm_orch.sim.hardware.bodies import KinematicBodies, wrapped
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Pose
+from robot_swarm_orch.types import Motion, Pose
 
 _TRACK_M = 0.4
 _SLIP_CHANGES_S = 0.5
 # AMCL's defaults: no new estimate before the robot has moved so far.
 _UPDATE_M, _UPDATE_RAD = 0.25, 0.2
 _UPDATE_PERIOD_S = (0.5, 1.0)
+_ASKS_AFTER_S = 3.0  # a robot that is stopped for its pose asks for an estimate at rest
 _FIRST_ERROR_SHARE = 0.3  # a person has set the first pose with care
 
 
@@ -42,9 +43,12 @@ class RealBases:
         self._steady_slip = self._rng.uniform(-self.profile.slip, 0.0, (2, count))
         self._varying_slip: np.ndarray = np.zeros((2, count))
         self._due_s = np.zeros(count)  # of the last command
-        self.estimates = self._poses + _FIRST_ERROR_SHARE * self._errors()
+        self._overrides: Dict[int, Motion] = {}  # in force, by robot
+        self._coming: List[Tuple[float, int, Optional[Motion]]] = []  # overrides, and when due
+        self.estimates = self._estimated(_FIRST_ERROR_SHARE)
         self._since_update = np.zeros((2, count))  # way and turn
         self._time_s, self._update_s = 0.0, np.zeros(count)
+        self._asks_s = np.full(count, inf)
         self._past: Deque[Tuple[float, np.ndarray]] = deque([(0.0, self._poses)], maxlen=64)
 
     def __getattr__(self, name: str) -> Any:
@@ -61,9 +65,28 @@ class RealBases:
                                  sent_s + self._rng.uniform(*self.profile.delay_s))
         return float(self._due_s[robot])
 
+    def override(self, robot: int, motion: Optional[Motion]) -> None:
+        """Let a device on board command a base instead of cmd_vel, as late; None ends that."""
+        self._coming.append((self.due_s(robot, self._time_s), robot, motion))
+
+    def _overridden(self, now_s: float, target_v: np.ndarray,
+                    target_w: np.ndarray) -> Tuple[np.ndarray, np.ndarray]:
+        """Return the velocities that the bases obey."""
+        for due_s, robot, motion in self._coming:
+            if due_s <= now_s and motion is None:
+                self._overrides.pop(robot, None)
+            elif due_s <= now_s and motion is not None:
+                self._overrides[robot] = motion
+        self._coming = [one for one in self._coming if one[0] > now_s]
+        target_v, target_w = target_v.copy(), target_w.copy()
+        for robot, motion in self._overrides.items():
+            target_v[robot], target_w[robot] = motion.speed_mps, motion.yaw_rate_radps
+        return target_v, target_w
+
     def advance(self, dt: float, target_v: np.ndarray, target_w: np.ndarray) -> np.ndarray:
         """Obey velocities for a short step; return the true ways."""
         profile, wheels = self.profile, self._wheels
+        target_v, target_w = self._overridden(self._time_s + dt, target_v, target_w)
         stands = np.abs(target_v) < profile.dead_mps  # rolling wheels can steer finely
         before = wheels.v, wheels.w
         wheels.advance(dt, target_v * ~stands,
@@ -89,19 +112,27 @@ class RealBases:
         self._since_update += (ways_m, turns_rad)
         way_m, turn_rad = np.abs(self._since_update)
         has_moved = (way_m > _UPDATE_M) | (turn_rad > _UPDATE_RAD)
-        is_due = has_moved & (self._update_s <= self._time_s)
+        is_due = (has_moved | (self._asks_s <= self._time_s)) & (self._update_s <= self._time_s)
         if is_due.any():
-            self.estimates[:, is_due] = (self._poses + self._errors())[:, is_due]
+            self.estimates[:, is_due] = self._estimated(1.0)[:, is_due]
             self._since_update[:, is_due] = 0.0
             self._update_s[is_due] = self._time_s + self._rng.uniform(*_UPDATE_PERIOD_S,
                                                                       is_due.sum())
 
-    def _errors(self) -> np.ndarray:
+    def note_lost(self, robot: int, is_lost: bool) -> None:
+        """Note whether a robot is stopped for its pose; the edge node then asks the localizer."""
+        self._asks_s[robot] = (min(self._asks_s[robot], self._time_s + _ASKS_AFTER_S) if is_lost
+                               else inf)
+
+    def _estimated(self, error_share: float) -> np.ndarray:
+        """Return the true poses with new errors."""
         share, direction, yaw = self._rng.random((3, len(self.x)))
         size_m = self.profile.jump_m * np.sqrt(share)
-        return np.array([size_m * np.cos(2.0 * pi * direction),
-                         size_m * np.sin(2.0 * pi * direction),
-                         self.profile.jump_rad * (2.0 * yaw - 1.0)])
+        poses: np.ndarray = self._poses + error_share * np.array([
+            size_m * np.cos(2.0 * pi * direction), size_m * np.sin(2.0 * pi * direction),
+            self.profile.jump_rad * (2.0 * yaw - 1.0)])
+        poses[2] = wrapped(poses[2])
+        return poses
 
     def poses_before(self, age_s: float) -> np.ndarray:
         """Return the true poses (3, robots) of a moment ago."""
@@ -112,5 +143,6 @@ class RealBases:
         step = np.array([pose.x_m, pose.y_m, pose.yaw_rad]) - self._poses[:, robot]
         for poses in (self.estimates, *(poses for _, poses in self._past)):
             poses[:, robot] += step
+            poses[2] = wrapped(poses[2])
         self.x[robot], self.y[robot], self.yaw[robot] = pose.x_m, pose.y_m, pose.yaw_rad
         self.v[robot] = self.w[robot] = self._wheels.v[robot] = self._wheels.w[robot] = 0.0

@@ -22,7 +22,7 @@ FEATURES = tuple(_TESTS)
 ELSEWHERE = {
     '--sites': 'other roadmaps, doors, lifts, low batteries',
     '--combinations': 'polygons, free zones, docking, authentication',
-    '--operator': 'relays, lidar profiles, walls, passing, tracked vehicles, storage'}
+    '--operator': 'relays, real bases, lidar profiles, walls, passing, tracked vehicles, storage'}
 """What they never have, by the mode that does."""
 
 

@@ -1,0 +1,60 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Learns the slowest commands that a base obeys.
+
+Friction, or a threshold in the driver, makes a real base ignore slow commands. Few data sheets
+state that, so it is no parameter: whenever a slow command leaves the base at rest, the follower's
+minimum is raised a little. The safety limiter comes afterwards, and may still slow it down.
+"""
+
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.types import Motion, Reason, Safety
+
+_OBEYED_SHARE = 0.25  # of a command; a base that is slower has ignored it
+_NOTHING = 1e-4  # [m/s or rad/s]
+_WAIT_S = 0.3  # for a base to start, besides the actuation delay
+# These limits shrink as the robot nears something, so it would creep without ever getting there.
+_APPROACHES = frozenset((Reason.SCAN, Reason.PEER, Reason.DETECTION, Reason.AUTHORITY))
+
+
+class _Axis:
+    """Driving, or turning on the spot; `slowest` is 0 until the base has ignored a command."""
+
+    def __init__(self, step: float, most: float):
+        """most: a base that ignores a faster command is blocked or switched off."""
+        self.slowest, self._step, self._most = 0.0, step, most
+        self._ignored_s = 0.0
+
+    def observe(self, commanded: float, measured: float, dt: float, wait_s: float) -> None:
+        commanded = abs(commanded)
+        if abs(measured) > _OBEYED_SHARE * max(commanded, self.slowest) or commanded > self._most:
+            self._ignored_s = 0.0
+        elif commanded > _NOTHING:
+            self._ignored_s += dt
+        if self._ignored_s > wait_s:
+            self._ignored_s = 0.0
+            self.slowest = min(self._most, max(self.slowest, commanded) + self._step)
+
+
+class DeadBand:
+    """The dead band of one base, for driving [m/s] and for turning on the spot [rad/s]."""
+
+    def __init__(self) -> None:
+        """Assume that the base obeys every command."""
+        self.driving, self.turning = _Axis(0.01, 0.1), _Axis(0.03, 0.3)
+
+    def observe(self, commanded: Motion, measured: Motion, config: RobotConfig) -> None:
+        """Compare the last command with the odometry; call this once in each tick."""
+        wait_s = config.actuation_delay_s + _WAIT_S
+        self.driving.observe(commanded.speed_mps, measured.speed_mps, config.tick_s, wait_s)
+        if not commanded.speed_mps:
+            self.turning.observe(commanded.yaw_rate_radps, measured.yaw_rate_radps, config.tick_s,
+                                 wait_s)
+
+    def end_approach(self, motion: Motion, safety: Safety) -> Motion:
+        """Return a limited motion along a lane, without what the base would ignore of it."""
+        if safety.reason not in _APPROACHES or safety.speed_limit_mps > self.driving.slowest:
+            return motion
+        rate = motion.yaw_rate_radps
+        return Motion(0.0, rate if abs(rate) >= self.turning.slowest else 0.0)
