@@ -5,17 +5,19 @@ The safety limiter's rule for obstacles that drop out of view as the robot comes
 
 Point clouds and depth cameras look down at the floor, and are blind close to the robot. Before
 what they have shown on its way, the robot stops where that is still in view, so that it sees the
-obstacle being taken away.
+obstacle being taken away. If it only remembers the obstacle, it goes on to the very edge of that
+view: its lowest beam then either meets the obstacle or passes through its place. What is out of
+view already is approached like any obstacle, and named as remembered.
 """
 
+from bisect import bisect_left
 from cmath import rect
 from math import inf
-from typing import Callable, Iterator, NamedTuple, Tuple, TYPE_CHECKING
+from typing import Callable, Iterator, NamedTuple, Optional, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
-from robot_swarm_orch.edge.ranging.coverage import low_obstacles
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
 from robot_swarm_orch.types import Odometry, Pose, Reason, Scan, Sight
@@ -25,8 +27,31 @@ if TYPE_CHECKING:
 
 ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 _BREADTH_M = 0.05
+_SPARE_SEEN_M, _SPARE_UNSEEN_M = 0.25, 0.03  # between an obstacle and the edge of the view
+_SAME_OBSTACLE_M = 0.3  # what is seen so near behind a remembered point names the stop
 
 Verdict = Tuple[float, Reason, str, bool]  # speed, reason, detail, whether it may not even turn
+
+
+class _Known(NamedTuple):
+    """Obstacle points from the robot's center [m; map], and how much nearer each stays in view."""
+
+    points: np.ndarray
+    in_view_m: np.ndarray
+    is_seen: np.ndarray
+
+
+def _of_clouds(scan: Scan, body: Odometry, control_s: float) -> Optional[_Known]:
+    age_s, motion = max(0.0, control_s - scan.taken_s), body.motion
+    turn = rect(1.0, body.pose.yaw_rad - motion.yaw_rate_radps * age_s)
+    parts = []
+    for source in scan.sources:
+        if source.hidden_m is not None and len(source.ranges_m):
+            moved_m = motion.speed_mps * (age_s + source.lag_s)
+            in_view_m = np.where(source.hidden_m > 0.0, source.ranges_m - source.hidden_m, inf)
+            is_seen = in_view_m >= 0.0 if source.is_seen is None else source.is_seen
+            parts.append(((source.returns() - moved_m) * turn, in_view_m - moved_m, is_seen))
+    return _Known(*map(np.concatenate, zip(*parts))) if parts else None
 
 
 class LowObstacleRule(NamedTuple):
@@ -42,33 +67,58 @@ class LowObstacleRule(NamedTuple):
         """Return the most restrictive verdict."""
         verdicts = [(inf, Reason.SCAN, '', False)]
         if s.body is not None and s.base is not None:
-            if s.scan is not None and s.scan.sources:
-                verdicts += self._of_clouds(s, s.scan, s.body, s.base)
+            if s.scan is not None and s.scan.sources and (
+                    known := _of_clouds(s.scan, s.body, s.control_s)):
+                verdicts += self._keep_in_view(s, known, s.body.pose, s.base)
+                verdicts += self._name_remembered(s, known)
             if self.config.camera and s.sight is not None and s.sight.obstacles:
                 verdicts += self._of_depth(s, s.sight, s.body.pose, s.base)
         return min(verdicts, key=lambda verdict: (not verdict[3], verdict[0]))
 
-    def _of_clouds(self, s: 'Situation', scan: Scan, body: Odometry,
-                   base: Base) -> Iterator[Verdict]:
-        config, outline, motion = self.config, self.outline(), body.motion
-        age_s = max(0.0, s.control_s - scan.taken_s)
-        turn = rect(1.0, body.pose.yaw_rad - motion.yaw_rate_radps * age_s)
-        for points, view_m in low_obstacles(scan):
-            if view_m is None:  # a little before the rule of the scan, so that this detail shows
-                margin_m, code = config.scan_margin_m + _BREADTH_M, SafetyDetail.SCAN_REMEMBERED
-                nearest_m = float(np.abs(points).min())
-                if not outline.polygon and nearest_m < config.footprint_radius_m + _BREADTH_M:
-                    yield 0.0, Reason.SCAN, code(distance_m=round(nearest_m, 2)), True
-            else:  # a circle meets some points only when they are beside it
-                margin_m = view_m - (outline.reach_m() if outline.polygon else 0.0)
-                code = SafetyDetail.SCAN_OBSTACLE
-            if s.is_passing or s.wanted.speed_mps <= 0.0 or margin_m <= config.scan_margin_m:
-                continue
-            on_map = (points - motion.speed_mps * age_s) * turn
-            ahead_m = self.travel_m(s, on_map.real, on_map.imag)
-            if ahead_m < _straight_m(base, body.pose):
+    def _ahead_m(self, s: 'Situation', points: np.ndarray) -> float:
+        return self.travel_m(s, points.real, points.imag) if len(points) else inf
+
+    def _keep_in_view(self, s: 'Situation', known: _Known, pose: Pose,
+                      base: Base) -> Iterator[Verdict]:
+        """Stop before the first point on the straight way would drop out of view."""
+        if s.is_passing or s.wanted.speed_mps <= 0.0:
+            return
+        rooms_m = known.in_view_m - np.where(known.is_seen, _SPARE_SEEN_M, _SPARE_UNSEEN_M)
+        low = np.flatnonzero((known.is_seen | (known.in_view_m >= 0.0)) & (rooms_m < inf))
+        low, straight_m = low[rooms_m[low].argsort()], _straight_m(base, pose)
+
+        def is_in_the_way(last: int) -> bool:
+            return self._ahead_m(s, known.points[low[:last + 1]]) < straight_m
+        if is_in_the_way(len(low)):
+            first = low[bisect_left(range(len(low) - 1), True, key=is_in_the_way)]
+            ahead_m = self._ahead_m(s, known.points[first:first + 1])
+            margin_m = ahead_m - float(rooms_m[first])
+            if margin_m > self.config.scan_margin_m:
                 yield (self.approach_mps(ahead_m, margin_m), Reason.SCAN,
-                       code(distance_m=round(float(ahead_m), 2)), False)
+                       self._detail(s, known, ahead_m), False)
+
+    def _name_remembered(self, s: 'Situation', known: _Known) -> Iterator[Verdict]:
+        """Act a little before the rule of the scan, which cannot tell what is only remembered."""
+        config, unseen = self.config, known.points[~known.is_seen]
+        if not len(unseen):
+            return
+        nearest_m = float(np.abs(unseen).min())
+        touches = nearest_m < config.footprint_radius_m + _BREADTH_M and not self.outline().polygon
+        is_alone = np.abs(known.points[known.is_seen]).min(initial=inf) > nearest_m + _BREADTH_M
+        if is_alone and (touches or self.bars_turn(s, unseen)):
+            yield (0.0, Reason.SCAN, SafetyDetail.SCAN_REMEMBERED(distance_m=round(nearest_m, 2)),
+                   True)
+        if s.wanted.speed_mps > 0.0 and not s.is_passing:
+            ahead_m = self._ahead_m(s, unseen)
+            speed_mps = self.approach_mps(ahead_m,
+                                          min(config.scan_margin_m, s.margin_m) + _BREADTH_M)
+            if speed_mps < config.speed_mps:
+                yield speed_mps, Reason.SCAN, self._detail(s, known, ahead_m), False
+
+    def _detail(self, s: 'Situation', known: _Known, ahead_m: float) -> str:
+        is_seen = self._ahead_m(s, known.points[known.is_seen]) < ahead_m + _SAME_OBSTACLE_M
+        code = SafetyDetail.SCAN_OBSTACLE if is_seen else SafetyDetail.SCAN_REMEMBERED
+        return code(distance_m=round(float(ahead_m), 2))
 
     def _of_depth(self, s: 'Situation', sight: Sight, pose: Pose, base: Base) -> Iterator[Verdict]:
         config = self.config

@@ -20,7 +20,8 @@ from robot_swarm_orch.edge.monitors.pose_gate import PoseGate
 from robot_swarm_orch.edge.passing.surroundings import peer_reach_m
 from robot_swarm_orch.edge.ports import Outputs
 from robot_swarm_orch.edge.poses import relative
-from robot_swarm_orch.edge.ranging.obstacle_memory import RANGE_M, Vantage
+from robot_swarm_orch.edge.ranging.clouds import RANGE_M
+from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.track.levels import LevelMaps
 from robot_swarm_orch.types import Grant, GrantStatus, Mode, Motion, Odometry, Peer, STANDSTILL
 from robot_swarm_orch.util.clock_skew import ahead_words, remedy as clock_remedy

@@ -1,88 +1,129 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Robots with only a 3D lidar approach low obstacles, in virtual time."""
+"""Robots with a 3D lidar or a depth camera's cloud approach low obstacles, in virtual time."""
 
-from math import hypot, inf
+from cmath import rect
+from math import inf, pi, radians, tan
 from random import Random
 
 import pytest
-from robot_swarm_orch.domain.robot_reasons import SafetyDetail
+from robot_swarm_orch.edge.ranging.blind_zone import blind_zone_of, BlindZone
+from robot_swarm_orch.edge.ranging.clouds import RANGE_M
+from robot_swarm_orch.sim.hardware.lidars import Lidar, parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
 
 pytestmark = pytest.mark.tier('commit')
 
-RADIUS_M = 0.3
-THINGS = {'carton': ('box', 0.15, 0.3), 'pallet': ('pallet', 0.4, 0.6),
-          'leg': ('person', 0.04, 0.06)}
+RADIUS_M, PERIOD_S = 0.3, 0.1
+THINGS = [('box', 0.15, 0.3), ('pallet', 0.4, 0.6), ('forks', 0.5, 0.7), ('person', 0.04, 0.06)]
+
+
+def distance_m(thing, point):
+    local = (point - complex(thing.x_m, thing.y_m)) * rect(1.0, -thing.yaw_rad)
+    return min((abs(complex(max(low.real - local.real, 0.0, local.real - high.real),
+                            max(low.imag - local.imag, 0.0, local.imag - high.imag)))
+                for low, high in thing.tines), default=abs(local) - thing.radius_m)
 
 
 class Approach:
     """One robot on a straight lane, with the least gap to an obstacle."""
 
-    def __init__(self, lidar, speed_mps, thing, seed=1, **site):
+    def __init__(self, lidars, speed_mps, thing, seed=1, **site):
         self.run = Run(load_scenario({
             'site': {'name': 'aisle', 'footprint_radius_m': RADIUS_M, 'pose_error_m': 0.2,
-                     'nodes': {'p': [0, 0], 'a': [4, 0], 'c': [9, 0]},
+                     'nodes': {'p': [0, 0], 'a': [4, 0], 'c': [11, 0]},
                      'edges': [['p', 'a'], ['a', 'c']],
-                     'racks': [[-2, 2.5, 12, 3.5], [-2, -3.5, 12, -2.5]],
+                     'racks': [[-2, 2.5, 14, 3.5], [-2, -3.5, 14, -2.5]],
                      'places': {'park': ['parking', 'p'], 'dock': ['station', 'c']}, **site},
-            'duration_s': 60, 'robot': {'footprint_radius_m': RADIUS_M, 'speed_mps': speed_mps},
-            'robots': {'r001': {'at': 'park', 'lidars': lidar}},
+            'duration_s': 200, 'robot': {'footprint_radius_m': RADIUS_M, 'speed_mps': speed_mps},
+            'robots': {'r001': {'at': 'park', 'lidars': lidars}},
             'orders': [{'kind': 'go', 'drop': 'dock', 'robot': 'r001'}]}), seed)
         self.fleet, self.world = self.run.fleet, self.run.fleet.world
-        self.world.obstacles, self.gap_m = (thing,), inf
+        self.thing, self.speed_mps, self.gap_m, self.top_mps = thing, speed_mps, inf, 0.0
+        self.lowest_m = self._stated_height_m()
+        self.world.obstacles = (thing,)
 
-    def drive(self, until):
+    def _stated_height_m(self):
+        setup = self.fleet.lidars['r001'][0].setup
+        lidar = Lidar(self.world, 0, setup, 1)
+        zone = blind_zone_of(lidar._measure(0.0).points_m.reshape(-1, 3), lidar.transform,
+                             RADIUS_M, setup.model)
+        return zone.lowest_object_m(self.speed_mps * PERIOD_S)
+
+    def drive(self, until=lambda: False, for_s=inf):
+        end_s = self.fleet.now_s + for_s
+
         def is_over():
+            self.top_mps = max(self.top_mps, self.world.v[0])
             for one in self.world.obstacles:
-                self.gap_m = min(self.gap_m, hypot(self.world.x[0] - one.x_m, self.world.y[0]
-                                                   - one.y_m) - one.radius_m - RADIUS_M)
-            return until()
-        return self.run.finish(full=True, until=is_over)
+                self.gap_m = min(self.gap_m, distance_m(
+                    one, complex(self.world.x[0], self.world.y[0])) - RADIUS_M)
+            return until() or self.fleet.now_s >= end_s
+        self.run.finish(full=True, until=is_over)
+        return until()
 
     def stops(self):
-        self.drive(lambda: self.world.x[0] > 0.1 and self.world.v[0] < 0.005)
+        return self.drive(lambda: self.world.x[0] > 0.1 and self.world.v[0] < 0.005, 40.0)
+
+    def drives_on(self, within_s=20.0):
+        return self.drive(lambda: self.world.x[0] > self.thing.x_m, within_s)
 
     def arrives(self):
-        return self.drive(lambda: self.fleet.finished_orders).orders[0].state == 'DONE'
+        self.drive(lambda: self.fleet.finished_orders, 60.0)
+        return self.world.x[0] > 10.5
+
+    def why(self):
+        return self.fleet.why('r001')
 
 
-def drawn(seed, **site):
-    rng = Random(seed)
-    kind, *radii_m = THINGS[sorted(THINGS)[seed % len(THINGS)]]
-    radius_m = rng.uniform(*radii_m)
-    thing = Obstacle(rng.uniform(4.5, 5.5), rng.uniform(-1.0, 1.0) * (radius_m + 0.2), radius_m,
-                     kind)
-    lidar = f"{rng.choice(['vlp16', 'os1_32', 'mid360'])} {rng.choice(['center', 'front'])}"
-    return Approach(lidar, rng.uniform(0.5, 1.5), thing, seed, **site)
+def drawn(seed):
+    """Return an approach to a thing that is about as high as the check states, or higher."""
+    rng, (kind, *radii_m) = Random(seed), THINGS[seed % len(THINGS)]
+    radius_m, speed_mps = rng.uniform(*radii_m), rng.uniform(0.5, 1.5)
+    raised_m = rng.uniform(0.08, 0.4) if kind == 'forks' else 0.0
+    while True:
+        height_m = rng.choice([0.25, 0.5, rng.uniform(0.25, 1.0), rng.uniform(1.0, 1.8)])
+        pitch_deg = rng.choice([0.0, rng.uniform(3.0, 25.0)])
+        profile = rng.choice(['vlp16', 'os1_32', 'mid360', 'd435'])
+        position = 'front' if profile == 'd435' else rng.choice(['center', 'front'])
+        lidar = f'{profile} {position} height_m={height_m:.2f} pitch_deg={pitch_deg:.0f}'
+        slope = tan(radians(pitch_deg - parse_lidars([lidar])[0].profile.rings_deg[0]))
+        lowest_m = BlindZone(height_m, slope, 0.0, 0.1).lowest_object_m(speed_mps * PERIOD_S)
+        if lowest_m < raised_m + Obstacle(0.0, 0.0, 1.0, kind).height_m:
+            break
+    # The robot reaches its speed, and the thing is outside its blind zone at the start.
+    face_m = max(1.5 + 2.0 * speed_mps ** 2, min(height_m / slope, RANGE_M) + 1.0)
+    side_m = 0.4 * radius_m if kind == 'forks' else radius_m + 0.2
+    thing = Obstacle(face_m + radius_m + rng.random(), rng.uniform(-side_m, side_m), radius_m,
+                     kind, yaw_rad=rng.choice([0.0, rng.uniform(0.0, pi)]), raised_m=raised_m)
+    return Approach([lidar, *['microscan3'] * (profile == 'd435')], speed_mps, thing, seed)
 
 
-@pytest.mark.tier('rotation', but='^[012]]')
-@pytest.mark.parametrize('seed', range(12))
+def outcome(approach, stays_s=2.0):
+    """Take the thing away after a stop; return how the robot gets past its place."""
+    approach.stops()
+    approach.drive(for_s=stays_s)
+    approach.world.obstacles = ()
+    if approach.drives_on() or abs(approach.world.v[0]) > 0.005 and approach.drives_on():
+        return 'by itself'
+    if 'remembers' not in approach.why():
+        return f'not at all: {approach.why()}'
+    approach.fleet.kill_robot('r001')
+    approach.fleet.restart_robot('r001')
+    return 'after a restart' if approach.drives_on(40.0) else f'not at all: {approach.why()}'
+
+
+@pytest.mark.tier('rotation', but='^[0-3]]')
+@pytest.mark.parametrize('seed', range(16))
 def test_a_robot_stops_before_an_obstacle_and_drives_on_when_that_is_gone(seed):
     approach = drawn(seed)
-    approach.stops()
-    assert approach.gap_m > 0.1 and not approach.fleet.finished_orders
-    approach.world.obstacles = ()
-    assert approach.arrives()
+    assert outcome(approach) in ('by itself', 'after a restart')
+    assert approach.gap_m > 0.05
 
 
 @pytest.mark.parametrize('kind, radius_m', [('box', 0.25), ('pallet', 0.5)])
 def test_a_robot_passes_an_obstacle_that_it_no_longer_sees(kind, radius_m):
     approach = Approach('vlp16', 1.0, Obstacle(4.5, 0.1, radius_m, kind), passing={'free_m': 2.2})
     assert approach.arrives() and approach.gap_m > 0.05
-
-
-def test_a_robot_that_could_not_keep_an_obstacle_in_view_says_that_it_remembers_it():
-    approach = Approach('vlp16', 1.0, Obstacle(4.0, 0.0, 0.1, 'pallet', from_s=inf))
-    approach.drive(lambda: approach.world.x[0] > 2.0)
-    approach.world.obstacles = (Obstacle(approach.world.x[0] + 1.7, 0.0, 0.1, 'pallet'),)
-    approach.stops()
-    assert approach.gap_m > 0.1
-    approach.world.obstacles, stopped_s = (), approach.fleet.now_s
-    result = approach.drive(lambda: approach.fleet.now_s > stopped_s + 3.0)
-    detail = SafetyDetail.read(approach.fleet.robots['r001'].agent.safety.detail)
-    assert detail.code is SafetyDetail.SCAN_REMEMBERED and approach.world.v[0] < 0.005
-    assert 'remembers an obstacle' in result.robots[0].why

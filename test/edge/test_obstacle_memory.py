@@ -81,6 +81,19 @@ def test_a_person_who_steps_over_a_hidden_obstacle_does_not_take_it_along():
     assert robot.look(2.7, CARTON) == pytest.approx(0.3, abs=0.05)
 
 
+def test_a_pallet_that_touches_a_post_does_not_count_as_its_foot():
+    pallet, post = ((3.0, -0.2, 0.0), (3.8, 1.0, 0.144)), ((3.0, 1.0, 0.0), (3.2, 1.2, 2.0))
+    robot = Robot()
+    robot.approach(pallet, post)
+    assert robot.ahead_m == pytest.approx(0.3, abs=0.05)
+
+
+def test_beams_that_pass_beneath_forks_free_nothing_but_one_at_their_height_does():
+    forks, robot = ((3.0, -0.3, 0.34), (4.0, 0.3, 0.4)), Robot()
+    assert robot.approach(forks, blind_m=0.9) == pytest.approx(0.3, abs=0.05)
+    assert [robot.look(x_m) for x_m in np.arange(2.7, 1.0, -0.02)][-1] == np.inf
+
+
 def test_what_only_the_lowest_ring_has_met_is_forgotten_from_the_same_place():
     robot = Robot()
     assert robot.look(2.2, CARTON) == pytest.approx(0.8, abs=0.05)

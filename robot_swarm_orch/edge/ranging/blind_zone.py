@@ -7,6 +7,7 @@ from typing import NamedTuple, Optional
 
 import numpy as np
 from robot_swarm_orch.domain.transforms import compose, Transform
+from robot_swarm_orch.edge.ranging.clouds import RANGE_M
 from robot_swarm_orch.edge.ranging.model import SensorModel
 
 LOW_OBSTACLE_REMEDY = ('keep that floor clear when the edge node starts, or add a 2D lidar near '
@@ -28,7 +29,8 @@ class BlindZone(NamedTuple):
         """Return the lowest object that is met by a beam, if the robot moves so far per cloud."""
         if self.slope <= 0.0:
             return self.sensor_m
-        return self.floor_m + self.slope * step_m
+        # What is below the lowest beam before it comes within the memory's range is forgotten.
+        return max(self.floor_m, self.sensor_m - self.slope * RANGE_M) + self.slope * step_m
 
     def warning(self, step_m: float) -> str:
         """Return what is missed, to follow a topic's name; step_m: as for `lowest_object_m`."""

@@ -12,7 +12,7 @@ from cmath import phase, rect
 from dataclasses import replace
 from functools import lru_cache
 from math import ceil, inf, pi
-from typing import Iterator, NamedTuple, Optional, Tuple
+from typing import NamedTuple, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.types import Scan
@@ -24,7 +24,6 @@ GRID_M = 0.05
 """The spacing of the places that are tested; less than `LEG_M`, so no gap falls between them."""
 
 _CORRIDOR_MAX_M = 100.0
-_VIEW_STEP_M = 0.2
 
 
 def points_at(ranges_m: np.ndarray, angles_rad: np.ndarray) -> np.ndarray:
@@ -46,6 +45,7 @@ class Coverage(NamedTuple):
     lag_s: float = 0.0       # how much older these beams are than the scan
     lag_m: float = 0.0       # how far the robot has driven in that time
     hidden_m: Optional[np.ndarray] = None  # of remembered returns: out of view if they are nearer
+    is_seen: Optional[np.ndarray] = None   # of those: whether the latest cloud still shows them
 
     @classmethod
     def of(cls, scan: Scan, origin: complex = 0j,
@@ -99,24 +99,6 @@ class Coverage(NamedTuple):
 def sources_of(scan: Scan) -> Tuple[Coverage, ...]:
     """Return the coverage of each sensor that contributed to a scan."""
     return scan.sources or (Coverage.of(scan),)
-
-
-def low_obstacles(scan: Scan) -> Iterator[Tuple[np.ndarray, Optional[float]]]:
-    """
-    Yield groups of remembered points, and how far ahead of the center they stay in view.
-
-    That distance is None for the points that are out of view already.
-    """
-    for source in scan.sources:
-        if source.hidden_m is None:
-            continue
-        points, is_hidden = source.returns(), source.ranges_m < source.hidden_m
-        if is_hidden.any():
-            yield points[is_hidden], None
-        is_low = ~is_hidden & (source.hidden_m > 0.0)
-        steps = np.ceil(source.hidden_m[is_low] / _VIEW_STEP_M) + 1.0  # one step is the margin
-        for step in np.unique(steps).tolist():
-            yield points[is_low][steps == step], source.origin.real + step * _VIEW_STEP_M
 
 
 def turned_round(scan: Scan) -> Scan:

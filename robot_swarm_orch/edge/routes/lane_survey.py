@@ -56,6 +56,12 @@ class LaneSurvey:
         inside = distances_m(self._returns, start, end) < half_width_m - _HEADING_RAD * away_m
         return complex(self._returns[inside][away_m[inside].argmin()]) if inside.any() else None
 
+    def is_seen(self, spot: complex) -> bool:
+        """Return whether there is a return near a point that is not merely remembered."""
+        local = (spot - self.origin) / self._heading
+        return any((np.abs(source.returns()[... if source.is_seen is None else source.is_seen]
+                           - local) < _DETAIL_M).any() for source in sources_of(self._scan))
+
     def is_spot_free(self, spot: complex) -> bool:
         """Return whether a point is in view, and has no return near it, not even a robot's."""
         near_m = max(_DETAIL_M, abs(self._scan.angle_step_rad * (spot - self.origin)))

@@ -19,7 +19,7 @@ from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.lane_delays import directed, longest
 from robot_swarm_orch.routing.obstacle_reports import (
-    LaneReport, LASTS_S, OBJECT, OwnObstacles, PERSON, SOMETHING, undirected, Way)
+    LaneReport, LASTS_S, OBJECT, OwnObstacles, PERSON, REMEMBERED, SOMETHING, undirected, Way)
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.passing import passing_width_m
 from robot_swarm_orch.types import Odometry, Reason, Safety, Scan
@@ -120,10 +120,11 @@ class Obstacles:
         stop.seen_s = now_s
         if now_s - stop.since_s >= _REPORT_AFTER_S:
             by_lidar = safety.reason == Reason.SCAN and not stop.is_hard_to_see
+            what = (REMEMBERED if detail.code is SafetyDetail.SCAN_REMEMBERED
+                    else detail.args.get('what', SOMETHING if by_lidar else OBJECT))
             stop.is_reported = True
-            self._notes.report(
-                now_s, stop.lane, detail.args.get('what', SOMETHING if by_lidar else OBJECT),
-                position=stop.position, since_s=stop.since_s)
+            self._notes.report(now_s, stop.lane, what, position=stop.position,
+                               since_s=stop.since_s)
 
     def _new_stop(self, now_s: float, lane: Way, at: complex) -> _Stop:
         """Begin a stop. An obstacle that a lidar has overlooked must not be cleared again."""
@@ -205,6 +206,7 @@ class Obstacles:
                     else survey.is_spot_free(complex(*report.position))):
                 self.see_clear(now_s, lane)
         elif (now_s - report.last_seen_s >= _CONFIRM_AFTER_S and self._may_confirm(site, lane)
+              and survey.is_seen(found)
               and abs(found - survey.origin) < self._config.peer_radius_m):  # or an unheard robot
             self._notes.report(now_s, lane, report.what, None, report.passing_s,
                                (found.real, found.imag))

@@ -8,6 +8,7 @@ from typing import Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.domain.bids import Bid, CallForBids
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.bidding import bid_of
 from robot_swarm_orch.edge.control.late_commands import StoppingRoom
 from robot_swarm_orch.edge.ports import Inputs, Outputs
@@ -52,7 +53,9 @@ class Publisher:
         if agent.docks.supervisor is not None and safety.reason == Reason.PAYLOAD:
             maneuver = agent.docks.supervisor.detail()
             safety = replace(safety, detail=maneuver)
-        current = safety.reason, safety.stopped, agent.latch.by, maneuver
+        is_remembered = (safety.reason == Reason.SCAN
+                         and SafetyDetail.read(safety.detail).code is SafetyDetail.SCAN_REMEMBERED)
+        current = safety.reason, safety.stopped, agent.latch.by, maneuver, is_remembered
         if current == self._published_safety:
             return None
         self._published_safety = current

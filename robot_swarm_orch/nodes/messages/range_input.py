@@ -8,7 +8,6 @@ from typing import Any, Callable, Dict, Iterator, List, Optional
 import numpy as np
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
 from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
-from robot_swarm_orch.edge.ranging.coverage import low_obstacles
 from robot_swarm_orch.edge.ranging.entries import sensor_entries
 from robot_swarm_orch.edge.ranging.merge import is_usable, merge
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
@@ -93,5 +92,5 @@ class RangeInput:
 
     def _is_held_by_memory(self, scan: Scan) -> bool:
         near_m = self._config.footprint_radius_m + self._config.scan_margin_m + _NEAR_M
-        return any(view_m is None and np.abs(points).min() < near_m
-                   for points, view_m in low_obstacles(scan))
+        return any((np.abs(source.returns()[~source.is_seen]) < near_m).any()
+                   for source in scan.sources if source.is_seen is not None)

@@ -13,6 +13,8 @@ from robot_swarm_orch.operations.insight.cause import CauseCode as Row
 CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'
 
 _CLEAR_LANE = f'ask the person to step aside, or {CLEAR_AWAY}'
+_FORGET = ('remove the obstacle; if the robot still waits, restart {} edge node, or take it over '
+           'and drive it back until it sees that floor, 6 m at most')
 _MAINTENANCE = 'call maintenance'
 _WIRING = 'start the missing node, or remap the topic (`-r TOPIC:=NAME`)'
 _LINK = ('if this persists, check the network between the robot and the coordinators',
@@ -182,11 +184,12 @@ class Why(ReasonTable):
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
     SCAN_REMEMBERED = Row(
-        WARNING, '{gait}: it remembers an obstacle that is too near and too low to see ({detail})',
-        'waits before an obstacle that it can no longer see',
-        'remove the obstacle; then take the robot over and drive it back until it sees that '
-        'floor, or restart its edge node',
-        'remove the obstacle, then drive the robot back two meters by hand')
+        WARNING, '{gait}: it remembers an obstacle that it cannot see from there ({detail})',
+        'waits before an obstacle that it can no longer see', _FORGET.format('its'),
+        'remove the obstacle; then drive the robot back 6 m by hand, or call maintenance')
+    WAY_REMEMBERED = SCAN_REMEMBERED.variant(
+        'is waiting: the only route to {goal} has an obstacle that a robot remembers, but could '
+        'not see any more{obstacles}', remedy=_FORGET.format("that robot's"))
     SCAN_TOO_NARROW = Row(
         WARNING, '{gait}: its lidar shows less room on this narrow lane than the map ({detail})',
         'does not fit through the passage ahead',

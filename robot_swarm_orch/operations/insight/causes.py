@@ -23,6 +23,7 @@ from robot_swarm_orch.operations.insight.robot_causes import (  # noqa: F401 - n
     link_fault, no_lease, no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.operations.insight.route_causes import at_device, authority, drive, ride
 from robot_swarm_orch.operations.insight.subject import Subject
+from robot_swarm_orch.routing.obstacle_reports import REMEMBERED
 from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.graphs import breadth_first
@@ -145,7 +146,9 @@ def _no_way(subject: Subject) -> Cause:
     also = obstacles and Part.ALSO(why=obstacles)
     # The leader reports no people, and things only after a while. But nothing else bars a lane.
     if has_route or has_route is None and obstacles and not blocked:
-        return subject.cause(Why.WAY_OBSTRUCTED, obstacles=also)
+        is_remembered = obstacles and obstacles.args['what'] == REMEMBERED
+        return subject.cause(Why.WAY_REMEMBERED if is_remembered else Why.WAY_OBSTRUCTED,
+                             obstacles=also)
     return subject.cause(
         Why.NO_WAY, obstacles=also,
         blocked=Part.BLOCKED(nodes=location(picture.site, *blocked)) if blocked else '')

@@ -46,10 +46,14 @@ class LidarProfile:
         """Return the angle between two beams."""
         return radians(360.0 / self.beams_per_turn)
 
+    @property
+    def beam_count(self) -> int:
+        """Return the number of directions in a whole scan."""
+        return round(self.view_deg * self.beams_per_turn / 360.0) + (self.view_deg < 360.0)
+
     def draw_beams(self, rng: np.random.Generator) -> Tuple[float, int]:
         """Return the first angle [rad] and the number of beams of one scan."""
-        first_rad = radians(self.first_deg)
-        count = round(self.view_deg * self.beams_per_turn / 360.0) + (self.view_deg < 360.0)
+        first_rad, count = radians(self.first_deg), self.beam_count
         if not self.has_seam:
             return first_rad, count
         missing = int(rng.choice(list(_SEAM_SHARES), p=list(_SEAM_SHARES.values())))
@@ -114,4 +118,11 @@ PROFILES: Dict[str, LidarProfile] = {
     'mid360': LidarProfile(
         10.0, 500, -180.0, (0.1, 40.0), 0.02, nan, SensorModel(), dropouts=0.005,
         rings_deg=tuple(np.linspace(-7.0, 52.0, 40).tolist())),
+}
+
+# Their view is too narrow to drive by, so a robot needs a lidar too.
+DEPTH_CAMERAS: Dict[str, LidarProfile] = {
+    'd435': LidarProfile(
+        10.0, 720, -43.5, (0.3, 6.0), 0.01, nan, SensorModel(), view_deg=87.0, dropouts=0.02,
+        rings_deg=tuple(range(-29, 30))),
 }

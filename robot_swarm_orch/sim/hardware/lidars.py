@@ -4,17 +4,18 @@
 
 from dataclasses import dataclass, fields
 from enum import Enum
-from math import atan2, hypot, inf
+from math import atan2, cos, hypot, inf, radians, sin
 from typing import (
     Collection, Iterable, List, NamedTuple, Optional, Sequence, Tuple, TYPE_CHECKING, Union)
 
 import numpy as np
 from robot_swarm_orch.config import check
-from robot_swarm_orch.domain.transforms import planar, Transform
+from robot_swarm_orch.domain.transforms import compose as mounted, planar, Transform
 from robot_swarm_orch.edge.poses import compose
 from robot_swarm_orch.edge.ranging.model import Mount, SensorModel, Sweep
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.hardware.lidar_profiles import LidarProfile, PROFILES
+from robot_swarm_orch.sim.hardware.cloud_rays import CloudRays
+from robot_swarm_orch.sim.hardware.lidar_profiles import DEPTH_CAMERAS, LidarProfile, PROFILES
 from robot_swarm_orch.sim.hardware.obstacles import LASER_HEIGHT_M
 from robot_swarm_orch.types import Pose
 from robot_swarm_orch.util.error_messages import explained
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
 CENTER = 'center'
 POSITIONS = {CENTER: (0, 0), 'front': (1, 0), 'rear': (-1, 0), 'front_left': (1, 1),
              'front_right': (1, -1), 'rear_left': (-1, 1), 'rear_right': (-1, -1)}
-_CLOUD_HEIGHT_M = 0.5
+_MOUNT_RANGES = {'height_m': (0.15, 3.0), 'pitch_deg': (-60.0, 60.0)}
 _POLL_S = 0.1  # the control period of robots
 
 
@@ -55,6 +56,8 @@ class LidarSetup:
     profile: LidarProfile
     position: str
     model: SensorModel
+    height_m: float = 0.5  # of a point cloud's sensor
+    pitch_deg: float = 0.0  # downwards
 
     @property
     def topic(self) -> str:
@@ -74,17 +77,32 @@ class LidarSetup:
 
 
 def parse_lidars(texts: Iterable[str]) -> Tuple[LidarSetup, ...]:
-    """Return a robot's lidars, each given as `PROFILE [POSITION]`; raise ConfigError."""
+    """Return lidars, each as `PROFILE [POSITION] [height_m=H] [pitch_deg=P]`, or ConfigError."""
     setups: List[LidarSetup] = []
+    profiles = {**PROFILES, **DEPTH_CAMERAS}
     for text in texts:
-        name, _, position = ' '.join(text.split()).partition(' ')
+        name, _, position = ' '.join(one for one in text.split() if '=' not in one).partition(' ')
         position = position or CENTER
-        _check_known('lidars', 'profile', name, PROFILES)
+        _check_known('lidars', 'profile', name, profiles)
         _check_known('lidars', 'position', position, POSITIONS)
         check(all(one.position != position for one in setups),
               f'lidars: two are at the {position}: give each its own position, as `{name} rear`')
-        setups.append(LidarSetup(PROFILES[name], position, PROFILES[name].model))
+        profile, mount = profiles[name], dict(_setting(one) for one in text.split() if '=' in one)
+        check(bool(profile.rings_deg or not mount),
+              f'lidars: {name} is a 2D lidar, whose mount is fixed: remove {" and ".join(mount)}')
+        setups.append(LidarSetup(profile, position, profile.model, **mount))
     return tuple(setups)
+
+
+def _setting(word: str) -> Tuple[str, float]:
+    key, _, text = word.partition('=')
+    _check_known('lidars', 'setting', key, _MOUNT_RANGES)
+    low, high = _MOUNT_RANGES[key]
+    problem = f'lidars: {shown(word)}: expected a number from {low:g} to {high:g}'
+    with explained(problem, ValueError):
+        value = float(text)
+    check(low <= value <= high, problem)
+    return key, value
 
 
 class Outage(NamedTuple):
@@ -138,9 +156,12 @@ class Lidar:
         self.setup, self._world, self._robot = setup, world, robot
         self.mount = mount = mount_at(setup.position, float(world.radii_m[robot]),
                                       world.polygon(robot))
-        self.transform: Transform = (
-            mount.x_m, mount.y_m, _CLOUD_HEIGHT_M if setup.profile.rings_deg else LASER_HEIGHT_M,
-            *planar(0.0, 0.0, mount.yaw_rad)[3:])
+        pitch_rad, is_cloud = radians(setup.pitch_deg), bool(setup.profile.rings_deg)
+        self.transform: Transform = mounted(
+            planar(mount.x_m, mount.y_m, mount.yaw_rad),
+            (0.0, 0.0, setup.height_m if is_cloud else LASER_HEIGHT_M,
+             0.0, sin(0.5 * pitch_rad), 0.0, cos(0.5 * pitch_rad)))
+        self._rays = CloudRays(setup.profile, setup.height_m, pitch_rad) if is_cloud else None
         self.fault: Optional[LidarFault] = None
         self._rng = np.random.default_rng((seed, robot, list(POSITIONS).index(setup.position)))
         self._due_s = -inf
@@ -168,40 +189,15 @@ class Lidar:
     def _measure(self, now_s: float) -> Reading:
         profile = self.setup.profile
         first_rad, count = profile.draw_beams(self._rng)
-        if not profile.rings_deg:
+        if self._rays is None:
             ranges = profile.report(self._cast(first_rad, LASER_HEIGHT_M)[:count], self._rng)
             return Sweep(ranges, first_rad, profile.step_rad,
                          *(profile.claimed_range_m or profile.range_m), now_s)
-        up = np.radians(profile.rings_deg, dtype=np.float32)
-        hits_m = self._cast_rings(first_rad, np.tan(up))[:count] / np.cos(up)
-        ranges = profile.report(hits_m.ravel(), self._rng).reshape(hits_m.shape)
-        around = (first_rad + profile.step_rad * np.arange(count, dtype=np.float32))[:, None]
-        flat_m = ranges * np.cos(up)
-        return Cloud(np.dstack((flat_m * np.cos(around), flat_m * np.sin(around),
-                                ranges * np.sin(up))), now_s)
-
-    def _cast_rings(self, first_rad: float, slopes: np.ndarray) -> np.ndarray:
-        """Return horizontal distances (azimuths, rings) to the floor and to things."""
-        hits_m = np.where(slopes < 0.0, -_CLOUD_HEIGHT_M / slopes, inf)
-        for top_m in {inf, *(thing.height_m for thing in self._world.obstacles)}:
-            away_m = self._cast(first_rad, top_m)[:, None]
-            hits_m = np.minimum(hits_m, np.where(_CLOUD_HEIGHT_M + away_m * slopes <= top_m,
-                                                 away_m, inf))
-        return np.asarray(np.minimum(hits_m, self._cast_tops(first_rad, slopes)))
-
-    def _cast_tops(self, first_rad: float, slopes: np.ndarray) -> np.ndarray:
-        origin, profile = self._origin(first_rad), self.setup.profile
-        ways = np.exp(1j * (origin.yaw_rad + profile.step_rad * np.arange(profile.beams_per_turn)))
-        hits_m = np.full((len(ways), len(slopes)), inf)
-        for thing in self._world.obstacles:
-            if (thing.height_m < _CLOUD_HEIGHT_M and thing.is_there(self._world.time_s)
-                    and not thing.is_hidden_from_lidar):
-                down = slopes < 0.0
-                away_m = (thing.height_m - _CLOUD_HEIGHT_M) / slopes[down]
-                center = complex(thing.x_m - origin.x_m, thing.y_m - origin.y_m)
-                is_hit = np.abs(ways[:, None] * away_m - center) <= thing.radius_m
-                hits_m[:, down] = np.minimum(hits_m[:, down], np.where(is_hit, away_m, inf))
-        return hits_m
+        things = [one for one in self._world.obstacles
+                  if one.is_there(now_s) and not one.is_hidden_from_lidar]
+        ranges = profile.report(
+            self._rays.lengths_m(self._origin(0.0), self._cast(0.0, inf), things), self._rng)
+        return Cloud(self._rays.ways * ranges.reshape(count, -1, 1), now_s)
 
     def _origin(self, first_rad: float) -> Pose:
         world, robot, mount = self._world, self._robot, self.mount

@@ -31,6 +31,7 @@ LASER_HEIGHT_M = 0.2
 # Height of each kind above the floor [m].
 HEIGHTS_M = {'pallet': 0.144, 'forks': 0.06, 'box': 0.35, 'person': 1.75, 'forklift': 2.1}
 _RADIUS_MAX_M = 5.0
+_TINE_M = 0.1  # wide
 _FAR_M = 1e5
 
 
@@ -48,6 +49,7 @@ class Obstacle:
     walk: Optional[Walk] = None
     is_hidden_from_lidar: bool = False
     visit: Optional[int] = None  # its number, from 1, if it belongs to an ordinary day
+    raised_m: float = 0.0  # of forks above the floor; only point clouds show that
 
     @property
     def height_m(self) -> float:
@@ -58,6 +60,13 @@ class Obstacle:
     def is_low(self) -> bool:
         """Return whether lasers look over it."""
         return self.height_m < LASER_HEIGHT_M
+
+    @property
+    def tines(self) -> Tuple[Tuple[complex, complex], ...]:
+        """Return opposite corners of each tine, in its own frame; none unless it is forks."""
+        half = complex(0.85 * self.radius_m, 0.5 * _TINE_M)
+        middles = (0.4j * self.radius_m, -0.4j * self.radius_m) if self.kind == 'forks' else ()
+        return tuple((middle - half, middle + half) for middle in middles)
 
     def is_there(self, time_s: float) -> bool:
         """Return whether it is there at a time."""

@@ -234,6 +234,7 @@ class ScenarioFleet(SimFleet):
             lease_age_s=now_s - self._lease_s if is_led else 0.0,
             waits=waits_from_json(waits_to_json(waits)), silent_s=silent,
             alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.world.site,
+            all_obstacles=() if leader is None else self.replicas[leader].obstacles().reports,
             doors={} if leader is None else self.replicas[leader].doors()[0])
 
 
