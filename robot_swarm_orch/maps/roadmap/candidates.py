@@ -87,7 +87,7 @@ def find_candidates(space: Space, doorways: Doorways, nodes: np.ndarray,
     starts, ends = points[lanes[:, 0]], points[lanes[:, 1]]
     costs = _costs(space.wide, through, starts, ends)
     is_narrow = space.are_narrow(starts, ends)
-    costs[is_narrow] = _narrow_costs(space, starts[is_narrow], ends[is_narrow])[:, None]
+    costs[is_narrow] = narrow_costs(space, starts[is_narrow], ends[is_narrow])[:, None]
     if space is not space.wide:
         costs += _IN_DOORWAY_M * doorways.blocking(points)[lanes].sum(axis=1, keepdims=True)
     for node, ahead in facing.items():
@@ -157,7 +157,7 @@ def _direction_costs(space: Space, middles: np.ndarray, vectors: np.ndarray) -> 
                     _SLANT * (axes_of(vectors) == SLANTED))
 
 
-def _narrow_costs(space: Space, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
+def narrow_costs(space: Space, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
     """Return the costs of new narrow lanes, which rise steeply as the gap to a wall closes."""
     vectors = ends - starts
     gaps_m = np.array([space.at(space.grid, starts + part * vectors)

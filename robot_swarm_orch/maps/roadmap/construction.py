@@ -11,6 +11,7 @@ from robot_swarm_orch.maps.roadmap.doorways import Doorways
 from robot_swarm_orch.maps.roadmap.draft import Draft, is_two_way
 from robot_swarm_orch.maps.roadmap.finishing import Layout
 from robot_swarm_orch.maps.roadmap.network import Network
+from robot_swarm_orch.maps.roadmap.repair import repaired
 from robot_swarm_orch.maps.roadmap.sidings import add_parking, add_passing_bays
 from robot_swarm_orch.maps.roadmap.space import lengths, Space
 
@@ -97,6 +98,10 @@ def _best_attempt(draft: Draft, space: Space, doorways: Doorways, robots: int) -
         attempts.append(last)
         if not last.missed and (len(last.parking) == parking or len(attempts) > 1):
             break
+    best = max(range(len(attempts)), key=lambda index: attempts[index].score())
+    if attempts[best].reached < len(wanted) and space is not space.wide:
+        attempts.append(_attempt(_network(draft, space, candidates), wanted, new, parking,
+                                 attempts[:best], may_repair=True))
     return max(attempts, key=_Attempt.score)
 
 
@@ -112,12 +117,15 @@ def _network(draft: Draft, space: Space, candidates: Candidates) -> Network:
 
 
 def _attempt(network: Network, wanted: List[int], new: List[int], parking: int,
-             earlier: List[_Attempt]) -> _Attempt:
+             earlier: List[_Attempt], may_repair: bool = False) -> _Attempt:
     """Join the wanted nodes. After an earlier attempt, save room with single lanes."""
     nodes = traffic.reachable(network, wanted)
     first = [node for attempt in reversed(earlier) for node in attempt.missed]
     is_tight = len(earlier) > bool(first)
     traffic.connect_all(network, list(dict.fromkeys(first + nodes)), is_tight)
+    if may_repair:
+        nodes = list(dict.fromkeys(nodes + wanted))
+        network = repaired(network, nodes)
     is_joined = traffic.joined(network, nodes)
     served = sorted((node for node in nodes if is_joined[node]),
                     key=lambda node: not network.is_place[node])

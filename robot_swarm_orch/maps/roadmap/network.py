@@ -8,8 +8,9 @@ only at nodes. So a lane locks nothing but its ends, as the progress guarantee a
 undivided as long as possible, so that a junction can be put wherever it is needed.
 """
 
+from collections import Counter
 from itertools import pairwise
-from typing import Dict, Iterable, List, NamedTuple, Optional, Sequence, Set, Tuple
+from typing import Dict, Iterable, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple
 
 import numpy as np
 from robot_swarm_orch.maps.roadmap.candidates import Candidates, LENGTH_MAX_GAPS
@@ -30,14 +31,16 @@ class Lane(NamedTuple):
     hops: np.ndarray
     is_two_way: bool
     row: Optional[int]
+    may_split: bool
 
 
 class Network:
-    """A roadmap under construction. Nodes are indices of candidate points."""
+    """A roadmap under construction. Nodes are indices of points: the candidates, then others."""
 
     def __init__(self, space: Space, candidates: Candidates, nodes: int, places: Iterable[int]):
         """Begin with the first `nodes` candidate points, and no lanes."""
         self.space, self.candidates, self.points = space, candidates, candidates.points
+        self._given = nodes
         self.lanes: Dict[Pair, Lane] = {}
         self.is_node = np.zeros(len(self.points), bool)
         self.is_place = np.zeros(len(self.points), bool)
@@ -51,11 +54,40 @@ class Network:
         for node in range(nodes):
             self._add_node(node)
 
+    def with_lanes(self, lanes: Mapping[Pair, Lane]) -> 'Network':
+        """Return a network with the same first nodes, and only these lanes."""
+        other = Network(self.space, self.candidates, self._given,
+                        np.flatnonzero(self.is_place[:self._given]))
+        other._add_points(self.points[len(self.candidates.points):])
+        nodes = sorted({node for pair in lanes for node in pair if node >= self._given})
+        other.is_node[nodes] = True
+        for node in nodes:
+            other._add_node(node)
+        for (a, b), lane in lanes.items():
+            other.add_lane(a, b, lane.is_two_way, lane.row, lane.may_split)
+        return other
+
+    def without_loose_ends(self) -> 'Network':
+        """Return the network without the new lanes that lead to none of its first nodes."""
+        lanes = dict(self.lanes)
+        while True:
+            counts = Counter(node for pair in lanes for node in pair)
+            loose = [pair for pair in lanes
+                     if any(counts[node] == 1 and node >= self._given for node in pair)]
+            if not loose:
+                return self.with_lanes(lanes)
+            for pair in loose:
+                del lanes[pair]
+
     def open_lanes(self, among: np.ndarray) -> np.ndarray:
         """Return the indices of the candidate lanes that still fit, within a mask of points."""
         usable, lanes = self.point_fits & among, self.candidates.lanes
         found = np.flatnonzero(self._lane_fits & usable[lanes[:, 0]])
         return found[usable[lanes[found, 1]]]
+
+    def is_siding(self) -> np.ndarray:
+        """Return a mask of the new parking places and passing bays."""
+        return self.is_place & (np.arange(len(self.points)) >= self._given)
 
     def arcs(self) -> List[Pair]:
         """Return each direction that may be driven."""
@@ -103,6 +135,31 @@ class Network:
                 self.lanes[b, a] = opposite._replace(is_two_way=True)
         return changed
 
+    def add_free_route(self, corners: np.ndarray) -> int:
+        """Add two-way lanes along points (N, 2) that need not be candidates; return the last."""
+        route = [self._node_at(corner) for corner in corners]
+        self.add_route(route)
+        self.add_route(route[::-1])
+        return route[-1]
+
+    def _node_at(self, point: np.ndarray) -> int:
+        same = np.flatnonzero(self.is_node & (lengths(self.points - point) < EPSILON_M))
+        if len(same):
+            return int(same[0])
+        node = len(self.points)
+        self._add_points(point[None])
+        for pair in self.lanes:
+            if point_segment_m(point, *self.points[list(pair)]) < EPSILON_M:
+                self._lane_at[node] = pair
+        self._add_node(node)
+        return node
+
+    def _add_points(self, points: np.ndarray) -> None:
+        self.points = np.vstack([self.points, points])
+        self.is_node, self.is_place, self.is_on_lane, self.point_fits = (
+            np.pad(mask, (0, len(points)))
+            for mask in (self.is_node, self.is_place, self.is_on_lane, self.point_fits))
+
     def add_lane(self, a: int, b: int, is_two_way: bool = False, row: Optional[int] = None,
                  may_split: bool = True) -> None:
         """Join two nodes, and rule out the candidates beside and across the lane."""
@@ -121,7 +178,7 @@ class Network:
         apart_m = along_m[None] - along_m[:, None]
         is_hop = apart_m >= min(self._near_m, length_m)
         is_hop[1:, :-1] &= apart_m[1:, :-1] <= LENGTH_MAX_GAPS * self._near_m
-        self.lanes[a, b] = Lane(stops[np.argwhere(is_hop)], is_two_way, row)
+        self.lanes[a, b] = Lane(stops[np.argwhere(is_hop)], is_two_way, row, may_split)
         others = self._lanes_near(middle, length_m / 2.0)
         pairs = self.candidates.lanes[others]
         crosses = are_crossing(start, end, self.points[pairs[:, 0]], self.points[pairs[:, 1]])
@@ -129,7 +186,7 @@ class Network:
 
     def _add_node(self, node: int) -> None:
         at = self.points[node]
-        self.is_node[node] = True
+        self.is_node[node] = self.point_fits[node] = True
         near = self.candidates.near_points.query_ball_point(at, self._near_m)
         self.point_fits[near] = self.is_node[near]
         others = self._lanes_near(at, self._near_m)
@@ -152,6 +209,7 @@ def are_crossing(start: np.ndarray, end: np.ndarray, starts: np.ndarray,
                  ends: np.ndarray) -> np.ndarray:
     """Return which lanes cross the one from start to end; touching it does not count."""
     left, lefts = left_of(end - start), left_of(ends - starts)
-    one, two = (starts - start) @ left, (ends - start) @ left
+    one, two = (np.einsum('...i,...i', points - start, left) for points in (starts, ends))
     return ((np.minimum(one, two) < -EPSILON_M) & (np.maximum(one, two) > EPSILON_M)
-            & (((start - starts) * lefts).sum(axis=1) * ((end - starts) * lefts).sum(axis=1) < 0))
+            & (((start - starts) * lefts).sum(axis=-1) * ((end - starts) * lefts).sum(axis=-1)
+               < -EPSILON_M ** 1.5))

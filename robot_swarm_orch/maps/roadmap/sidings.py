@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: Apache-2.0
 """Adds parking places and passing bays, each on a short lane of its own."""
 
+from itertools import islice
 from typing import List, Optional, Sequence
 
 import numpy as np
 from robot_swarm_orch.maps.roadmap.candidates import SLANTED
 from robot_swarm_orch.maps.roadmap.network import Network
+from robot_swarm_orch.maps.roadmap.ray_search import RaySearch
 from robot_swarm_orch.maps.roadmap.search import find_route
 from robot_swarm_orch.maps.roadmap.space import lengths
 from robot_swarm_orch.util.graphs import adjacency
@@ -16,6 +18,7 @@ _BAY_EVERY_GAPS = 6.0
 _SPARE_M = 0.05
 _OFF_DOORWAY_GAPS = 0.8
 _FAR_ATTEMPTS = 12
+_FREE_LANES_MAX = 2
 
 
 def add_parking(network: Network, places: Sequence[int], count: int) -> List[int]:
@@ -26,6 +29,8 @@ def add_parking(network: Network, places: Sequence[int], count: int) -> List[int
         node = _add_siding(network, network.points[place], np.inf)
         if node is None:
             node = _add_far_siding(network, place)
+        if node is None:
+            node = _add_free_siding(network, network.points[place], np.inf)
         if node is None:
             break
         found.append(node)
@@ -38,23 +43,33 @@ def add_passing_bays(network: Network) -> None:
     passing = [network.points[node]
                for node, near in adjacency(list(network.lanes), both_ways=True).items()
                if len(near) > 2]
-    for (a, b), lane in list(network.lanes.items()):
-        if not lane.is_two_way or lane.row is not None:
-            continue
-        start, end = network.points[[a, b]]
-        for point in np.linspace(start, end, int(lengths(end - start) / gap_m) + 1):
-            if (lengths(np.reshape(passing, (-1, 2)) - point) > _BAY_EVERY_GAPS * gap_m).all():
-                if _add_siding(network, point, gap_m) is not None:
-                    passing.append(point)
+    points = _on_two_way_lanes(network)
+    for add in (_add_siding, _add_free_siding):
+        for point in points:
+            away_m = lengths(np.reshape(passing, (-1, 2)) - point).min(initial=np.inf)
+            if away_m > _BAY_EVERY_GAPS * gap_m and add(network, point, gap_m) is not None:
+                passing.append(point)
+
+
+def _on_two_way_lanes(network: Network) -> List[np.ndarray]:
+    """Return points on the new two-way lanes, about a gap apart."""
+    ends = [network.points[list(pair)] for pair, lane in network.lanes.items()
+            if lane.is_two_way and lane.row is None]
+    return [point for a, b in ends
+            for point in np.linspace(a, b, int(lengths(b - a) / network.space.gap_m) + 1)]
 
 
 def _can_stand(network: Network) -> np.ndarray:
     """Return a mask of the unused points where a robot can stand."""
-    space = network.space
     return (network.point_fits & ~network.is_on_lane & ~network.is_node
-            & (space.at(space.grid, network.points) >= space.ahead_m + _SPARE_M)
-            & (network.candidates.doorways.distance_m(network.points)
-               >= _OFF_DOORWAY_GAPS * space.gap_m))
+            & _has_room(network, network.points))
+
+
+def _has_room(network: Network, points: np.ndarray) -> np.ndarray:
+    """Return which points are clear of walls and doorways."""
+    space = network.space
+    return ((space.at(space.grid, points) >= space.ahead_m + _SPARE_M)
+            & (network.candidates.doorways.distance_m(points) >= _OFF_DOORWAY_GAPS * space.gap_m))
 
 
 def _add_siding(network: Network, near: np.ndarray, within_m: float) -> Optional[int]:
@@ -96,6 +111,24 @@ def _add_far_siding(network: Network, place: int) -> Optional[int]:
         if route is not None and not network.is_place[route[1:]].any():
             first = int(network.is_on_lane[route].argmin())
             return _finish(network, route[max(0, first - 1):])
+    return None
+
+
+def _add_free_siding(network: Network, near: np.ndarray, within_m: float) -> Optional[int]:
+    """Add a dead end of narrow lanes that are no candidates, such as into a room on the way."""
+    if network.space is network.space.wide:
+        return None
+    search = RaySearch(network)
+    roots = search.junctions(network.is_on_lane)
+    roots = roots.take(lengths(roots.corners[:, 0] - near) <= within_m)
+    for routes in islice(search.spread(roots, _FREE_LANES_MAX), 1, None):
+        routes = routes.take(_has_room(network, routes.corners[:, -1]))
+        if len(routes.costs):
+            ends = routes.corners[:, -1]
+            costs = routes.costs + 0.5 * lengths(ends - near) + 10 * _is_in_passage(network, ends)
+            end = network.add_free_route(routes.corners[costs.argmin()])
+            network.is_place[end] = True
+            return end
     return None
 
 

@@ -24,6 +24,7 @@ _CELLS_MAX, _CORNERS_MAX = 3_000_000, 16_000_000
 _STEP_MIN_M = 0.03
 _FREE_MAX_M = 5.0
 _ROUNDING_M = 0.002
+_BODIES_APART_M = 0.5
 
 
 def lengths(vectors: np.ndarray) -> np.ndarray:
@@ -45,12 +46,32 @@ def robot_of(site: Mapping[str, Json]) -> RobotConfig:
             position_error_m=number_of(site, 'pose_error_m', default.position_error_m))
 
 
+def _gap_m(robot: RobotConfig) -> float:
+    """To a lidar, another robot is a wall that is off by its own pose error."""
+    return (wall_clearance_m(robot, is_ahead=True) + robot.footprint_radius_m
+            + robot.position_error_m)
+
+
+def least_distances_m(robot: RobotConfig) -> Tuple[float, float]:
+    """
+    Return how close a node may be to another, and to a lane, where nothing else fits.
+
+    Both are less than a gap only for large pose errors, with which bodies are still far apart.
+    """
+    room_m = robot.footprint_radius_m + robot.position_error_m + _ROUNDING_M
+    bodies_m = 2.0 * robot.footprint_radius_m + _BODIES_APART_M
+    if bodies_m >= 2.0 * room_m:
+        return (min(bodies_m, _gap_m(robot)),) * 2
+    return 2.0 * room_m, room_m
+
+
 def _distances(free: np.ndarray, pixel_m: float,
                is_framed: bool = True) -> Tuple[np.ndarray, float]:
     """Return exact distances to walls at the corners of divided pixels, and their pitch [m]."""
     import cv2
     parts = max(1, min(ceil(pixel_m / _STEP_MIN_M), int(sqrt(_CORNERS_MAX / free.size))))
-    free = np.pad(free.repeat(parts, axis=0).repeat(parts, axis=1), 1, constant_values=not is_framed)
+    free = np.pad(free.repeat(parts, axis=0).repeat(parts, axis=1), 1,
+                  constant_values=not is_framed)
     corners = free[1:, 1:] & free[1:, :-1] & free[:-1, 1:] & free[:-1, :-1]
     room: np.ndarray = cv2.distanceTransform(corners.view('u1'), cv2.DIST_L2,
                                              cv2.DIST_MASK_PRECISE)
@@ -64,6 +85,7 @@ class Space:
 
     gap_m: the least distance between two robots. side_m, ahead_m: from a robot to a wall beside
     it, and to one that it drives towards. grid: `room_m` at multiples of `step_m`, as [y, x].
+    tight_gap_m, beside_m: see `least_distances_m`.
     wide: the space of ordinary lanes, which is this one unless it came from `with_narrow_lanes`.
     """
 
@@ -73,8 +95,8 @@ class Space:
         self.floor, self.wide, self.radius_m = floor, self, robot.footprint_radius_m
         self.side_m = wall_clearance_m(robot)
         self.ahead_m = wall_clearance_m(robot, is_ahead=True)
-        # To a lidar, another robot is a wall that is off by its own pose error.
-        self.gap_m = self.ahead_m + robot.footprint_radius_m + robot.position_error_m
+        self.gap_m = _gap_m(robot)
+        self.tight_gap_m, self.beside_m = least_distances_m(robot)
         drivable = floor.drivable
         self.area_m2 = int(np.count_nonzero(drivable)) * floor.resolution_m ** 2
         need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
@@ -157,8 +179,8 @@ class Space:
         """Return for lanes (N, 2) whether the limiter lets a robot drive them to either end."""
         length_m = lengths(ends - starts).clip(min=EPSILON_M)
         along, beyond_m = (ends - starts) / length_m[:, None], self.ahead_m - self.side_m
-        reach_m = self._reach_m(starts - beyond_m * along, along, length_m + 2.0 * beyond_m,
-                                self.side_m - tolerance_m)
+        reach_m = self.reach_m(starts - beyond_m * along, along, length_m + 2.0 * beyond_m,
+                               self.side_m - tolerance_m)
         return np.isinf(reach_m)
 
     def are_narrow(self, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
@@ -171,12 +193,12 @@ class Space:
         """Return the width of the free strip to the left of a lane."""
         pixel_m = self.floor.resolution_m
         points = np.linspace(start, end, int(lengths(end - start) / pixel_m) + 2)
-        reach_m = self._reach_m(points, np.broadcast_to(left_of(end - start), points.shape),
-                                np.full(len(points), _FREE_MAX_M), max(pixel_m, _STEP_MIN_M))
+        reach_m = self.reach_m(points, np.broadcast_to(left_of(end - start), points.shape),
+                               np.full(len(points), _FREE_MAX_M), max(pixel_m, _STEP_MIN_M))
         return max(min(float(reach_m.min()), _FREE_MAX_M), float(self.room_m(points).min()))
 
-    def _reach_m(self, starts: np.ndarray, along: np.ndarray, limit_m: np.ndarray,
-                 radius_m: float) -> np.ndarray:
+    def reach_m(self, starts: np.ndarray, along: np.ndarray, limit_m: np.ndarray,
+                radius_m: float) -> np.ndarray:
         """Return where discs that move along rays first touch a wall; inf if not by the limit."""
         reach_m, moving = np.zeros(len(starts)), np.arange(len(starts))
         while len(moving):
