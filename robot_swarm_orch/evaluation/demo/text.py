@@ -136,7 +136,10 @@ def _stolen(report: dict) -> str:
 
 def _verdict(report: dict) -> List[str]:
     """Return the last lines: passed, or what broke."""
-    lines = ['PASSED: all invariants and limits held']
+    has_delivered = report['orders_done'] or report.get('drops')  # others may submit orders, too
+    lines = ['PASSED: all invariants and limits held' if has_delivered else
+             'INCONCLUSIVE: all invariants and limits held, but the fleet has not shown that it '
+             'works']
     if report['too_slow']:
         fitting = report['robots_in_time']
         lines = ['TOO SLOW: nothing unsafe happened, but this machine is too slow for '
@@ -151,6 +154,7 @@ def _verdict(report: dict) -> List[str]:
         if any('tick_overrun_ratio' in failure for failure in report['failures']):
             lines.append('  (late ticks: the CPU was saturated; close other programs or run fewer '
                          f'robots{_stolen(report)})')
-    if not report['orders_done'] and not report.get('drops'):  # others may submit orders, too
-        lines.append('No order was completed: the first one takes about half a minute.')
+    if not has_delivered:
+        lines.append('No order was completed. The first one takes half a minute or more: raise '
+                     '--duration, or watch in the web UI why the robots wait.')
     return lines

@@ -87,5 +87,6 @@ def test_the_summary_gives_only_measured_figures_and_hides_no_failure():
     text = summary_text(build_report(evidence, made.truth(), None, made.SITE))
     assert 'FAILED:\n  no leader after leader@10' in text and 'Failover' not in text
     evidence.observation.hear_lease(killed_s + 0.25, Lease(2, 'c2', 1, 1.0, ()))
-    text = summary_text(build_report(evidence, made.truth(), None, made.SITE))
+    truth = made.truth((89.0, 'drop', {'order': 'foreign'}))
+    text = summary_text(build_report(evidence, truth, None, made.SITE))
     assert 'a new leader after 0.25 s' in text and 'PASSED' in text and 'Quorum' not in text

@@ -32,8 +32,15 @@ def verdict(evidence, truth=None, ghost=None):
     return build_report(evidence, truth or made.truth(), ghost, made.SITE)
 
 
-def test_a_run_in_which_all_went_well_passes():
+def test_a_run_without_a_completed_order_is_inconclusive():
     report = verdict(made.evidence('none'))
+    assert report['failures'] == []
+    text = report_text(report)
+    assert 'PASSED' not in text and 'INCONCLUSIVE' in text and 'No order was completed' in text
+
+
+def test_a_run_in_which_all_went_well_passes():
+    report = verdict(made.evidence('none'), made.truth((89.0, 'drop', {'order': 'foreign'})))
     assert report['failures'] == []
     assert report['passed']
     assert PROMISED <= report.keys()

@@ -65,6 +65,8 @@ export class Trial {
     const rate = told.orders_per_hour;
     this.show([
       rate ? el('p', {}, el('b', { id: 'rate' }, `${whole(rate)} orders per hour`), ` with ${told.robots} robots`)
+        : told.is_over && !told.orders ? el('p', { className: 'wrong' }, 'No order was completed after the warm-up: '
+          + 'check where the robots wait, or simulate more minutes.')
         : el('p', {}, told.is_over ? `${counted(told.orders, 'order')} completed after the warm-up, `
           + 'too few to give a rate: simulate more robots or minutes.'
           : 'Waiting for the first results …'),
