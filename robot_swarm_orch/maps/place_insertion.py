@@ -10,6 +10,7 @@ from robot_swarm_orch.maps.building import Building, lane_speed_mps
 from robot_swarm_orch.maps.building_check import check_spots
 from robot_swarm_orch.maps.lane_edits import Arc, edits_for, Lanes, Point, SPUR_MAX_M
 from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.maps.narrow_edits import with_narrow_lanes_of
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.site.model import Shelf
@@ -62,8 +63,8 @@ def insert_place(mapping: Document, site: Site, building: Building, name: str, k
             _check_rules(mapping, site, before, after)
             if floor is not None:
                 after = _with_speed_mask(floor, before, after)
-            edited = with_place(_redrawn(mapping, before, after), name, shelf.entry(kind, node),
-                                yaw_deg)
+            edited = with_narrow_lanes_of(site, _redrawn(mapping, before, after), before, after)
+            edited = with_place(edited, name, shelf.entry(kind, node), yaw_deg)
             result = load_site(edited)
             if floor is not None:
                 _check_floor(result, floor, node, after.arcs.keys() - before.arcs.keys())

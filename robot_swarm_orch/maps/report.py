@@ -51,7 +51,18 @@ def facts(site: Site) -> List[str]:
         f'{counted(site.node_count - site.real_count, "conflict node")} where lanes come closer '
         f'than {site.clearance_m:.2f} m, {counted(site.zone_count, "zone")}, '
         f'{counted(junctions, "junction")}, {counted(len(site.stubs), "dead end")}',
-        *vehicle_report.facts(site), *_curves(site)]
+        *vehicle_report.facts(site), *_curves(site), *_narrow(site)]
+
+
+def _narrow(site: Site) -> List[str]:
+    """Return the line about narrow lanes and places, if there are some."""
+    if not site.narrow:
+        return []
+    width_m, a, b = min((width_m, a, b) for (a, b), width_m in site.narrow.items())
+    return [f'{counted(len(site.narrow) // 2, "narrow lane")} and '
+            f'{counted(len(site.wall_gaps), "narrow place")}, where robots steer by their lidar: '
+            f'the narrowest lane has {width_m:.2f} m ({site.node_names[a]} - '
+            f'{site.node_names[b]})']
 
 
 def _curves(site: Site) -> List[str]:

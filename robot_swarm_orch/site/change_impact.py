@@ -11,7 +11,7 @@ allow passing, the robot may also stand beside them, so that floor must stay as 
 """
 
 from itertools import compress
-from math import pi
+from math import inf, pi
 from typing import Dict, Iterable, Iterator, Optional, Set, Tuple
 
 import numpy as np
@@ -39,6 +39,8 @@ class ChangeImpact:
             return 'alters its footprint or allowed pose error'
         if needed := _abilities(new, robot) - _abilities(old, robot):
             return f'requires it to {min(needed)}'  # only the robot knows whether it can
+        if (width_m := _narrowest_m(new, robot)) < _narrowest_m(old, robot):
+            return f'requires it to drive a narrow lane of {width_m:g} m'
         return next((self._touched[node] for node in sorted(reserved) if node in self._touched),
                     None)
 
@@ -120,6 +122,12 @@ def _surroundings(site: Site, node: int) -> object:
 
 def _size(site: Site, robot: str) -> object:
     return site.footprint_of(robot), site.polygon_of(robot), site.pose_error_m
+
+
+def _narrowest_m(site: Site, robot: str) -> float:
+    barred = site.barred_to(robot)
+    return min((width_m for lane, width_m in site.narrow.items() if barred.isdisjoint(lane)),
+               default=inf)
 
 
 def _abilities(site: Site, robot: str) -> Set[str]:

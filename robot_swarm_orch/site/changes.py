@@ -178,6 +178,12 @@ def _of_rest(changes: Changes) -> List[str]:
         f'{site.node_names[a]} - {site.node_names[b]}': sides
         for (a, b), sides in site.free_m.items()
         if site.node_names[a] < site.node_names[b] and old.joins(a, b) and new.joins(a, b)})
+    lines += changed('changed narrow lanes', lambda site: {
+        f'{site.node_names[a]} - {site.node_names[b]}': width_m
+        for (a, b), width_m in site.narrow.items()
+        if site.node_names[a] < site.node_names[b] and site.joins(a, b)})
+    lines += changed('changed narrow places', lambda site: {
+        name: site.wall_gaps.get(place.node) for name, place in site.places.items()})
     if (old.racks.shape, old.racks.tolist()) != (new.racks.shape, new.racks.tolist()):
         lines.append('the racks change (simulated lidars detect them)')
     return lines

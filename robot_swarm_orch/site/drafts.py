@@ -18,7 +18,9 @@ from robot_swarm_orch.site.format import arcs_of, nodes_of, number_of, part, rac
 from robot_swarm_orch.site.loading import load_site, written_out
 from robot_swarm_orch.site.lock_sets import lock_sets
 from robot_swarm_orch.site.model import Site
+from robot_swarm_orch.site.narrow import narrow_lanes_of
 from robot_swarm_orch.site.robot_kinds import check_kinds, clearance_of, only_of, robot_kinds_of
+from robot_swarm_orch.site.vehicles.driving_format import Layout
 from robot_swarm_orch.util.documents import Json
 
 
@@ -72,6 +74,7 @@ def _others(drawing: Mapping[str, Json]) -> List[Flaw]:
         racks = racks_of(part(drawing, 'racks', list))
         kinds = robot_kinds_of(part(drawing, 'robots', dict), sizes[0])
         only = only_of(areas_of(part(drawing, 'areas', dict), names, xy, curves), kinds)
+        narrow = narrow_lanes_of(drawing, Layout(names, arcs, {}, (), curves))
     except ConfigError:
         return []
     if any(kind.footprint for kind in kinds):
@@ -87,7 +90,8 @@ def _others(drawing: Mapping[str, Json]) -> List[Flaw]:
     found = []
     for check in (lambda: check_apart(names, xy, clearance), check_ways,
                   lambda: check_curves(curves),
-                  lambda: check_streets(names, xy, segments, clearance, racks)):
+                  lambda: check_streets(names, xy, segments, clearance, racks,
+                                        dict.fromkeys(narrow, sizes[1]))):
         try:
             check()
         except ConfigError as error:

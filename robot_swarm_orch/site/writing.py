@@ -4,7 +4,7 @@
 
 import json
 import re
-from typing import Iterable
+from typing import Iterable, List
 
 from robot_swarm_orch.util.documents import Json
 import yaml
@@ -56,9 +56,21 @@ def site_text(mapping: dict, head: Iterable[str]) -> str:
             lines.append(f'{key}: {plain(value)}  # {_WHAT.get(key, _OTHER)}')
             continue
         lines.append(f'{key}:  # {_WHAT.get(key, _OTHER)}')
-        lines += [f'  {plain(name)}: {plain(item)}' for name, item in value.items()] \
-            if isinstance(value, dict) else [f'  - {plain(item)}' for item in value]
+        lines += _item_lines(value, depth=2 if key == 'narrow' else 1)
     return '\n'.join(lines) + '\n'
+
+
+def _item_lines(value: Json, depth: int) -> List[str]:
+    """Return an indented line for each item of a list or mapping, down to a depth."""
+    if isinstance(value, list):
+        return [f'  - {plain(item)}' for item in value]
+    lines = []
+    for name, item in value.items():
+        if depth > 1 and item and isinstance(item, (dict, list)):
+            lines += [f'  {plain(name)}:', *(f'  {line}' for line in _item_lines(item, depth - 1))]
+        else:
+            lines.append(f'  {plain(name)}: {plain(item)}')
+    return lines
 
 
 def plain(value: Json) -> str:
