@@ -14,7 +14,11 @@ _CAPTIONS_MAX = 12
 
 
 class Finding(NamedTuple):
-    """A problem and its remedy. at, outlines: where [m; map frame]. place: the refused one."""
+    """
+    A problem and its remedy.
+
+    at, outlines: where [m; map frame]. place: the refused one. move_to: where that has room.
+    """
 
     kind: Literal['place', 'room', 'door', 'rack', 'lane', 'fleet']
     at: Optional[Point]
@@ -22,6 +26,7 @@ class Finding(NamedTuple):
     remedy: str
     outlines: Tuple[Tuple[Point, ...], ...] = ()
     place: Optional[str] = None
+    move_to: Optional[Point] = None
 
 
 def coordinates(point: Point) -> str:
@@ -35,20 +40,23 @@ def numbered(findings: Sequence[Finding]) -> List[str]:
             for number, finding in enumerate(findings, 1)]
 
 
+def captions(findings: Sequence[Finding]) -> List[str]:
+    """Return the lines below a picture: the first findings."""
+    lines = numbered(findings)
+    if len(lines) > _CAPTIONS_MAX:
+        lines[_CAPTIONS_MAX:] = [f'... and {len(lines) - _CAPTIONS_MAX} more']
+    return lines
+
+
 def draw_findings(axes: 'Axes', findings: Sequence[Finding]) -> None:
-    """Mark findings with their numbers, and list the first ones below the map."""
+    """Mark findings with their numbers, and with the names of refused places."""
     for number, finding in enumerate(findings, 1):
         color = _COLORS.get(finding.kind, _RED)
+        label = f'{number} {finding.place}' if finding.place else str(number)
         for outline in finding.outlines:
             axes.fill(*zip(*outline), color=color, alpha=0.3, linewidth=0, zorder=0)
         if finding.at is not None:
             axes.plot(*finding.at, 'x', color=color, zorder=5)
-            axes.annotate(str(number), finding.at, xytext=(6, 6), textcoords='offset points',
-                          color='white', fontsize=8, zorder=5,
+            axes.annotate(label, finding.at, xytext=(6, 6), textcoords='offset points',
+                          color='white', fontsize=8, zorder=5, parse_math=False,
                           bbox={'boxstyle': 'round,pad=0.2', 'color': color})
-    lines = numbered(findings)
-    if len(lines) > _CAPTIONS_MAX:
-        lines[_CAPTIONS_MAX:] = [f'... and {len(lines) - _CAPTIONS_MAX} more']
-    if lines:
-        axes.figure.supxlabel('\n'.join(lines), x=0.01, ha='left', fontsize=8, wrap=True,
-                              parse_math=False)

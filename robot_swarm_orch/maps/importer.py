@@ -25,6 +25,7 @@ from robot_swarm_orch.maps.open_rmf.building import read_building
 from robot_swarm_orch.maps.opentcs.plant_model import read_plant_model
 from robot_swarm_orch.maps.rack_legs import without_racks
 from robot_swarm_orch.maps.roadmap.diagnosis import Access
+from robot_swarm_orch.maps.roadmap.obstacles import Obstacles
 from robot_swarm_orch.maps.roadmap.space import robot_of, Space
 from robot_swarm_orch.maps.robot_types import only_for, with_fleets
 from robot_swarm_orch.maps.unsupported_formats import stranger
@@ -170,13 +171,14 @@ def empty_site(path: Path, options: ImportOptions) -> dict:
 def _read_grid(path: Path, options: ImportOptions) -> Found:
     """Return a grid of lanes over all the free floor of a Nav2 map."""
     site = empty_site(path, options)
-    floor = read_level(building_of(site['building'])[None])
-    floor, findings = (floor, []) if options.no_racks else without_racks(floor)
+    mapped = read_level(building_of(site['building'])[None])
+    floor, findings = (mapped, []) if options.no_racks else without_racks(mapped)
     robot = robot_of(site)
     drawing = draw_floor(floor, options.chosen_spacing_m, wall_clearance_m(robot), options.inside,
                          wall_clearance_m(robot, is_ahead=True))
     space, at = Space(floor, robot), drawing.nodes
-    findings += Access(space, np.array([space.from_map(point) for point in at.values()])).rooms()
+    nodes = np.array([space.from_map(point) for point in at.values()])
+    findings += Access(Obstacles(space, mapped), nodes, lambda one: Space(one, robot)).rooms()
     if options.transform is not None:
         drawing, findings = drawing.moved(options.transform), []
         del site['building']

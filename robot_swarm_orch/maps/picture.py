@@ -4,13 +4,15 @@
 
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Iterable, Iterator, List, Optional, Sequence, Tuple, TYPE_CHECKING
+from textwrap import fill
+from typing import Dict, Iterable, Iterator, List, Optional, Sequence, Tuple, TYPE_CHECKING
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.drawing import Walls
-from robot_swarm_orch.maps.findings import draw_findings, Finding
+from robot_swarm_orch.maps.findings import captions, draw_findings, Finding, Point
 from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.maps.place_labels import draw_place_names
 from robot_swarm_orch.maps.vehicle_picture import draw_vehicle_rules
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.changes import Changes
@@ -24,7 +26,10 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 _COLOURS = {'storage': '#2e7d32', 'station': '#1565c0', 'charger': '#f9a825', 'parking': '#8e24aa'}
+_NARROW_COLOR = '#e040a0'
 _SIDE_IN, _DPI = 14.0, 110
+_FRAME_IN, _LEGEND_IN = 0.9, 1.7  # room for the axes' labels and title, and for the legend
+_LINE_IN, _LETTERS_PER_IN = 0.14, 14  # of captions
 _ARROWS_MAX = 4000  # beyond this many streets arrows are only a blot
 
 
@@ -38,8 +43,9 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
     floors: of its building, drawn with their masks.
     What is malformed is not drawn. Raises ImportError, saying what to install.
     """
-    with _picture(path) as axes:
+    with _picture(path, captions(findings)) as axes:
         draw_roadmap(axes, mapping, wrong, walls, floors)
+        draw_place_names(axes, _place_names(mapping), points_per_m=72.0 * _inches_per_m(axes))
         if site is not None:
             draw_vehicle_rules(axes, site)
         draw_findings(axes, findings)
@@ -47,18 +53,48 @@ def draw_mapping(mapping: dict, path, wrong: Iterable[str] = (), title: str = ''
 
 
 @contextmanager
-def _picture(path) -> Iterator['Axes']:
-    """Provide axes, and save what is drawn on them in an image of its proportions."""
+def _picture(path, lines: Sequence[str] = ()) -> Iterator['Axes']:
+    """Provide axes, and save them in an image, with the legend beside and the lines below."""
     plots = pyplot()
     figure, axes = plots.subplots(dpi=_DPI, layout='constrained')
     yield axes
-    wide, high = np.ptp([axes.get_xlim(), axes.get_ylim()], axis=1)
-    scale = _SIDE_IN / max(wide, high)
-    figure.set_size_inches(max(4.0, wide * scale), max(3.0, high * scale))
+    wide_in, high_in = _inches_per_m(axes) * np.ptp([axes.get_xlim(), axes.get_ylim()], axis=1)
+    wide_in, high_in = max(4.0, wide_in) + _FRAME_IN, max(2.0, high_in) + _FRAME_IN
     if axes.get_legend_handles_labels()[1]:
-        axes.legend(loc='upper right')
+        axes.legend(loc='upper left', bbox_to_anchor=(1.0, 1.0))
+        wide_in += _LEGEND_IN
+    if lines:
+        text = '\n'.join(fill(line, int(_LETTERS_PER_IN * wide_in), subsequent_indent=6 * ' ')
+                         for line in lines)
+        figure.supxlabel(text, x=0.01, ha='left', fontsize=8, parse_math=False)
+        high_in += _LINE_IN * (text.count('\n') + 2)
+    figure.set_size_inches(wide_in, high_in)
     figure.savefig(Path(path))
     plots.close(figure)
+
+
+def _inches_per_m(axes: 'Axes') -> float:
+    return _SIDE_IN / float(np.ptp([axes.get_xlim(), axes.get_ylim()], axis=1).max())
+
+
+def _place_names(mapping: dict) -> Dict[Point, List[str]]:
+    """Return the names of the places at each position."""
+    nodes = {str(name): point for name, point in mapping['nodes'].items()}
+    found: Dict[Point, List[str]] = {}
+    for name, (_, node, *_) in mapping.get('places', {}).items():
+        if str(node) in nodes:
+            x, y = nodes[str(node)]
+            found.setdefault((float(x), float(y)), []).append(str(name))
+    return found
+
+
+def _narrow_lanes(mapping: dict, nodes: Dict[str, tuple]) -> List[tuple]:
+    """Return the ends of the narrow lanes."""
+    narrow = mapping.get('narrow')
+    rows = narrow.get('lanes') if isinstance(narrow, dict) else None
+    pairs = [tuple(map(str, row[:2])) for row in (rows if isinstance(rows, list) else ())
+             if isinstance(row, (list, tuple)) and len(row) > 1]
+    return [(nodes[a], nodes[b]) for a, b in pairs if a in nodes and b in nodes]
 
 
 def _show(axes: 'Axes', points: np.ndarray) -> None:
@@ -89,6 +125,9 @@ def draw_roadmap(axes: 'Axes', mapping: dict, wrong: Iterable[str] = (),
     for is_one_way, colour in ((False, '#90a4ae'), (True, '#455a64')):
         lines = [(nodes[a], nodes[b]) for a, b, one_way in edges if one_way == is_one_way]
         axes.add_collection(LineCollection(lines, colors=colour, linewidths=1.0, zorder=1))
+    if narrow := _narrow_lanes(mapping, nodes):
+        axes.add_collection(LineCollection(narrow, colors=_NARROW_COLOR, linewidths=5.0, alpha=0.5,
+                                           zorder=0.5, label=f'{len(narrow)} narrow'))
     if curves:
         axes.add_collection(LineCollection(curves, colors='#ef6c00', linewidths=1.0, zorder=1,
                                            linestyles='dotted', label='curves as drawn'))

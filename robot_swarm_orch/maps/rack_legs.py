@@ -4,7 +4,7 @@
 Finds racks of which a lidar has mapped only the legs.
 
 A frame is two neighboring legs, or one thin plate. Two equal frames that face each other enclose
-a bay. Tables look the same, and are as much in the way.
+a bay, unless a wall runs between them. Tables look the same, and are as much in the way.
 """
 
 from dataclasses import replace
@@ -13,7 +13,7 @@ from typing import List, Sequence, Tuple
 import numpy as np
 from robot_swarm_orch.maps.findings import coordinates, Finding, Point
 from robot_swarm_orch.maps.map_file import Floor
-from robot_swarm_orch.util.graphs import components
+from robot_swarm_orch.util.wording import counted
 from scipy.spatial import cKDTree
 
 _LEG_M = 0.3  # the thickest leg, as a map shows it
@@ -27,7 +27,10 @@ def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, Li
     import cv2
     spots = {place: floor.from_map(*place) for place in places}
     bays, entered = [], []
-    for bay in _with_end_bays(floor, _bays(_frames(floor))).astype(np.float32):
+    frames, walls = _frames_and_walls(floor)
+    whole = _in_one_room(floor, walls, _bays(frames))
+    at_walls = _in_one_room(floor, walls, _end_bays(floor, whole), spare_m=1.5 * _TOLERANCE_M)
+    for bay in np.concatenate([whole, at_walls]).astype(np.float32):
         if not _is_empty(floor, bay):
             continue
         inside = [at for at, spot in spots.items() if cv2.pointPolygonTest(bay, spot, False) >= 0]
@@ -42,10 +45,19 @@ def without_racks(floor: Floor, places: Sequence[Point] = ()) -> Tuple[Floor, Li
         corners = np.column_stack(floor.pixels(*bay.T)[::-1]).astype(np.int32)
         cv2.fillConvexPoly(mask.view(np.uint8), corners, (1,))
     outlines = np.stack(floor.to_map(*np.array(bays, dtype=float).T)).T
-    near = cKDTree(outlines.mean(axis=1)).query_pairs(2.0 * _BAY_MAX_M)
-    group = components(len(bays), sorted(near))
-    return replace(floor, keep_out=mask), entered + [
-        _finding(outlines[group == label]) for label in np.unique(group)]
+    return replace(floor, keep_out=mask), [*entered, _finding(outlines)]
+
+
+def _in_one_room(floor: Floor, walls: np.ndarray, bays: np.ndarray,
+                 spare_m: float = 0.0) -> np.ndarray:
+    """Return the bays with no wall between their middle and a leg, but for spare_m at the leg."""
+    found = []
+    for bay in bays:
+        inwards = bay.mean(axis=0) - bay
+        length_m = float(np.hypot(*inwards.T).max())
+        shares = np.arange(spare_m, length_m, floor.resolution_m / 2.0) / length_m
+        found.append(not floor.at(walls, *(bay + shares[:, None, None] * inwards).T).any())
+    return bays[np.array(found, dtype=bool)]
 
 
 def _is_empty(floor: Floor, bay: np.ndarray) -> bool:
@@ -55,17 +67,21 @@ def _is_empty(floor: Floor, bay: np.ndarray) -> bool:
 
 def _finding(bays: np.ndarray) -> Finding:
     x, y = bays[len(bays) // 2].mean(axis=0).tolist()
+    more = f' and in {counted(len(bays) - 1, "more rectangle")}' if len(bays) > 1 else ''
     return Finding(
-        'rack', (x, y), f'lanes avoid what looks like rack or table legs at {coordinates((x, y))}',
+        'rack', (x, y),
+        f'lanes avoid what looks like rack or table legs at {coordinates((x, y))}{more}',
         'cover the real racks with keep-out areas; if robots may drive there, pass --no-racks',
         tuple(tuple(map(tuple, bay)) for bay in bays.round(2).tolist()))
 
 
-def _frames(floor: Floor) -> np.ndarray:
-    """Return both ends of each frame, (N, 2, 2) [m; the floor's own frame]."""
+def _frames_and_walls(floor: Floor) -> Tuple[np.ndarray, np.ndarray]:
+    """Return both ends of each frame, (N, 2, 2) [m; the floor's own frame], and wall pixels."""
     import cv2
     _, labels, boxes, _ = cv2.connectedComponentsWithStats((~floor.free).view(np.uint8))
     is_small = boxes[:, 2:4].max(axis=1) * floor.resolution_m <= _DEPTH_MAX_M
+    # Thickened, so that no line slips between two pixels of a diagonal wall.
+    walls = cv2.dilate((~is_small[labels] & ~floor.free).view(np.uint8), np.ones((2, 2), 'u1')) > 0
     if floor.occupied is not None:  # specks of unknown floor are no legs
         is_small &= np.bincount(labels[floor.occupied], minlength=len(boxes)) > 0
     legs, frames = [], []
@@ -80,7 +96,8 @@ def _frames(floor: Floor) -> np.ndarray:
             angle = np.radians(degrees + 90.0 * (sides[1] > sides[0]))
             half = max(sides) / 2.0 * np.array([np.cos(angle), np.sin(angle)])
             frames.append([middle - half, middle + half])
-    return np.concatenate([np.reshape(frames, (-1, 2, 2)), _pairs(np.reshape(legs, (-1, 2)))])
+    paired = _pairs(np.reshape(legs, (-1, 2)))
+    return np.concatenate([np.reshape(frames, (-1, 2, 2)), paired]), walls
 
 
 def _pairs(legs: np.ndarray) -> np.ndarray:
@@ -93,17 +110,17 @@ def _pairs(legs: np.ndarray) -> np.ndarray:
     return legs[pairs[apart_m <= nearest_m[pairs].max(axis=1) + _TOLERANCE_M]]
 
 
-def _with_end_bays(floor: Floor, bays: np.ndarray) -> np.ndarray:
-    """Add the bays whose last frame stands at a wall, and so is not seen by itself."""
+def _end_bays(floor: Floor, bays: np.ndarray) -> np.ndarray:
+    """Return the further bays whose last frame stands at a wall, and so is not seen by itself."""
     if floor.occupied is None or not len(bays):
-        return bays
+        return bays[:0]
     both = np.concatenate([bays, bays[:, ::-1]])
     following = both + (both[:, 2:].mean(axis=1) - both[:, :2].mean(axis=1))[:, None]
     steps = np.linspace(-0.5, 0.5, 7) * _TOLERANCE_M
     around = np.stack(np.meshgrid(steps, steps), axis=-1).reshape(-1, 2)
     has_legs = floor.at(floor.occupied, *(following[:, 2:, None] + around).T).any(axis=0)
     is_new = cKDTree(bays.mean(axis=1)).query(following.mean(axis=1))[0] > _DEPTH_MIN_M
-    return np.concatenate([bays, following[has_legs.all(axis=0) & is_new]])
+    return following[has_legs.all(axis=0) & is_new]
 
 
 def _bays(frames: np.ndarray) -> np.ndarray:

@@ -10,7 +10,6 @@ import numpy as np
 import pytest
 from robot_swarm_orch import cli
 from robot_swarm_orch.maps.map_file import Floor
-from robot_swarm_orch.maps.roadmap import selection
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
 from robot_swarm_orch.site.model import Shelf
@@ -19,7 +18,7 @@ import yaml
 ROBOT = {'footprint_radius_m': 0.3, 'pose_error_m': 0.1}
 OLD = [PlacePose('park', 'parking', 0.7, 1.5), PlacePose('dock', 'station', 0.7, 3.3),
        PlacePose('ward', 'storage', 7.3, 2.0, 0.0)]
-BENCH = PlacePose('bench', 'station', 4.7, 2.6)  # beside the door
+BENCH = PlacePose('bench', 'station', 4.47, 2.65)  # by the door, at the wall: no lane leads on
 
 
 def two_rooms(door_m=1.1):
@@ -62,7 +61,7 @@ def test_a_place_that_would_block_a_door_is_rejected_and_changes_nothing(site, h
 
 @pytest.mark.tier('commit')
 def test_a_rejected_place_blocks_neither_a_door_nor_its_neighbor():
-    neighbor = PlacePose('neighbor', 'station', 5.2, 3.3)
+    neighbor = PlacePose('neighbor', 'station', 5.0, 3.3)
     mapping, rejected = generate(ROBOT, BENCH, neighbor, *OLD)
     assert list(rejected) == ['bench']
     assert mapping == generate(ROBOT, neighbor, *OLD)[0]
@@ -79,7 +78,7 @@ def test_many_new_places_in_a_closed_room_do_not_replace_the_site():
 
 
 @pytest.mark.parametrize('to, cause', [((0.1, 3.3), 'from an obstacle'),
-                                       ((3.3, 2.6), 'block the way to ward')])
+                                       ((3.53, 2.65), 'block the way to ward')])
 def test_a_place_that_cannot_be_moved_stays_where_it_was(site, to, cause):
     mapping, rejected = generate(site, PlacePose('dock', 'station', *to, 90.0))
     assert mapping == site and list(rejected) == ['dock']
@@ -100,10 +99,10 @@ def test_every_level_of_a_rejected_rack_is_named(site):
     assert generate(site, *levels)[1]['low'].text.startswith('low (with high) at')
 
 
-def test_when_the_trials_are_used_up_the_old_places_still_stay(site, monkeypatch):
-    monkeypatch.setattr(selection, '_TRIALS_MAX', 0)
-    mapping, rejected = generate(site, BENCH, PlacePose('bed', 'station', 7.3, 0.7))
-    assert mapping == site and '2 places were tried together' in rejected['bed'].remedy
+def test_a_new_place_behind_a_rejected_one_is_accepted(site):
+    bed = PlacePose('bed', 'station', 7.3, 0.7)
+    mapping, rejected = generate(site, BENCH, bed)
+    assert list(rejected) == ['bench'] and mapping == generate(site, bed)[0]
 
 
 def test_a_new_parking_place_does_not_take_the_name_of_a_rejected_one(site):

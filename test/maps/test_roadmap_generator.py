@@ -119,21 +119,23 @@ def test_in_clutter_no_lane_locks_more_than_its_ends(seed):
 
 
 @pytest.mark.tier('commit')
-@pytest.mark.parametrize('at, reason', [((5.0, 0.5), '0.50 m from an obstacle'),
+@pytest.mark.parametrize('at, reason', [((5.0, 0.45), '0.45 m from an obstacle'),
                                         ((15.3, 3.6), '0.60 m from dock')])
 def test_a_refused_place_fits_where_its_remedy_says(at, reason):
     mapping, (finding,) = generated(hall(), [*ENDS, PlacePose('new', 'charger', *at, 0.0)])
     assert reason in finding.text and 'new' not in mapping['places']
     better = [float(number) for number in re.findall(r'\d+\.\d+', finding.remedy)]
+    assert tuple(better) == finding.move_to
     assert not generated(hall(), [*ENDS, PlacePose('new', 'charger', *better)])[1]
 
 
 @pytest.mark.tier('commit')
-def test_a_narrow_door_is_marked_with_the_room_and_place_behind_it():
-    _, findings = generated(hall((11, 0, 11.2, 1), (11, 2, 11.2, 6)), ENDS)
-    place, door, room = findings
-    assert (place.place, door.kind, room.kind) == ('dock', 'door', 'room')
-    assert dist(door.at, (11.1, 1.5)) < 0.2 and 'needs 1.14 m' in door.text
+def test_a_narrow_door_is_marked_with_the_place_behind_it():
+    _, findings = generated(hall((11, 0, 11.2, 1), (11, 1.9, 11.2, 6)), ENDS)
+    place, door = findings
+    assert (place.place, door.kind) == ('dock', 'door') and door.text in place.text
+    assert dist(door.at, (11.1, 1.45)) < 0.2
+    assert 'leaves 0.90 m, and a robot needs 1.00 m' in door.text
     assert not generated(hall((11, 0, 11.2, 1), (11, 2.2, 11.2, 6)), ENDS)[1]
 
 

@@ -17,5 +17,6 @@ In reading order:
     search.py       the cheapest route over chosen and possible lanes
     traffic.py      which routes are built; sidings.py adds parking and passing bays
     finishing.py    straightens and divides the lanes; output.py writes the site
-    diagnosis.py    why a place or room is out of reach
+    place_check.py  why a robot has no room at a place; obstacles.py tells what is too near
+    diagnosis.py    why a place or room is out of reach; floor_parts.py finds the ways
 """

@@ -3,7 +3,7 @@
 """Generates the lanes and parking places that a fleet needs to serve given places."""
 
 from itertools import count
-from typing import Callable, List, Mapping, Sequence
+from typing import Callable, List, Mapping, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.errors import SiteError
@@ -16,6 +16,7 @@ from robot_swarm_orch.maps.roadmap.construction import construct, Construction
 from robot_swarm_orch.maps.roadmap.diagnosis import Access
 from robot_swarm_orch.maps.roadmap.draft import Draft
 from robot_swarm_orch.maps.roadmap.model import PlacePose, Roadmap
+from robot_swarm_orch.maps.roadmap.obstacles import Obstacles
 from robot_swarm_orch.maps.roadmap.output import site_mapping
 from robot_swarm_orch.maps.roadmap.selection import requests_of, Selection
 from robot_swarm_orch.maps.roadmap.space import robot_of, Space
@@ -26,6 +27,8 @@ from robot_swarm_orch.util.wording import counted
 
 AREA_MAX_M2 = 100_000
 """The most free floor that a roadmap is generated for."""
+
+_ORDER = ('place', 'door', 'fleet', 'lane', 'rack')  # what costs a place comes first
 
 
 def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[PlacePose] = (),
@@ -53,28 +56,43 @@ def generate_roadmap(site: Mapping[str, Json], floor: Floor, places: Sequence[Pl
     progress('measuring the floor')
     spots = list(dict.fromkeys(one.nodes[node] for one in (draft, before)
                                for node in one.places_by_node()))
-    masked, racks = without_racks(floor, spots) if avoid_racks else (floor, [])
-    space = Space(masked, robot_of(site)).with_narrow_lanes()
-    trials = count(1)
+    robot, trials = robot_of(site), count(1)
+
+    def measure(one: Floor) -> Space:
+        return Space(one, robot).with_narrow_lanes()
 
     def lay_lanes(trial: Draft) -> Construction:
         number = next(trials)
         progress('laying lanes' if number == 1 else f'finding the places that fit, trial {number}')
         return construct(trial, space, robots)
-    selection = Selection(site, space, floor, keep_lanes, lay_lanes)
-    selection.add(requests_of(before, draft, places, space.gap_m))
+    while True:
+        masked, racks = without_racks(floor, spots) if avoid_racks else (floor, [])
+        space = measure(masked)
+        obstacles = Obstacles(space, floor)
+        selection = Selection(site, obstacles, keep_lanes, lay_lanes)
+        selection.add(requests_of(before, draft, places, space.gap_m))
+        # A place under a suspected rack opens it to all lanes, so close it if that is left out.
+        opened_in_vain = selection.rejected_positions().intersection(spots).intersection(
+            finding.at for finding in racks)
+        if not opened_in_vain:
+            break
+        spots = [spot for spot in spots if spot not in opened_in_vain]
     result = selection.result
     if result is None:
         raise _no_site(selection.findings(None))
     progress('checking the roadmap')
-    access = Access(space, result.points)
-    findings = [*selection.findings(access), *_unreached_nodes(result)]
+    findings = [*selection.findings(Access(obstacles, result.points, measure)),
+                *_unreached_nodes(result)]
     if not result.layout.lanes:
-        raise _no_site(findings)
+        raise _no_site(_by_urgency(findings))
     mapping = site_mapping(result.draft, space, result.layout, result.parking,
                            reserved={*draft.places, *draft.places_by_node()})
-    findings += [*_check_fleet(_loaded(mapping, findings), robots), *racks, *access.rooms()]
-    return Roadmap(mapping, tuple(dict.fromkeys(findings)))
+    findings += [*_check_fleet(_loaded(mapping, findings), robots), *racks]
+    return Roadmap(mapping, _by_urgency(findings))
+
+
+def _by_urgency(findings: Sequence[Finding]) -> Tuple[Finding, ...]:
+    return tuple(sorted(dict.fromkeys(findings), key=lambda finding: _ORDER.index(finding.kind)))
 
 
 def _no_site(findings: Sequence[Finding]) -> SiteError:

@@ -7,24 +7,24 @@ A place is accepted only if lanes reach it and every place accepted before it. P
 had lanes come first, so none is lost to a new one. Each trial starts from the site as it was
 given, so a rejected place leaves no trace and blocks no other.
 
-Places are tried in batches, and a batch that fails is divided. Usually all fit in the first trial.
+Places are tried in batches, and a batch that fails is divided, so a place is rejected only when it
+fails alone. Usually all fit in the first trial.
 """
 
 from enum import IntEnum
 from typing import (
     Callable, Dict, FrozenSet, List, Mapping, NamedTuple, Optional, Sequence, Set, Tuple)
 
-from robot_swarm_orch.maps.findings import Finding, Point
-from robot_swarm_orch.maps.map_file import Floor
+from robot_swarm_orch.maps.findings import coordinates, Finding, Point
 from robot_swarm_orch.maps.roadmap.construction import Construction
-from robot_swarm_orch.maps.roadmap.diagnosis import Access, blocking, check_place, FloorParts
+from robot_swarm_orch.maps.roadmap.diagnosis import Access, blocking
 from robot_swarm_orch.maps.roadmap.draft import Draft
+from robot_swarm_orch.maps.roadmap.floor_parts import FloorParts
 from robot_swarm_orch.maps.roadmap.model import PlacePose
-from robot_swarm_orch.maps.roadmap.space import Space
+from robot_swarm_orch.maps.roadmap.obstacles import Obstacles
+from robot_swarm_orch.maps.roadmap.place_check import better_position, has_room, why_no_room
 from robot_swarm_orch.site.format import some
 from robot_swarm_orch.util.documents import Json
-
-_TRIALS_MAX = 24  # each lays all lanes; after these, a batch that fails is no longer halved
 
 
 class Rank(IntEnum):
@@ -48,7 +48,6 @@ class Request(NamedTuple):
 class _Rejection(NamedTuple):
     request: Request
     cuts_off: Set[str]
-    batch_size: int
 
 
 def requests_of(before: Draft, after: Draft, poses: Sequence[PlacePose],
@@ -80,13 +79,13 @@ def _names(requests: Sequence[Request]) -> Set[str]:
 class Selection:
     """The places accepted so far. `result` has their lanes, and is None without any."""
 
-    def __init__(self, site: Mapping[str, Json], space: Space, floor: Floor, keep_lanes: bool,
+    def __init__(self, site: Mapping[str, Json], obstacles: Obstacles, keep_lanes: bool,
                  construct: Callable[[Draft], Construction]):
-        """Start without places. floor: without the suspected racks."""
+        """Start without places."""
         self.result: Optional[Construction] = None
-        self._site, self._space, self._floor = site, space, floor
+        self._site, self._space, self._obstacles = site, obstacles.space, obstacles
         self._keep_lanes, self._construct = keep_lanes, construct
-        self._parts = FloorParts(space)
+        self._parts = FloorParts(self._space)
         self._accepted: List[Request] = []
         self._rejected: List[_Rejection] = []
         self._trials: Dict[FrozenSet[Request], Construction] = {}
@@ -97,7 +96,7 @@ class Selection:
             return
         draft = self._draft([*self._accepted, *batch])
         if hopeless := self._hopeless(draft, batch):
-            self._rejected += [_Rejection(request, set(), 1) for request in hopeless]
+            self._rejected += [_Rejection(request, set()) for request in hopeless]
             self.add([request for request in batch if request not in hopeless])
             return
         trial = self._trial(draft, batch)
@@ -115,15 +114,23 @@ class Selection:
             cut_off = earlier - reached
             if 0 < len(earlier & reached) < len(cut_off):
                 cut_off = earlier & reached
-            self._rejected += [_Rejection(request, cut_off, len(batch)) for request in batch]
+            self._rejected += [_Rejection(request, cut_off) for request in batch]
 
     def findings(self, access: Optional[Access]) -> List[Finding]:
         """Return why each rejected request does not fit into `result`, which `access` is of."""
         kept = _names(self._accepted)
         taken = _taken(self.result.draft) if self.result else {}
-        return [finding for rejection in self._rejected
-                if rejection.request.is_move or kept.isdisjoint(rejection.request.names)
-                for finding in self._explain(rejection, taken, access)]
+        found: List[Finding] = []
+        for rejection in self._rejected:
+            if rejection.request.is_move or kept.isdisjoint(rejection.request.names):
+                proposed = [finding.move_to for finding in found if finding.move_to]
+                found += self._explain(rejection, taken, proposed, access)
+        return found
+
+    def rejected_positions(self) -> Set[Point]:
+        """Return where only rejected places are."""
+        return ({rejection.request.at for rejection in self._rejected}
+                - {request.at for request in self._accepted})
 
     def _draft(self, requests: Sequence[Request]) -> Draft:
         """Return the site with only these places."""
@@ -142,7 +149,7 @@ class Selection:
         taken = {node: at for node, at in _taken(draft).items() if node not in undecided}
         reached = self._parts.around(self.result.points) if self.result else None
         return [request for request in _without_lanes(draft, batch)
-                if check_place(self._space, self._floor, '', request.at, taken)
+                if not has_room(self._space, request.at, taken)
                 or reached is not None and self._parts.at(request.at) not in reached]
 
     def _trial(self, draft: Draft, batch: Sequence[Request]) -> Construction:
@@ -150,7 +157,7 @@ class Selection:
         requests, taken = {*self._accepted, *batch}, draft.fixed_nodes()
         for request in _without_lanes(draft, [*self._accepted, *batch]):
             node = draft.places[request.names[0]][1]
-            if check_place(self._space, self._floor, '', request.at, taken):
+            if not has_room(self._space, request.at, taken):
                 draft.remove_nodes({node})
                 requests = {other for other in requests if other.names[0] in draft.places}
             else:
@@ -168,33 +175,43 @@ class Selection:
                     [request for request in batch if request.rank == last_rank]]
         if 0 < len(missed) < len(batch):
             return [[request for request in batch if request not in missed], missed]
-        if len(batch) > 1 and len(self._trials) < _TRIALS_MAX:
+        if len(batch) > 1:
             return [batch[:len(batch) // 2], batch[len(batch) // 2:]]
         return []
 
-    def _explain(self, rejection: _Rejection, taken: Dict[str, Point],
+    def _explain(self, rejection: _Rejection, taken: Dict[str, Point], proposed: List[Point],
                  access: Optional[Access]) -> List[Finding]:
-        request = rejection.request
+        """Return the finding on a place, then any on its door. proposed: for other places."""
+        request, space = rejection.request, self._space
         label, *others = request.names
         if others:
             label += f' (with {some(others)})'
-        if request.is_move and self.result and request.names[0] in self.result.draft.places:
+        draft = self.result.draft if self.result else None
+        if request.is_move and draft and request.names[0] in draft.places:
             label = f'the new position of {label}'
-            own = self.result.draft.places[request.names[0]][1]
+            own = draft.places[request.names[0]][1]
             taken = {node: at for node, at in taken.items() if node != own}
-        if finding := check_place(self._space, self._floor, label, request.at, taken):
-            return [finding._replace(place=request.names[0])]
-        if access is None:
+        named = _by_place(draft, taken) if draft else {}
+        if not has_room(space, request.at, taken):
+            finding = why_no_room(self._obstacles, label, request.at, named)
+            target = better_position(space, request.at, [*taken.values(), *proposed],
+                                     lambda at: access is None or access.reaches(at))
+            found = [finding if target is None else finding._replace(
+                remedy=f'move it to {coordinates(target)}', move_to=target)]
+        elif access is None or draft is None:
             return []
-        if rejection.cuts_off and access.reaches(request.at):
-            found = [blocking(self._space, label, request.at, sorted(rejection.cuts_off))]
+        elif rejection.cuts_off and access.reaches(request.at):
+            found = [blocking(space, label, request.at, sorted(rejection.cuts_off))]
         else:
-            found = access.refusal(label, request.at)
-        remedy = found[0].remedy
-        if rejection.batch_size > 1:
-            remedy += (f'; {rejection.batch_size} places were tried together, so it may fit '
-                       'without the others')
-        return [found[0]._replace(place=request.names[0], remedy=remedy), *found[1:]]
+            found = access.refusal(label, request.at, {
+                name: at for name, at in named.items() if name in draft.places})
+        return [found[0]._replace(place=request.names[0]), *found[1:]]
+
+
+def _by_place(draft: Draft, nodes: Dict[str, Point]) -> Dict[str, Point]:
+    """Return nodes under the names of their places, where they have one."""
+    places = draft.places_by_node()
+    return {places.get(node, (node,))[0]: at for node, at in nodes.items()}
 
 
 def _taken(draft: Draft) -> Dict[str, Point]:
