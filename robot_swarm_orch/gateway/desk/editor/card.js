@@ -9,6 +9,7 @@ import { listOf, rounded } from './drawing.js';
 import { escapeNames, setEscape } from './escape.js';
 import { checkbox, choose, field, number } from './fields.js';
 import { pointOf } from './laying.js';
+import { gapAt, isOnNarrowLane, narrowOf, setGap, setWidth, widthsOf } from './narrow.js';
 import { headingOf, isNoTurn, orientationOf, scopesOf, setHeading, setNoTurn, setOrientation } from './rules.js';
 import { keepingSides } from './storage.js';
 import { shownPlace, storageFields } from './storage_fields.js';
@@ -92,6 +93,29 @@ function dockFields(editor, place) {
     field('Dock ID', dock.name ?? '', (text) => set('name', text || undefined), { placeholder: place }), ...types)];
 }
 
+/** The width of the selected lanes; only straight ones can be narrow. @param {Editor} editor */
+function widthFields(editor) {
+  const { choice, drawing } = editor;
+  const keys = [...choice.streets].filter((key) => !drawing.streets.get(key)?.curve);
+  if (!keys.length) return [];
+  const known = widthsOf(narrowOf(drawing));
+  const widths = new Set(keys.map((key) => known.get(key) ?? 0));
+  return [number('Narrow: width between walls [m], 0: not narrow', widths.size === 1 ? [...widths][0] : NaN,
+    (width) => editor.change((paper) => setWidth(paper, choice.streets, width)), { min: 0 })];
+}
+
+/** The gap to a wall, for a place on a narrow lane. @param {Editor} editor @param {string} node */
+function gapFields(editor, node) {
+  if (!isOnNarrowLane(editor.drawing, node)) return [];
+  const known = gapAt(editor.drawing, node);
+  const set = (/** @type {string | number} */ gap, /** @type {number} */ toward) => editor.change(
+    (paper) => setGap(paper, node, gap === '' ? undefined : { gap_m: Number(gap), toward_deg: toward }));
+  const gap = field('Wall gap [m]', known?.gap_m ?? '', (text) => set(text, known?.toward_deg ?? 0),
+    { type: 'number', step: 'any', min: 0.1, max: 1, placeholder: 'none' });
+  return known ? [pair(gap, number(
+    'Wall direction [°]', known.toward_deg, (toward) => set(known.gap_m, toward), { min: -360, max: 360 }))] : [gap];
+}
+
 /** @param {Editor} editor @param {import('./drawing.js').Street} street */
 function orientationFields(editor, { a, b, both }) {
   return perScope(editor, (scope, suffix) => (both ? [[a, b], [b, a]] : [[a, b]]).map(([from, to]) => choose(
@@ -105,6 +129,7 @@ function curveFields(editor, key, { a, b, curve, back }) {
   const length = Math.hypot(bx - ax, by - ay);
   const set = (/** @type {import('./curves.js').Curve | undefined} */ next) => editor.change((paper) => {
     if (back) return 'A curve has one speed limit for both directions: set that first';
+    if (next && widthsOf(narrowOf(paper)).has(key)) return 'A narrow lane must be straight: set its width to 0 first';
     if (Number(next?.radius_m) < length / 2 - 0.005) return `The radius must be at least ${rounded(length / 2)} m`;
     const bent = bend(paper, key, next);
     if (bent) editor.choice.streets.add(bent);
@@ -146,7 +171,7 @@ function nodeCard(editor, name) {
     pair(number('x [m]', x, (value) => put(value, y)),
       number('y [m]', y, (value) => put(x, value))),
     ...(place?.[1].node ? headingFields(editor, place[0]) : []), ...turningFields(editor, 'nodes', name),
-    ...(place?.[1].node ? dockFields(editor, place[0]) : []),
+    ...(place?.[1].node ? [...gapFields(editor, name), ...dockFields(editor, place[0])] : []),
     escapeField(editor, 'keep_clear', names), escapeField(editor, 'refuges', names)];
 }
 
@@ -210,7 +235,8 @@ export function cardOf(editor) {
   return [
     ...card, streets > 0 && number('Speed limit [m/s], 0: none', speeds.size === 1 ? [...speeds][0] : NaN, (speed) => {
       editor.change((paper) => limit(paper, choice.streets, speed));
-    }, { min: 0 }), ...(told ? [...curveFields(editor, street, told), ...orientationFields(editor, told)] : []),
+    }, { min: 0 }), ...widthFields(editor),
+    ...(told ? [...curveFields(editor, street, told), ...orientationFields(editor, told)] : []),
     el('div', { className: 'acts' }, ...(streets ? streetButtons(editor) : []),
       button('Repeat …', () => editor.dispatchEvent(new Event('repeat'))),
       button('Delete', () => editor.clear()))];

@@ -7,6 +7,7 @@ import { docksOf, setDockKey } from './docks.js';
 import { between, listOf, rounded } from './drawing.js';
 import { nodeNear, pointOf } from './laying.js';
 import { nothing } from './choosing.js';
+import { narrowOf, pasteNarrow } from './narrow.js';
 import { pasteRules, rulesOf } from './rules.js';
 
 /**
@@ -17,7 +18,8 @@ import { pasteRules, rulesOf } from './rules.js';
  * @typedef {{nodes: [string, number, number][], streets: import('./drawing.js').Street[],
  *   places: [string, import('./drawing.js').Place][], racks: import('./drawing.js').Rack[],
  *   areas: [string, import('./drawing.js').Area][], rules: import('./rules.js').Rules,
- *   docks: Map<string, import('./docks.js').Dock>, deepLanes: Record<string, any>}} Sheet  what was copied
+ *   docks: Map<string, import('./docks.js').Dock>, deepLanes: Record<string, any>,
+ *   narrow: import('./narrow.js').Narrow}} Sheet  what was copied
  */
 
 /** @param {Drawing} drawing @param {Choice} choice @returns {Sheet} */
@@ -31,7 +33,8 @@ export function copied(drawing, choice) {
     places: [...drawing.places].filter(([, place]) => place.node && choice.nodes.has(place.node)),
     racks: [...drawing.racks].filter(([key]) => choice.racks.has(key)).map(([, rack]) => rack),
     areas: [...drawing.areas].filter(([name, { polygon }]) => polygon && choice.areas.has(name)),
-    rules: rulesOf(drawing), docks: docksOf(drawing), deepLanes: drawing.mapping('deep_lanes') };
+    rules: rulesOf(drawing), docks: docksOf(drawing), deepLanes: drawing.mapping('deep_lanes'),
+    narrow: narrowOf(drawing) };
 }
 
 /** Names for copies of places: all get the same next number, the first in each name, so that an aisle stays one.
@@ -95,7 +98,9 @@ export function paste(drawing, sheet, dx, dy) {
     made.areas.add(name);
     copies.areas.set(area, name);
   }
-  pasteRules(drawing, sheet.rules, copies,
-    (a, b) => (lanes.has(between(a, b)) ? [now.get(a) ?? '', now.get(b) ?? ''] : undefined));
+  const laneOf = (/** @type {string} */ a, /** @type {string} */ b) => (
+    lanes.has(between(a, b)) ? [now.get(a) ?? '', now.get(b) ?? ''] : undefined);
+  pasteRules(drawing, sheet.rules, copies, laneOf);
+  pasteNarrow(drawing, sheet.narrow, copies.places, laneOf);
   return made;
 }

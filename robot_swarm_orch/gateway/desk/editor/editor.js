@@ -97,6 +97,13 @@ export class Editor extends EventTarget {
     return snapped(this.drawing, touch.at, { grid: this.grid, reach, from: this.from, isFree });
   }
 
+  /** Where the pointer puts a robot's center: for a place, a lane, or a node that is moved. @returns {Point | null} */
+  get body() {
+    if (this.tool === 'place') return this.from ?? this.aim;
+    const isMoving = this.pull === 'move' && this.choice.nodes.size === 1 && sizeOf(this.choice) === 1;
+    return this.tool === 'street' || isMoving ? this.aim : null;
+  }
+
   /** @param {Touch} touch */
   onAim(touch) {
     if (!this.tool) return;
@@ -311,7 +318,7 @@ export class Editor extends EventTarget {
       this.view.draw(this.drawing, this.hall, `${this.version}`, {
         choice: this.choice, wrong: this.wrong, heat: this.heat, grid: this.grid,
         bottleneck: this.bottleneck, conflicts: this.conflicts, findings: this.findings,
-        robots: this.playback.poses(at),
+        robots: this.playback.poses(at), body: this.body,
         aim: this.tool ? this.aim : null, from: this.tool ? this.from : null,
         words: [(this.aim ?? []).join(' | '), this.from && this.words].filter(Boolean).join(': '),
         box: isRect && this.from && this.aim ? rectOf([this.from, this.aim]) : null });

@@ -7,6 +7,7 @@ import { only } from './choosing.js';
 import { rounded } from './drawing.js';
 import { distance, towards } from './geometry.js';
 import { lineOf } from './laying.js';
+import { narrowOf, widthsOf } from './narrow.js';
 
 /**
  * Warns of lanes that pass closer to a dark line of the floor plan than a robot needs. These are no errors, since a
@@ -22,6 +23,7 @@ import { lineOf } from './laying.js';
 const CELLS_MAX = 2000;   // along the longer side
 const PIXELS_MAX = 4000;  // a picture is read at up to this size, so that thin lines stay dark
 const LISTED_MAX = 5;
+const NARROW_M = 0.05;    // beside a body on a narrow lane: its least gap, less what this grid may be off
 const DARK = 128;         // Nav2 maps have 0 for occupied, and 205 for unknown
 
 /** The pixels of a plan on white. @param {Plan} plan @param {number} zoom pixels to a unit */
@@ -129,8 +131,10 @@ export class PlanCheck {
     part.hidden = !plan || !drawing.streets.size || !(plan.width + plan.height > 0);
     if (!plan || part.hidden) return;
     if (!this.grid || this.grid.source !== (plan.picture ?? plan.lines)) this.grid = gridOf(plan);
+    const narrow = widthsOf(narrowOf(drawing));
     for (const [key, street] of drawing.streets) {
-      const point = conflictOn(plan, this.grid, lineOf(drawing, street), margin);
+      const needed = narrow.has(key) ? drawing.radius + NARROW_M : margin;
+      const point = conflictOn(plan, this.grid, lineOf(drawing, street), needed);
       if (!point) continue;
       this.lanes.push(key);
       this.editor.conflicts.push(point);
@@ -144,8 +148,8 @@ export class PlanCheck {
     part.dataset.state = count ? 'warn' : 'good';
     refill(part, count ? [
       el('h2', {}, `${count} ${count === 1 ? 'lane is' : 'lanes are'} too close to the floor plan`),
-      el('p', {}, `Robots need ${rounded(margin)} m on each side. Move these lanes, unless the plan shows only a `
-        + 'door, a label or a floor marking there.'),
+      el('p', {}, `Robots need ${rounded(margin)} m on each side. Move these lanes or mark them as narrow, unless `
+        + 'the plan shows only a door, a label or a floor marking there.'),
       button('Select these lanes', () => this.select())] : [el('h2', {}, 'All lanes clear the floor plan')]);
   }
 

@@ -3,15 +3,16 @@
 
 import { ask, button, byId, el, note, refill } from '../dom.js';
 import { counted } from '../wording.js';
-import { only } from './choosing.js';
+import { move, only } from './choosing.js';
 import { applyFleet, fleetFields } from './fleet_fields.js';
+import { pointOf } from './laying.js';
 
 /**
  * Has the server generate lanes around the places, and lists what it could not do.
  *
  * @typedef {import('./drawing.js').Point} Point
  * @typedef {{kind: string, at: Point | null, text: string, remedy: string, outlines: Point[][],
- *   place: string | null}} Finding
+ *   place: string | null, move_to: Point | null}} Finding
  */
 
 /** @param {string} label @param {string} name @param {boolean} checked */
@@ -74,8 +75,30 @@ export class Roadmap {
       el('p', {}, `${counted(editor.drawing.streets.size, 'lane')}, ${counted(findings.length, 'finding')}`),
       el('ol', {}, ...findings.map((finding) => el(
         'li', { className: finding.place ? 'wrong' : '' },
-        finding.at ? button(sentence(finding.text), () => this.lead(finding)) : sentence(finding.text),
-        el('p', {}, sentence(finding.remedy.replace('pass --no-racks', 'uncheck "Avoid suspected racks"'))))))]);
+        finding.at ? button(finding.place ? finding.text : sentence(finding.text), () => this.lead(finding))
+          : sentence(finding.text),
+        this.remedy(finding))))]);
+  }
+
+  /** The remedy of a finding: as a button if it is to move a place. @param {Finding} finding */
+  remedy(finding) {
+    const { place, move_to: to } = finding;
+    const text = sentence(finding.remedy.replace('pass --no-racks', 'uncheck "Avoid suspected racks"'));
+    if (!place || !to) return el('p', {}, text);
+    const line = el('p', {}, button(text, () => {
+      const { editor } = this;
+      const node = editor.drawing.places.get(place)?.node;
+      if (!node) {
+        note(`There is no place ${place} any more`, true);
+        return;
+      }
+      const [x, y] = pointOf(editor.drawing, node);
+      editor.take('', only('nodes', [node]));
+      editor.change((paper) => move(paper, editor.choice, to[0] - x, to[1] - y));
+      editor.findings = editor.findings.map((one) => (one === finding ? { ...one, at: null } : one));
+      line.replaceChildren('Moved: generate the lanes again.');
+    }, { className: 'remedy' }));
+    return line;
   }
 
   /** Zoom to a finding, and select its place. @param {Finding} finding */

@@ -3,6 +3,7 @@
 
 import { renameDocks } from './docks.js';
 import { between, listOf } from './drawing.js';
+import { dropOrphanedNarrow, renameInNarrow, splitNarrow } from './narrow.js';
 import { dropDeletedReferences, renameReferences } from './references.js';
 
 /**
@@ -139,6 +140,7 @@ export function keepOneWayRules(drawing, a, b, isReversed) {
  * @param {Drawing} drawing @param {string} a @param {string} b @param {string} node */
 export function splitRules(drawing, a, b, node) {
   const isLane = (/** @type {string} */ from, /** @type {string} */ to) => between(from, to) === between(a, b);
+  splitNarrow(drawing, a, b, node);
   for (const list of CHAINS) {
     store(drawing, list, entriesOf(drawing, list).map((entry) => (
       leads(entry, a, b) || leads(entry, b, a) ? { ...entry, along: listOf(entry.along).flatMap(
@@ -174,6 +176,7 @@ export function pasteRules(drawing, rules, names, laneOf) {
 /** @param {Drawing} drawing @param {'nodes' | 'places' | 'areas'} part @param {string} old @param {string} name */
 export function renameInRules(drawing, part, old, name) {
   renameReferences(drawing, part, old, name);
+  renameInNarrow(drawing, part, old, name);
   if (part === 'places') renameDocks(drawing, (place) => (place === old ? name : place));
   for (const [list, key] of NAMES.filter((row) => row[2] === part)) {
     store(drawing, list, entriesOf(drawing, list).map((entry) => (listOf(entry[key]).includes(old)
@@ -184,6 +187,7 @@ export function renameInRules(drawing, part, old, name) {
 /** Take out the rules for what has been deleted. @param {Drawing} drawing */
 export function dropOrphanedRules(drawing) {
   dropDeletedReferences(drawing);
+  dropOrphanedNarrow(drawing);
   renameDocks(drawing, (place) => (drawing.places.has(place) ? place : ''));
   for (const [list, key, part] of NAMES.filter((row) => row[1] !== 'along')) {
     store(drawing, list, entriesOf(drawing, list).flatMap(

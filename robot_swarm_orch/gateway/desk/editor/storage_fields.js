@@ -6,6 +6,7 @@ import { freeName, takesLoads } from './changes.js';
 import { listOf, rounded } from './drawing.js';
 import { choose, field } from './fields.js';
 import { updatePlaces } from './references.js';
+import { gapAt, setGap } from './narrow.js';
 import { dropOrphanedRules, headingOf, scopesOf, setHeading } from './rules.js';
 
 /**
@@ -37,13 +38,17 @@ function addLevel(editor, name, place) {
   drawing.putEntry('docking', editor.place, drawing.mapping('docking')[name]);
 }
 
-/** Delete one of several places at a node, which keeps its headings. @param {Drawing} drawing @param {string} name */
+/** Delete one of several places at a node, which keeps its headings and gap.
+ * @param {Drawing} drawing @param {string} name */
 function removeLevel(drawing, name) {
   for (const scope of scopesOf(drawing)) {
     const known = headingOf(drawing, name, scope);
     if (known) setHeading(drawing, name, scope, { yaw_deg: known.yaw_deg, tolerance_deg: known.tolerance_deg });
   }
+  const node = drawing.places.get(name)?.node ?? '';
+  const gap = gapAt(drawing, node);
   drawing.put('places', name, undefined);
+  if (gap) setGap(drawing, node, gap);
   dropOrphanedRules(drawing);
 }
 

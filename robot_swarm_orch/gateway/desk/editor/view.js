@@ -8,6 +8,7 @@ import { listOf } from './drawing.js';
 import { escapeNames } from './escape.js';
 import { lineOf, pointOf } from './laying.js';
 import { marksOf } from './marks.js';
+import { narrowOf } from './narrow.js';
 import { drawMarks } from './symbols.js';
 
 /**
@@ -19,14 +20,17 @@ import { drawMarks } from './symbols.js';
  * @typedef {import('./changes.js').Choice} Choice
  * @typedef {{choice: Choice, wrong: Set<string>, grid: number, box: Rack | null, from: Point | null, aim: Point | null,
  *   words: string, heat: Map<string, number> | null, bottleneck: {node: string, words: string} | null,
- *   conflicts: Point[], findings: import('./roadmap.js').Finding[], robots: number[][]}} Scene
- *   what is to be seen besides the drawing; heat: 0 to 1; robots: x, y and yaw of each
+ *   conflicts: Point[], findings: import('./roadmap.js').Finding[], robots: number[][],
+ *   body: Point | null}} Scene
+ *   what is to be seen besides the drawing; heat: 0 to 1; robots: x, y and yaw of each;
+ *   body: where the pointer would put a robot
  */
 
 const GRID_FROM = 7;  // pixels between two points of the grid from which it is shown
 const LIMITS_FROM = 12;  // and from which speed limits are
 const LIMITS_APART = 150;  // pixels between two speed limits that are the same
 const NODES_FROM = 5;  // pixels to a metre from which nodes are
+const NARROW_COLOR = '#e040a0';  // as in the pictures of `swarm map`
 
 /** @param {Drawing} drawing @param {Iterable<string>} names of nodes */
 const pointsOf = (drawing, names) => [...names].map((name) => pointOf(drawing, name));
@@ -50,8 +54,9 @@ export function floorOf(drawing, hall) {
     return way.slice(1).map((to, at) => /** @type {[number, number, 0 | 1]} */ ([way[at], to, at === marked ? 0 : 1]));
   });
   const zones = Object.entries(drawing.mapping('free_zones'));
+  const radius = drawing.hasBuilding ? drawing.radius : drawing.clearance / 2;  // places must not hide doors
   return new Floor({
-    name: '', hash: '', bounds: hall, footprint_radius_m: drawing.clearance / 2, nodes, node_names: names, places,
+    name: '', hash: '', bounds: hall, footprint_radius_m: radius, nodes, node_names: names, places,
     streets, racks: [...drawing.racks.values()], areas: [], aisles: [],
     deep_lanes: Object.entries(drawing.mapping('deep_lanes')).map(
       ([lane, given]) => ({ lane, access: given?.access, places: listOf(given?.places) })),
@@ -81,6 +86,7 @@ export class View extends MapView {
     if (!drawing.hasBuilding && scene.grid * camera.scale >= GRID_FROM) this.drawGrid(scene.grid, hall);
     this.drawEscape(drawing);
     this.drawAreas(drawing, scene.choice);
+    this.drawNarrow(drawing);
     const nodes = camera.scale >= NODES_FROM ? pointsOf(drawing, drawing.nodes.keys()) : [];
     shape(pen).circles(nodes, Math.min(0.13, 0.2 * drawing.radius)).fill(this.colors.mark);
     if (camera.scale >= LIMITS_FROM) this.drawLimits(drawing);
@@ -95,7 +101,32 @@ export class View extends MapView {
     if (scene.bottleneck) this.drawBottleneck(pointOf(drawing, scene.bottleneck.node), scene.bottleneck.words);
     this.drawFindings(scene.findings);
     this.drawRobots(scene.robots, drawing.radius);
+    if (scene.body) this.drawBody(scene.body, drawing);
     this.drawAim(scene);
+  }
+
+  /** Narrow lanes as bands, and at narrow places the gap as a line that ends at the wall. @param {Drawing} drawing */
+  drawNarrow(drawing) {
+    const { pen, camera } = this;
+    const { lanes, places } = narrowOf(drawing);
+    shape(pen).lines(lanes.map(([a, b]) => pointsOf(drawing, [a, b]))).stroke(
+      NARROW_COLOR, Math.max(drawing.radius, 7 / camera.scale), { alpha: 0.4 });
+    for (const [place, gap] of Object.entries(places)) {
+      const at = pointOf(drawing, drawing.places.get(place)?.node ?? '');
+      const yaw = gap?.toward_deg * Math.PI / 180;
+      const wall = (/** @type {number} */ left) => beside(
+        at, [Math.cos(yaw), Math.sin(yaw)], drawing.radius + gap?.gap_m, left);
+      shape(pen).lines([[at, wall(0)], [wall(-drawing.radius), wall(drawing.radius)]])
+        .stroke(NARROW_COLOR, 2.5 / camera.scale);
+    }
+  }
+
+  /** A robot to scale, and dashed around it what its pose error adds. @param {Point} at @param {Drawing} drawing */
+  drawBody(at, { radius, poseError }) {
+    const { pen, colors, camera } = this;
+    const width = 1.5 / camera.scale;
+    shape(pen).circles([at], radius).fill(colors.driving, 0.3).stroke(colors.driving, width);
+    shape(pen).circles([at], radius + poseError).stroke(colors.driving, width, { dash: [3 * width, 3 * width] });
   }
 
   /** Mark findings with their numbers in the panel's list. @param {Scene['findings']} findings */
