@@ -227,7 +227,8 @@ class SimRobot:
     def note_free_zone(self, motion: Motion) -> None:
         """No driver asks in a pass, a narrow lane, or a free zone, where any speed may be used."""
         if self.agent.where.is_passing or self.agent.situation.steers_freely:
-            self.asked = self.agent.situation.wanted
+            wanted, gear = self.agent.situation.wanted, self.agent.gear
+            self.asked = wanted if gear is None else gear.out(wanted)
         elif self.asked is None and self.agent.where.zone() is not None:
             safety = self.agent.safety
             self.asked = STANDSTILL if safety.stopped else Motion(

@@ -60,21 +60,21 @@ class Building:
 def between_rooms(width_m, before_m=0.9, depth_m=0.15):
     """From the side, up to the door and through it."""
     return Building(wall_with_door(width_m, 0.0, depth_m),
-                    [[-1.6, -before_m], [0, -before_m], [0, 1.0]], [None, width_m])
+                    [[-1.8, -before_m], [0, -before_m], [0, 1.1]], [None, width_m])
 
 
 def from_corridor(width_m, corridor_m=1.2, depth_m=0.15, side=1):
     """Along a corridor, and round the corner through a door in its wall."""
-    y_m = -0.5 * corridor_m
-    return Building([*wall_with_door(width_m, 0.0, depth_m), (-4, -corridor_m - 0.1, 4, -corridor_m)],
-                    [[-1.8 * side, y_m], [0, y_m], [0, 1.1]], [corridor_m, width_m])
+    y_m, far_wall = -0.5 * corridor_m, (-4, -corridor_m - 0.1, 4, -corridor_m)
+    return Building([*wall_with_door(width_m, 0.0, depth_m), far_wall],
+                    [[-1.8 * side, y_m], [0, y_m], [0, 1.2]], [corridor_m, width_m])
 
 
-def drawn(seed, width_m=0.9):
+def drawn(seed, width_m=0.9, corridors_m=(1.0, 1.2, 1.5)):
     """By turns from a room and from a corridor, and each in both directions."""
     rng = Random(seed)
     depth_m = rng.choice([0.05, 0.15, 0.3])
-    building = (from_corridor(width_m, rng.choice([1.0, 1.2, 1.5]), depth_m, rng.choice([1, -1]))
+    building = (from_corridor(width_m, rng.choice(corridors_m), depth_m, rng.choice([1, -1]))
                 if seed % 2 else between_rooms(width_m, rng.uniform(0.8, 1.5), depth_m))
     return building.reversed() if seed % 4 >= 2 else building
 
@@ -84,7 +84,7 @@ class Drive:
 
     def __init__(self, folder, building, seed=1, robot=None, duration_s=60, **scenario):
         self.run = Run(load_scenario({
-            'site': building.site(folder), 'duration_s': duration_s, 'step_s': 0.05,
+            'site': building.site(folder), 'duration_s': duration_s, 'step_s': 0.05, 'lidar': True,
             'world': {'base': 'harsh', 'beams': 360}, 'robot': {'speed_mps': 0.8},
             'robots': {'r001': {'at': 'start', **(robot or {})}},
             'orders': [{'kind': 'go', 'drop': 'end', 'robot': 'r001'}], **scenario}), seed)

@@ -88,6 +88,8 @@ class NextUnits:
         by_pose = bool(wanted) and wish.unit is None
         if by_pose and self._turns_back(report):
             wish.unit, wish.next_unit = (len(wanted), wanted[-1], 0.0), wanted
+        if self.leaves_route(wish):
+            wish.ahead_m, by_pose = 0.0, True  # it will not drive the rest of its base
         while wish.next_unit and owned.issuperset(wish.next_unit):
             self.go_on(wish)
         awaited = self._keeper.awaited.get(wish.number)

@@ -116,6 +116,11 @@ def edge_to_face(state: Odometry, base: Base) -> Tuple[Optional[Edge], bool]:
     return (base.turn_edge if ends and base.turn_edge is not None else base.ahead), ends
 
 
+def steer_room_rad(base: Base, state: Odometry) -> float:
+    """Return how far from its lane's direction a robot may aim."""
+    return max(_STEER_KEPT_SHARE * base.steer_max_rad, base.steer_max_rad - yaw_jump_rad(state))
+
+
 class Reckoner:
     """Carries odometry forward to any later moment with the commands sent since."""
 
@@ -351,8 +356,7 @@ class Follower:
         config, pose = self.config, state.pose
         speed = state.motion.speed_mps
         back = -_STEER_RAD_PER_M / (1.0 + max(0.0, speed)) * spot.left_m
-        most_rad = min(_STEER_MAX_RAD, max(_STEER_KEPT_SHARE * base.steer_max_rad,
-                                           base.steer_max_rad - yaw_jump_rad(state)))
+        most_rad = min(_STEER_MAX_RAD, steer_room_rad(base, state))
         aim = spot.yaw_rad + max(-most_rad, min(most_rad, back))
         off_line = abs(wrap_rad(spot.yaw_rad - pose.yaw_rad))
         limit = min(limit, self._speed_for_heading(off_line))

@@ -15,7 +15,7 @@ from robot_swarm_orch.edge.tick.passing import approach_mps, can_pass, look_ahea
 from robot_swarm_orch.edge.tick.state import AgentState, Tick
 from robot_swarm_orch.edge.track.track_geometry import Base, Track
 from robot_swarm_orch.errors import InvariantError
-from robot_swarm_orch.types import Motion, Odometry, Reason
+from robot_swarm_orch.types import Motion, Odometry, Reason, Safety
 
 _LONG_STOPS = frozenset((Reason.EMERGENCY, Reason.INACTIVE, Reason.IN_DOUBT))
 
@@ -105,6 +105,10 @@ def follow(agent: AgentState, tick: Tick, follower: Follower, track: Track, esti
            base: Base) -> Motion:
     """Return the limited velocity that follows a base."""
     wanted = agent.steering.follow(follower, estimate, base, track, tick.inputs.scan)
-    safety = limit(agent, tick, wanted)
+    return limited(agent, wanted, limit(agent, tick, wanted))
+
+
+def limited(agent: AgentState, wanted: Motion, safety: Safety) -> Motion:
+    """Return a follower's velocity within what the limiter allows, and the base obeys."""
     motion = clamp(wanted, safety)
     return agent.reckoner.dead_band.end_approach(motion, safety) if wanted.speed_mps else motion

@@ -4,8 +4,9 @@
 
 from math import atan2, copysign, sin
 
+from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.kinematics import stoppable_speed_mps, wrap_rad
-from robot_swarm_orch.edge.control.motion import edge_to_face, Follower, SLOW_MPS
+from robot_swarm_orch.edge.control.motion import edge_to_face, Follower, SLOW_MPS, steer_room_rad
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.types import Motion, Odometry
 
@@ -31,13 +32,16 @@ class CloseFollower(Follower):
         left_m = edge.left_m(pose.x_m, pose.y_m)
         # With an aim within the limiter's margin, the opposite wall could stop the robot.
         aim_m = max(_AIM_M, config.scan_margin_m) + _AIM_S * speed_mps
-        steer_rad = min(atan2(abs(left_m), aim_m), _STEER_MAX_RAD, base.steer_max_rad)
+        steer_rad = min(atan2(abs(left_m), aim_m), _STEER_MAX_RAD, steer_room_rad(base, state))
         off_rad = wrap_rad(pose.yaw_rad - edge.yaw_rad)
         error_rad = wrap_rad(-copysign(steer_rad, left_m) - off_rad)
-        turn_radps = self._turn(error_rad, state.motion.yaw_rate_radps)
+        turn = self._turn_on_spot if speed_mps < STILL_MPS else self._turn
+        turn_radps = turn(error_rad, state.motion.yaw_rate_radps)
         if abs(error_rad) > _TURN_FIRST_RAD:
             return self._command(self._speed_to(0.0), turn_radps if speed_mps < SLOW_MPS else 0.0)
 
+        if speed_limit_mps == 0.0:
+            return self._command(self._speed_to(0.0), 0.0)
         across_m = OVERRUN_M + (abs(left_m) if left_m * off_rad < 0.0 else 0.0)
         limit_mps = min(
             speed_limit_mps * min(1.0, 2.0 - 2.0 * abs(error_rad) / _TURN_FIRST_RAD),
@@ -45,5 +49,7 @@ class CloseFollower(Follower):
                                 config.brake_mps2))
         if speed_mps >= SLOW_MPS:
             turn_radps = copysign(min(abs(turn_radps), _GAIN_PER_S * abs(error_rad)), turn_radps)
-        return self._command(self._next_speed(
-            speed_mps, limit_mps, base.to_stop_m(pose.x_m, pose.y_m), base.slack_m), turn_radps)
+        target_mps = self._next_speed(speed_mps, limit_mps, base.to_stop_m(pose.x_m, pose.y_m),
+                                      base.slack_m)
+        slowest_mps = min(limit_mps, self.reckoner.dead_band.driving.slowest)
+        return self._command(max(target_mps, slowest_mps), turn_radps)

@@ -99,8 +99,8 @@ class LaneFitter:
 
     def _offset_m(self, edge: Edge, opening: Opening) -> float:
         """Return the least offset that keeps the gap to the walls of a lane."""
-        body = self._body
-        on_map_m = 0.5 * (self._site.narrow.get((edge.a, edge.b), inf) - body.left_m - body.right_m)
+        width_m = self._site.narrow.get((edge.a, edge.b), inf)
+        on_map_m = 0.5 * (width_m - self._body.left_m - self._body.right_m)
         gap_m = min(max(on_map_m, _GAP_RANGE_M[0]), _GAP_RANGE_M[1])
         return self._within_reach(opening.offset_m(gap_m))
 

@@ -18,8 +18,9 @@ def limit(agent: AgentState, tick: Tick, wanted: Motion, avoids_peers: bool = Fa
     """
     Return what the limiter allows, and keep it as `agent.safety`.
 
-    avoids_peers: the driving mode has its own check against other robots. steers_freely: the
-    corridor lies along the robot's heading. margin_m: to the scan, if less than the configured one.
+    avoids_peers: the driving mode has its own check against other robots.
+    steers_freely: the corridor lies along the robot's heading, not along its lane.
+    margin_m: to what the scan shows, if that is to be less than `scan_margin_m`.
     """
     s, inputs, runner = agent.situation, tick.inputs, agent.runner
     s.control_s, s.now_s = inputs.control_s, inputs.now_s

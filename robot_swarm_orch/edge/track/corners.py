@@ -5,7 +5,7 @@ Roadmap corners that a robot may take as a curve, and its position on that curve
 
 `routing/corner_curves.py` has the shape of such a curve, its speeds, and why it is safe;
 `rounded_track.py` leads a robot through. Doorways, lifts, narrow lanes and free zones have no
-curves, nor do bends that are sharper than a right angle: there a robot stops and turns on the spot.
+curves, nor do bends that are sharper than a right angle: there a robot turns on the spot.
 """
 
 from bisect import bisect_right

@@ -219,8 +219,8 @@ class RoundTrack(Track):
             return run
         edge, after = run.edges[number:number + 2]
         corner = self._corners.at(edge.a, edge.b, after.b)
-        narrow = self.roadmap.site.narrow
-        if corner is None or narrow and any((one.a, one.b) in narrow for one in run.edges[:number]):
+        narrow, lead = self.roadmap.site.narrow, run.edges[:number]
+        if corner is None or narrow and any((one.a, one.b) in narrow for one in lead):
             return run
         around = RoundBase(run, corner, number)
         if corner is not before:
