@@ -12,8 +12,11 @@ from robot_swarm_orch.maps.building import with_keep_out_areas
 from robot_swarm_orch.maps.findings import Finding
 from robot_swarm_orch.maps.picture import draw_mapping
 from robot_swarm_orch.maps.rack_legs import without_racks
+from robot_swarm_orch.maps.roadmap.diagnosis import Access
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
+from robot_swarm_orch.maps.roadmap.obstacles import Obstacles
+from robot_swarm_orch.maps.roadmap.space import robot_of, Space
 from test_roadmap_generator import hall, turned
 
 AMCL = {'footprint_radius_m': 0.25, 'pose_error_m': 0.4}
@@ -70,13 +73,13 @@ def test_the_cause_of_a_closed_way_is_named(door_m, area, words):
 
 
 def test_the_places_that_keep_lanes_from_a_door_are_named():
-    site = {**AMCL, 'nodes': {'a': [1, 1], 'wp1': [3.0, 2.8], 'b': [4.6, 2.8], 'c': [3.2, 0.8]},
-            'edges': [['a', 'wp1'], ['wp1', 'b'], ['wp1', 'c']],
-            'narrow': {'lanes': [['wp1', 'b', 0.8]]},
-            'places': {'store': ['storage', 'a'], 'park_1': ['parking', 'b'],
-                       'park_2': ['parking', 'c']}}
-    findings = generate_roadmap(site, hall(*wall(0.9), size=SIZE), [WARD]).findings
-    assert 'the way to it leads past park_1' in findings[0].text
+    floor = hall(*wall(0.9), size=SIZE)
+    space = Space(floor, robot_of(AMCL)).with_narrow_lanes()
+    places = {'store': (1.0, 1.0), 'park_1': (4.6, 2.8)}
+    nodes = np.array([space.from_map(at) for at in (*places.values(), (3.0, 2.0))])
+    access = Access(Obstacles(space, floor), nodes, measure=None)
+    (finding,) = access.refusal('ward', (8.0, 2.0), places)
+    assert 'the way to it leads past park_1, and' in finding.text
 
 
 def test_a_passage_between_unmapped_floor_needs_the_pose_error():
