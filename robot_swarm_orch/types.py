@@ -460,7 +460,8 @@ class Sight:
     if the model identifies it. `trouble`: why later images are unusable; '' while they are usable.
     `people`: positions of people in the latest image [m; map frame]. `obstacles`: the nearest
     points above the floor that depth images show [m; map frame]; they stay in view from
-    `obstacles_from_m` ahead of the robot's center on.
+    `obstacles_from_m` ahead of the robot's center on. The last `remembered` of them are not in the
+    latest image.
     """
 
     taken_s: float
@@ -474,6 +475,7 @@ class Sight:
     people: Tuple[Tuple[float, float], ...] = ()
     obstacles: Tuple[Tuple[float, float], ...] = ()
     obstacles_from_m: float = 0.0
+    remembered: int = 0
 
 
 BARS = ' blocks the lane from '

@@ -22,6 +22,7 @@ class SafetyDetail(ReasonTable):
     SCAN_BLIND = Code(WARNING, 'blind from {distance_m:.2f} m')
     SCAN_REMEMBERED = Code(WARNING, 'out of view at {distance_m:.2f} m')
     SCAN_TOO_NARROW = Code(WARNING, '{free_m:.2f} m free, {needed_m:.2f} m needed')
+    SCAN_UNCHECKED = Code(INFO, 'floor not seen for {distance_m:.1f} m')
     SCAN_OBSTACLE = Code(INFO, '{distance_m:.2f} m')
     OBJECT_AHEAD = Code(INFO, '{what} ahead ({confidence:.2f})')
     POSE_ERROR = Code(ERROR, 'pose error {error_m:.3f} m > {allowed_m:.3f} m')
@@ -31,7 +32,8 @@ class SafetyDetail(ReasonTable):
     ACTION = Code(INFO, '{action:s} at {place}')
 
 
-BLIND = SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.SCAN_BLIND
+BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.SCAN_BLIND,
+         SafetyDetail.SCAN_UNCHECKED)
 """The codes with which a sensor limits the speed because it sees nothing, not an obstacle."""
 
 # With these the detail is a name or free text, which could look like any row.

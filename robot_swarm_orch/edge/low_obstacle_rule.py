@@ -8,6 +8,9 @@ what they have shown on its way, the robot stops where that is still in view, so
 obstacle being taken away. If it only remembers the obstacle, it goes on to the very edge of that
 view: its lowest beam then either meets the obstacle or passes through its place. What is out of
 view already is approached like any obstacle, and named as remembered.
+
+After a start nothing is known of a cloud's blind zone. To wait would be for ever, so the robot
+crosses it slowly.
 """
 
 from bisect import bisect_left
@@ -27,6 +30,7 @@ if TYPE_CHECKING:
 
 ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 _BREADTH_M = 0.05
+_UNCHECKED_MPS = 0.3
 _SPARE_SEEN_M, _SPARE_UNSEEN_M = 0.25, 0.03  # between an obstacle and the edge of the view
 _SAME_OBSTACLE_M = 0.3  # what is seen so near behind a remembered point names the stop
 
@@ -71,6 +75,10 @@ class LowObstacleRule(NamedTuple):
                     known := _of_clouds(s.scan, s.body, s.control_s)):
                 verdicts += self._keep_in_view(s, known, s.body.pose, s.base)
                 verdicts += self._name_remembered(s, known)
+            if s.scan is not None and s.scan.sources and (
+                    unchecked_m := max(source.unchecked_m for source in s.scan.sources)):
+                verdicts.append((_UNCHECKED_MPS, Reason.SCAN,
+                                 SafetyDetail.SCAN_UNCHECKED(distance_m=unchecked_m), False))
             if self.config.camera and s.sight is not None and s.sight.obstacles:
                 verdicts += self._of_depth(s, s.sight, s.body.pose, s.base)
         return min(verdicts, key=lambda verdict: (not verdict[3], verdict[0]))
@@ -106,8 +114,7 @@ class LowObstacleRule(NamedTuple):
         touches = nearest_m < config.footprint_radius_m + _BREADTH_M and not self.outline().polygon
         is_alone = np.abs(known.points[known.is_seen]).min(initial=inf) > nearest_m + _BREADTH_M
         if is_alone and (touches or self.bars_turn(s, unseen)):
-            yield (0.0, Reason.SCAN, SafetyDetail.SCAN_REMEMBERED(distance_m=round(nearest_m, 2)),
-                   True)
+            yield 0.0, Reason.SCAN, _remembered(nearest_m), True
         if s.wanted.speed_mps > 0.0 and not s.is_passing:
             ahead_m = self._ahead_m(s, unseen)
             speed_mps = self.approach_mps(ahead_m,
@@ -123,15 +130,23 @@ class LowObstacleRule(NamedTuple):
     def _of_depth(self, s: 'Situation', sight: Sight, pose: Pose, base: Base) -> Iterator[Verdict]:
         config = self.config
         points = np.array(sight.obstacles) @ (1.0, 1j) - complex(pose.x_m, pose.y_m)
-        if self.bars_turn(s, points):
-            yield 0.0, Reason.DETECTION, ABOVE_FLOOR, True
+        fresh = points[:len(points) - sight.remembered]
+        for some, detail in ((fresh, ABOVE_FLOOR), (points, _remembered(np.abs(points).min()))):
+            if self.bars_turn(s, some):
+                yield 0.0, Reason.DETECTION, detail, True
         if s.wanted.speed_mps <= 0.0:
             return
-        ahead_m, margin_m = self.travel_m(s, points.real, points.imag), config.scan_margin_m
+        ahead_m, margin_m = self._ahead_m(s, points), config.scan_margin_m
+        is_seen = not sight.remembered or self._ahead_m(s, fresh) < ahead_m + _SAME_OBSTACLE_M
         if ahead_m < base.to_stop_m(pose.x_m, pose.y_m):
             margin_m = max(margin_m, config.camera_margin_m,
                            sight.obstacles_from_m - self.outline().reach_m())
-        yield self.approach_mps(ahead_m, margin_m), Reason.DETECTION, ABOVE_FLOOR, False
+        yield (self.approach_mps(ahead_m, margin_m), Reason.DETECTION,
+               ABOVE_FLOOR if is_seen else _remembered(ahead_m), False)
+
+
+def _remembered(distance_m: float) -> str:
+    return SafetyDetail.SCAN_REMEMBERED(distance_m=round(float(distance_m), 2))
 
 
 def _straight_m(base: Base, pose: Pose) -> float:

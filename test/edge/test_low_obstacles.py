@@ -7,12 +7,14 @@ from math import inf, pi, radians, tan
 from random import Random
 
 import pytest
+from robot_swarm_orch.domain.operator_commands import Takeover
 from robot_swarm_orch.edge.ranging.blind_zone import blind_zone_of, BlindZone
 from robot_swarm_orch.edge.ranging.clouds import RANGE_M
 from robot_swarm_orch.sim.hardware.lidars import Lidar, parse_lidars
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios.loading import load_scenario
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.types import Motion
 
 pytestmark = pytest.mark.tier('commit')
 
@@ -30,20 +32,24 @@ def distance_m(thing, point):
 class Approach:
     """One robot on a straight lane, with the least gap to an obstacle."""
 
-    def __init__(self, lidars, speed_mps, thing, seed=1, **site):
+    def __init__(self, lidars, speed_mps, thing, seed=1, has_driven=True, **site):
         self.run = Run(load_scenario({
             'site': {'name': 'aisle', 'footprint_radius_m': RADIUS_M, 'pose_error_m': 0.2,
                      'nodes': {'p': [0, 0], 'a': [4, 0], 'c': [11, 0]},
                      'edges': [['p', 'a'], ['a', 'c']],
                      'racks': [[-2, 2.5, 14, 3.5], [-2, -3.5, 14, -2.5]],
                      'places': {'park': ['parking', 'p'], 'dock': ['station', 'c']}, **site},
-            'duration_s': 200, 'robot': {'footprint_radius_m': RADIUS_M, 'speed_mps': speed_mps},
+            'duration_s': 200, 'step_s': PERIOD_S,
+            'robot': {'footprint_radius_m': RADIUS_M, 'speed_mps': speed_mps},
             'robots': {'r001': {'at': 'park', 'lidars': lidars}},
             'orders': [{'kind': 'go', 'drop': 'dock', 'robot': 'r001'}]}), seed)
         self.fleet, self.world = self.run.fleet, self.run.fleet.world
         self.thing, self.speed_mps, self.gap_m, self.top_mps = thing, speed_mps, inf, 0.0
         self.lowest_m = self._stated_height_m()
         self.world.obstacles = (thing,)
+        if has_driven:  # so that it does not creep through its blind zone first
+            self.drive(lambda: self.fleet.robots['r001'].range_input)
+            self.fleet.robots['r001'].range_input._sensors[0]._memory._unchecked_m = 0.0
 
     def _stated_height_m(self):
         setup = self.fleet.lidars['r001'][0].setup
@@ -54,14 +60,12 @@ class Approach:
 
     def drive(self, until=lambda: False, for_s=inf):
         end_s = self.fleet.now_s + for_s
-
-        def is_over():
+        while not until() and self.fleet.now_s < end_s:
+            self.run.step()
             self.top_mps = max(self.top_mps, self.world.v[0])
             for one in self.world.obstacles:
                 self.gap_m = min(self.gap_m, distance_m(
                     one, complex(self.world.x[0], self.world.y[0])) - RADIUS_M)
-            return until() or self.fleet.now_s >= end_s
-        self.run.finish(full=True, until=is_over)
         return until()
 
     def stops(self):
@@ -127,3 +131,42 @@ def test_a_robot_stops_before_an_obstacle_and_drives_on_when_that_is_gone(seed):
 def test_a_robot_passes_an_obstacle_that_it_no_longer_sees(kind, radius_m):
     approach = Approach('vlp16', 1.0, Obstacle(4.5, 0.1, radius_m, kind), passing={'free_m': 2.2})
     assert approach.arrives() and approach.gap_m > 0.05
+
+
+def test_after_a_start_a_robot_crosses_its_blind_zone_slowly():
+    approach = Approach('vlp16', 1.0, Obstacle(9.0, 2.0, 0.1), has_driven=False)
+    assert approach.drive(lambda: approach.world.x[0] > 1.3, 10.0)
+    assert approach.top_mps == pytest.approx(0.3) and 'has just started' in approach.why()
+    assert approach.drive(lambda: approach.world.v[0] > 0.9, 4.0)
+
+
+def held_by_memory(**site):
+    """Return a robot before the place of a pallet that it saw too late to keep it in view."""
+    approach = Approach('vlp16', 1.0, Obstacle(9.0, 2.0, 0.1), **site)
+    approach.drive(lambda: approach.world.x[0] > 3.0)
+    approach.thing = Obstacle(approach.world.x[0] + 1.7, 0.0, 0.1, 'pallet')
+    approach.world.obstacles = (approach.thing,)
+    assert approach.stops() and approach.gap_m > 0.1
+    approach.world.obstacles = ()
+    assert not approach.drives_on(1.0) and 'remembers an obstacle' in approach.why()
+    return approach
+
+
+def test_a_robot_that_only_memory_holds_drives_on_after_it_was_driven_back():
+    approach = held_by_memory()
+    fleet, back_m = approach.fleet, approach.world.x[0] - 1.5
+    assert not fleet.operate(Takeover('r001'))
+    fleet.joysticks['r001'] = Motion(-0.4, 0.0)
+    assert approach.drive(lambda: approach.world.x[0] < back_m, 10.0)
+    del fleet.joysticks['r001']
+    approach.drive(for_s=1.0)
+    assert not fleet.operate(Takeover('r001', False))
+    assert approach.drives_on()
+
+
+@pytest.mark.tier('rotation')
+def test_a_robot_that_only_memory_holds_keeps_saying_so_and_drives_on_after_a_restart():
+    approach = held_by_memory()
+    assert not approach.drive(lambda: approach.world.v[0] < 0.005
+                              and 'remembers' not in approach.why(), 40.0)
+    assert outcome(approach) == 'after a restart'

@@ -153,3 +153,16 @@ def test_depth_corrects_the_distance_of_a_box_unless_it_shows_only_the_backgroun
     points = look(*eye, [Block(3.7, 0.0, 0.0, 0.4, 0.5, 1.0)])
     assert distance(points) == pytest.approx(3.5, abs=0.15)
     assert distance(np.array([(9.0, 0.0)] * 5)) == distance(None)
+
+
+def test_an_obstacle_that_has_left_the_view_at_the_side_is_remembered_for_any_time():
+    eye = camera(0)
+    look(*eye, [Block(2.0, 1.0, 0.0, 0.2, 0.2, 0.08)])
+    assert len(look(*eye, [], 2.0, 400.0))
+    assert not len(look(*eye, [], 0.0, 401.0))
+
+
+def test_an_obstacle_is_not_gone_because_something_stands_before_it():
+    eye, box = camera(0), Block(2.4, 0.0, 0.0, 0.2, 0.2, 0.1)
+    look(*eye, [box])
+    assert look(*eye, [box, Block(1.5, 0.0, 0.0, 0.2, 0.6, 1.7)], 0.0, 9.0)[:, 0].max() > 2.2

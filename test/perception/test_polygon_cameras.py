@@ -97,6 +97,14 @@ def test_a_robot_does_not_turn_into_a_depth_obstacle():
     assert not safety.stopped and motion.yaw_rate_radps == -1.0
 
 
+@pytest.mark.parametrize('point, more', [
+    ((6.3, 0.0), {}), ((5.6, 0.0), {'is_back': True}), ((6.0, 0.37), {'wanted': Motion(0.0, 1.0)})
+], ids=['ahead', 'reversing', 'turning'])
+def test_a_depth_obstacle_that_is_only_remembered_is_named_so(point, more):
+    safety, _ = limited(replace(above_floor((9.0, 3.0), point), remembered=1), **more)
+    assert safety.speed_limit_mps == 0.0 and safety.detail.startswith('out of view')
+
+
 def test_depth_ignores_the_own_body_but_nothing_else_inside_its_circle():
     geometry = geometry_of(Mount(0.0), 320, 240)._replace(polygon=EMPTY)
     forks, box = Block(0.9, 0.0, 0.0, 0.6, 0.5, 0.08), Block(1.1, 0.6, 0.0, 0.2, 0.2, 0.2)

@@ -78,9 +78,10 @@ def test_quirks_hold_a_robot_whose_parameters_do_not_state_them(profile):
 def test_a_failed_lidar_stops_the_robot_until_it_is_repaired(profile, action):
     result, speeds = drive(profile, events=fault(action), duration_s=9)
     assert not result.violations
-    assert min(speeds(CRUISES_S - 0.3, CRUISES_S)) > 0.5
+    least_mps = 0.29 if PROFILES[profile].rings_deg else 0.5  # it is still in its first blind zone
+    assert min(speeds(CRUISES_S - 0.3, CRUISES_S)) > least_mps
     assert set(speeds(CRUISES_S + 1.0, CRUISES_S + 3.0)) == {0.0}
-    assert speeds()[-1] > 0.5
+    assert speeds()[-1] > least_mps
 
 
 def test_a_cover_that_reads_as_inf_is_missed_unless_stated_and_the_checker_finds_that():

@@ -46,6 +46,7 @@ class Coverage(NamedTuple):
     lag_m: float = 0.0       # how far the robot has driven in that time
     hidden_m: Optional[np.ndarray] = None  # of remembered returns: out of view if they are nearer
     is_seen: Optional[np.ndarray] = None   # of those: whether the latest cloud still shows them
+    unchecked_m: float = 0.0  # the way left over floor that was in the blind zone at the start
 
     @classmethod
     def of(cls, scan: Scan, origin: complex = 0j,

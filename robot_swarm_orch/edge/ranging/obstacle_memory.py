@@ -75,6 +75,7 @@ class ObstacleMemory:
         self._last: Optional[Odometry] = None  # as of the last cloud
         self._nearest_m = inf  # of all echoes: the sensor may be blind within that
         self._way_m = 0.0
+        self._unchecked_m = inf
 
     def update(self, cloud: LevelCloud, is_trusted: np.ndarray, taken_s: float,
                vantage: Vantage) -> Coverage:
@@ -90,6 +91,7 @@ class ObstacleMemory:
         is_silent = slopes[:, 0] == inf
         slopes[is_silent] = 0.0
         slopes[~is_trusted] = inf
+        self._leave_start(cloud, float(slopes[:, 0].min()), vantage.body_m)
 
         points, center = self._cells.points, complex(self._pose.x_m, self._pose.y_m)
         old = self._cells.where((np.abs(points - origin) < RANGE_M)
@@ -139,6 +141,13 @@ class ObstacleMemory:
         self._way_m += distance_m(ORIGIN, step) + _TURN_M * abs(step.yaw_rad)
         return True
 
+    def _leave_start(self, cloud: LevelCloud, slope: float, body_m: float) -> None:
+        """Note how far it is to the floor that the lowest beam could show at the start."""
+        if self._unchecked_m > 0.0 and slope < inf:
+            blind_m = min(RANGE_M, cloud.height_m / -slope) if slope < 0.0 else 0.0
+            front_m = max(0.0, body_m - abs(complex(*cloud.mount[:2])))
+            self._unchecked_m = max(0.0, blind_m - front_m - distance_m(ORIGIN, self._pose))
+
     def _is_same_view(self, cells: _Cells) -> np.ndarray:
         return np.asarray(self._way_m - cells.since_m < _SAME_VIEW_M)
 
@@ -175,7 +184,7 @@ class ObstacleMemory:
             complex(*cloud.mount[:2]), cloud.mount.yaw_rad - pi, beams * (2.0 * pi / count),
             ranges.astype(np.float32), np.zeros(len(beams), np.float32),
             np.full(len(beams), 2.0 * pi, np.float32), hidden_m=hidden_m.astype(np.float32),
-            is_seen=is_seen)
+            is_seen=is_seen, unchecked_m=min(self._unchecked_m, RANGE_M))
 
 
 def _is_hit(cloud: LevelCloud, beams: np.ndarray, ranges_m: np.ndarray) -> np.ndarray:

@@ -20,6 +20,10 @@ from robot_swarm_orch.site.storage_racks import with_position
 from robot_swarm_orch.types import (
     Ack, LOAD_UNKNOWN, LoadAction, LoadRequest, Mode, Odometry, Peer, Reason, Report, Safety)
 
+_SENSED = Reason.SCAN, Reason.DETECTION
+# These come and go while the reason stays, and ask for another remedy than an obstacle does.
+_OWN_CAUSES = SafetyDetail.SCAN_REMEMBERED, SafetyDetail.SCAN_UNCHECKED
+
 
 class Publisher:
     """Decides what one robot publishes in each tick."""
@@ -53,9 +57,9 @@ class Publisher:
         if agent.docks.supervisor is not None and safety.reason == Reason.PAYLOAD:
             maneuver = agent.docks.supervisor.detail()
             safety = replace(safety, detail=maneuver)
-        is_remembered = (safety.reason == Reason.SCAN
-                         and SafetyDetail.read(safety.detail).code is SafetyDetail.SCAN_REMEMBERED)
-        current = safety.reason, safety.stopped, agent.latch.by, maneuver, is_remembered
+        code = SafetyDetail.read(safety.detail).code if safety.reason in _SENSED else None
+        current = (safety.reason, safety.stopped, agent.latch.by, maneuver,
+                   code if code in _OWN_CAUSES else None)
         if current == self._published_safety:
             return None
         self._published_safety = current

@@ -71,4 +71,5 @@ class DepthCamera:
         is_fresh = abs(control_s - self._taken_s) <= self._stale_s
         trouble = '' if is_fresh else self._trouble or 'no depth image within camera_stale_s'
         return replace(sight, obstacles=self._known, obstacles_from_m=self._obstacles.from_m,
-                       trouble=sight.trouble or trouble)
+                       trouble=sight.trouble or trouble,
+                       remembered=len(self._known) - len(self._obstacles.fresh))

@@ -190,6 +190,9 @@ class Why(ReasonTable):
     WAY_REMEMBERED = SCAN_REMEMBERED.variant(
         'is waiting: the only route to {goal} has an obstacle that a robot remembers, but could '
         'not see any more{obstacles}', remedy=_FORGET.format("that robot's"))
+    SCAN_UNCHECKED = Row(
+        INFO, 'is driving slowly: its edge node has just started, and a low obstacle could lie in '
+        'the blind zone of its point cloud ({detail})', 'drives slowly after a start')
     SCAN_TOO_NARROW = Row(
         WARNING, '{gait}: its lidar shows less room on this narrow lane than the map ({detail})',
         'does not fit through the passage ahead',

@@ -187,6 +187,8 @@ def _scan(subject: Subject) -> Cause:
         return subject.cause(Why.SCAN_TOO_NARROW)
     if detail.code is SafetyDetail.SCAN_BLIND:
         return subject.cause(Why.SCAN_BLIND)
+    if detail.code is SafetyDetail.SCAN_UNCHECKED:
+        return subject.cause(Why.SCAN_UNCHECKED)
     if detail.code is SafetyDetail.SCAN_REMEMBERED:
         return subject.cause(Why.SCAN_REMEMBERED)
     return subject.cause(Why.SCAN, distance=detail and f' about {detail}',
@@ -202,6 +204,8 @@ def _peer(subject: Subject) -> Cause:
 def _detection(subject: Subject) -> Cause:
     if subject.detail.code is SafetyDetail.CAMERA_BLIND:
         return subject.cause(Why.CAMERA_BLIND)
+    if subject.detail.code is SafetyDetail.SCAN_REMEMBERED:
+        return subject.cause(Why.SCAN_REMEMBERED)
     return subject.cause(Why.DETECTION, advice=None if subject.is_stopped else '')
 
 

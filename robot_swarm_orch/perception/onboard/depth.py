@@ -28,9 +28,10 @@ _SAMPLES, _FLOOR_SAMPLES_MIN = 1500, 150
 # So much of the lane must have a depth. No more points than that may lie far below the floor.
 _LANE_VALID_MIN, _BELOW_MAX, _BELOW_M = 0.3, 0.3, 0.15
 _SIDE_MIN_PX = 24
-# What cannot be seen any more is remembered this near to the robot [m]. In the lane that is for
-# good, elsewhere and where its pixel has no depth it is for a while [s].
-_MEMORY_M, _MEMORY_S, _CELL_M = 2.0, 3.0, 0.05
+# What cannot be seen any more is remembered this near to the robot [m]. A place in view that gives
+# no depth for so long has only a far background [s].
+_MEMORY_M, _NO_DEPTH_S, _CELL_M = 2.0, 3.0, 0.05
+_IN_FRONT_M = 0.3  # what is so much nearer than a point hides it
 # A point this near to a fresh one [m], and that much higher or lower, is on the same upright face.
 _FACE_M, _FACE_HEIGHT_M = 0.15, 0.1
 # Something has gone if so many points within that distance have [m].
@@ -93,7 +94,7 @@ class DepthObstacles:
         self._body = Outline(radius_m)
         self._prepared: object = None
         self._floor: np.ndarray = np.zeros(3, np.float32)  # its height is (x, y, 1) times this
-        self._points: np.ndarray = np.empty((0, 4))  # x, y, height, when seen
+        self._points: np.ndarray = np.empty((0, 4))  # x, y, height, when seen or hidden
         self.fresh: np.ndarray = np.empty((0, 2))
         self.from_m = 0.0
 
@@ -128,7 +129,8 @@ class DepthObstacles:
         self.fresh = found[:, :2] @ _rotation(pose).T + (pose.x_m, pose.y_m)
         self._points = np.vstack((
             np.column_stack((self.fresh, found[:, 2], np.full(len(found), image.taken_s))),
-            self._remembered(geometry, pose, image.taken_s, is_valid, found)))
+            self._remembered(geometry, pose, image.taken_s, np.where(is_valid, depth_m, 0.0),
+                             found)))
         return ''
 
     def _nearest(self, x: np.ndarray, y: np.ndarray, height: np.ndarray, is_raised: np.ndarray,
@@ -197,7 +199,7 @@ class DepthObstacles:
                                      inliers.T @ (heights[is_floor] - inliers @ floor))
         self._floor = floor.astype(np.float32)
 
-    def _remembered(self, geometry: Geometry, pose: Pose, now_s: float, is_valid: np.ndarray,
+    def _remembered(self, geometry: Geometry, pose: Pose, now_s: float, depth_m: np.ndarray,
                     fresh: np.ndarray) -> np.ndarray:
         """Return the earlier obstacles near the robot of which this image says nothing."""
         points, lens = self._points, geometry.lens
@@ -208,9 +210,12 @@ class DepthObstacles:
         shares = np.array([center + focal * offset / np.maximum(depth, _NEAREST_M) for (
             offset, focal, center) in ((down, lens.fy, lens.cy), (right, lens.fx, lens.cx))]).T
         is_in_view = (depth > _NEAREST_M) & (np.abs(shares - 0.5) < 0.5).all(axis=1)
-        is_kept = np.abs(now_s - points[:, 3]) < _MEMORY_S
-        rows, columns = (shares[is_in_view] * is_valid.shape).astype(int).T
-        is_kept[is_in_view] &= ~is_valid[rows, columns]
+        rows, columns = (shares[is_in_view] * depth_m.shape).astype(int).T
+        measured_m = np.zeros(len(points))
+        measured_m[is_in_view] = depth_m[rows, columns]
+        is_covered = ~is_in_view | (measured_m > 0.0) & (measured_m < depth - _IN_FRONT_M)
+        points[is_covered, 3] = now_s
+        is_kept = is_covered | (measured_m == 0.0) & (np.abs(now_s - points[:, 3]) < _NO_DEPTH_S)
         hidden = np.flatnonzero(~is_in_view & (np.abs(here[:, 1]) < self._body.radius_m))
         if len(hidden):
             is_kept[hidden] = ~_is_told_of(np.column_stack((here, points[:, 2]))[hidden],
