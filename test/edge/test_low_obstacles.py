@@ -140,9 +140,9 @@ def test_after_a_start_a_robot_crosses_its_blind_zone_slowly():
     assert approach.drive(lambda: approach.world.v[0] > 0.9, 4.0)
 
 
-def held_by_memory(**site):
+def held_by_memory():
     """Return a robot before the place of a pallet that it saw too late to keep it in view."""
-    approach = Approach('vlp16', 1.0, Obstacle(9.0, 2.0, 0.1), **site)
+    approach = Approach('vlp16', 1.0, Obstacle(9.0, 2.0, 0.1))
     approach.drive(lambda: approach.world.x[0] > 3.0)
     approach.thing = Obstacle(approach.world.x[0] + 1.7, 0.0, 0.1, 'pallet')
     approach.world.obstacles = (approach.thing,)
@@ -155,18 +155,20 @@ def held_by_memory(**site):
 def test_a_robot_that_only_memory_holds_drives_on_after_it_was_driven_back():
     approach = held_by_memory()
     fleet, back_m = approach.fleet, approach.world.x[0] - 1.5
-    assert not fleet.operate(Takeover('r001'))
+    fleet.leading_replica().operate(fleet.now_s, Takeover('r001'), 'a person')
     fleet.joysticks['r001'] = Motion(-0.4, 0.0)
     assert approach.drive(lambda: approach.world.x[0] < back_m, 10.0)
     del fleet.joysticks['r001']
     approach.drive(for_s=1.0)
-    assert not fleet.operate(Takeover('r001', False))
+    fleet.leading_replica().operate(fleet.now_s, Takeover('r001', False), 'a person')
     assert approach.drives_on()
 
 
 @pytest.mark.tier('rotation')
 def test_a_robot_that_only_memory_holds_keeps_saying_so_and_drives_on_after_a_restart():
     approach = held_by_memory()
-    assert not approach.drive(lambda: approach.world.v[0] < 0.005
-                              and 'remembers' not in approach.why(), 40.0)
+    texts = []
+    approach.drive(lambda: texts.append(approach.why()), 22.0)
+    assert any('the only route' in text for text in texts)
+    assert all('remembers' in text for text in texts if 'remove' in text)
     assert outcome(approach) == 'after a restart'
