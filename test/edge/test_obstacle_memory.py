@@ -4,6 +4,7 @@
 
 import numpy as np
 import pytest
+from robot_swarm_orch.edge.ranging.blind_zone import BlindZone
 from robot_swarm_orch.edge.ranging.model import SensorModel
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.ranging.sensor import RangeSensor
@@ -139,3 +140,8 @@ def test_a_single_point_stops_the_robot_but_is_not_remembered():
     robot = Robot()
     assert robot.look(0.0, more=[(0.6, 0.0, -0.3)]) == pytest.approx(0.6, abs=0.01)
     assert robot.look(0.1) == np.inf
+
+
+def test_a_blind_zone_beyond_the_memory_raises_the_stated_height():
+    assert BlindZone(0.5, 0.123, 0.0, 0.1).lowest_object_m(0.1) == pytest.approx(0.112, abs=0.001)
+    assert BlindZone(1.2, 0.123, 0.0, 0.1).lowest_object_m(0.1) == pytest.approx(0.474, abs=0.001)

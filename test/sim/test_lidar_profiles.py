@@ -185,3 +185,18 @@ def test_a_mistake_in_lidar_faults_is_explained(text, message):
 def test_a_run_that_fails_on_an_empty_floor_says_what_the_lidar_needs():
     result = prepare('lds01', site={**AISLE, 'racks': []}, duration_s=5).finish()
     assert 'the site needs `racks`' in result.summary()
+
+
+def test_a_tilted_cloud_shows_the_floor_where_its_mount_says():
+    cloud = reading('os1_32 front height_m=1.2 pitch_deg=20')
+    lowest_ahead = cloud.points_m[510:515, 0]
+    assert np.nanmedian(np.linalg.norm(lowest_ahead, axis=1)) == pytest.approx(
+        1.2 / np.sin(np.radians(41.2)), abs=0.03)
+
+
+@pytest.mark.parametrize('text, words', [
+    ('vlp16 height=1', 'unknown setting'), ('vlp16 height_m=nan', 'from 0.15 to 3'),
+    ('vlp16 pitch_deg=down', 'from -60 to 60'), ('lds01 height_m=1', 'is a 2D lidar')])
+def test_a_wrong_mount_is_rejected(text, words):
+    with pytest.raises(ConfigError, match=words):
+        parse_lidars([text])
