@@ -3,8 +3,8 @@
 """
 Simulates a draft site in virtual time: orders per hour, and where robots wait.
 
-One coordinator leads the robots, and they have lidars only if the site has a building: that is
-faster, and what a street takes stays the same.
+One coordinator leads the robots, and they have lidars only if the site has a building or narrow
+lanes: that is faster, and what an ordinary lane takes stays the same.
 """
 
 from collections import defaultdict
@@ -42,13 +42,13 @@ class Tried(NamedTuple):
     stuck: int                        # robots that have not got on for minutes
     without_traffic: Optional[float]  # orders an hour if nobody was in anybody's way; at the end
     frames: Tuple[Frame, ...] = ()    # since the previous report
-    contacts: Optional[int] = None    # with the walls; None without a building
+    contacts: Optional[int] = None    # with the walls; None without lidars
 
 
 def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION_S,
             settle_s: float = SETTLE_S) -> Iterator[Tried]:
     """Let robots carry orders through a hall; tell every few seconds how it goes."""
-    has_walls = bool(site.building)
+    has_walls = _has_walls(site)
     robot = RobotConfig(scan_required=has_walls, footprint_radius_m=site.footprint_radius_m,
                         position_error_m=site.pose_error_m)
     run = measured_run(site, robots, seed, FleetOptions(
@@ -73,6 +73,10 @@ def try_out(site: Site, robots: int, seed: int = 1, duration_s: float = DURATION
         without_traffic=orders_per_hour_ghost(site, robots, seed, _GHOST_S))
 
 
+def _has_walls(site: Site) -> bool:
+    return bool(site.building or site.narrow)
+
+
 def _frame(cluster: SimFleet) -> Frame:
     bodies = cluster.world.bodies
     return round(cluster.now_s, 2), [[round(float(value), 2) for value in pose]
@@ -92,7 +96,7 @@ def _tell(cluster: SimFleet, waits: Dict[int, float], settle_s: float) -> Tried:
         name, most_s / total_s if total_s else 0.0,
         total_s / (counted_s * len(cluster.robots)) if counted_s > 0.0 else 0.0,
         len(cluster.stuck(_STUCK_S)), None,
-        contacts=len(cluster.judges.walls.violations) if cluster.site.building else None)
+        contacts=len(cluster.judges.walls.violations) if _has_walls(cluster.site) else None)
 
 
 def bottleneck_of(site: Site, waits: Dict[int, float]) -> Tuple[str, List[int]]:

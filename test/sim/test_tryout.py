@@ -33,3 +33,16 @@ def test_a_hall_without_places_for_orders_is_refused():
                       'places': {'p': ['parking', 'a']}})
     with pytest.raises(SiteError, match='needs storage places and stations'):
         next(try_out(bare, 1))
+
+
+@pytest.mark.tier('commit')
+def test_robots_have_lidars_for_the_narrow_lanes_of_a_site_without_a_building():
+    site = load_site({
+        'footprint_radius_m': 0.25, 'pose_error_m': 0.4,
+        'nodes': {'a': [0, 0], 'b': [1.6, 0], 'c': [3.2, 0], 'p': [0, 2]},
+        'edges': [['a', 'b'], ['b', 'c'], ['a', 'p']],
+        'places': {'rack': ['storage', 'a'], 'dock': ['station', 'c'], 'park': ['parking', 'p']},
+        'racks': [[2.35, 0.45, 2.45, 3], [2.35, -3, 2.45, -0.45]],
+        'narrow': {'lanes': [['b', 'c', 0.9]]}})
+    first = next(told for told in try_out(site, 1, duration_s=90.0, settle_s=0.0) if told.orders)
+    assert first.contacts == 0
