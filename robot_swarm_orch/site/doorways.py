@@ -128,3 +128,8 @@ def levels_of(successors: Sequence[Iterable[int]], devices: Iterable[Device]) ->
         if stop not in result:
             result.update(dict.fromkeys(breadth_first([stop], near.__getitem__), level))
     return result
+
+
+def in_cabin_m(pose_error_m: float) -> float:
+    """Return how far off a cabin's center a robot is still clear of the door, on a site [m]."""
+    return max(0.3, pose_error_m)

@@ -5,12 +5,14 @@
 from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
+from robot_swarm_orch.coordinator.right_of_way.lifts import level_for_rider
 from robot_swarm_orch.sim.checkers.door_checks import LiftChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
+from robot_swarm_orch.types import Mode, Pose, Report
 
 
-def house(lifts):
+def house(lifts, **more):
     """
     Return two levels of 3 x 3 nodes, storage on the lower one, stations on the upper.
 
@@ -35,7 +37,7 @@ def house(lifts):
         for name, row in lifts.items():
             nodes[f'{name}_{level}'] = [8.0, y0 + 2.0 * row]
             edges.append([f'{level}2{row}', f'{name}_{level}'])
-    return load_site({'name': 'house', 'nodes': nodes, 'edges': edges, 'places': places,
+    return load_site({'name': 'house', 'nodes': nodes, 'edges': edges, 'places': places, **more,
                       'devices': {name: {'kind': 'lift', 'opens_s': 2.0, 'rides_s': 4.0, 'nodes': {
                           'ground': f'{name}_g', 'upper': f'{name}_u'}} for name in lifts}})
 
@@ -93,3 +95,12 @@ def test_the_judge_sees_a_body_in_a_closing_door_and_in_an_empty_shaft():
         '1.00 s: r1 is in the door of lift at ground, which is 90 % open']
     assert feed(0.0, 30.2, 0.0) == [
         '1.00 s: r1 is in the shaft of lift at upper, which is at ground']
+
+
+@pytest.mark.parametrize('error_m, off_m, level', [
+    (0.1, 0.29, 'upper'), (0.1, 0.31, 'ground'), (0.4, 0.31, 'upper'), (0.4, 0.41, 'ground')])
+def test_a_lift_rides_with_a_robot_that_is_off_center_by_the_sites_error(error_m, off_m, level):
+    site = house({'lift': 1}, footprint_radius_m=0.5, pose_error_m=error_m)
+    held = tuple(map(site.node_named, ('lift_g', 'lift_u', 'u21')))
+    report = Report('r001', 1, 1, Mode.AUTOMATIC, 0, held, (), Pose(8.0, 2.0 + off_m, 0.0))
+    assert level_for_rider(site, site.devices[0], report) == level

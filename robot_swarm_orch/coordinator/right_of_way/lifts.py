@@ -18,13 +18,10 @@ from typing import Dict, Iterable, List, Mapping, Optional, Tuple
 import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.site.doorways import Device
+from robot_swarm_orch.site.doorways import Device, in_cabin_m
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.types import Report
 from robot_swarm_orch.util.graphs import adjacency
-
-_IN_IT_M = 0.3
-"""Who stands nearer than this to the node of a cabin is in it, clear of its door [m]."""
 
 _LONG_TRIPS, _LONG_S = 4.0, 60.0
 """A wait is long after this many of the lift's longest trips, but not before this time [s]."""
@@ -38,7 +35,7 @@ def level_for_rider(site: Site, lift: Device, report: Report) -> str:
     def off_m(node: int) -> float:
         return hypot(site.xy[node][0] - pose.x_m, site.xy[node][1] - pose.y_m)
     here = min(at, key=off_m)
-    if off_m(here) > _IN_IT_M:
+    if off_m(here) > in_cabin_m(site.pose_error_m):
         level = _level_of(site, report)
         return level if level in lift.openings else at[here]
     if abs(report.speed_mps) >= STILL_MPS:

@@ -45,9 +45,9 @@ class DoorChecker(Checker):
 class LiftChecker(Checker):
     """Finds bodies in the door of a cabin that is not all open there, or in an empty shaft."""
 
-    def __init__(self, radii_m: np.ndarray):
-        """Know the radius of each robot [m]."""
-        self._radii = radii_m
+    def __init__(self, radii_m: np.ndarray, pose_error_m: float = 0.0):
+        """Know the radius of each robot, and the site's error, for which cabins have room [m]."""
+        self._radii, self._in_it_m = radii_m, max(_IN_IT_M, pose_error_m)
         self._told: Set[Tuple[str, str, int]] = set()
 
     def feed(self, time_s: float, lifts: Iterable[Cabin], robots: Sequence[str], x: np.ndarray,
@@ -60,7 +60,7 @@ class LiftChecker(Checker):
                     continue
                 away = np.hypot(x - middle[0], y - middle[1])
                 if level == at:
-                    wrong &= (away >= _IN_IT_M) & (opened < 1.0)
+                    wrong &= (away >= self._in_it_m) & (opened < 1.0)
                 found = {(name, level, index) for index in np.flatnonzero(wrong).tolist()}
                 for index in sorted(index for _, _, index in found - self._told):
                     where = (f'the door of {name} at {level}, which is {100 * opened:.0f} % open'

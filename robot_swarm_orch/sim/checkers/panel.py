@@ -41,7 +41,7 @@ class Judges:
         self.leader = LeaderJudge()
         self.prefix = PrefixJudge()
         self.door = DoorChecker(cluster.world.radii_m)
-        self.lift = LiftChecker(cluster.world.radii_m)
+        self.lift = LiftChecker(cluster.world.radii_m, cluster.world.site.pose_error_m)
         self.stop = StopChecker()
         self.heading = HeadingChecker(self._passes_along)
         self.loaded_speed = (LoadedSpeedChecker() if cluster.site.loaded_limits().speed_mps < inf

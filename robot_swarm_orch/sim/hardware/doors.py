@@ -20,6 +20,7 @@ from robot_swarm_orch.sim.hardware.faults import DeviceFaults, DoorDrive
 from robot_swarm_orch.sim.hardware.fire_panels import SimPanels
 from robot_swarm_orch.sim.hardware.lifts import Lift, Ride
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.doorways import in_cabin_m
 from robot_swarm_orch.types import DeviceRequest, DeviceState, OPEN
 
 _JAMMED = 0.5
@@ -99,7 +100,8 @@ class Doors:
         lifts = self.lifts
         self.lifts = {device.name: lifts.get(device.name) or Lift(
             device.name, device.opens_s, {level: site.xy[node] for level, node in device.levels},
-            device.rides_s, site.clearance_m - 2.0 * site.pose_error_m, self._sees_m)
+            device.rides_s, site.clearance_m - 2.0 * site.pose_error_m, self._sees_m,
+            in_it_m=in_cabin_m(site.pose_error_m))
             for device in site.devices if device.is_lift}
         # A conveyor is ready a while after it was asked, and sees nobody.
         self.doors.update({one.name: before.get(one.name) or Door(

@@ -42,6 +42,7 @@ class Lift(DoorDrive):
     at: str = ''
     to: str = ''
     ridden: float = 0.0
+    in_it_m: float = IN_IT_M
     _before: Optional[np.ndarray] = None
 
     def __post_init__(self) -> None:
@@ -76,7 +77,8 @@ class Lift(DoorDrive):
         self.ridden += step_s / time_s if time_s else 1.0
         if self.ridden < 1.0:
             return []
-        way, inside = self.stops[self.to] - self.stops[self.at], self._away_m(bodies) < IN_IT_M
+        way = self.stops[self.to] - self.stops[self.at]
+        inside = self._away_m(bodies) < self.in_it_m
         self.at, self.ridden = self.to, 0.0
         return [(index, *way.tolist()) for index in np.flatnonzero(inside).tolist()]
 
@@ -86,7 +88,7 @@ class Lift(DoorDrive):
     def _is_seen(self, bodies: np.ndarray, before: np.ndarray) -> bool:
         """Return whether somebody is in the door, or moves near it, by the lift's own sensors."""
         away, moves = self._away_m(bodies), (np.abs(bodies - before) > _STILL_M).any(axis=1)
-        return bool(((away >= IN_IT_M) & (
+        return bool(((away >= self.in_it_m) & (
             (away < self.door_m) | (away < self.sees_m) & moves)).any())
 
     def tell(self, now_s: float) -> Optional[DeviceState]:
