@@ -34,7 +34,7 @@ def test_only_on_a_narrow_lane_a_robot_finds_a_door_despite_its_pose_error(tmp_p
                          robot={'position_error_m': 0.4})) == passes
 
 
-@pytest.mark.tier('rotation', but='^[0-3]-0.9]')
+@pytest.mark.tier('rotation', but='^[03]-0.9]')
 @pytest.mark.parametrize('width_m', [0.9, 0.75])
 @pytest.mark.parametrize('seed', range(12))
 def test_a_robot_passes_a_door_near_its_middle(tmp_path, seed, width_m):
@@ -42,7 +42,7 @@ def test_a_robot_passes_a_door_near_its_middle(tmp_path, seed, width_m):
     assert arrives(drive) and drive.gap_m > 0.5 * (width_m - 0.5) - 0.05
 
 
-@pytest.mark.tier('rotation', but='[01]]')
+@pytest.mark.tier('rotation', but='^1]')
 @pytest.mark.parametrize('seed', range(8))
 def test_a_polygon_passes_a_door_in_which_it_could_not_turn(tmp_path, seed):
     building = drawn(seed, 0.8, corridors_m=(1.2, 1.5))
@@ -75,6 +75,7 @@ def test_a_robot_waits_for_a_person_in_the_door(tmp_path):
     assert arrives(drive)
 
 
+@pytest.mark.tier('rotation', but='circle')
 @pytest.mark.parametrize('more', [{}, {'robots': {'box': BOX}}], ids=['circle', 'polygon'])
 def test_a_robot_backs_out_of_a_closed_aisle_and_takes_another(tmp_path, more):
     walls = [(-4, -0.8, -0.4, 1), (0.4, -0.8, 1.55, 1), (2.45, -0.8, 4, 1), (-1, 0.6, 1, 0.7)]
@@ -86,7 +87,7 @@ def test_a_robot_backs_out_of_a_closed_aisle_and_takes_another(tmp_path, more):
     assert abs(drive.world.x[0]) < 0.1 and arrives(drive)
 
 
-@pytest.mark.tier('rotation', but='^1-')
+@pytest.mark.tier('rotation', but='^1-ahead')
 @pytest.mark.parametrize('shelf, toward_deg', [((-1, 1.35, 1, 2), 90), ((0.35, 0, 1, 2), 0)],
                          ids=['ahead', 'beside'])
 @pytest.mark.parametrize('seed', range(1, 6))

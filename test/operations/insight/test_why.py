@@ -235,6 +235,8 @@ def test_an_emergency_stop_says_of_whom_by_whom_and_how_it_ends(fleet, whom, rel
      'nor an obstacle (blind from'),
     (report('r1', Reason.SCAN, wanted=(4,), goal=7), 'out of view at 0.20 m', 'scan_remembered',
      'if the robot still waits, restart its edge node, or take it over'),
+    (report('r1', Reason.SCAN, wanted=(4,), goal=7), '0.55 m free, 0.62 m needed',
+     'scan_too_narrow', 'than the map (0.55 m free, 0.62 m needed); open the door fully'),
     (report('r1', Reason.STALE_CAMERA), 'frozen: always the same image', 'camera_frozen',
      'the same image for 3.2 s; restart the camera driver'),
     (report('r1', Reason.DETECTION, speed_mps=0.5), 'camera is blind: no image yet',
