@@ -110,7 +110,10 @@ def outcome(approach, stays_s=2.0):
     approach.stops()
     approach.drive(for_s=stays_s)
     approach.world.obstacles = ()
-    if approach.drives_on() or abs(approach.world.v[0]) > 0.005 and approach.drives_on():
+    if not approach.drives_on():  # it may be on its way to another look
+        approach.drive(lambda: approach.world.x[0] > approach.thing.x_m
+                       or 'stopped: it remembers' in approach.why(), 20.0)
+    if approach.drives_on(0.0):
         return 'by itself'
     if 'remembers' not in approach.why():
         return f'not at all: {approach.why()}'

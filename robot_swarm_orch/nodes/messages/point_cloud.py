@@ -3,6 +3,7 @@
 """Reads the coordinates of a PointCloud2, whatever other fields and padding it has."""
 
 from types import MappingProxyType
+from typing import List
 
 import numpy as np
 from robot_swarm_orch.nodes.messages.wire_checks import refuse
@@ -24,7 +25,7 @@ def read_points(msg: PointCloud2) -> np.ndarray:
     if len(msg.data) < (msg.height - 1) * row_step + width:
         refuse(msg, 'data', f'{len(msg.data)} bytes are too few for {count} points')
     fields = {field.name: field for field in msg.fields}
-    columns = []
+    columns: List[np.ndarray] = []
     for name in 'xyz':
         if name not in fields or fields[name].datatype not in _FLOATS:
             refuse(msg, 'fields', f'there is no field {name} of type FLOAT32 or FLOAT64')
