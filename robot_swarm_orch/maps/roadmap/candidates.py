@@ -4,7 +4,8 @@
 Possible nodes and lanes. All keep clear of walls, but not yet of each other.
 
 Costs are in meters of driving. They prefer lanes that follow the building, stay away from walls,
-and keep to the right where that leaves room for the opposite direction.
+and keep to the right where that leaves room for the opposite direction. Narrow lanes cost several
+times as much.
 """
 
 from math import cos, radians, sin
@@ -39,7 +40,7 @@ class Candidates(NamedTuple):
     Points (N, 2), and lanes as pairs of them (M, 2).
 
     costs: (M, 2), forwards and backwards. axes: `axes_of` the lanes. near_points, near_lanes:
-    indexes of the points, and of the middles of the lanes.
+    indexes of the points, and of the middles of the lanes. is_narrow: a mask of the lanes.
     """
 
     points: np.ndarray
@@ -160,11 +161,14 @@ def _direction_costs(space: Space, middles: np.ndarray, vectors: np.ndarray) -> 
 def narrow_costs(space: Space, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:
     """Return the costs of new narrow lanes, which rise steeply as the gap to a wall closes."""
     vectors = ends - starts
-    gaps_m = np.array([space.at(space.grid, starts + part * vectors)
-                       for part in np.linspace(0.0, 1.0, 25)]) - space.radius_m
+    parts = np.linspace(0.0, 1.0, 25)
+    room_m = np.array([space.at(space.grid, starts + part * vectors) for part in parts])
+    tightest = room_m.argmin(axis=0)  # there, the grid is too coarse to find the middle of a door
+    least_m = space.room_m(starts + parts[tightest, None] * vectors)
+    gaps_m = np.vstack([room_m, least_m]) - space.radius_m
     squeeze = (2.0 * NARROW_GAP_M / gaps_m.clip(min=0.8 * NARROW_GAP_M)) ** 2
     rate = _NARROW + _NARROW_SLANT * (axes_of(vectors) == SLANTED) + 2.0 * squeeze.mean(axis=0)
-    return lengths(vectors) * rate + _NARROW_BEND_M + _SQUEEZE_M * squeeze.max(axis=0)
+    return lengths(vectors) * rate + _NARROW_BEND_M + _SQUEEZE_M * squeeze[-1]
 
 
 def _costs(space: Space, through: np.ndarray, starts: np.ndarray, ends: np.ndarray) -> np.ndarray:

@@ -20,7 +20,11 @@ _EXTENSION_COST = 4.0  # factor on new lanes once most places have theirs: add a
 
 
 class _Attempt(NamedTuple):
-    """A network with its new parking places; missed: nodes that other lanes have shut out."""
+    """
+    A network with its new parking places.
+
+    missed: nodes that other lanes have shut out. reached: how many of the wanted nodes it joins.
+    """
 
     network: Network
     is_joined: np.ndarray
@@ -53,7 +57,11 @@ class Construction(NamedTuple):
 
 
 def construct(draft: Draft, space: Space, robots: int) -> Construction:
-    """Lay the lanes; the draft loses the generated lanes that are too close to its places."""
+    """
+    Lay the lanes, and narrow ones only if ordinary ones do not do.
+
+    The draft loses the generated lanes that are too close to its places.
+    """
     draft.clear_places(space.gap_m)
     doorways = Doorways(space)
     best = None

@@ -17,7 +17,7 @@ import numpy as np
 from robot_swarm_orch.maps.drawing import need
 from robot_swarm_orch.maps.findings import Point
 from robot_swarm_orch.maps.roadmap.model import PlacePose
-from robot_swarm_orch.maps.roadmap.space import lengths, Space
+from robot_swarm_orch.maps.roadmap.space import least_distances_m, lengths, robot_of, Space
 from robot_swarm_orch.site.curves import is_curved
 from robot_swarm_orch.site.format import (
     check_keys, check_known, kind_of, listed, matching, number_in, number_or_nan, part, places_of,
@@ -150,8 +150,9 @@ class Draft:
         """Remove the generated nodes and lanes that are too close to a place."""
         generated = self.generated()
         at = np.array([self.nodes[node] for node in self.places_by_node()])
+        to_nodes_m = self._distances_m(gap_m)[0]
         self.remove_nodes({name for name in generated
-                           if lengths(at - self.nodes[name]).min() < gap_m - _GAP_TOLERANCE_M})
+                           if (lengths(at - self.nodes[name]) < to_nodes_m).any()})
         self.edges = [row for row, near in zip(self.edges, self._places_beside_lanes(gap_m))
                       if not near]
         self.remove_nodes(generated - self.with_lanes())
@@ -164,12 +165,21 @@ class Draft:
         """Yield for each lane the nodes of the places that it must give way to."""
         generated, names = self.generated(), np.array(list(self.places_by_node()))
         at = np.reshape([self.nodes[name] for name in names], (-1, 2))
+        to_lanes_m = self._distances_m(gap_m)[1]
         for row in self.edges:
             if generated.isdisjoint(row[:2]) or is_curved(row):
                 yield set()
             else:
                 away_m = point_segment_m(at, *(np.array(self.nodes[end]) for end in row[:2]))
-                yield set(names[away_m < gap_m - _GAP_TOLERANCE_M].tolist()) - set(row[:2])
+                yield set(names[away_m < to_lanes_m].tolist()) - set(row[:2])
+
+    def _distances_m(self, gap_m: float) -> np.ndarray:
+        """Return how far from each node of places generated nodes must be, and lanes: (2, N)."""
+        # Among narrow lanes, a place may have got its own only at the least distances.
+        served = self.with_lanes() if self._widths_m else set()
+        least_m = least_distances_m(robot_of(self.rest)) if served else (gap_m, gap_m)
+        return np.reshape([least_m if node in served else (gap_m, gap_m)
+                           for node in self.places_by_node()], (-1, 2)).T - _GAP_TOLERANCE_M
 
     def _put(self, place: PlacePose) -> None:
         node, at = place.name, (float(place.x_m), float(place.y_m))

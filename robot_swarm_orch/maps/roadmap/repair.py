@@ -9,9 +9,11 @@ If the lanes around a place leave no room for its own, they are ripped up and la
 from typing import Optional, Sequence
 
 import numpy as np
+from robot_swarm_orch.errors import SiteError
 from robot_swarm_orch.maps.roadmap import traffic
 from robot_swarm_orch.maps.roadmap.network import Network
 from robot_swarm_orch.maps.roadmap.ray_search import RaySearch
+from robot_swarm_orch.site.checks import check_locks
 from robot_swarm_orch.site.lock_sets import point_segment_m
 from robot_swarm_orch.util.graphs import components
 
@@ -49,8 +51,24 @@ def _with_node(network: Network, node: int, joined: Sequence[int]) -> Optional[N
         for gaps in _RIP_UP_GAPS:
             trial = _ripped_up(network, node, gaps * space.gap_m)
             if _join(trial, [node, *joined], may_lock):
-                return trial.without_loose_ends()
+                trial = trial.without_loose_ends()
+                if not _has_trap(trial):
+                    return trial
     return None
+
+
+def _has_trap(network: Network) -> bool:
+    """Return whether a site would be refused for the nodes that these lanes lock."""
+    nodes = np.flatnonzero(network.is_node)
+    segments = sorted({(min(pair), max(pair)) for pair in network.lanes})
+    locks = [nodes[point_segment_m(network.points[nodes], *network.points[list(pair)])
+                   < network.space.clearance_m].tolist() for pair in segments]
+    try:
+        check_locks([''] * len(network.points), segments, network.arcs(), locks,
+                    np.flatnonzero(network.is_place).tolist())
+    except SiteError:
+        return True
+    return False
 
 
 def _ripped_up(network: Network, node: int, radius_m: float) -> Network:

@@ -97,6 +97,7 @@ class Space:
         self.ahead_m = wall_clearance_m(robot, is_ahead=True)
         self.gap_m = _gap_m(robot)
         self.tight_gap_m, self.beside_m = least_distances_m(robot)
+        self.clearance_m = 2.0 * (robot.footprint_radius_m + robot.position_error_m)
         drivable = floor.drivable
         self.area_m2 = int(np.count_nonzero(drivable)) * floor.resolution_m ** 2
         need(self.area_m2 > 0, 'all free floor is kept out of: check the keep-out mask and areas')
