@@ -1,4 +1,4 @@
-# Edge node parameters for the mock, nav2_shaped_robot.py. See docs/tutorials/nav2_robot.md.
+# Edge node parameters for the mock, nav2_shaped_robot.py.
 /**:
   ros__parameters:
     footprint_radius_m: 0.3

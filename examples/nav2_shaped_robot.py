@@ -4,23 +4,26 @@
 """
 A mock robot with the interface of a Nav2 base with AMCL. It uses nothing from this package.
 
-It publishes drifting `odom` from where it started, a `scan` and a `map` of an empty room, and
-`amcl_pose` after it moves, receives `initialpose` or is asked for an update. Its lidar is turned
-by 90 degrees, which it says on `tf_static` in its namespace. It follows `cmd_vel` and stops when
-that times out. It has no payload device, so it can only take orders of kind `go`.
+It publishes drifting `odom` from where it started, a `scan`, a `map`, and `amcl_pose` after it
+moves, receives `initialpose` or is asked for an update. Its lidar is turned by 90 degrees, which
+it says on `tf_static` in its namespace. It follows `cmd_vel` and stops when that times out. It has
+no payload device, so it can only take orders of kind `go`. It is in an empty room, or on the Nav2
+map that the parameter `map` names. Walls stop its beams, but not its wheels.
 
-As with AMCL, the covariance of its pose is far larger than its error, so its edge node needs the
-parameters in nav2_robot.yaml. See docs/tutorials/nav2_robot.md.
+As with AMCL, the covariance of its pose is far larger than its error, so its edge node needs
+parameters such as those in nav2_robot.yaml. docs/tutorials/nav2_robot.md measures them.
 
     python3 examples/nav2_shaped_robot.py --ros-args -r __ns:=/r101 -p x:=-2.0 -p y:=2.0
 """
 
 from dataclasses import dataclass
 from math import atan2, cos, hypot, inf, sin
+from pathlib import Path
 import random
 
 from geometry_msgs.msg import PoseWithCovarianceStamped, TransformStamped, TwistStamped
 from nav_msgs.msg import OccupancyGrid, Odometry
+import numpy as np
 import rclpy
 from rclpy.executors import ExternalShutdownException
 from rclpy.node import Node
@@ -28,6 +31,7 @@ from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
 from sensor_msgs.msg import LaserScan
 from std_srvs.srv import Empty
 from tf2_msgs.msg import TFMessage
+import yaml
 
 STEP_S = 0.02
 SCAN_EVERY = 5  # steps: odometry is published at 50 Hz, scans at 10 Hz
@@ -118,40 +122,82 @@ class Localiser:
                      true.yaw + gauss(0.0, 0.005))
 
 
-def room_scan(true: Place, walls) -> list:
-    """Return the ranges [m] from a pose to the walls (x0, y0, x1, y1) of an empty room."""
-    x0, y0, x1, y1 = walls
-    ranges = []
-    for beam in range(BEAMS):
-        angle = true.yaw + LIDAR_YAW_RAD + beam * 6.2831853 / BEAMS
-        dx, dy = cos(angle), sin(angle)
-        to_x = ((x1 if dx > 0.0 else x0) - true.x) / dx if abs(dx) > 1e-9 else inf
-        to_y = ((y1 if dy > 0.0 else y0) - true.y) / dy if abs(dy) > 1e-9 else inf
-        away = min(to_x, to_y)
-        ranges.append(away if away < RANGE_MAX_M else inf)  # REP-117: no return is +inf
-    return ranges
+@dataclass
+class Room:
+    """An empty room with walls at (x0, y0, x1, y1) [m]."""
+
+    walls: list
+
+    def scan(self, true: Place) -> list:
+        """Return the ranges [m] from a pose to the walls."""
+        x0, y0, x1, y1 = self.walls
+        ranges = []
+        for beam in range(BEAMS):
+            angle = true.yaw + LIDAR_YAW_RAD + beam * 6.2831853 / BEAMS
+            dx, dy = cos(angle), sin(angle)
+            to_x = ((x1 if dx > 0.0 else x0) - true.x) / dx if abs(dx) > 1e-9 else inf
+            to_y = ((y1 if dy > 0.0 else y0) - true.y) / dy if abs(dy) > 1e-9 else inf
+            away = min(to_x, to_y)
+            ranges.append(away if away < RANGE_MAX_M else inf)  # REP-117: no return is +inf
+        return ranges
+
+    def message(self) -> OccupancyGrid:
+        """Return the map of the room."""
+        x0, y0, x1, y1 = self.walls
+        width, height = round((x1 - x0) / CELL_M) + 1, round((y1 - y0) / CELL_M) + 1
+        row = [100] + [0] * (width - 2) + [100]
+        msg = OccupancyGrid(data=[100] * width + row * (height - 2) + [100] * width)
+        msg.header.frame_id = 'map'
+        msg.info.width, msg.info.height, msg.info.resolution = width, height, CELL_M
+        _fill(msg.info.origin, Place(x0 - 0.5 * CELL_M, y0 - 0.5 * CELL_M, 0.0))
+        return msg
 
 
-def room_map(walls) -> OccupancyGrid:
-    """Return the map of that room."""
-    x0, y0, x1, y1 = walls
-    width, height = round((x1 - x0) / CELL_M) + 1, round((y1 - y0) / CELL_M) + 1
-    row = [100] + [0] * (width - 2) + [100]
-    msg = OccupancyGrid(data=[100] * width + row * (height - 2) + [100] * width)
-    msg.header.frame_id = 'map'
-    msg.info.width, msg.info.height, msg.info.resolution = width, height, CELL_M
-    _fill(msg.info.origin, Place(x0 - 0.5 * CELL_M, y0 - 0.5 * CELL_M, 0.0))
-    return msg
+class Floor:
+    """A Nav2 map whose walls are dark, and whose origin is not rotated."""
+
+    def __init__(self, path: Path):
+        """Read the map's YAML file and its image."""
+        from PIL import Image
+        keys = yaml.safe_load(path.read_text())
+        darkness = 1.0 - np.array(Image.open(path.parent / keys['image']).convert('L')) / 255.0
+        self._occupied = darkness[::-1] > keys['occupied_thresh']
+        self._cell_m, self._origin = keys['resolution'], keys['origin']
+
+    def scan(self, true: Place) -> list:
+        """Return the ranges [m] from a pose to the walls."""
+        angles = true.yaw + LIDAR_YAW_RAD + np.arange(BEAMS) * 6.2831853 / BEAMS
+        start = np.array([true.x - self._origin[0], true.y - self._origin[1]]) / self._cell_m
+        ways = np.array([np.cos(angles), np.sin(angles)]) + 1e-12  # never along a grid line
+        # A beam enters a cell where it crosses a line of the grid, of either direction.
+        lines = np.arange(RANGE_MAX_M / self._cell_m)
+        away = np.hstack([(lines + np.where(way > 0.0, 1.0 - at % 1.0, at % 1.0)[:, None])
+                          / abs(way)[:, None] for at, way in zip(start, ways)])
+        columns, rows = (start[:, None, None] + (away + 1e-6) * ways[:, :, None]).astype(int)
+        cells = np.ravel_multi_index((rows, columns), self._occupied.shape, 'clip')
+        ranges = self._cell_m * np.where(self._occupied.take(cells), away, inf).min(axis=1)
+        return np.where(ranges < RANGE_MAX_M, ranges, inf).tolist()  # REP-117: no return is +inf
+
+    def message(self) -> OccupancyGrid:
+        """Return the map as a map server publishes it."""
+        msg = OccupancyGrid(data=(100 * self._occupied).ravel().tolist())
+        msg.header.frame_id = 'map'
+        msg.info.height, msg.info.width = self._occupied.shape
+        msg.info.resolution = self._cell_m
+        _fill(msg.info.origin, Place(float(self._origin[0]), float(self._origin[1]), 0.0))
+        return msg
 
 
 class Nav2ShapedRobot(Node):
     """The topics of the robot."""
 
     def __init__(self):
-        """Start at the parameters `x`, `y` and `yaw`, in the room given by `walls`."""
+        """Start at the parameters `x`, `y` and `yaw`, on a `map`, or else between `walls`."""
         super().__init__('nav2_shaped_robot')
         start = Place(*(self.declare_parameter(name, 0.0).value for name in ('x', 'y', 'yaw')))
-        self._walls = self.declare_parameter('walls', [-4.0, -5.0, 10.0, 8.0]).value
+        walls = self.declare_parameter('walls', [-4.0, -5.0, 10.0, 8.0]).value
+        map_file = self.declare_parameter('map', '').value
+        self._floor = Floor(Path(map_file)) if map_file else Room(walls)
         self._base = Base(start, self.declare_parameter('watchdog_s', 0.25).value)
         self._localiser = Localiser(random.Random(self.declare_parameter('seed', 1).value))
         latched = QoSProfile(depth=1, durability=DurabilityPolicy.TRANSIENT_LOCAL)
@@ -160,7 +206,7 @@ class Nav2ShapedRobot(Node):
         self._scan_out = self.create_publisher(LaserScan, 'scan', qos_profile_sensor_data)
         self._tf_out = self.create_publisher(TFMessage, 'tf_static', latched)
         self._publish_lidar_mount()
-        self.create_publisher(OccupancyGrid, 'map', latched).publish(room_map(self._walls))
+        self.create_publisher(OccupancyGrid, 'map', latched).publish(self._floor.message())
         self.create_subscription(TwistStamped, 'cmd_vel', self._obey, 1)
         self.create_subscription(PoseWithCovarianceStamped, 'initialpose',
                                  lambda _: self._localiser.initialise(), 1)
@@ -210,7 +256,7 @@ class Nav2ShapedRobot(Node):
         msg = LaserScan(angle_min=0.0, angle_max=6.2831853 * (BEAMS - 1) / BEAMS,
                         angle_increment=6.2831853 / BEAMS, scan_time=SCAN_EVERY * STEP_S,
                         range_min=0.05, range_max=RANGE_MAX_M,
-                        ranges=room_scan(self._base.true, self._walls))
+                        ranges=self._floor.scan(self._base.true))
         msg.header.stamp, msg.header.frame_id = stamp, 'base_scan'
         self._scan_out.publish(msg)
 

@@ -1,4 +1,5 @@
-# A synthetic map of a workshop, 24 by 16 m and tilted by 2 degrees, for docs/tutorials/from_a_map.md.
+# A synthetic map of a workshop, 24 by 16 m and tilted by 2 degrees, for docs/tutorials/nav2_robot.md.
+# The door of its office is 0.9 m wide.
 image: map.png
 mode: trinary
 resolution: 0.05

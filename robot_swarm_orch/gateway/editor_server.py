@@ -45,15 +45,17 @@ class EditorServer:
     """An application that edits one file; `server.WebServer` serves it."""
 
     def __init__(self, path: Path, port: int, compute: SizingCompute = SizingCompute(2),
-                 building: Optional[Dict[str, str]] = None):
+                 building: Optional[Dict[str, str]] = None,
+                 robot_size: Optional[Dict[str, float]] = None):
         """
         Edit a file, which need not be there yet. Raises ConfigError if it can't be read.
 
         building: a map to give to the site until it is saved, as the site's key would have it.
+        robot_size: likewise its `footprint_radius_m` and `pose_error_m`.
         """
         self.config = GatewayConfig(port=port, local_role='admin', body_max_bytes=BODY_BYTES_MAX)
         self._path, self._studio = path, SiteWorkers(WORKER_MEMORY_MB, WORKER_S, gives_way=False)
-        self._compute, self._building = compute, building
+        self._compute, self._building, self._robot_size = compute, building, robot_size
         self._maps = MapStore(str(path.parent), str(path), tuple((building or {}).values()))
         self._file()
         self._app = self._application()
@@ -62,7 +64,8 @@ class EditorServer:
     def _file(self) -> SiteFile:
         """Return the file as it is now."""
         text = read_text(self._path, 'site file') if self._path.exists() else ''
-        return SiteFile(self._path.name, text, can_save=True, building=self._building)
+        return SiteFile(self._path.name, text, can_save=True, building=self._building,
+                        robot_size=self._robot_size)
 
     def _application(self) -> Api:
         @asynccontextmanager
@@ -79,7 +82,7 @@ class EditorServer:
             """Write the drawing into its file, and return the text."""
             answer = await self._studio.ask(do='write', maps=self._maps, **dict(given))
             await asyncio.get_running_loop().run_in_executor(None, self._write, answer['text'])
-            self._building = None
+            self._building = self._robot_size = None
             return JSONResponse({**answer, 'name': str(self._path)})
         add_refusals(app)
         return app

@@ -3,10 +3,8 @@
 """A robot that offers only what a Nav2 robot offers works beside a simulated one, on real DDS."""
 
 from contextlib import closing, ExitStack
-import importlib.util
 from math import hypot
 from pathlib import Path
-import re
 from types import SimpleNamespace
 
 import pytest
@@ -19,7 +17,7 @@ from rclpy.node import Node  # noqa: E402
 from robot_swarm_orch.operations import bringup  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Mode, Order, OrderKind, OrderState  # noqa: E402
-from tutorial_page import INTERRUPT, KEEP_RUNNING, parse_steps, read_page  # noqa: E402
+from tutorial_page import INTERRUPT, parse_steps  # noqa: E402
 from tutorial_runner import TutorialRunner  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
@@ -28,7 +26,26 @@ EXAMPLE = Path(__file__).resolve().parents[2] / 'examples' / 'nav2_shaped_robot.
 # AMCL vouches for less than a simulation does; the robot is smaller than the site allows for.
 ROBOT = {'footprint_radius_m': 0.3, 'position_error_m': 0.25}
 POSE = {'pose_source': 'pose', 'localisation_error_m': 0.08, 'pose_spread_max_m': 1.5}
-HAS_LAUNCH = all(importlib.util.find_spec(name) for name in ('ros2launch', 'launch_ros'))
+SESSION = """```console
+$ ./swarm shards run examples/tutorial_fleet.yaml  # keep running
+warehouse runs on ROS domain 77 ...
+$ python3 examples/nav2_shaped_robot.py --ros-args -r __ns:=/r101 -p x:=-2.0 -p y:=2.0 \
+    # keep running
+$ python3 -m robot_swarm_orch.nodes.edge_node --ros-args -r __ns:=/r101 -r pose:=amcl_pose \
+    --params-file examples/nav2_robot.yaml -p site_file:=examples/tutorial_site.yaml \
+    # keep running
+$ ./swarm robots
+r001      AUTOMATIC  ...
+r002      AUTOMATIC  ...
+r101      JOINING    ...
+$ ./swarm enrol r101 park_3 --site-file examples/tutorial_site.yaml
+r101 at park_3: done
+$ ./swarm order dock_2 --robot r001 --id drive-1 --no-follow
+drive-1 accepted
+$ ./swarm order shelf_1 --robot r101 --id drive-2
+drive-2 done by r101 ...
+^C
+```"""
 
 
 class MixedFleet(Fleet):
@@ -58,20 +75,6 @@ class MixedFleet(Fleet):
         self.run_spec(*bringup.processes(plan))
 
 
-def tutorial_steps():
-    """Return the tutorial's steps. Where ROS has launch, it starts the edge node as on a robot."""
-    page = read_page('nav2_robot')
-    steps = parse_steps(page)
-    edge, = (step for step in steps if 'edge_node' in step.command)
-    launch = re.search(r'(?m)ros2 launch (.*)$', page.replace('\\\n', ''))[1]
-    launch = launch.replace('my_site', 'examples/tutorial_site').replace('my_robot',
-                                                                         'examples/nav2_robot')
-    if HAS_LAUNCH:
-        edge.command = ("python3 -c 'import sys; from ros2cli.cli import main; sys.exit(main())' "
-                        f'launch {launch} {KEEP_RUNNING}')
-    return steps
-
-
 def gap_m(watcher):
     """Return the distance from r101's body to the nearest other robot, as they report it."""
     own = watcher.reports['r101']
@@ -81,8 +84,8 @@ def gap_m(watcher):
 
 
 def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_path):
-    """Follow docs/tutorials/nav2_robot.md, then submit two more orders."""
-    steps, gaps = tutorial_steps(), []
+    """Run SESSION, then submit two more orders."""
+    steps, gaps = parse_steps(SESSION), []
     enrol, shutdown = (next(index for index, step in enumerate(steps) if part in step.command)
                        for part in ('swarm enrol', INTERRUPT))
     with ExitStack() as stack:
@@ -115,7 +118,7 @@ def test_a_nav2_shaped_robot_joins_and_does_orders_beside_a_simulated_one(tmp_pa
                       and watcher.reports['r101'].pose_error_m < ROBOT['position_error_m'],
                       'AMCL converges while the robot is at rest')
         runner.run(steps[enrol:shutdown])
-        watcher.until(lambda: are_done('drive-1', 'drive-2'), "the tutorial's orders are done")
+        watcher.until(lambda: are_done('drive-1', 'drive-2'), 'the first orders are done')
         watcher.until(lambda: are_done('third', 'fourth'), 'two more orders are done', submit)
         assert [watcher.statuses[name][-1].robot for name in ('drive-1', 'drive-2')] == [
             'r001', 'r101']

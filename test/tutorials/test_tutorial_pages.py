@@ -8,7 +8,6 @@ import pytest
 from robot_swarm_orch.site import load_site
 from tutorial_page import missing_lines, parse_steps, read_page, Step, TUTORIALS
 from tutorial_runner import ROOT, TutorialRunner
-import yaml
 
 
 def first_yaml(text):
@@ -17,8 +16,7 @@ def first_yaml(text):
 
 
 def test_every_tutorial_is_run_by_a_test():
-    tests = ''.join((ROOT / 'test' / name).read_text() for name in (
-        'tutorials/test_tutorials.py', 'nodes/test_nav2_shaped_robot.py'))
+    tests = (ROOT / 'test' / 'tutorials' / 'test_tutorials.py').read_text()
     names = [path.stem for path in TUTORIALS.glob('*.md')]
     assert names
     assert all(f"('{name}'" in tests and parse_steps(read_page(name)) for name in names)
@@ -50,11 +48,6 @@ def test_stable_parts_of_the_output_are_compared(documented, actual, matches):
 def test_a_step_that_differs_from_the_page_fails(tmp_path, step):
     with TutorialRunner(tmp_path) as runner, pytest.raises(AssertionError, match='exit code'):
         runner.run([step])
-
-
-def test_the_nav2_tutorial_shows_the_real_parameter_file():
-    assert yaml.safe_load(first_yaml(read_page('nav2_robot'))) == yaml.safe_load(
-        (ROOT / 'examples' / 'nav2_robot.yaml').read_text())
 
 
 def test_the_example_in_the_site_format_reference_loads(tmp_path):

@@ -3,15 +3,19 @@
 """
 The commands in docs/tutorials work and print what the pages show.
 
-test/nodes/test_nav2_shaped_robot.py runs the Nav2 tutorial. In test/gateway/desk/, test_editor.py
-performs the browser steps of draw_a_site.md, and test_editor_maps.py those of from_a_map.md.
+In test/gateway/desk/, test_editor.py performs the browser steps of draw_a_site.md, and
+test_editor_maps.py those of nav2_robot.md.
 """
 
+from collections import Counter
+import importlib.util
 import json
+import re
 import shutil
 
 from demo_failures import CPU_TIMES, failures_but
 import pytest
+from robot_swarm_orch.cli.sites.robot_files import robot_size
 from robot_swarm_orch.maps.map_file import read_floor
 from robot_swarm_orch.maps.roadmap.generator import generate_roadmap
 from robot_swarm_orch.maps.roadmap.model import PlacePose
@@ -19,11 +23,13 @@ from robot_swarm_orch.site.writing import site_text
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from tutorial_page import parse_steps, read_page, Step  # noqa: E402
+from tutorial_page import KEEP_RUNNING, parse_steps, places_in, read_page, Step  # noqa: E402
 from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 needs_curl = pytest.mark.skipif(not shutil.which('curl'), reason='curl is not installed')
+HAS_LAUNCH = all(importlib.util.find_spec(name) for name in ('ros2launch', 'launch_ros'))
+ROS2 = "python3 -c 'import sys; from ros2cli.cli import main; sys.exit(main())'"
 
 
 def follow(name, folder):
@@ -67,16 +73,40 @@ def test_draw_a_site(tmp_path):
     assert read_report(tmp_path)['orders_accepted'] > 0
 
 
-def test_from_a_map(tmp_path):
-    """A generated site stands in for the reader's clicks."""
+def save_the_clicked_site(folder, page):
+    """Write the site that the reader's clicks give; the editor numbers the places of a kind."""
+    counts, places = Counter(), []
+    for kind, points in places_in(page):
+        counts[kind] += 1
+        places.append(PlacePose(f'{kind}_{counts[kind]:02}', kind, *points[0]))
     path = 'examples/workshop_map/map.yaml'
-    roadmap = generate_roadmap(
-        {'footprint_radius_m': 0.35, 'building': {'map': path}}, read_floor(ROOT / path),
-        [PlacePose('shelf', 'storage', 7.0, 12.9), PlacePose('bench', 'station', 21.8, 6.0, 0.0)],
-        robots=3)
-    (tmp_path / 'workshop.yaml').write_text(site_text(roadmap.mapping, ()))
-    follow('from_a_map', tmp_path)
-    assert read_report(tmp_path)['orders_accepted'] > 0
+    site = {'name': 'workshop', 'building': {'map': path},
+            **robot_size([str(folder / 'r101.yaml')])}
+    roadmap = generate_roadmap(site, read_floor(ROOT / path), places, robots=3)
+    assert roadmap.mapping['narrow']['lanes']
+    (folder / 'workshop.yaml').write_text(site_text(roadmap.mapping, ()))
+
+
+@pytest.mark.parametrize('measures', [
+    False, pytest.param(True, marks=pytest.mark.tier('rotation'))])
+def test_nav2_robot(tmp_path, measures):
+    """Unless the mock measures itself, it gets the figures of a robot under the real AMCL."""
+    page = read_page('nav2_robot')
+    steps = parse_steps(page)
+    check, edit = (next(index for index, step in enumerate(steps) if part in step.command)
+                   for part in ('robot check', 'map edit'))
+    if not measures:
+        steps[check] = Step('sed /cmd_vel_stamped/d examples/nav2_amcl_robot.yaml > r101.yaml')
+    if HAS_LAUNCH:
+        nodes = [step for step in steps if 'robot_swarm_orch.nodes' in step.command]
+        launches = re.findall(r'(?m)^ros2 (launch .*)$', page.replace('\\\n', ''))
+        for step, launch in zip(nodes, launches, strict=True):
+            step.command = f'{ROS2} {launch} {KEEP_RUNNING}'
+    with TutorialRunner(tmp_path) as runner:
+        runner.run(steps[:edit + 1])
+        save_the_clicked_site(tmp_path, page)
+        runner.run(steps[edit + 1:])
+    assert not (tmp_path / 'swarm-data').exists()
 
 
 @pytest.mark.tier('rotation')

@@ -17,7 +17,7 @@ Commands in other blocks, such as `bash`, are not run.
 from dataclasses import dataclass, field
 from pathlib import Path
 import re
-from typing import List, Optional
+from typing import List, Optional, Tuple
 
 TUTORIALS = Path(__file__).resolve().parents[2] / 'docs' / 'tutorials'
 INTERRUPT = '^C'
@@ -66,6 +66,16 @@ def parse_steps(text: str) -> List[Step]:
 def read_page(name: str) -> str:
     """Return the text of a tutorial."""
     return (TUTORIALS / f'{name}.md').read_text(encoding='utf-8')
+
+
+def points_in(text: str) -> List[Tuple[float, float]]:
+    """Return the points that a text gives as (x, y)."""
+    return [(float(x), float(y)) for x, y in re.findall(r'\(([\d.]+), ([\d.]+)\)', text)]
+
+
+def places_in(text: str) -> List[Tuple[str, List[Tuple[float, float]]]]:
+    """Return a page's table of places: the kind, the point, and perhaps a point to face."""
+    return [(kind, points_in(rest)) for kind, rest in re.findall(r'(?m)^\| ([a-z]+) \|(.*)', text)]
 
 
 def missing_lines(documented: List[str], actual: str) -> List[str]:

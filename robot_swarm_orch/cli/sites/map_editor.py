@@ -11,6 +11,7 @@ import webbrowser
 from robot_swarm_orch.cli.arguments import a_count
 from robot_swarm_orch.cli.commands import Subcommands
 from robot_swarm_orch.cli.common import add_command
+from robot_swarm_orch.cli.sites.robot_files import add_robot_files, robot_size
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.util.missing_packages import importing
@@ -31,6 +32,7 @@ def add_edit(acts: Subcommands) -> None:
                      'from (default: %(default)s)')
     act.add_argument('--out', metavar='SITE.yaml',
                      help='site file to edit or create for a Nav2 map (default: site.yaml)')
+    add_robot_files(act)
     act.add_argument('--port', type=int, default=0, help='port to listen on (default: a free '
                      'port)')
     act.add_argument('--no-browser', '--no-open', action='store_true', help='print the URL '
@@ -81,7 +83,8 @@ def _edit(options: argparse.Namespace) -> int:
     elif options.out:
         raise ConfigError(f'--out needs a Nav2 map to start from, but {path} '
                           + ('has no `image`' if path.exists() else 'does not exist'))
-    board = EditorServer(path, options.port, SizingCompute(options.workers, options.ray), building)
+    board = EditorServer(path, options.port, SizingCompute(options.workers, options.ray), building,
+                         robot_size(options.robot_file))
     server = WebServer(lambda loop: board, board.config)
     server.start()
     url = f'{server.url}/desk/editor/'

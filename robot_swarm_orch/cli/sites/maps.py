@@ -20,6 +20,7 @@ from robot_swarm_orch.cli.sites.map_editor import add_edit
 from robot_swarm_orch.cli.sites.map_generation import (
     add_generation, add_place_reading, generated, regenerated_text)
 from robot_swarm_orch.cli.sites.map_transforms import add_transform
+from robot_swarm_orch.cli.sites.robot_files import add_robot_files, robot_size
 from robot_swarm_orch.errors import ConfigError, SiteError
 from robot_swarm_orch.integrations.sheets.places import columns_of, rows_of
 from robot_swarm_orch.integrations.sheets.writing import write_table
@@ -134,6 +135,7 @@ def _add_reading(act, is_check=False):
     add('--pose-error', type=a_positive, default=chosen.pose_error, metavar='METERS',
         help='the largest position_error_m of the robots, as `swarm robot check` measures it, in '
         'meters (default: %(default)g)')
+    add_robot_files(act)
     add('--spacing', type=a_positive, default=0.0, metavar='METERS',
         help='distance between neighboring grid nodes, or the cell size of a .map, in meters '
         '(default: the minimum distance between two robots)')
@@ -183,7 +185,16 @@ def _found(options):
     """Return what the file that the options name holds."""
     given = {item.name: getattr(options, item.name) for item in fields(ImportOptions)}
     given['format'], read = options.format or format_of(options.file), read_any
-    if options.footprint_radius is None:
+    if options.robot_file:
+        if options.footprint_radius or options.pose_error != ImportOptions().pose_error:
+            raise ConfigError('--robot-file replaces --footprint-radius and --pose-error: leave '
+                              'those out')
+        if given['format'] == SITE:
+            raise ConfigError(f'{options.file} is a site, which states the size of its robots: '
+                              'change that with `swarm map edit SITE.yaml --robot-file YAML`')
+        size = robot_size(options.robot_file)
+        given.update(footprint_radius=size['footprint_radius_m'], pose_error=size['pose_error_m'])
+    elif options.footprint_radius is None:
         del given['footprint_radius']
         if not options.fleet and given['format'] == OPEN_RMF:
             read = read_with_fitting_radius

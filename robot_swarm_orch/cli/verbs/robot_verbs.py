@@ -67,8 +67,8 @@ def check_robot(options: argparse.Namespace) -> int:
     print(f'Wrote {out}.' + bool(report.unmeasured) * (
         f' NOT MEASURED, and left out: {", ".join(report.unmeasured)}.'))
     if error_m := report.parameters.get('position_error_m'):
-        print(f'Import its map with at least --footprint-radius {options.footprint:g} '
-              f'--pose-error {error_m:g}.')
+        print(f'Its position error is {error_m:g} m. Make its site with: swarm map edit MAP.yaml '
+              f'--robot-file {out}')
     _show_remappings(recorder, options.cmd_vel_topic)
     return 0
 

@@ -38,6 +38,7 @@ class SiteFile(NamedTuple):
     text: str = ''
     can_save: bool = False
     building: Optional[Dict[str, str]] = None  # maps from the command line, to add to the site
+    robot_size: Optional[Dict[str, float]] = None  # likewise keys that size it for its robots
 
 
 class SizingCompute(NamedTuple):

@@ -1,9 +1,9 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-The browser steps of docs/tutorials/from_a_map.md. As a program, it takes that page's pictures.
+The browser steps of docs/tutorials/nav2_robot.md. As a program, it takes that page's pictures.
 
-    python3 test/gateway/desk/map_tutorial.py docs/images
+    PYTHONPATH=test/tutorials:$PYTHONPATH python3 test/gateway/desk/map_tutorial.py docs/images
 """
 
 from pathlib import Path
@@ -13,32 +13,30 @@ import tempfile
 
 from drawing_hand import Hand
 from playwright.sync_api import expect
+from robot_swarm_orch.cli.sites.robot_files import robot_size
 from robot_swarm_orch.evaluation.benchmarks.services.web_ui import Browser
 from robot_swarm_orch.gateway.routes.site_editor import SizingCompute
+from tutorial_page import places_in, points_in, read_page
 
 ROOT = Path(__file__).resolve().parents[3]
 MAP = ROOT / 'examples' / 'workshop_map' / 'map.yaml'
-_TEXT = (ROOT / 'docs' / 'tutorials' / 'from_a_map.md').read_text('utf-8')
-
-
-def _points(text):
-    return [(float(x), float(y)) for x, y in re.findall(r'\(([\d.]+), ([\d.]+)\)', text)]
-
-
-KEEP_OUT = _points(_TEXT)[:2]
-PLACES = [(kind, _points(rest)) for kind, rest in re.findall(r'(?m)^\| ([a-z]+) \|(.*)', _TEXT)]
+ROBOT = ROOT / 'examples' / 'nav2_amcl_robot.yaml'
+_TEXT = read_page('nav2_robot')
+KEEP_OUT = points_in(_TEXT)[:2]
+PLACES = places_in(_TEXT)
 
 
 def editor_on_map(page, folder):
-    """Return the editor as `swarm map edit map.yaml` serves it."""
-    return Hand(page, folder / 'workshop.yaml', SizingCompute(0), {'map': str(MAP)})
+    """Return the editor as `swarm map edit map.yaml --robot-file r101.yaml` serves it."""
+    return Hand(page, folder / 'workshop.yaml', SizingCompute(0), {'map': str(MAP)},
+                robot_size([str(ROBOT)]))
 
 
 def mark_places(hand):
-    """Describe the robots, paint the keep-out area and add the places."""
+    """Name the site, paint the keep-out area and add the places."""
     page = hand.page
-    radius, robots = re.search(r'radius of ([\d.]+) m and (\d+) robots', _TEXT).groups()
-    page.get_by_label('Radius of the largest robot').fill(radius)
+    name, robots = re.search(r'the name `(\w+)` and\s(\d+) robots', _TEXT).groups()
+    page.get_by_role('dialog').get_by_label('Name', exact=True).fill(name)
     page.get_by_label('Number of robots').fill(robots)
     hand.press('Create')
     expect(page.locator('#plan')).to_have_attribute('aria-pressed', 'true')

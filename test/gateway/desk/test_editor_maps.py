@@ -37,7 +37,6 @@ def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
         hand.click(10, 11.4)  # inside a rack
         generate(hand)
         findings = page.locator('#roadmap')
-        expect(findings).to_contain_text('passage')
         expect(findings).to_contain_text('rack')
         expect(page.locator('#flaws')).to_contain_text('move it first')
         expect(page.locator('#steps [aria-current]')).to_have_text('Generate the lanes')
@@ -67,8 +66,10 @@ def test_the_tutorial_leads_from_a_map_to_driving_robots(page, tmp_path):
             assert list(site.xy[site.places[name].node]) == clicked['nodes'][node]
             assert clicked['nodes'][node] == pytest.approx(points[0], abs=0.05)
         assert {place: abs(entry['yaw_deg']) for entry in saved['headings']
-                for place in entry['places']} == {
-                    'station_01': 0, 'station_02': 0, 'charger_01': 180}
+                for place in entry['places']} == {'station_02': 0, 'charger_01': 180}
+        assert (saved['name'], saved['footprint_radius_m'], saved['pose_error_m']) == (
+            'workshop', 0.25, 0.4)
+        assert saved['narrow']['lanes']
         assert site.free_m and read_building(site)[None].keep_out.any()
         hand.open()
         assert plan(page, 'scale') == [pytest.approx(0.05)] and draft(page) == saved

@@ -31,14 +31,17 @@ export class SiteFile extends EventTarget {
   }
 
   /** Begin with what the gateway has, or with an empty page.
-   * @param {{name: string, text: string, can_save: boolean, building: object | null}} first of GET /drafts */
-  async begin({ name, text, can_save: canSave, building }) {
+   * @param {{name: string, text: string, can_save: boolean, building: object | null,
+   *   robot_size: Record<string, number> | null}} first of GET /drafts */
+  async begin({ name, text, can_save: canSave, building, robot_size: robotSize }) {
     this.canSave = canSave;
     this.name = name;
     const fleets = canSave ? text : (await this.link.get('/site/file').catch(() => ({ site: '' }))).site;
     const isOpen = fleets && await this.read(name, fleets);
     if (!isOpen) this.clear();
     if (building) this.editor.change((drawing) => drawing.setMaps(building));
+    const sizes = Object.entries(robotSize ?? {});
+    if (sizes.length) this.editor.change((drawing) => sizes.forEach(([key, value]) => drawing.put('facts', key, value)));
     if (!isOpen) await (building ? this.resize('New site', 'Create') : this.renew());
   }
 
