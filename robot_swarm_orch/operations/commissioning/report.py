@@ -4,6 +4,7 @@
 
 from math import ceil, floor
 from pathlib import Path
+import re
 from typing import Callable, Dict, List, Mapping, Optional, Sequence, Set
 
 from robot_swarm_orch.errors import ConfigError
@@ -14,6 +15,13 @@ import yaml
 MEASURED = ('brake_mps2', 'actuation_delay_s', 'watchdog_s', 'yaw_acceleration_radps2',
             'odom_drift', 'localisation_error_m', 'position_error_m')
 """The safety assumptions that a complete check measures."""
+
+
+class _RosDumper(yaml.SafeDumper):
+    """Quotes the names `inf` and `nan`, which ROS, unlike YAML, would read as numbers."""
+
+
+_RosDumper.add_implicit_resolver('tag:yaml.org,2002:float', re.compile('(inf|nan)$'), ['i', 'n'])
 
 
 def rounded_up(value: float) -> float:
@@ -98,5 +106,5 @@ class Report:
             values['confirmed_defaults'] = confirmed
         lines = ['# Written by `swarm robot check`.',
                  *(f'# NOT MEASURED: {name}' for name in self.unmeasured)]
-        return '\n'.join((*lines, yaml.safe_dump({'/**': {'ros__parameters': values}},
-                                                 default_flow_style=False, sort_keys=False)))
+        return '\n'.join((*lines, yaml.dump({'/**': {'ros__parameters': values}},
+                                            Dumper=_RosDumper, sort_keys=False)))
