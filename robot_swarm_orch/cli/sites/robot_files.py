@@ -35,7 +35,7 @@ def _measurements(path: Path) -> Dict[str, float]:
     parameters = section.get('ros__parameters') if isinstance(section, dict) else None
     if not isinstance(parameters, dict):
         raise ConfigError(f'{path} has no parameters for /**: give --robot-file the file that '
-                          '`swarm robot check` wrote')
+                          '`swarm robot check ROBOT` wrote')
     for name in _PARAMETERS.values():
         check(name in parameters, f'{path} has no {name}: measure it with `swarm robot check '
               f'ROBOT --drive --update --out {path}`')
