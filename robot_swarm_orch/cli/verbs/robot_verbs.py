@@ -21,7 +21,7 @@ from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.operations.commissioning.drive import Drive, ROOM_M, run_length_m
 from robot_swarm_orch.operations.commissioning.motion_checks import check_motion
 from robot_swarm_orch.operations.commissioning.picture import draw
-from robot_swarm_orch.operations.commissioning.prediction import check_prediction
+from robot_swarm_orch.operations.commissioning.proposals import check_prediction
 from robot_swarm_orch.operations.commissioning.report import read_parameters, Report
 from robot_swarm_orch.operations.commissioning.sensor_checks import check_sensors
 from robot_swarm_orch.operations.insight.findings import Finding
@@ -108,8 +108,7 @@ def _show_remappings(recorder: Recorder, cmd_vel: str) -> None:
     if recorder.recording.lidars[0].topic == 'scan':
         keys['scan'] = 'scan'
     names = {usual: streams[key].name for usual, key in keys.items() if streams[key].times_s}
-    namespace = recorder.names['robot_tf'].removesuffix('tf')
-    names['cmd_vel'] = cmd_vel if cmd_vel.startswith('/') else namespace + cmd_vel
+    names['cmd_vel'] = cmd_vel if cmd_vel.startswith('/') else recorder.namespace + cmd_vel
     own = f'/{recorder.robot}/'
     if arguments := [f'{usual}_topic:={name.removeprefix(own)}' for usual, name in names.items()
                      if name != own + usual]:
@@ -118,13 +117,11 @@ def _show_remappings(recorder: Recorder, cmd_vel: str) -> None:
 
 def _check_live(robot: str, recorder: Recorder, report: Report,
                 options: argparse.Namespace) -> None:
-    cmd_vel = options.cmd_vel_topic
     check(not options.drive or _confirm(robot, options),
           'the drive was not confirmed; without a terminal, use --yes')
     with client_node('robot_check') as node:
         node.set_parameters([Parameter('use_sim_time', value=options.use_sim_time)])
-        live = LiveRobot(node, recorder, cmd_vel if cmd_vel.startswith('/')
-                         else f'/{robot}/{cmd_vel}')
+        live = LiveRobot(node, recorder, options.cmd_vel_topic)
         _show_progress(f'listening to {robot}')
         live.listen()
         check_sensors(recorder.recording, report)

@@ -19,6 +19,7 @@ from robot_swarm_orch.types import Pose
 from sensor_msgs.msg import LaserScan, PointCloud2
 
 _BYTES_MAX = 300_000_000  # of the messages that are kept
+_ZONES_MIN, _ZONE_EVERY = 3, 10  # the blind zone is measured in so many clouds, and then so often
 
 
 class LidarRecorder:
@@ -48,8 +49,9 @@ class LidarRecorder:
                 self._add(data, sweep, echoes_m(sweep), None if pose is None else Mount(*pose))
         elif transform := self.mounting.find_in_space(msg.header.frame_id, arrival_s):
             xyz = read_points(msg)
-            if lidar.blind_zone is None:
-                lidar.blind_zone = blind_zone_of(xyz, transform, self._footprint_m, lidar.stated)
+            if len(lidar.blind_zones) < _ZONES_MIN or len(lidar.scans) % _ZONE_EVERY == 0:
+                zone = blind_zone_of(xyz, transform, self._footprint_m, lidar.stated)
+                lidar.blind_zones += [zone] if zone else []
             cloud = level(xyz, transform, lidar.stated)
             sweep, is_obstacle = flatten(cloud, taken_s)
             self._add(data, sweep, np.where(is_obstacle, sweep.ranges_m, np.nan), cloud.mount)

@@ -4,24 +4,23 @@
 
 from functools import partial
 from math import inf
-import re
 import time
-from typing import Any, Dict, Optional, Set
+from typing import Any, Dict, Optional
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
 from rclpy.qos import DurabilityPolicy, qos_profile_sensor_data, QoSProfile
 from robot_swarm_orch.config import check
-from robot_swarm_orch.domain.node_kinds import WATCHDOG
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.commissioning.recorder import Recorder
+from robot_swarm_orch.nodes.commissioning.recorder import frame_of, Recorder
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.robot.nav2_rules import smoother_warning
+from robot_swarm_orch.operations.commissioning.command_checks import check_commands, names_of
 from robot_swarm_orch.operations.commissioning.drive import PERIOD_S
 from robot_swarm_orch.operations.commissioning.report import Report
 from robot_swarm_orch.operations.commissioning.topic_choice import (
-    check_readable, CLOUD, range_topics)
+    check_readable, CLOUD, namespace_in, range_topics)
 from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.clock_skew import NO_CLOCK
 from robot_swarm_orch.util.missing_packages import importing
@@ -30,7 +29,6 @@ from sensor_msgs.msg import LaserScan, PointCloud2
 _LATCHED = QoSProfile(depth=100, durability=DurabilityPolicy.TRANSIENT_LOCAL)
 _TWISTS = {type_name(one): one for one in (TwistStamped, Twist)}
 _DISCOVERY_S, _LISTEN_S = 10.0, 4.0  # longer than the edge node waits for TF
-_JOYSTICK = re.compile('teleop_twist_joy|joy_teleop')  # silent until a button is held
 _CLOCK_STANDS_S, _CATCH_UP_S = 5.0, 0.2
 
 
@@ -38,7 +36,7 @@ class LiveRobot:
     """The topics of one robot; a `MobileBase` once `check_cmd_vel` has passed."""
 
     def __init__(self, node: Node, recorder: Recorder, cmd_vel: str):
-        """Use a node of its own."""
+        """Use a node of its own. A relative `cmd_vel` is in the namespace of the drivers."""
         self._node, self._recorder, self._cmd_vel = node, recorder, cmd_vel
         self._executor = SingleThreadedExecutor(context=node.context)
         self._executor.add_node(node)
@@ -56,11 +54,22 @@ class LiveRobot:
         while time.monotonic() < end_s and rounds < 10:
             self._record(0.1)
             published = self._published()
-            recorder.choose(published, {}, f'/{recorder.robot}/')
+            recorder.choose(published, {}, self._namespace(published))
             rounds += all(recorder.names[key] in published for key in ('odom', 'scan'))
-        published, namespace = self._published(), f'/{recorder.robot}/'
+        published = self._published()
         check_readable(published)
-        recorder.choose(published, {}, namespace, self._samples(published, namespace))
+        namespace = self._namespace(published)
+        samples = self._samples(published, namespace)
+        frames = {name: frame_of(data) for name, data in samples.items()}
+        recorder.choose(published, frames, namespace, samples)
+        if not self._cmd_vel.startswith('/'):
+            self._cmd_vel = namespace + self._cmd_vel
+
+    def _namespace(self, published: Dict[str, str]) -> str:
+        """Return the robot's own; another is never guessed, since the check may drive it."""
+        robot, odom = self._recorder.robot, self._recorder.given.get('odom', '')
+        is_elsewhere = odom == '/odom' and odom in published
+        return namespace_in(published, robot, odom) if is_elsewhere else f'/{robot}/'
 
     def _samples(self, published: Dict[str, str], namespace: str) -> Dict[str, bytes]:
         """Return a message of each of the robot's scans and clouds that sends one in time."""
@@ -117,8 +126,8 @@ class LiveRobot:
         check(any(stream.name in published for key, stream in streams.items()
                   if key not in ('tf', 'tf_static')),
               f'nothing is published on {recorder.names["odom"]} or the other topics of this robot'
-              + (f', but on {", ".join(others[:8])}: check the robot ID, or name the topics '
-                 'with --odom-topic, --scan-topic and so on' if others
+              + (f', but on {", ".join(others[:8])}: check the robot ID. If its drivers have no '
+                 'namespace, add --odom-topic /odom' if others
                  else ': start its drivers, and check ROS_DOMAIN_ID'))
         for _ in range(round(10.0 * _LISTEN_S)):
             self._record(0.1)
@@ -126,29 +135,31 @@ class LiveRobot:
             publishers = self._node.get_publishers_info_by_topic(recorder.names[key])
             has_type = all(recorder.note_type(key, one.topic_type) for one in publishers)
             if has_type and key == 'odom' and len(publishers) > 1:
-                streams[key].fault = (f'{_names(publishers)} all publish it, which stops an edge '
-                                      'node: remap all but one')
+                streams[key].fault = (f'{names_of(publishers)} all publish it, which stops an '
+                                      'edge node: remap all but one')
 
     def check_cmd_vel(self, report: Report, will_drive: bool) -> None:
         """Find out which type the base takes, and that nothing else commands it."""
         name, node = self._cmd_vel, self._node
-        subscribers = [one for one in node.get_subscriptions_info_by_topic(name)
-                       if 'rosbag2' not in one.node_name and one.node_name != WATCHDOG]
-        types = sorted({one.topic_type for one in subscribers})
-        publishers = node.get_publishers_info_by_topic(name)
-        others = [one for one in publishers if one.node_name != WATCHDOG]
+        subscribers: Any = node.get_subscriptions_info_by_topic(name)
+        publishers: Any = node.get_publishers_info_by_topic(name)
         if smoother := smoother_warning(name, (one.node_name for one in subscribers)):
             report.fail('cmd_vel', smoother, '')
-        elif not _TWISTS.keys() & types:
-            report.fail('cmd_vel', f'no node subscribes to {name} with Twist or TwistStamped',
-                        "start the base's driver, or set --cmd-vel-topic")
+        elif kind := check_commands(name, publishers, subscribers, report, will_drive):
+            self._message = _TWISTS[kind]
+        self._check_dock(report)
+
+    def _check_dock(self, report: Report) -> None:
+        """Let the edge node of a TurtleBot 4 start its lidar again."""
+        folder = self._recorder.names['scan'].rpartition('/')[0]
+        if ('turtlebot4_node', folder or '/') not in self._node.get_node_names_and_namespaces():
+            return
+        text = 'turtlebot4_node stops the lidar on the dock'
+        if self._recorder.recording.scans:
+            report.ok('dock', f'{text}, so scan_start_service is set',
+                      scan_start_service='start_motor')
         else:
-            _check_others(name, others, report, will_drive)
-            self._message = next(message for kind, message in _TWISTS.items() if kind in types)
-            report.ok('cmd_vel', f'{name}: the base takes {self._message.__name__}',
-                      cmd_vel_stamped=self._message is TwistStamped)
-            _check_watchdog({one.topic_type for one in publishers if one.node_name == WATCHDOG},
-                            type_name(self._message), report)
+            report.warn('dock', text, 'take the robot off its dock for the check')
 
     def step(self, motion: Optional[Motion]) -> float:
         """Publish a velocity, or none, and record for one period; return the time of the call."""
@@ -165,38 +176,3 @@ class LiveRobot:
             self._publisher.publish(msg if self._message is TwistStamped else msg.twist)
         self._record(PERIOD_S)
         return float(1e-9 * now.nanoseconds)
-
-
-def _check_watchdog(published: Set[str], base_type: str, report: Report) -> None:
-    if base_type in published:
-        report.ok(WATCHDOG, f'{WATCHDOG} stops the base when cmd_vel is silent',
-                  cmd_vel_watchdog=True)
-    elif published:
-        report.fail(WATCHDOG, f'{WATCHDOG} does not publish {base_type}, which the base takes',
-                    'correct its parameter cmd_vel_stamped')
-
-
-def _check_others(topic: str, publishers: list, report: Report, will_drive: bool) -> None:
-    """Let joysticks publish on `cmd_vel`, and report all that would stop an edge node."""
-    allowed = report.listed('other_drivers')
-    publishers = [one for one in publishers if one.node_name not in allowed]
-    joysticks = [one for one in publishers if _JOYSTICK.search(one.node_name)]
-    if joysticks:
-        report.warn('joystick', f'{_names(joysticks)} also publishes on {topic}, so it is listed '
-                    'in other_drivers', 'while its button is held, the base gets the commands of '
-                    'both; take the robot over first',
-                    other_drivers=[*allowed, *sorted({one.node_name for one in joysticks})])
-    others = [one for one in publishers if one not in joysticks]
-    if others and will_drive:
-        report.fail('rival', f'{_names(others)} also publishes on {topic}',
-                    'stop it for the test drive')
-    elif others:
-        report.warn('rival', f'{_names(others)} also publishes on {topic}, which stops an edge '
-                    'node even if it is idle', 'stop it or remap its output; of Nav2, only the '
-                    'localization is needed. If it only sends while a person drives, list it in '
-                    'other_drivers')
-
-
-def _names(endpoints: list) -> str:
-    return ', '.join(sorted(f'{one.node_namespace.rstrip("/")}/{one.node_name}'
-                            for one in endpoints))

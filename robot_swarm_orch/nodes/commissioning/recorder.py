@@ -28,12 +28,12 @@ from robot_swarm_orch.nodes.messages.wire_checks import refuse
 from robot_swarm_orch.nodes.robot.settings import EdgeParams
 from robot_swarm_orch.nodes.robot.tf_listener import RobotTransforms, store_transforms
 from robot_swarm_orch.operations.commissioning.recording import Lidar, Recording, Stream
-from robot_swarm_orch.operations.commissioning.rings import find_rings, is_flat
+from robot_swarm_orch.operations.commissioning.rings import find_rings, is_flat, is_projection
 from robot_swarm_orch.operations.commissioning.topic_choice import (
     choose_topics, CLOUD, range_topics, SCAN)
 from robot_swarm_orch.types import Odometry, Pose, STANDSTILL
 from robot_swarm_orch.util.documents import Json
-from sensor_msgs.msg import BatteryState, PointCloud2
+from sensor_msgs.msg import BatteryState, LaserScan, PointCloud2
 
 INPUTS = (topics.ODOM, topics.SCAN, topics.POSE, topics.ROBOT_MAP, topics.BATTERY_STATE,
           topics.ROBOT_TF, topics.ROBOT_TF_STATIC, topics.TF, topics.TF_STATIC)
@@ -47,15 +47,25 @@ def frame_of(data: bytes) -> str:
     return data[_FRAME_AT:].partition(b'\0')[0].decode(errors='replace').lstrip('/')
 
 
-def _rings_in(types: Mapping[str, str], samples: Mapping[str, bytes]) -> Dict[str, str]:
-    """Return what `find_rings` does, given a message of each scan and cloud."""
+def _rings_in(types: Mapping[str, str], samples: Mapping[str, bytes]
+              ) -> Tuple[Dict[str, str], List[str]]:
+    """Return what `find_rings` does and the projections, given a message of each topic."""
     scans, clouds = {}, {}
     for name, data in samples.items():
         if types[name] == SCAN:
             scans[name] = frame_of(data)
         elif not _is_flat_cloud(data):
             clouds[name] = frame_of(data)
-    return find_rings(scans, clouds)
+    projections = [name for name in scans if _is_projection(samples[name])]
+    return find_rings(scans, clouds, projections), projections
+
+
+def _is_projection(data: bytes) -> bool:
+    try:
+        msg = read_message(data, LaserScan)
+    except WireError:
+        return False
+    return is_projection(msg.scan_time, msg.time_increment, len(msg.intensities) > 0)
 
 
 def _is_flat_cloud(data: bytes) -> bool:
@@ -101,20 +111,22 @@ class Recorder:
     def choose(self, types: Mapping[str, str], frames: Mapping[str, str], namespace: str,
                samples: Optional[Mapping[str, bytes]] = None) -> None:
         """Select among the topics, before recording. samples: a message of each scan and cloud."""
-        own = range_topics(types, namespace, self.given)
-        rings = self.recording.rings = _rings_in(types, {
+        recording, self.namespace = self.recording, namespace
+        own = range_topics(types, namespace, self.given, frames)
+        recording.rings, recording.projections = _rings_in(types, {
             name: data for name, data in (samples or {}).items() if name in own})
-        names, lidars = choose_topics(types, frames, namespace, self.given, rings)
+        names, lidars = choose_topics(types, frames, namespace, self.given, recording.rings,
+                                      prefers_scan=not recording.is_bag)
         self.inputs = {topic.key: topic for topic in INPUTS}
         self.names = {key: names.get(key, topic.template) for key, topic in self.inputs.items()}
-        self.unused = sorted(name for name, kind in types.items() if kind in (SCAN, CLOUD)
-                             and name.startswith(namespace) and name not in (*lidars, *rings))
-        recording = self.recording
+        used = {frames.get(name, name) for name in lidars}  # others in that frame are copies
+        self.unused = sorted(name for name in own
+                             if frames.get(name, name) not in used and name not in recording.rings)
         recording.streams = {key: Stream(name) for key, name in self.names.items()}
         self._lidars: List[Tuple[LidarRecorder, EdgeParams]] = []
         for index, name in enumerate(lidars):
             lidar = Lidar(name.removeprefix(f'/{self.robot}/'), Stream(name),
-                          types.get(name) == CLOUD)
+                          types.get(name) == CLOUD, frame=frames.get(name, ''))
             if len(lidars) == 1 and not (lidar.is_cloud or self._entries):
                 lidar.topic = topics.SCAN.template  # the launch file remaps it
             self._add_lidar(f'scan{index or ""}', lidar, namespace)
@@ -157,9 +169,9 @@ class Recorder:
             else:
                 store_transforms([self._tf.own if key.startswith('robot_') else self._tf.shared],
                                  key.endswith('_static'), read_message(data, topics.TF.message))
-            stream.fault = ''
+            stream.accept()
         except WireError as error:
-            stream.fault = str(error)
+            stream.reject(str(error))
 
     def _read_odometry(self, data: bytes, _: float) -> float:
         msg, recording = sensor_fields(data, OdometryMsg), self.recording

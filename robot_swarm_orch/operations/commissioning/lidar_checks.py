@@ -18,7 +18,7 @@ from robot_swarm_orch.edge.ranging.filters import in_sectors
 from robot_swarm_orch.edge.ranging.model import classify, Mount, SensorModel, SPECIAL_VALUES, Sweep
 from robot_swarm_orch.edge.ranging.sensor import RangeSensor
 from robot_swarm_orch.operations.commissioning.lidar_survey import (
-    as_text, CODE_MAX_M, DIRECTIONS_RAD, echoes_m, sectors, Survey, widened)
+    as_text, CODE_MAX_M, DIRECTIONS_RAD, echoes_m, largest, sectors, Survey, widened)
 from robot_swarm_orch.operations.commissioning.motion_checks import sample
 from robot_swarm_orch.operations.commissioning.recording import Lidar, Recording
 from robot_swarm_orch.operations.commissioning.report import Report, rounded_down, rounded_up
@@ -40,7 +40,8 @@ def check_lidars(recording: Recording, report: Report) -> None:
         is_blind = _check_body(lidar, survey, len(surveys) == 1, report)
         is_body = is_blind.copy()
         # A direction of a cloud without points is unseen, whatever the reason.
-        is_proven = lidar.is_cloud or _check_silence(lidar, survey, is_blind, report)
+        is_proven = lidar.is_cloud or _check_silence(
+            lidar, survey, is_blind, len(surveys) == 1, report)
         _propose(lidar, body_deg=as_text(sectors(is_blind)))
         lidar.slits_deg = as_text(one for one in sectors(is_blind)
                                   if not is_body[one].any() and survey.is_slit(one))
@@ -89,7 +90,7 @@ def _check_body(lidar: Lidar, survey: Survey, is_alone: bool, report: Report) ->
 
 def _check_blind_zone(lidar: Lidar, footprint_m: float, report: Report) -> None:
     """Keep obstacles far enough away that they never come nearer than `range_min`."""
-    blind_m = max(sweep.range_min_m for sweep in lidar.sweeps)
+    blind_m = largest(sweep.range_min_m for sweep in lidar.sweeps)
     margin_m = rounded_up(distance_m(ORIGIN, lidar.scans[-1].mount) + blind_m - footprint_m)
     if margin_m > report.value('scan_margin_m', RobotConfig.scan_margin_m):
         report.warn('range_min', f'{lidar.stream.name} is blind within {blind_m:.2f} m, so '
@@ -97,7 +98,8 @@ def _check_blind_zone(lidar: Lidar, footprint_m: float, report: Report) -> None:
                     'and does not see what steps in nearer', scan_margin_m=margin_m)
 
 
-def _check_silence(lidar: Lidar, survey: Survey, is_blind: np.ndarray, report: Report) -> bool:
+def _check_silence(lidar: Lidar, survey: Survey, is_blind: np.ndarray, is_alone: bool,
+                   report: Report) -> bool:
     """Add covered sectors to `is_blind`; return whether the lidar has shown to see elsewhere."""
     covered, aisles, unproven = [], [], []
     for sector in survey.silent_sectors(is_blind, _SILENT_MIN_DEG):
@@ -105,13 +107,19 @@ def _check_silence(lidar: Lidar, survey: Survey, is_blind: np.ndarray, report: R
             report.fail('cover', f'{lidar.stream.name} has no echoes',
                         'uncover the lidar, and check it near walls')
             return False
-        if survey.is_masked(sector) or survey.has_missed_objects(sector):
+        if survey.is_masked(sector) or survey.has_missed_objects(sector) or (
+                len(sector) >= _DOUBT_MIN_DEG and survey.cuts_off_a_surface(sector)):
             covered.append(sector)
             is_blind[sector] = True
         elif survey.is_aisle(sector):
             aisles.append(sector)
         elif len(sector) >= _DOUBT_MIN_DEG:
             unproven.append(sector)
+    if ahead := [one for one in covered if is_alone and len(one) >= _DOUBT_MIN_DEG
+                 and survey.off_ahead_rad[one].min() < 0.1]:
+        report.fail('cover', f'{lidar.stream.name} is covered straight ahead, {_where(ahead)}: it '
+                    'has no echo there from things that the beams beside see',
+                    'remove what blocks its view, or clean it')
     for check, found, meaning, remedy in (
             ('cover', covered, 'so it counts as blind there',
              'if it should see there, clean it and check again'),
@@ -168,12 +176,12 @@ def _check_values(lidar: Lidar, sweeps: List[Sweep], is_proven: bool, report: Re
         kind for kind in SPECIAL_VALUES
         if kind in (*sent, *lidar.stated.invalid) and kind not in no_echo])
     if no_echo and is_proven:
-        _propose_limits(lidar, *found['any'].max(1))
+        _propose_limits(lidar, *map(largest, found['any']))
     if sent:
         report.ok('values', f'{lidar.stream.name}: ' + '; '.join(
             f'{found[kind][0].mean():.1%} of the beams are {_NAMES[kind]}, read as '
             + ('open floor' if kind in no_echo else 'unseen') for kind in sent))
-    farthest_m = max(float(np.fmax.reduce(echoes_m(one), initial=0.0)) for one in sweeps)
+    farthest_m = largest(float(np.fmax.reduce(echoes_m(one), initial=0.0)) for one in sweeps)
     if no_echo and not lidar.stated.range_m and 1.0 < farthest_m < 0.2 * sweeps[0].range_max_m:
         _propose(lidar, range_m=rounded_down(farthest_m))
 

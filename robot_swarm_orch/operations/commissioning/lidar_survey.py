@@ -28,6 +28,9 @@ _UNMOVED_MAX_DEG = 45  # of a part of the body that no turn has confirmed
 _FLICKER_DEG = 6
 _SLIT_DEG, _SLIT_OFF_RAD = 12, radians(15.0)  # its largest width; how far from ahead it begins
 _FAR_M = 3.0
+_RETURNS_SCANS = 4  # the echo of a part of the body is at most so many scans away
+_ODD_SCANS = 2  # so many never decide anything
+_HEADING_RAD = 0.25  # headings that differ by so much show other surroundings
 
 
 def sectors(is_set: np.ndarray, width_min: int = 1) -> List[np.ndarray]:
@@ -38,6 +41,12 @@ def sectors(is_set: np.ndarray, width_min: int = 1) -> List[np.ndarray]:
 def widened(is_set: np.ndarray, by: int) -> np.ndarray:
     """Return a circular mask with each run longer at both ends."""
     return np.asarray(np.any([np.roll(is_set, shift, -1) for shift in range(-by, by + 1)], 0))
+
+
+def largest(values: Iterable[float]) -> float:
+    """Return the largest of one value for each scan, apart from a few odd scans."""
+    ordered = sorted(values)
+    return float(ordered[-1 - min(_ODD_SCANS, len(ordered) // 5)])
 
 
 def as_text(found: Iterable[np.ndarray]) -> List[str]:
@@ -67,7 +76,11 @@ class Survey:
         self._scans = [lidar.scans[index] for index in chosen]
         self._footprint_m, last = recording.footprint_m, lidar.scans[-1]
         self._ranges_m = np.array([_by_direction(scan) for scan in self._scans])
-        self.is_scanned = np.isfinite(_by_direction(last._replace(ranges_m=last.angles_rad)))
+        # Some drivers cut the beams without an echo off the ends of each scan.
+        self.is_scanned = np.mean([
+            np.isfinite(_by_direction(scan._replace(ranges_m=scan.angles_rad)))
+            for scan in sample(self._scans, 40)], axis=0) > 0.25
+        self._headings_rad = np.unwrap([pose.yaw_rad for pose in self._poses])
         self._sign = -1.0 if last.is_upside_down else 1.0
         rays = np.exp(1j * (last.mount.yaw_rad + self._sign * DIRECTIONS_RAD))
         self.off_ahead_rad = np.abs(np.angle(rays))
@@ -77,27 +90,37 @@ class Survey:
 
     def near_sectors(self) -> List[np.ndarray]:
         """Return where an echo keeps stopping the robot, at the same range wherever it goes."""
-        is_near, is_steady = self._outside_m < _STOP_M, np.zeros(360, bool)
+        is_near = self._outside_m < _STOP_M
+        is_steady, is_core = np.zeros(360, bool), np.zeros(360, bool)
         for direction in np.flatnonzero(is_near.sum(0) >= 2):
             ranges = self._ranges_m[:, direction]
             is_same = np.abs(ranges - np.median(ranges[is_near[:, direction]])) < 1.5 * _NOISE_M
-            parts = np.array_split(is_same & is_near[:, direction], _PARTS)
-            is_steady[direction] = sum(part.any() for part in parts) >= _PARTS - 1
-        # The body also hides what is behind it, unlike walls that the robot passes often.
-        is_core = is_steady & ((self._outside_m >= _STOP_M).mean(0) < 0.7)
+            is_hit = is_same & is_near[:, direction]
+            if sum(part.any() for part in np.array_split(is_hit, _PARTS)) >= _PARTS - 1:
+                is_steady[direction] = True
+                is_core[direction] = _stays(is_hit, self._outside_m[:, direction] >= _STOP_M)
         return sectors(is_steady & widened(is_core, 3))
 
     def is_body(self, sector: np.ndarray) -> bool:
         """Return whether a near sector is of the robot, and not of something beside it."""
         outside_m = self._outside_m[:, sector]
-        if np.percentile(outside_m[outside_m < _STOP_M], 90) > _NOISE_M:
+        is_near = outside_m < _STOP_M
+        if np.percentile(outside_m[is_near], 90) > _NOISE_M:
             return False
-        if self.has_turned:
-            return True
-        # A wall goes on beyond the footprint.
-        steps_m = self._ranges_m[:, _flanks(sector, 2)] - self._ranges_m[:, sector[[0, -1]]]
-        goes_on = (np.abs(steps_m) < 0.05)[outside_m[:, [0, -1]] < _STOP_M]
-        return len(sector) <= _UNMOVED_MAX_DEG and bool(goes_on.mean() < 0.3)
+        if self.has_turned:  # a wall that the robot follows is not there at every heading
+            headings = np.floor(self._headings_rad / _HEADING_RAD)
+            if np.isin(np.unique(headings), headings[is_near.any(1)]).mean() > 0.8:
+                return True
+        return len(sector) <= _UNMOVED_MAX_DEG and not self._goes_on(sector)
+
+    def _goes_on(self, sector: np.ndarray) -> bool:
+        """Return whether a near surface continues beyond its sector, as a wall does."""
+        ends, flanks = sector[[0, -1]], _flanks(sector, 2)
+        steps_m = np.abs(self._ranges_m[:, flanks] - self._ranges_m[:, ends])
+        steps_m = steps_m[self._outside_m[:, ends] < _STOP_M]
+        # A lost echo says nothing, but open floor all along does.
+        echoes = max(np.isfinite(steps_m).sum(), 0.2 * len(steps_m))
+        return bool((steps_m < 0.05).sum() >= 0.3 * echoes)
 
     def with_edges(self, sector: np.ndarray) -> np.ndarray:
         """Return a part of the body with the directions into which its edges have flickered."""
@@ -144,12 +167,32 @@ class Survey:
             misses += np.isin(inner, faced).sum() >= min(10.0, 0.5 * len(inner))
         return bool(misses >= 5)
 
+    def cuts_off_a_surface(self, sector: np.ndarray) -> bool:
+        """Return whether near echoes end at a silent sector, wherever the robot drives."""
+        if self.driven_m < 1.0 or np.ptp(self._headings_rad) < 1.5 * _HEADING_RAD:
+            return False
+        # Echoes that fade with range or incidence end in a direction that turns with the walls.
+        near_m = 0.5 * np.fmax.reduce(self._ranges_m, axis=None)
+        shares = (self._ranges_m[:, _flanks(sector, 2)] < near_m).mean(0)
+        return bool(shares.max() > 0.8)
+
     def is_aisle(self, sector: np.ndarray) -> bool:
         """Return whether the robot drove along a silent sector whose sides recede far away."""
         sides_m = self._ranges_m[:, np.concatenate([_flanks(sector, by) for by in (1, 2, 3)])]
         off_rad = self.off_ahead_rad[sector]
         return bool(self.driven_m >= 1.0 and len(sector) <= 60 and (sides_m < _FAR_M).mean() < 0.1
                     and (off_rad.min() < 0.1 or off_rad.max() > pi - 0.1))
+
+
+def _stays(is_hit: np.ndarray, is_seen_through: np.ndarray) -> bool:
+    """Return whether the hits in one direction are of one thing, and not of legs that pass."""
+    if is_seen_through.mean() >= 0.7:
+        return False
+    if widened(is_hit, _RETURNS_SCANS).mean() > 0.9:
+        return True
+    # A dark post returns single echoes now and then, and still hides what is behind it.
+    is_single = (is_hit[1:] & is_hit[:-1]).sum() < 0.5 * is_hit.sum()
+    return bool(is_single and is_seen_through.sum() < 0.1 * is_hit.sum())
 
 
 def _flanks(sector: np.ndarray, by: int) -> np.ndarray:

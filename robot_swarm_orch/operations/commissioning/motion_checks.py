@@ -25,6 +25,7 @@ TRACKING_M = 0.12
 _MOUNT_RAD = 0.06  # the lidar may be turned this far from its transform
 _SCALE_ERROR = 0.1  # of odometry, at most
 _DRIFT_MIN = 0.02
+_MATCHES_MIN = 3  # of a bag, to fail a robot
 _SAMPLES_MAX = 200  # of a long recording
 _SEARCH_EVERY, _LOST_M = 10, 0.4  # so many estimates apart, a better pose is sought further away
 _UNMATCHED_SHARE = 0.05
@@ -90,6 +91,10 @@ def check_direction(recording: Recording, report: Report) -> bool:
     scale = median(distance_m(ORIGIN, true) / distance_m(ORIGIN, told) for told, true in seen)
     agreeing = sum(abs(wrap_rad(error - error_rad)) < 0.5 * abs(error_rad) for error in errors)
     is_turned = abs(error_rad) > _MOUNT_RAD
+    if recording.is_bag and scale < 0.3 and len(seen) < _MATCHES_MIN:
+        report.warn('direction', f'{_name(recording)} may not see the motion that odometry '
+                    'reports, but too few scans could be compared', _OPEN_FLOOR)
+        return False
     if is_turned and scale >= 0.3 and recording.is_bag and agreeing < max(3, 0.7 * len(errors)):
         report.warn('direction', f'{_name(recording)} may be turned by {degrees(error_rad):.0f} '
                     'degrees more than its transform says, but too few scans agree', _OPEN_FLOOR)
@@ -115,7 +120,10 @@ def check_turning(recording: Recording, report: Report) -> None:
                        for guess in (step.moved, mirrored))
         best = max(filter(None, (told, other)), key=lambda match: match.share, default=None)
         votes += [] if best is None else [best.pose.yaw_rad * step.moved.yaw_rad]
-    if votes and median(votes) < 0.0:
+    if votes and median(votes) < 0.0 and recording.is_bag and len(votes) < _MATCHES_MIN:
+        report.warn('turning', f'{_name(recording)} may see the robot turn the other way than '
+                    'odometry does, but too few scans could be compared', _OPEN_FLOOR)
+    elif votes and median(votes) < 0.0:
         report.fail('turning', f'{_name(recording)} sees the robot turn the other way than '
                     'odometry does',
                     'its transform must say whether it is upside down; else swap the wheels')
@@ -152,7 +160,8 @@ def _check_localizer(recording: Recording, drift: float, report: Report) -> None
     grid = recording.map
     assert grid is not None
     reference, estimates = Reference.of_map(grid), _after_settling(recording)
-    errors, shares, elsewhere, unmatched = [], [], [], []
+    errors, shares, unmatched = [], [], []
+    elsewhere, suspected_m = [], 0.0
     for number, estimate in enumerate(sample(estimates)):
         scan = recording.scan_before(estimate.taken_s)
         pose = compose(estimate.pose, relative(recording.pose_at(estimate.taken_s),
@@ -163,9 +172,13 @@ def _check_localizer(recording: Recording, drift: float, report: Report) -> None
         else:
             unmatched.append(pose)
         shares.append(grid.matching_share(pose, points))
-        if number % _SEARCH_EVERY == 0 and (match := reference.better_match(points, pose)):
-            elsewhere.append(distance_m(match.pose, pose))
-    share = min((one for one in shares if one is not None), default=1.0)
+        if number % _SEARCH_EVERY == 0 or suspected_m > _LOST_M:  # the next scan must confirm it
+            match = reference.better_match(points, pose)
+            away_m = distance_m(match.pose, pose) if match else 0.0
+            elsewhere.append(min(away_m, suspected_m))
+            suspected_m = away_m
+    known = [one for one in shares if one is not None]
+    share = min(map(max, zip(known, known[1:])), default=1.0)  # one odd scan does not count
     if share < 0.3 or max(elsewhere, default=0.0) > _LOST_M:
         return report.fail(
             'pose_error', f'at times only {share:.0%} of the scan matches the map' if share < 0.3

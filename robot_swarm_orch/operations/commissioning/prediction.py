@@ -17,23 +17,21 @@ from typing import Callable, Iterator, List, Optional, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.poses import distance_m, ORIGIN, transformed
+from robot_swarm_orch.domain.robot_reasons import BLIND, SafetyDetail
+from robot_swarm_orch.edge.poses import ORIGIN, transformed
 from robot_swarm_orch.edge.ranging.filters import in_sectors
 from robot_swarm_orch.edge.ranging.obstacle_memory import Vantage
 from robot_swarm_orch.edge.safety import Limiter, Situation
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.errors import WireError
-from robot_swarm_orch.operations.commissioning.gaps import check_gaps, recording_gaps
-from robot_swarm_orch.operations.commissioning.motion_checks import sample
-from robot_swarm_orch.operations.commissioning.recording import (
-    Lidar, RangePath, RawScan, Recording)
-from robot_swarm_orch.operations.commissioning.report import Report, rounded_down
-from robot_swarm_orch.types import Mode, Motion, Odometry, Reason, Scan
+from robot_swarm_orch.operations.commissioning.gaps import recording_gaps
+from robot_swarm_orch.operations.commissioning.recording import RangePath, RawScan, Recording
+from robot_swarm_orch.operations.commissioning.report import Report
+from robot_swarm_orch.types import Mode, Motion, Odometry, Reason, Safety, Scan
 from scipy.spatial import cKDTree
 
 _HELD_MPS, _WANTED_MPS = 0.01, 0.2
 _PAUSE_S = 1.0  # without any message for so long, the recorder was not recording
-_STRAY_M = 0.04
 _SAME_M = 0.1  # echoes of consecutive scans that are this close are of one object
 # Stops a minute and share of the time, without an obstacle: a good robot, and one that can work.
 _GOOD, _WORKS = (0.2, 0.01), (6.0, 0.1)
@@ -73,6 +71,13 @@ class Prediction:
     stops: List[PredictedStop] = field(default_factory=list)
     ticks: Counter[Optional[Cause]] = field(default_factory=Counter)
     driving_ticks: Counter[Optional[Cause]] = field(default_factory=Counter)
+    slowed_ticks: int = 0  # in which unseen floor lowers the speed, but does not hold the robot
+
+    @property
+    def hindered(self) -> Tuple[int, int]:
+        """Return the ticks in which its sensors hold the robot, and those that they slow."""
+        held = self.ticks.total() - self.ticks[None] - self.ticks[Cause.OBSTACLE]
+        return held, self.slowed_ticks
 
     @property
     def duration_s(self) -> float:
@@ -92,61 +97,8 @@ class _OpenRoad(Limiter):
         return inf
 
 
-def check_prediction(recording: Recording, report: Report,
-                     show: Callable[[str], None]) -> Prediction:
-    """Add the finding on how often the robot would stop; keep only the proposals that help."""
-    if recording.is_bag:
-        check_gaps(recording, report)
-    found = _without_needless_slits(predict(recording, report, show), recording, report, show)
-    for name, value_for, text in (
-            ('stray_m', lambda *_: _STRAY_M, 'a very narrow object must repeat to count'),
-            ('body_range_m', _body_range_m, 'echoes as near as the body count as unseen')):
-        changes = [(lidar, value) for lidar in recording.lidars if found.ticks[Cause.STRAY]
-                   and not getattr(lidar.stated, name) and (value := value_for(lidar, recording))]
-        for lidar, value in changes:
-            lidar.settings[name] = value
-        filtered = predict(recording, report, show) if changes else found
-        if filtered.ticks[Cause.STRAY] < found.ticks[Cause.STRAY]:
-            found = filtered
-            report.ok(name, f'there are stray returns, so {text}', **recording.lidar_parameters())
-        else:
-            for lidar, _ in changes:
-                del lidar.settings[name]
-    _judge(found, report)
-    return found
-
-
-def _without_needless_slits(found: Prediction, recording: Recording, report: Report,
-                            show: Callable[[str], None]) -> Prediction:
-    """Withdraw the narrow blind sectors if it is they that stop the robot."""
-    lidars = [lidar for lidar in recording.lidars if lidar.slits_deg]
-    if not (lidars and found.ticks[Cause.BLIND]):
-        return found
-    proposed = [lidar.settings['body_deg'] for lidar in lidars]
-    for lidar, sectors in zip(lidars, proposed):
-        lidar.settings['body_deg'] = [one for one in sectors if one not in lidar.slits_deg]
-    without = predict(recording, report, show)
-    if without.ticks[Cause.BLIND] >= found.ticks[Cause.BLIND]:
-        for lidar, sectors in zip(lidars, proposed):
-            lidar.settings['body_deg'] = sectors
-        return found
-    slits = '; '.join(f'{lidar.stream.name} at {", ".join(lidar.slits_deg)}' for lidar in lidars)
-    report.ok('slits', 'narrow sectors without echoes are not listed as blind, since they would '
-              f'stop the robot and hide nothing that it approaches: {slits}',
-              **recording.lidar_parameters())
-    return without
-
-
-def _body_range_m(lidar: Lidar, recording: Recording) -> float:
-    """Return the range of the body's echoes that are inside the footprint; 0 without any."""
-    ranges = np.concatenate([
-        scan.ranges_m[in_sectors(lidar.settings.get('body_deg', ()), scan.angles_rad)]
-        for scan in sample(lidar.scans)])
-    ranges = ranges[ranges < recording.footprint_m - distance_m(ORIGIN, lidar.scans[-1].mount)]
-    return rounded_down(float(np.median(ranges))) if len(ranges) else 0.0
-
-
-def _judge(found: Prediction, report: Report) -> None:
+def judge(found: Prediction, report: Report) -> None:
+    """Add the finding on how often the robot would stop."""
     if not found.ticks:
         return report.fail('stops', 'odometry and scans do not overlap in time', 'record longer')
     faults = [cause for cause in Cause if cause is not Cause.OBSTACLE]
@@ -167,8 +119,9 @@ def _judge(found: Prediction, report: Report) -> None:
     return report.ok('stops', text)
 
 
-def predict(recording: Recording, report: Report, show: Callable[[str], None]) -> Prediction:
-    """Replay a recording with the parameters proposed so far."""
+def predict(recording: Recording, report: Report, show: Callable[[str], None],
+            give_up: Callable[[Prediction], bool] = lambda so_far: False) -> Prediction:
+    """Replay a recording with the parameters proposed so far, or until it is given up."""
     assert recording.edge_node is not None
     path, config = recording.edge_node({**report.parameters, **recording.lidar_parameters(True)})
     limiter, echoes_only = _OpenRoad(config), _OpenRoad(replace(config, scan_required=False))
@@ -179,7 +132,10 @@ def predict(recording: Recording, report: Report, show: Callable[[str], None]) -
             show('replaying through the safety limiter' + f', at {at_s:.0f} s' * bool(count))
         if any(start_s < situation.control_s < end_s for start_s, end_s in gaps):
             continue
-        cause = _cause(situation, limiter, echoes_only, recording)
+        safety = limiter.limit(situation)
+        cause = _cause(situation, safety, echoes_only, recording)
+        if cause is None and safety.reason == Reason.SCAN:
+            found.slowed_ticks += SafetyDetail.read(safety.detail).code in BLIND
         found.ticks[cause] += 1
         found.driving_ticks[cause] += motion.speed_mps > 0.05
         if cause is not None:
@@ -187,6 +143,8 @@ def predict(recording: Recording, report: Report, show: Callable[[str], None]) -
                 found.stops.append(PredictedStop(at_s, cause, situation.scan))
             found.stops[-1].duration_s += config.tick_s
         was_held = cause is not None
+        if give_up(found):
+            break
     return found
 
 
@@ -224,9 +182,9 @@ def _situation(seen: Odometry, scan: Optional[Scan], now_s: float) -> Situation:
     return s
 
 
-def _cause(situation: Situation, limiter: Limiter, echoes_only: Limiter,
+def _cause(situation: Situation, safety: Safety, echoes_only: Limiter,
            recording: Recording) -> Optional[Cause]:
-    safety, scan = limiter.limit(situation), situation.scan
+    scan = situation.scan
     if safety.speed_limit_mps >= _HELD_MPS:
         return None
     if safety.reason == Reason.STALE_ODOM:

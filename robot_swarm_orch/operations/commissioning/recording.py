@@ -19,6 +19,7 @@ from robot_swarm_orch.types import Motion, Odometry, Pose, Scan
 from robot_swarm_orch.util.documents import Json
 
 _BODY_MARGIN_M = 0.05  # the safety limiter stops for anything this near the footprint
+_REJECTIONS_MIN = 3
 
 
 class RawScan(NamedTuple):
@@ -72,11 +73,25 @@ class Stream:
     The messages of one topic.
 
     times_s: the arrival and the stamp of each. fault: why they cannot be used, '' if they can.
+    rejections: why an edge node would reject single messages.
     """
 
     name: str
     times_s: List[Tuple[float, float]] = field(default_factory=list)
     fault: str = ''
+    rejections: List[str] = field(default_factory=list)
+    _rejected_in_a_row: int = 0
+
+    def accept(self) -> None:
+        """Note a message that can be used."""
+        self.fault, self._rejected_in_a_row = '', 0
+
+    def reject(self, reason: str) -> None:
+        """Note one that cannot; an odd message among good ones is no fault."""
+        self.rejections.append(reason)
+        self._rejected_in_a_row += 1
+        if self._rejected_in_a_row >= _REJECTIONS_MIN or not self.times_s:
+            self.fault = reason
 
     @property
     def age_s(self) -> float:
@@ -93,13 +108,14 @@ class Lidar:
     is_cloud: bool = False
     stated: SensorModel = SensorModel()  # by the file that is updated
     is_mounted: bool = False  # whether TF or that file says where it is
+    frame: str = ''
     sweeps: List[Sweep] = field(default_factory=list)
     scans: List[RawScan] = field(default_factory=list)
     messages: List[Tuple[float, bytes]] = field(default_factory=list)  # the latest, with stamps
     settings: Dict[str, Json] = field(default_factory=dict)  # laser_* values, without the prefix
     assumed: Dict[str, Json] = field(default_factory=dict)  # the same, for the prediction only
     slits_deg: List[str] = field(default_factory=list)  # of body_deg: silent, and harmless
-    blind_zone: Optional[BlindZone] = None  # of a cloud
+    blind_zones: List[BlindZone] = field(default_factory=list)  # of some of its clouds
 
 
 class RangePath(Protocol):
@@ -137,6 +153,7 @@ class Recording:
     edge_node: Optional[Callable[[Mapping[str, Json]], Tuple[RangePath, RobotConfig]]] = None
     is_test_drive: bool = False
     rings: Dict[str, str] = field(default_factory=dict)  # see `rings.find_rings`
+    projections: List[str] = field(default_factory=list)  # of those scans: no single ring
 
     def age_s(self, stream: Stream) -> float:
         """Return the age of messages on arrival; in a bag, whose clock may differ, relatively."""

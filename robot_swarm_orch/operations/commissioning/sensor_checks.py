@@ -2,10 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks of a robot's topics: rates, stamps, the localizer and the battery."""
 
+from collections import Counter
+
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
 from robot_swarm_orch.operations.commissioning.lidar_checks import check_lidars
+from robot_swarm_orch.operations.commissioning.lidar_drivers import (
+    check_minimum_range, clock_remedy)
 from robot_swarm_orch.operations.commissioning.lidar_mount import check_mount
 from robot_swarm_orch.operations.commissioning.recording import Lidar, Recording, Stream
 from robot_swarm_orch.operations.commissioning.report import Report, rounded_up
@@ -15,6 +19,7 @@ _ROBOT = RobotConfig()
 _TIMEOUTS = {'odom': 'odometry_stale_s', 'scan': 'scan_stale_s'}
 # A stamp may be this far ahead of its message's arrival [s].
 _AHEAD_S = 0.05
+_REJECTED_MAX = 0.2
 _OVERFULL = 1.25  # a driver that goes by the voltage reports so much for a fresh battery
 
 
@@ -24,7 +29,8 @@ def check_sensors(recording: Recording, report: Report) -> None:
     odom = recording.streams['odom']
     _check_stream('odom', odom, recording, report)
     for lidar in recording.lidars:
-        _check_stream('scan', lidar.stream, recording, report)
+        _check_stream('scan', lidar.stream, recording, report, clock_remedy(lidar))
+        check_minimum_range(lidar, report)
         _check_blind_zone(lidar, report)
     _check_rings(recording, report)
     if recording.is_bag and not -_AHEAD_S <= odom.age_s <= 0.5 * _ROBOT.odometry_stale_s:
@@ -43,11 +49,12 @@ def check_sensors(recording: Recording, report: Report) -> None:
 
 def _check_blind_zone(lidar: Lidar, report: Report) -> None:
     """State the lowest object that a robot stops for, by a point cloud and at its full speed."""
-    if lidar.blind_zone is None:
+    if not lidar.blind_zones:
         return
+    zone = sorted(lidar.blind_zones, key=lambda one: one.slope)[len(lidar.blind_zones) // 2]
     periods_s = np.diff([scan.taken_s for scan in lidar.scans])
     period_s = max(_ROBOT.tick_s, float(np.median(periods_s)) if len(periods_s) else 0.0)
-    warning = lidar.blind_zone.warning(report.value('speed_mps', _ROBOT.speed_mps) * period_s)
+    warning = zone.warning(report.value('speed_mps', _ROBOT.speed_mps) * period_s)
     report.warn('blind_zone', f'{lidar.stream.name} {warning}', LOW_OBSTACLE_REMEDY)
 
 
@@ -56,8 +63,13 @@ def _check_rings(recording: Recording, report: Report) -> None:
     used = [lidar.stream.name for lidar in recording.lidars]
     for scan, cloud in recording.rings.items():
         text = f'{scan} is from a 3D lidar, whose single rings can pass over obstacles'
+        if scan in recording.projections:
+            text = f'{scan} is projected from a point cloud, and loses low obstacles as they near'
         if scan not in used:
             report.ok('ring', f'{text}, so it is not used')
+        elif scan in recording.projections:
+            report.warn('projection', text, f"use the lidar's point cloud {cloud}".strip()
+                        + ': the edge node then remembers them')
         elif cloud:
             others = dict.fromkeys(cloud if name == scan else name for name in used)
             report.fail('ring', text, f'use its point cloud: --scan-topic {",".join(others)}')
@@ -66,10 +78,18 @@ def _check_rings(recording: Recording, report: Report) -> None:
                         'let its driver publish the point cloud, and use that')
 
 
-def _check_stream(check: str, stream: Stream, recording: Recording, report: Report) -> None:
+def _check_stream(check: str, stream: Stream, recording: Recording, report: Report,
+                  own_remedy: str = '') -> None:
     """Check that a sensor's newest message is never older than the edge node accepts."""
     if stream.fault:
         return report.fail(check, f'{stream.name}: {stream.fault}', '')
+    if stream.rejections:
+        share = len(stream.rejections) / (len(stream.rejections) + len(stream.times_s))
+        reason, _ = Counter(stream.rejections).most_common(1)[0]
+        text = f'{stream.name}: {share:.1%} of its messages are rejected: {reason}'
+        if recording.is_bag and share > _REJECTED_MAX:  # live, TF may just have come late
+            return report.fail(check, text, '')
+        report.warn('rejected', text, '')
     if len(stream.times_s) < 2:
         return report.fail(check, f'no messages on {stream.name}',
                            'record it too' if recording.is_bag else
@@ -81,7 +101,8 @@ def _check_stream(check: str, stream: Stream, recording: Recording, report: Repo
                     'let the driver stamp each message with the time of its measurement')
     elif not -_AHEAD_S <= age_s <= 0.5 * stale_s:
         report.fail(check, f'{stream.name} is stamped {ahead_words(-age_s)} on arrival'
-                    + ', compared with the other sensors' * recording.is_bag, remedy(-age_s))
+                    + ', compared with the other sensors' * recording.is_bag,
+                    own_remedy or remedy(-age_s))
     elif period_s > stale_s - _ROBOT.tick_s:
         report.fail(check, f'{stream.name} has only {1.0 / period_s:.1f} messages a second, so '
                     'the robot would keep stopping', 'configure its driver for 10 Hz or more')

@@ -16,7 +16,8 @@ _INPUTS = {'odom': (ODOMETRY, 'odom'),
            'robot_map': ('nav_msgs/msg/OccupancyGrid', 'map'),
            'battery_state': ('sensor_msgs/msg/BatteryState', 'battery_state')}
 # Topics of the same types that are something else.
-_OTHERS = ('initialpose', 'set_pose', 'costmap', 'mask', 'ground_truth')
+_OTHERS = ('initialpose', 'set_pose', 'costmap', 'mask', 'ground_truth', 'cost_cloud', 'voxel_')
+_WORLD_FRAMES = ('map', 'odom')  # a scan or cloud in these is a result, as of SLAM
 _LIVOX = re.compile(r'livox\w*/msg/CustomMsg')
 
 
@@ -36,19 +37,34 @@ def namespace_in(types: Mapping[str, str], robot: str, odom: Optional[str]) -> s
     return next(iter(spaces), '/')
 
 
+def own_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace: str) -> List[str]:
+    """Return a robot's topics, without those of other robots, of costmaps and the like."""
+    neighbors = tuple(name.removesuffix('odom') for name, kind in types.items()
+                      if kind == ODOMETRY and namespace == '/' and re.fullmatch('/.+/odom', name)
+                      and '/odom' in types)
+    return [name for name, kind in types.items()
+            if name.startswith(namespace) and not name.startswith(neighbors)
+            and not any(word in name[len(namespace):] for word in _OTHERS)
+            and not (kind in (SCAN, CLOUD)
+                     and frames.get(name, '').rpartition('/')[2] in _WORLD_FRAMES)]
+
+
 def check_readable(types: Mapping[str, str]) -> None:
     """Raise ConfigError if the only lidar sends its maker's own message, as a Livox does."""
     livox = [name for name, kind in types.items() if _LIVOX.fullmatch(kind)]
-    check(not livox or not {SCAN, CLOUD}.isdisjoint(types.values()),
+    check(not livox or any(types[name] in (SCAN, CLOUD) for name in own_topics(types, {}, '/')),
           f"{', '.join(livox)} has Livox's own message type, which cannot be read: set "
           "xfer_format to 0 in the driver's launch file, so that it sends a PointCloud2")
 
 
-def range_topics(types: Mapping[str, str], namespace: str, given: Mapping[str, str]) -> List[str]:
+def range_topics(types: Mapping[str, str], namespace: str, given: Mapping[str, str],
+                 frames: Mapping[str, str] = MappingProxyType({})) -> List[str]:
     """Return the robot's scans and clouds: in its namespace, or beside one that the user named."""
     folders = {name.rpartition('/')[0] for name in _listed(given) if name.startswith('/')}
-    return [name for name, kind in types.items() if kind in (SCAN, CLOUD)
-            and (name.startswith(namespace) or name.rpartition('/')[0] in folders)]
+    beside = [name for name in own_topics(types, frames, '/')
+              if name.rpartition('/')[0] in folders]
+    wanted = {*own_topics(types, frames, namespace), *beside, *_listed(given)}
+    return [name for name, kind in types.items() if kind in (SCAN, CLOUD) and name in wanted]
 
 
 def _listed(given: Mapping[str, str]) -> List[str]:
@@ -57,21 +73,21 @@ def _listed(given: Mapping[str, str]) -> List[str]:
 
 def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace: str,
                   given: Mapping[str, str],
-                  rings: Mapping[str, str] = MappingProxyType({})
+                  rings: Mapping[str, str] = MappingProxyType({}), prefers_scan: bool = False
                   ) -> Tuple[Dict[str, str], List[str]]:
     """
     Return the topics by key, and those of the lidars.
 
     frames: of the messages, where known. given: names by key; under 'scan', separated by commas.
     rings: see `find_rings`. One is chosen only if it is named or has no cloud, and then fails.
+    prefers_scan: a 2D lidar on the topic `scan` is the only one.
     """
     def absolute(name: str) -> str:
         return name if name.startswith('/') else namespace + name
 
     def of_type(kind: str, usual: str) -> List[str]:
-        return sorted((name for name in types
-                       if types[name] == kind and name.startswith(namespace)
-                       and not any(word in name[len(namespace):] for word in _OTHERS)),
+        return sorted((name for name in own_topics(types, frames, namespace)
+                       if types[name] == kind),
                       key=lambda name: (not name.endswith(f'/{usual}'), len(name), name))
     names = {'robot_tf': absolute('tf'), 'robot_tf_static': absolute('tf_static')}
     for key, (kind, usual) in _INPUTS.items():
@@ -84,7 +100,7 @@ def choose_topics(types: Mapping[str, str], frames: Mapping[str, str], namespace
     lidars = ([name for name in scans if name not in rings]
               or [rings[name] or name for name in scans]
               or of_type(CLOUD, 'points') or [absolute('scan')])
-    if not frames and absolute('scan') in lidars:
+    if prefers_scan and absolute('scan') in lidars:
         return names, [absolute('scan')]
     by_frame: Dict[str, str] = {}  # a second topic in a frame is a filtered copy
     for name in lidars:

@@ -309,3 +309,42 @@ def test_a_blind_sector_is_withdrawn_only_if_it_can_hide_no_approach(check, firs
     done = check(tour(TOUR, Sensor(sector(first_deg, last_deg, inf))))
     assert 'counts as blind' in done.text
     assert ('not listed as blind' in done.text) == done.drives == is_withdrawn
+
+
+@pytest.mark.parametrize('moves', [5 * REST, TOUR], ids=['at rest', 'tour'])
+def test_legs_that_keep_passing_are_obstacles_and_no_part_of_the_robot(check, moves):
+    ticks = [tick for tick in range(100) if tick % 20 < 8]
+    done = check(tour(moves, Sensor(sector(-10, 10, 0.22, ticks))))
+    assert done.code == 0 and 'laser_body_deg' not in done.written and 'obstacle' in done.text
+
+
+def test_a_wall_that_the_robot_follows_before_it_turns_is_not_its_body(check):
+    def wall(ranges, degrees, tick):
+        if tick < 50:
+            np.minimum(ranges, 0.245 / np.maximum(np.sin(np.radians(degrees)), 1e-6), ranges)
+            ranges[(0.26 < ranges) & (ranges < 0.305)] = 0.26  # it bends around the robot
+    done = check(tour([*2 * STRAIGHT, (0.0, 1.5, 9)], Sensor(wall)))
+    assert 'own body at' not in done.text and 'laser_body_deg' not in done.written
+
+
+@pytest.mark.parametrize('odd', [
+    {'angle_min': 0.9, 'angle_max': 5.4, 'ranges': [2.0] * 259}, {'angle_increment': nan},
+    {'range_min': 1.0}], ids=['cut short', 'malformed', 'another range_min'])
+def test_one_odd_scan_decides_nothing(check, odd):
+    messages = list(tour(2 * REST, Sensor()))
+    for name, value in odd.items():
+        setattr(messages[-1][1], name, value)
+    done = check(messages)
+    assert done.code == 0 and 'scan_margin_m' not in done.written
+
+
+def test_open_floor_that_the_robot_never_faces_stays_unseen(check):
+    done = check(tour(TOUR, Sensor(sector(170, 179, nan, range(0, 100, 2)))))
+    assert done.drives and done.written['laser_invalid'] == ['nan']
+    assert 'after all' in done.text and 'laser_no_echo' not in done.written
+
+
+def test_a_cover_ahead_is_found_on_a_wavy_drive_along_a_wall(check):
+    waves = [(0.4, 0.5, 5), (0.4, -0.5, 10), (0.4, 0.5, 10), (0.4, -0.5, 10)]
+    done = check(tour(waves, Sensor(sector(-73, 73, inf))))
+    assert done.code == 1 and 'covered straight ahead' in done.text

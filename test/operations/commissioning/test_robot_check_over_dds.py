@@ -83,8 +83,20 @@ def test_a_scan_in_the_frame_of_a_3d_cloud_is_not_taken_for_a_2d_lidar(new_fleet
     fleet.run_python('cloud', '-c', CLOUD_OF_THE_SCAN)
     fleet.until(lambda: fleet.watcher.node.count_publishers('/r1/points'), 'the cloud is on')
     done = fleet.cli(*command(fleet))
-    assert '/r1/scan is from a 3D lidar' in done.stdout, done.stdout + done.stderr
+    assert '/r1/scan is projected from a point cloud' in done.stdout, done.stdout + done.stderr
     assert '/r1/points is a point cloud' in done.stdout
+
+
+def test_drivers_without_a_namespace_are_found_beside_their_odometry(new_fleet):
+    fleet = new_fleet(robots=())
+    fleet.run_python('mock', MOCK)
+    fleet.run_python('others', '-c', 'import rclpy; rclpy.init(); '
+                     "rclpy.spin(rclpy.create_node('turtlebot4_node'))")
+    fleet.until(lambda: fleet.watcher.node.count_publishers('/scan')
+                and 'turtlebot4_node' in fleet.watcher.node.get_node_names(), 'both are on')
+    done = fleet.cli(*command(fleet, '--odom-topic', '/odom'))
+    assert done.returncode == 0 and 'cmd_vel_topic:=/cmd_vel' in done.stdout, done
+    assert 'scan_start_service: start_motor' in (fleet.folder / 'r1.yaml').read_text()
 
 
 def test_a_wrong_robot_id_is_answered_with_the_robots_that_are_there(new_fleet):
