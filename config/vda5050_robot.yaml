@@ -99,7 +99,8 @@
     laser_max_height_m: 2.0  # the robot passes under points of a cloud above this height in base_frame [m]; -10.0 to 20.0
     laser_cloud_step_deg: 1.0  # a point cloud is reduced to beams this far apart; at least the lidar's horizontal resolution [deg]; 0.1 to 5.0
     battery_full: 1.0  # percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3; 1.0 to 1000.0
-    cmd_vel_watchdog: false  # the base has no timeout on cmd_vel: robot.launch.py starts cmd_vel_watchdog, and the robot stands while that is missing
+    cmd_vel_watchdog: false  # the base has no timeout on cmd_vel: robot.launch.py or the systemd unit starts cmd_vel_watchdog, and the robot stands while that is missing
+    scan_start_service: ''  # std_srvs/Empty service that is called while the lidar is silent, such as start_motor for a TurtleBot 4 on its dock; a relative name is beside the topic scan; empty: none
     # Camera mounting and detector models; at its default, a setting is left to the model.
     camera_classes: []  # class names of the camera model in output order, or a text file (.txt) with one per line; empty: from the model's metadata
     camera_ignores: ['robot']  # classes that do not block a lane, such as robots of the fleet; for a classifier, list every class that means a clear lane

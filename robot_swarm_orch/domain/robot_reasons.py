@@ -30,6 +30,7 @@ class SafetyDetail(ReasonTable):
     LAST_LEADER = Code(WARNING, 'last leader {leader:s}, term {term:d}')
     CANNOT_UNDOCK = Code(ERROR, 'cannot undock at {place}: {fault}')
     ACTION = Code(INFO, '{action:s} at {place}')
+    NO_WATCHDOG = Code(ERROR, 'cmd_vel_watchdog is set, but {fault}')
 
 
 BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.SCAN_BLIND,
@@ -37,7 +38,7 @@ BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.
 """The codes with which a sensor limits the speed because it sees nothing, not an obstacle."""
 
 # With these the detail is a name or free text, which could look like any row.
-_FREE_TEXT = Reason.EMERGENCY, Reason.INACTIVE, Reason.PEER, Reason.RIVAL
+_FREE_TEXT = Reason.EMERGENCY, Reason.INACTIVE, Reason.PEER
 
 
 def safety_code(reason: Reason, detail: str) -> str:

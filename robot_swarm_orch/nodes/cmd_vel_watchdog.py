@@ -8,10 +8,11 @@ would leave the base driving. It repeats its stop a few times and then falls sil
 does not block the other inputs of a multiplexer.
 """
 
+from math import inf
 import signal
 import sys
 import time
-from typing import List, Optional, Union
+from typing import Any, List, Optional, Union
 
 from geometry_msgs.msg import Twist, TwistStamped
 from rcl_interfaces.msg import ParameterDescriptor
@@ -20,10 +21,12 @@ from rclpy.executors import SingleThreadedExecutor
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
 from rclpy.signals import SignalHandlerOptions
+from robot_swarm_orch.config import check, RobotConfig
 from robot_swarm_orch.domain.node_kinds import WATCHDOG
+from robot_swarm_orch.domain.watchdog_timing import check_timeout, default_timeout_s
+from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG
 
-TIMEOUT_S = 0.2
 _TIMEOUTS_S = (0.01, 2.0)
 _STOPS = 10
 _DELIVERY_S = 0.1  # for the last stop, before the process ends
@@ -69,18 +72,27 @@ class Watchdog:
                 self._stops_left -= 1
 
 
-def _watchdog_of(node: Node) -> Watchdog:
-    """Return the watchdog that a node's parameters describe; exit if they are wrong."""
+def _parameter(node: Node, name: str, default: Any) -> Any:
+    """Return a parameter; raises ConfigError unless it is a number or a flag, as its default."""
     any_type = ParameterDescriptor(dynamic_typing=True, read_only=True)
-    timeout_s = node.declare_parameter('timeout_s', TIMEOUT_S, any_type).value
-    is_stamped = node.declare_parameter('cmd_vel_stamped', True, any_type).value
+    value, is_flag = node.declare_parameter(name, default, any_type).value, type(default) is bool
+    check(type(value) in ((bool,) if is_flag else (int, float)),
+          f'{name} must be {"true or false" if is_flag else "a number"}, but is {value!r}')
+    return value
+
+
+def _watchdog_of(node: Node) -> Optional[Watchdog]:
+    """Return the watchdog of its parameters, or an edge node's; None if those turn it off."""
+    if not _parameter(node, WATCHDOG, True):
+        node.get_logger().info(f'not needed, since {WATCHDOG} is false')
+        return None
+    tick_s = _parameter(node, 'tick_s', RobotConfig.tick_s)
+    timeout_s = _parameter(node, 'timeout_s', default_timeout_s(tick_s))
+    is_stamped = _parameter(node, 'cmd_vel_stamped', True)
     low_s, high_s = _TIMEOUTS_S
-    if not (type(timeout_s) in (int, float) and low_s <= timeout_s <= high_s
-            and isinstance(is_stamped, bool)):
-        node.get_logger().fatal(
-            f'timeout_s must be {low_s:g} to {high_s:g} s, and cmd_vel_stamped true or false; '
-            f'they are {timeout_s!r} and {is_stamped!r}')
-        sys.exit(EXIT_CONFIG)
+    check(low_s <= timeout_s <= high_s,
+          f'timeout_s must be {low_s:g} to {high_s:g} s, but is {timeout_s:g}')
+    check_timeout(timeout_s, _parameter(node, 'watchdog_s', inf))
     node.get_logger().info(f'stopping the base when {node.resolve_topic_name("cmd_vel")} is '
                            f'silent for {timeout_s:g} s')
     return Watchdog(node, timeout_s, is_stamped)
@@ -95,7 +107,13 @@ def main(args: Optional[List[str]] = None) -> None:
     node = Node(WATCHDOG, start_parameter_services=False)
     executor = SingleThreadedExecutor()
     executor.add_node(node)
-    watchdog = _watchdog_of(node)
+    try:
+        watchdog = _watchdog_of(node)
+    except ConfigError as error:
+        node.get_logger().fatal(str(error))
+        sys.exit(EXIT_CONFIG)
+    if watchdog is None:
+        return
     try:
         while not signals:
             watchdog.step(executor)

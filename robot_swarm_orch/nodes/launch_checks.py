@@ -20,6 +20,7 @@ from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import (
     check, check_fleet, CoordinatorConfig, DEFAULT_SITE, RobotConfig)
 from robot_swarm_orch.domain.node_kinds import KINDS, parameter_names, plain_name, WATCHDOG
+from robot_swarm_orch.domain.watchdog_timing import check_timeout, default_timeout_s
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
 from robot_swarm_orch.nodes.parameter_forms import check_policies
@@ -34,7 +35,6 @@ if TYPE_CHECKING:
     from _typeshed import DataclassInstance
 
 _Settings = TypeVar('_Settings', bound='DataclassInstance')
-_WATCHDOG_LATE_S = 0.05  # allowed for its scheduling and delivery
 
 
 def judge(specs: Iterable[ProcessSpec],
@@ -165,10 +165,8 @@ def watchdog_of(spec: ProcessSpec) -> Optional[ProcessSpec]:
     values = values_of(spec) if WATCHDOG in parameter_names(spec.kind) else {}
     if values.get(WATCHDOG) is not True or values.get('robots'):
         return None
-    timeout_s = 2.0 * values.get('tick_s', RobotConfig.tick_s)
-    needed_s = round(timeout_s + _WATCHDOG_LATE_S, 3)
-    check(values.get('watchdog_s', RobotConfig.watchdog_s) >= needed_s,
-          f'{WATCHDOG} stops the base after two ticks: set watchdog_s to at least {needed_s:g}')
+    timeout_s = default_timeout_s(values.get('tick_s', RobotConfig.tick_s))
+    check_timeout(timeout_s, values.get('watchdog_s', RobotConfig.watchdog_s))
     return ProcessSpec(WATCHDOG, WATCHDOG, spec.namespace, {
         'timeout_s': timeout_s, 'cmd_vel_stamped': values.get('cmd_vel_stamped', True),
         'use_sim_time': values.get('use_sim_time', False)},

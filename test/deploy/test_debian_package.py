@@ -48,7 +48,7 @@ def test_it_brings_user_units_and_settings(installed):
     assert {path.name for path in (root / 'usr/lib/systemd/system').iterdir()} == {
         'swarm-robot.service', 'swarm-coordinator.service', 'swarm-discovery.service',
         'swarm-gateway.service', 'swarm-action.service', 'swarm-relay.service',
-        'swarm-backup.service', 'swarm-backup.timer'}
+        'swarm-backup.service', 'swarm-backup.timer', 'swarm-watchdog.service'}
     assert 'unres_qlen_bytes' in (root / 'usr/lib/sysctl.d/60-fleet.conf').read_text()
     assert {path.name for path in (root / 'etc/fleet').iterdir()} == {
         'fleet.env', 'robot.yaml', 'coordinator.yaml', 'gateway.yaml'}

@@ -1000,6 +1000,7 @@ parameters:
     scan_margin_m: double, default 0.15, 0.0 to 2.0, may change
     scan_required: bool, default True, read-only
     scan_stale_s: double, default 0.5, 0.02 to 5.0, read-only
+    scan_start_service: string, default '', read-only
     simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only
@@ -1315,6 +1316,7 @@ parameters:
     scan_margin_m: double, default 0.15, 0.0 to 2.0, may change
     scan_required: bool, default True, read-only
     scan_stale_s: double, default 0.5, 0.02 to 5.0, read-only
+    scan_start_service: string, default '', read-only
     simulation_time: bool, default False, read-only
     site_file: string, (given by the test), read-only
     site_id: string, (given by the test), read-only

@@ -3,6 +3,7 @@
 """`cmd_vel_watchdog` as a process, beside an edge node, and in the plan of a launch."""
 
 from pathlib import Path
+import re
 import signal
 
 import pytest
@@ -16,6 +17,7 @@ from robot_swarm_orch.nodes.launch_checks import watchdog_of  # noqa: E402
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG  # noqa: E402
 from robot_swarm_orch.nodes.robot.competing_publishers import CompetingPublishers  # noqa: E402
 from robot_swarm_orch.operations.bringup import ProcessSpec  # noqa: E402
+from std_srvs.srv import Empty  # noqa: E402
 
 pytestmark = pytest.mark.dds
 
@@ -69,6 +71,38 @@ def test_a_wrong_timeout_is_explained(new_fleet):
     fleet = new_fleet(robots=())
     assert start(fleet, 'timeout_s:=200').wait(60.0) == EXIT_CONFIG
     assert 'timeout_s must be 0.01 to 2 s' in fleet.said('watchdog')
+
+
+def as_the_unit(fleet, file, *more):
+    """Start it with the arguments of the systemd unit."""
+    unit = (CONFIG.parent / 'deploy/systemd/swarm-watchdog.service').read_text()
+    words = re.search(r'--ros-args.*?\$ROBOT_ARGS', unit.replace('\\\n', ''))[0]
+    for name, value in (('${ROBOT_ID}', 'r1'), ('/etc/fleet/robot.yaml', str(CONFIG / file)),
+                        ('$ROBOT_ARGS', ' '.join(more))):
+        words = words.replace(name, value)
+    return fleet.run_python(file, '-m', 'robot_swarm_orch.nodes.cmd_vel_watchdog', *words.split())
+
+
+@pytest.mark.tier('rotation')
+def test_its_unit_follows_the_parameter_file_of_the_edge_node(new_fleet):
+    fleet = new_fleet(robots=())
+    assert as_the_unit(fleet, 'turtlebot4.yaml').wait(60.0) == 0
+    as_the_unit(fleet, 'turtlebot3_burger.yaml', '--remap cmd_vel:=/cmd_vel')
+    fleet.until_said('turtlebot3_burger.yaml', 'when /cmd_vel is silent for 0.2 s')
+    too_soon = as_the_unit(fleet, 'turtlebot3_waffle.yaml', '--param watchdog_s:=0.2')
+    assert too_soon.wait(60.0) == EXIT_CONFIG
+
+
+@pytest.mark.tier('commit')
+def test_a_turtlebot_4_starts_the_lidar_that_its_dock_has_stopped(new_fleet):
+    fleet, requests = new_fleet(robots=()), []
+    watcher = fleet.watcher
+    watcher.node.create_service(Empty, '/start_motor',
+                                lambda request, response: requests.append(request) or response)
+    fleet.run('edge', 'edge_node', ['--ros-args', '-r', '__ns:=/r001', '-r', 'scan:=/scan',
+                                    '--params-file', str(CONFIG / 'turtlebot4.yaml')])
+    fleet.until(lambda: spin_once(watcher.node, executor=watcher.executor, timeout_sec=0.0)
+                or len(requests) > 1, lambda: f'it keeps asking: {fleet.said("edge")}')
 
 
 def edge_node(file, **parameters):

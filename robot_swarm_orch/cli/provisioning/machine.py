@@ -20,6 +20,7 @@ Files = Dict[Path, bytes]
 _HEADER = '# Written by `swarm init`. To change it, run that and install.sh again.'
 _UNIT_DIR = Path('/etc/systemd/system')
 _STARTS = {'swarm-coordinator.service': 'swarm-action.service',
+           'swarm-robot.service': 'swarm-watchdog.service',
            'swarm-backup.timer': 'swarm-backup.service'}
 _PROFILES = {variable: CONFIG_DIR / f'{middleware}_one_host.xml'
              for middleware, variables in PROFILE_VARIABLES.items() for variable in variables}

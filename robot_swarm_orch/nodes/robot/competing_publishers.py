@@ -19,6 +19,7 @@ from typing import FrozenSet, Iterable, Iterator, Optional
 from rclpy.node import Node
 from rclpy.qos import QoSProfile, ReliabilityPolicy
 from robot_swarm_orch.domain.node_kinds import WATCHDOG
+from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.nodes.messages.wire_checks import type_name
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from robot_swarm_orch.nodes.topics import CMD_VEL, ODOM, Topic
@@ -72,11 +73,11 @@ class CompetingPublishers:
         types = {one.topic_type for one in self._node.get_publishers_info_by_topic(name)
                  if one.node_name == WATCHDOG}
         if types and self._message and type_name(self._message) not in types:
-            return f'{WATCHDOG} publishes another type on {name}: correct its cmd_vel_stamped'
+            return SafetyDetail.NO_WATCHDOG(
+                fault=f'that node publishes another type on {name}: correct its cmd_vel_stamped')
         if types:
             return ''
-        return (f'{WATCHDOG} is set, but that node does not publish on {name}: use '
-                f'robot.launch.py, or ros2 run robot_swarm_orch {WATCHDOG}')
+        return SafetyDetail.NO_WATCHDOG(fault=f'that node does not publish on {name}')
 
     def close(self) -> None:
         """Listen to nobody any more."""

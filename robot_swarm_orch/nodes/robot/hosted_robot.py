@@ -209,6 +209,10 @@ class HostedRobot(FleetRobot):
         self._map_frame.check(msg.header.frame_id)
         return read_pose(msg)
 
+    def scan_age_s(self) -> float:
+        """Return the age of the scan in the last tick; inf without one."""
+        return inf if self._scan is None else self.program.control_s - self._scan.taken_s
+
     def _read_ranges(self, now_s, body=None):
         """Take the newest message of each range sensor, and merge them."""
         seen, ranges = self.program.odometry, self._ranges

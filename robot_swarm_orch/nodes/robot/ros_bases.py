@@ -73,7 +73,16 @@ class RosBases(BodyHost[Any]):
             self._cmd_vel = node.resolve_topic_name(CMD_VEL.template)
         if self._config.camera:
             hosted.camera = self._camera(agent.robot, node)
+        if self._options.scan_start_service and not self._options.robots:
+            self._keep_lidar_running(hosted)
         return hosted
+
+    def _keep_lidar_running(self, hosted: HostedRobot) -> None:
+        from robot_swarm_orch.nodes.robot.lidar_starter import LidarStarter, PERIOD_S
+        starter = LidarStarter(self, self._options.scan_start_service,
+                               lambda: hosted.scan_age_s() > self._config.scan_stale_s)
+        self.resources.callback(starter.close)
+        self.open_timer(PERIOD_S, starter.step)
 
     def _camera(self, robot: str, node: Node) -> 'LaneCamera':
         """Return one robot's camera; models are loaded once, and nothing of it without need."""

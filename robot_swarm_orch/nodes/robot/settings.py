@@ -150,8 +150,11 @@ class EdgeParams:
         1.0, 'percentage in battery_state of a full battery: 1, or 100 as on a TurtleBot 3',
         1.0, 1000.0)
     cmd_vel_watchdog: bool = param(
-        False, 'the base has no timeout on cmd_vel: robot.launch.py starts cmd_vel_watchdog, and '
-        'the robot stands while that is missing')
+        False, 'the base has no timeout on cmd_vel: robot.launch.py or the systemd unit starts '
+        'cmd_vel_watchdog, and the robot stands while that is missing')
+    scan_start_service: str = param(
+        '', 'std_srvs/Empty service that is called while the lidar is silent, such as start_motor '
+        'for a TurtleBot 4 on its dock; a relative name is beside the topic scan; empty: none')
 
     def __post_init__(self) -> None:
         """Check ranges and relations."""

@@ -137,6 +137,10 @@ class Why(ReasonTable):
     RIVAL = Row(ERROR, 'is stopped: {why}', 'is stopped: a second controller commands its drive',
                 'stop the other publisher, such as the Nav2 controller; if two sites share a '
                 'network, give each its own ROS domain', _MAINTENANCE)
+    NO_WATCHDOG = Row(ERROR, 'is stopped: {why}',
+                      'is stopped: the watchdog of its drive is not running',
+                      'robot.launch.py and the unit swarm-robot start it: read their log, and '
+                      'restart them', _MAINTENANCE)
     IN_DOUBT = Row(ERROR, 'is stopped: it is unknown whether {what} took place', '',
                    'check where the load is and settle it ({swarm:settle {robot} happened}, or '
                    '`not` instead of `happened`)', 'check where the load is, and confirm it')

@@ -209,6 +209,12 @@ def _detection(subject: Subject) -> Cause:
     return subject.cause(Why.DETECTION, advice=None if subject.is_stopped else '')
 
 
+def _rival(subject: Subject) -> Cause:
+    if SafetyDetail.read(str(subject.detail)).code is SafetyDetail.NO_WATCHDOG:
+        return subject.cause(Why.NO_WATCHDOG, why=subject.detail)
+    return subject.cause(Why.RIVAL, why=subject.detail or 'another process also commands its base')
+
+
 OWN_RULES: Dict[Reason, Callable[[Subject], Cause]] = {
     Reason.EMERGENCY: _emergency, Reason.INACTIVE: _inactive, Reason.STALE_ODOM: _stale_odom,
     Reason.POSE: _pose, Reason.JOINING: _joining, Reason.LEASE: _lease,
@@ -218,6 +224,5 @@ OWN_RULES: Dict[Reason, Callable[[Subject], Cause]] = {
     Reason.FIRST_ORDER: lambda subject: subject.cause(Why.NEWCOMER),
     Reason.STALE_CAMERA: lambda subject: subject.cause(
         Why.CAMERA_FROZEN if subject.detail.code is SafetyDetail.FROZEN else Why.STALE_CAMERA),
-    Reason.RIVAL: lambda subject: subject.cause(
-        Why.RIVAL, why=subject.detail or 'another process also commands its base'),
+    Reason.RIVAL: _rival,
 }

@@ -279,6 +279,12 @@ def test_who_else_drives_a_base_is_named_with_the_way_out():
     assert kinds(seen) == ['rival']
 
 
+def test_a_missing_watchdog_is_not_blamed_on_another_publisher():
+    word = 'cmd_vel_watchdog is set, but that node does not publish on /r1/cmd_vel'
+    text = said(report('r1', Reason.RIVAL), safeties={'r1': safety(Reason.RIVAL, word)})
+    assert f'{word}; robot.launch.py and the unit swarm-robot start it' in text
+
+
 def test_a_robot_that_was_just_enrolled_waits_for_an_order_and_needs_nobody():
     text = said(report('r1', Reason.FIRST_ORDER))
     assert text == ('r1 is stopped: it was enrolled and is waiting for its first order, or for '
