@@ -97,6 +97,19 @@ def test_a_robot_stops_at_the_stated_gap_from_a_shelf(tmp_path, seed, shelf, tow
     assert arrives(drive) and drive.gap_now_m == pytest.approx(0.1, abs=0.03)
 
 
+def test_a_robot_does_not_count_as_arrived_in_front_of_a_person_at_its_goal(tmp_path):
+    drive = Drive(tmp_path, Building([(-1, 0.35, 1, 1)], [[0, -1.5], [0, 0]], [0.7],
+                                     end_gap={'gap_m': 0.1, 'toward_deg': 90}))
+    drive.world.obstacles = (Obstacle(0.0, 0.15, 0.18, 'person'),)
+    assert 'remove' in why_it_stands(drive) and not drive.fleet.finished_orders
+
+
+def test_a_polygon_keeps_room_to_turn_to_the_heading_of_a_narrow_place(tmp_path):
+    more = {'robots': {'box': BOX}, 'headings': [{'places': ['end'], 'yaw_deg': 0}]}
+    assert arrives(Drive(tmp_path, Building([(-1, 0.5, 1, 1)], [[0, -1.8], [0, 0]], [0.9], more,
+                                            {'gap_m': 0.1, 'toward_deg': 90})))
+
+
 def test_a_vehicle_that_steers_by_its_pose_must_be_accurate_enough(tmp_path):
     def vehicle(error_m):
         return Drive(tmp_path, between_rooms(0.9), world={}, robot={

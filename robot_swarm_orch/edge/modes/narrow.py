@@ -3,7 +3,7 @@
 """Driving on narrow lanes: reserved as ever, and steered by the scan (`narrow/lane_fit.py`)."""
 
 from dataclasses import replace
-from math import inf
+from math import inf, sqrt
 from typing import Optional
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
@@ -11,7 +11,7 @@ from robot_swarm_orch.domain.kinematics import stoppable_speed_mps
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.modes.lane import LaneMode, limited, position
 from robot_swarm_orch.edge.narrow.following import CloseFollower, OVERRUN_M
-from robot_swarm_orch.edge.narrow.lane_fit import LaneFit, LaneFitter, LOOK_M
+from robot_swarm_orch.edge.narrow.lane_fit import LaneFit, LaneFitter, LOOK_M, Robot
 from robot_swarm_orch.edge.passing.path_following import point_of
 from robot_swarm_orch.edge.passing.surroundings import sensed_points
 from robot_swarm_orch.edge.safety import scan_detail
@@ -40,7 +40,7 @@ def is_narrow_ahead(agent: AgentState, tick: Tick) -> bool:
     if edge is None:
         return track.nodes[0] in agent.site.narrow_nodes
     return (edge.a, edge.b) in narrow or (
-        track.nodes[1:3] in narrow
+        (track.nodes[1:3] in narrow or track.nodes[-1] == edge.b in agent.site.wall_gaps)
         and edge.length_m - edge.along_m(pose.x_m, pose.y_m) < _APPROACH_M)
 
 
@@ -55,9 +55,8 @@ class NarrowMode(LaneMode):
                  estimate: Odometry) -> None:
         """Locate the robot. Near a node, the shifted lane says whether it has got there."""
         steered, self._steered, pose = self._steered, None, odometry.pose
-        tolerance_m = agent.config.position_error_m - odometry.pose_error_m
         if track.first is None or not track.roadmap.off_node_m(
-                track.nodes[1], pose.x_m, pose.y_m) <= tolerance_m:
+                track.nodes[1], pose.x_m, pose.y_m) <= _tolerance_m(agent.config, odometry):
             steered = None
         agent.where.sense(track, odometry, estimate, abs(agent.motion.speed_mps),
                           agent.runner.goal, steered)
@@ -76,10 +75,15 @@ class NarrowMode(LaneMode):
         if fit.room_m >= to_stop_m:
             fit = fit._replace(room_m=inf)
         base.approach_mps = min(base.approach_mps, _speed_mps(fit, config))
-        wanted = agent.steering.follow(CloseFollower(config, agent.reckoner),
-                                       replace(estimate, pose=steered), base, track,
+        tolerance_m = _tolerance_m(config, estimate)
+        if base.edges:  # beside its lane, it may run less far beyond a node
+            aside_m = base.edges[0].left_m(pose.x_m, pose.y_m)
+            base.slack_m = min(base.slack_m, sqrt(max(0.0, tolerance_m ** 2 - aside_m ** 2)))
+        follower = CloseFollower(config, agent.reckoner)
+        follower.overrun_m = max(OVERRUN_M, min(tolerance_m - abs(fit.shift), fit.gap_m))
+        wanted = agent.steering.follow(follower, replace(estimate, pose=steered), base, track,
                                        tick.inputs.scan)
-        is_creeping = to_stop_m < config.scan_margin_m + _CREEP_M
+        is_creeping = fit.ends_at_wall and to_stop_m < config.scan_margin_m + _CREEP_M
         safety = limit(agent, tick, wanted, steers_freely=True,
                        margin_m=_WALL_MARGIN_M if is_creeping else inf)
         if wanted.speed_mps < STILL_MPS or safety.speed_limit_mps < STILL_MPS:
@@ -94,9 +98,14 @@ def _fit(agent: AgentState, tick: Tick, track: Track, estimate: Odometry) -> Lan
     outline = Outline(config.footprint_radius_m,
                       () if footprint is None else footprint.polygon(not tick.is_empty))
     points = sensed_points(estimate, tick.inputs.scan, None, outline.radius_m + 2.0 * LOOK_M)
-    reach_m = config.position_error_m - estimate.pose_error_m - OVERRUN_M
-    return LaneFitter(track, points, outline, agent.steering.is_back, reach_m).fit(
-        point_of(estimate.pose))
+    robot = Robot(outline, agent.site.driving_of(agent.robot), agent.steering.is_back,
+                  _tolerance_m(config, estimate) - OVERRUN_M, estimate.pose_error_m)
+    return LaneFitter(track, points, robot).fit(point_of(estimate.pose))
+
+
+def _tolerance_m(config: RobotConfig, body: Odometry) -> float:
+    """Return how far from its lane a robot's pose may be."""
+    return config.position_error_m - body.pose_error_m
 
 
 def _speed_mps(fit: LaneFit, config: RobotConfig) -> float:

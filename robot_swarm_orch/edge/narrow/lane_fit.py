@@ -18,6 +18,7 @@ import numpy as np
 from robot_swarm_orch.edge.narrow.openings import Opening, opening_in, Section
 from robot_swarm_orch.edge.track.roadmap import Edge
 from robot_swarm_orch.edge.track.track_geometry import straight_section, Track
+from robot_swarm_orch.site.vehicles.driving_rules import DrivingRules
 from robot_swarm_orch.site.vehicles.outlines import Outline
 
 LOOK_M = 1.5
@@ -26,6 +27,8 @@ LOOK_M = 1.5
 _GAP_RANGE_M = (0.12, 0.2)  # it keeps the gap that the map shows, within these limits
 _NEXT_LANE_M = (0.1, 1.5)   # the part of the next lane that it lines up with
 _CROSSES = 0.3              # the least sine of a bend at which stopping elsewhere helps with that
+_MAP_ERROR_M = 0.08         # a wall may be this much nearer than on the map
+_TURN_GAP_M = 0.07
 _SLACK_SHARE = 0.8          # of the allowed overshoot; the rest is room to brake
 
 
@@ -35,6 +38,7 @@ class LaneFit(NamedTuple):
 
     gap_m: to the nearest wall beside it there. room_m: from its front to where it does not fit,
     or inf. free_m, needed_m: the width that is free there, and the least that it needs.
+    ends_at_wall: it is about to stop at the end of a narrow lane, where a wall may be near.
     """
 
     shift: complex = 0j
@@ -42,17 +46,27 @@ class LaneFit(NamedTuple):
     room_m: float = inf
     free_m: float = inf
     needed_m: float = 0.0
+    ends_at_wall: bool = False
+
+
+class Robot(NamedTuple):
+    """is_back: its back leads. reach_m: its longest shift. pose_error_m: the localizer's."""
+
+    outline: Outline
+    rules: DrivingRules
+    is_back: bool
+    reach_m: float
+    pose_error_m: float
 
 
 class LaneFitter:
     """Fits the track of one robot to one scan. Points are x + iy in the map frame."""
 
-    def __init__(self, track: Track, points: np.ndarray, outline: Outline, is_back: bool,
-                 reach_m: float):
-        """is_back: the back of the body leads. reach_m: the longest shift."""
+    def __init__(self, track: Track, points: np.ndarray, robot: Robot):
+        """Measure the body as it drives along a lane."""
         self._track, self._site, self._points = track, track.roadmap.site, points
-        self._outline, self._reach_m = outline, max(0.0, reach_m)
-        self._lead_rad = pi * is_back
+        self._robot, self._reach_m = robot, max(0.0, robot.reach_m)
+        self._lead_rad, outline = pi * robot.is_back, robot.outline
         front_m, left_m, back_m, right_m = (
             outline.reach_m(self._lead_rad + 0.5 * pi * side) for side in range(4))
         self._body = Section(front_m, back_m if outline.polygon else 0.5 * back_m, left_m, right_m)
@@ -68,13 +82,15 @@ class LaneFitter:
         span_m = -body.back_m, min(body.front_m + LOOK_M, to_end_m + 0.5 * body.front_m)
         opening = opening_in(self._beside(straight, here), body, span_m, self._reach_m)
         left_m, on_m = self._offset_m(edge, opening), 0.0
-        if len(straight) == 1 and to_end_m < LOOK_M:
+        ends = len(straight) == 1 and to_end_m < LOOK_M
+        if ends:
             left_m, on_m = self._at_end(edge, after, opening, left_m)
             off_m = max(abs(left_m), abs(edge.left_m(here.real, here.imag)))
             most_m = sqrt(max(0.0, self._reach_m ** 2 - off_m ** 2))
             on_m = min(max(on_m, -most_m), most_m, _SLACK_SHARE * self._track.slack_m)
         return LaneFit(complex(on_m, left_m) * _way(edge), opening.gap_m(left_m),
-                       opening.blocked_m - body.front_m, opening.free_m, body.needed_m)
+                       opening.blocked_m - body.front_m, opening.free_m, body.needed_m,
+                       ends and (edge.a, edge.b) in self._site.narrow)
 
     def _lanes(self) -> Tuple[List[Edge], Optional[Edge]]:
         """Return the next lanes up to a bend, as far as they matter, and the lane after that."""
@@ -115,8 +131,8 @@ class LaneFitter:
         on_m, ahead_gap_m = 0.0, _GAP_RANGE_M[0]
         if wall is not None:
             toward = rect(1.0, wall.toward_rad) / way  # in the frame of the lane
-            spare_m = self._gap_m(end + 1j * left_m * way, edge, toward) - wall.gap_m
-            if abs(spare_m) > 2.0 * self._reach_m:  # that is not the wall of the map
+            spare_m = self._spare_m(end + 1j * left_m * way, edge, toward, wall.gap_m)
+            if spare_m > 2.0 * self._reach_m:  # the wall of the map is not there
                 spare_m = 0.0
             if toward.real > 0.5:
                 on_m, ahead_gap_m = spare_m / toward.real, min(ahead_gap_m, wall.gap_m)
@@ -129,20 +145,25 @@ class LaneFitter:
                 next_m = self._offset_m(after, opening_in(
                     _seen_from(after, self._points), self._body, _NEXT_LANE_M, self._reach_m))
                 on_m = (next_m - left_m * across.imag) / across.real
-        ahead_m = self._gap_m(end + 1j * left_m * way, edge, 1.0)
-        if after is not None:
-            ahead_m -= self._outline.radius_m - self._body.front_m  # its corners swing out
-        return left_m, min(on_m, ahead_m - ahead_gap_m)
+        return left_m, min(on_m, self._spare_m(end + 1j * left_m * way, edge, 1.0, ahead_gap_m))
 
-    def _gap_m(self, center: complex, edge: Edge, toward: complex) -> float:
-        """Return how far a body on a lane could move in a direction of that lane's frame."""
-        local = (self._points - center) / (_way(edge) * toward)
-        outline, direction_rad = self._outline, self._lead_rad + phase(toward)
+    def _spare_m(self, end: complex, edge: Edge, toward: complex, gap_m: float) -> float:
+        """
+        Return how far a body at the end of a lane may move in a direction of that lane's frame.
+
+        It then has a gap to the wall, and room to turn. What is too near to be that wall is an
+        obstacle: the robot must wait for it to go, and not count as arrived in front of it.
+        """
+        local = (self._points - end) / (_way(edge) * toward)
+        outline, direction_rad = self._robot.outline, self._lead_rad + phase(toward)
         left_m, right_m = (outline.reach_m(direction_rad + side * 0.5 * pi) for side in (1, -1))
         local = local[(local.real > 0.0) & (local.imag < left_m) & (local.imag > -right_m)]
-        fronts_m = (outline.reach_m(direction_rad) if outline.polygon
-                    else np.sqrt(np.maximum(0.0, outline.radius_m ** 2 - local.imag ** 2)))
-        return float((local.real - fronts_m).min(initial=inf))
+        circle_m = np.sqrt(np.maximum(0.0, outline.radius_m ** 2 - local.imag ** 2))
+        needed_m = (outline.reach_m(direction_rad) if outline.polygon else circle_m) + gap_m
+        if self._robot.rules.may_turn(edge.b):
+            needed_m = np.maximum(needed_m, circle_m + _TURN_GAP_M)
+        spare_m = float((local.real - needed_m).min(initial=inf))
+        return spare_m if spare_m >= -self._robot.pose_error_m - _MAP_ERROR_M else 0.0
 
 
 def _way(edge: Edge) -> complex:
