@@ -57,6 +57,9 @@ FEATURES = {
         lambda agent: agent.config.brake_mps2 == 0.5),
     'passing': ({**BLOCKED_LANE, 'site': {**LANE, 'passing': {'free_m': 3.0}}},
                 lambda agent: agent.situation.body and abs(agent.situation.body.pose.y_m) > 0.5),
+    'narrow': ({**FREE_LANE, 'duration_s': 5, 'site': {
+        **LANE, 'narrow': {'lanes': [['n1', 'n2', 2.0], ['n2', 'n3', 2.0], ['n0', 'n1', 2.0]]}}},
+        lambda agent: agent.modes.name == 'narrow' and agent.motion.speed_mps),
     'plugin': ({**BLOCKED_LANE, 'robots': {'r001': {'at': 'park', 'path_follower': True}}},
                lambda agent: agent.guide and agent.motion.speed_mps),
     'site change': ({**FREE_LANE, 'events': [{'at_s': 5, 'change_site': {
