@@ -92,7 +92,9 @@ def _watchdog_of(node: Node) -> Optional[Watchdog]:
     low_s, high_s = _TIMEOUTS_S
     check(low_s <= timeout_s <= high_s,
           f'timeout_s must be {low_s:g} to {high_s:g} s, but is {timeout_s:g}')
-    check_timeout(timeout_s, _parameter(node, 'watchdog_s', inf))
+    is_for_edge_node = timeout_s == default_timeout_s(tick_s)  # which then assumes its default
+    check_timeout(timeout_s, _parameter(node, 'watchdog_s',
+                                        RobotConfig.watchdog_s if is_for_edge_node else inf))
     node.get_logger().info(f'stopping the base when {node.resolve_topic_name("cmd_vel")} is '
                            f'silent for {timeout_s:g} s')
     return Watchdog(node, timeout_s, is_stamped)

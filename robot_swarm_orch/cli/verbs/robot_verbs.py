@@ -147,6 +147,10 @@ def _one_interrupt() -> Iterator[None]:
 
 
 def _confirm(robot: str, options: argparse.Namespace) -> bool:
+    topic = options.cmd_vel_topic
+    if not topic.startswith('/'):
+        topic = f'/{topic}' if options.odom_topic == '/odom' else f'/{robot}/{topic}'
+    print(f'Every base that listens to {topic} will be driven.')
     print(f'{robot} will turn and drive to and fro at up to {options.speed:g} m/s, for about two '
           'minutes. It is also left without commands, to test its watchdog.\n'
           f'Clear {run_length_m(options.speed):.1f} m of floor ahead of it and behind it, and '

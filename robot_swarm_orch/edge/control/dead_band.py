@@ -25,16 +25,18 @@ class _Axis:
         """most: a base that ignores a faster command is blocked or switched off."""
         self.slowest, self._step, self._most = 0.0, step, most
         self._ignored_s = 0.0
+        self._proven = 0.0  # what `slowest` was when the base last moved
 
     def observe(self, commanded: float, measured: float, dt: float, wait_s: float) -> None:
         commanded = abs(commanded)
-        if abs(measured) > _OBEYED_SHARE * max(commanded, self.slowest) or commanded > self._most:
-            self._ignored_s = 0.0
+        if abs(measured) > _OBEYED_SHARE * max(min(commanded, self._most), self.slowest):
+            self._ignored_s, self._proven = 0.0, self.slowest
         elif commanded > _NOTHING:
             self._ignored_s += dt
         if self._ignored_s > wait_s:
             self._ignored_s = 0.0
-            self.slowest = min(self._most, max(self.slowest, commanded) + self._step)
+            self.slowest = (self._proven if commanded > self._most else
+                            min(self._most, max(self.slowest, commanded) + self._step))
 
 
 class DeadBand:
@@ -54,7 +56,8 @@ class DeadBand:
 
     def end_approach(self, motion: Motion, safety: Safety) -> Motion:
         """Return a limited motion along a lane, without what the base would ignore of it."""
-        if safety.reason not in _APPROACHES or safety.speed_limit_mps > self.driving.slowest:
+        is_obeyed = safety.speed_limit_mps >= max(self.driving.slowest, _NOTHING)
+        if is_obeyed or safety.reason not in _APPROACHES:
             return motion
         rate = motion.yaw_rate_radps
         return Motion(0.0, rate if abs(rate) >= self.turning.slowest else 0.0)

@@ -46,10 +46,13 @@ def check_commands(topic: str, publishers: Sequence[Endpoint], subscribers: Sequ
         report.fail(WATCHDOG, f'{WATCHDOG} does not publish {kind}, which the base takes',
                     'correct its parameter cmd_vel_stamped')
     elif unguarded := [one for one in bases if one.node_name in _WITHOUT_TIMEOUT]:
-        report.warn(WATCHDOG, f'{names_of(unguarded)} has no timeout on cmd_vel, so {WATCHDOG} is '
-                    'set', f'for the test drive, start it: ros2 run robot_swarm_orch {WATCHDOG} '
-                    f'--ros-args -r cmd_vel:={topic}'
-                    + ' -p cmd_vel_stamped:=false' * (kind == UNSTAMPED), cmd_vel_watchdog=True)
+        text = f'{names_of(unguarded)} has no timeout on cmd_vel'
+        remedy = (f'for the test drive, start it: ros2 run robot_swarm_orch {WATCHDOG} --ros-args '
+                  f'-r cmd_vel:={topic}' + ' -p cmd_vel_stamped:=false' * (kind == UNSTAMPED))
+        if will_drive:
+            report.fail(WATCHDOG, f'{text}, and {WATCHDOG} is not running', remedy)
+        else:
+            report.warn(WATCHDOG, f'{text}, so {WATCHDOG} is set', remedy, cmd_vel_watchdog=True)
     return kind
 
 
