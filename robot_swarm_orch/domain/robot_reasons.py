@@ -37,6 +37,9 @@ BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.
          SafetyDetail.SCAN_UNCHECKED)
 """The codes with which a sensor limits the speed because it sees nothing, not an obstacle."""
 
+REMEMBERED = 'a remembered obstacle'
+"""What a robot reports that it has seen earlier, and cannot see from where it has stopped."""
+
 # With these the detail is a name or free text, which could look like any row.
 _FREE_TEXT = Reason.EMERGENCY, Reason.INACTIVE, Reason.PEER
 

@@ -16,17 +16,14 @@ crosses it slowly.
 from bisect import bisect_left
 from cmath import rect
 from math import inf
-from typing import Callable, Iterator, NamedTuple, Optional, Tuple, TYPE_CHECKING
+from typing import Callable, Iterator, NamedTuple, Optional, Protocol, Tuple
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.robot_reasons import SafetyDetail
 from robot_swarm_orch.edge.track.track_geometry import Base
 from robot_swarm_orch.site.vehicles.outlines import Outline
-from robot_swarm_orch.types import Odometry, Pose, Reason, Scan, Sight
-
-if TYPE_CHECKING:
-    from robot_swarm_orch.edge.safety import Situation
+from robot_swarm_orch.types import Motion, Odometry, Pose, Reason, Scan, Sight
 
 ABOVE_FLOOR = SafetyDetail.OBJECT_AHEAD(what='obstacle', confidence=1.0)
 _BREADTH_M = 0.05
@@ -35,6 +32,19 @@ _SPARE_SEEN_M, _SPARE_UNSEEN_M = 0.25, 0.03  # between an obstacle and the edge 
 _SAME_OBSTACLE_M = 0.3  # what is seen so near behind a remembered point names the stop
 
 Verdict = Tuple[float, Reason, str, bool]  # speed, reason, detail, whether it may not even turn
+
+
+class Situation(Protocol):
+    """What the rule reads of the limiter's situation."""
+
+    body: Optional[Odometry]
+    base: Optional[Base]
+    scan: Optional[Scan]
+    sight: Optional[Sight]
+    wanted: Motion
+    control_s: float
+    margin_m: float
+    is_passing: bool
 
 
 class _Known(NamedTuple):
@@ -63,11 +73,11 @@ class LowObstacleRule(NamedTuple):
 
     config: RobotConfig
     outline: Callable[[], Outline]
-    travel_m: Callable[['Situation', np.ndarray, np.ndarray], float]  # until it meets x and y
+    travel_m: Callable[[Situation, np.ndarray, np.ndarray], float]  # until it meets x and y
     approach_mps: Callable[[float, float], float]  # by gap and margin
-    bars_turn: Callable[['Situation', np.ndarray], bool]  # by points as x + iy
+    bars_turn: Callable[[Situation, np.ndarray], bool]  # by points as x + iy
 
-    def __call__(self, s: 'Situation') -> Verdict:
+    def __call__(self, s: Situation) -> Verdict:
         """Return the most restrictive verdict."""
         verdicts = [(inf, Reason.SCAN, '', False)]
         if s.body is not None and s.base is not None:
@@ -83,10 +93,10 @@ class LowObstacleRule(NamedTuple):
                 verdicts += self._of_depth(s, s.sight, s.body.pose, s.base)
         return min(verdicts, key=lambda verdict: (not verdict[3], verdict[0]))
 
-    def _ahead_m(self, s: 'Situation', points: np.ndarray) -> float:
+    def _ahead_m(self, s: Situation, points: np.ndarray) -> float:
         return self.travel_m(s, points.real, points.imag) if len(points) else inf
 
-    def _keep_in_view(self, s: 'Situation', known: _Known, pose: Pose,
+    def _keep_in_view(self, s: Situation, known: _Known, pose: Pose,
                       base: Base) -> Iterator[Verdict]:
         """Stop before the first point on the straight way would drop out of view."""
         if s.is_passing or s.wanted.speed_mps <= 0.0:
@@ -105,7 +115,7 @@ class LowObstacleRule(NamedTuple):
                 yield (self.approach_mps(ahead_m, margin_m), Reason.SCAN,
                        self._detail(s, known, ahead_m), False)
 
-    def _name_remembered(self, s: 'Situation', known: _Known) -> Iterator[Verdict]:
+    def _name_remembered(self, s: Situation, known: _Known) -> Iterator[Verdict]:
         """Act a little before the rule of the scan, which cannot tell what is only remembered."""
         config, unseen = self.config, known.points[~known.is_seen]
         if not len(unseen):
@@ -122,12 +132,12 @@ class LowObstacleRule(NamedTuple):
             if speed_mps < config.speed_mps:
                 yield speed_mps, Reason.SCAN, self._detail(s, known, ahead_m), False
 
-    def _detail(self, s: 'Situation', known: _Known, ahead_m: float) -> str:
+    def _detail(self, s: Situation, known: _Known, ahead_m: float) -> str:
         is_seen = self._ahead_m(s, known.points[known.is_seen]) < ahead_m + _SAME_OBSTACLE_M
         code = SafetyDetail.SCAN_OBSTACLE if is_seen else SafetyDetail.SCAN_REMEMBERED
         return code(distance_m=round(float(ahead_m), 2))
 
-    def _of_depth(self, s: 'Situation', sight: Sight, pose: Pose, base: Base) -> Iterator[Verdict]:
+    def _of_depth(self, s: Situation, sight: Sight, pose: Pose, base: Base) -> Iterator[Verdict]:
         config = self.config
         points = np.array(sight.obstacles) @ (1.0, 1j) - complex(pose.x_m, pose.y_m)
         fresh = points[:len(points) - sight.remembered]

@@ -24,9 +24,6 @@ ANYWHERE = -1
 SOMETHING, OBJECT, PERSON = 'something', 'object', 'person'
 """What a lidar saw, what a camera saw and could not classify, and a camera's class for people."""
 
-REMEMBERED = 'a remembered obstacle'
-"""What a robot has seen earlier, and cannot see from where it has stopped."""
-
 CLEAR = ''
 """The `what` of a free lane, as FloorSighting.msg defines it."""
 

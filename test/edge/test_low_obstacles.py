@@ -49,7 +49,8 @@ class Approach:
         self.world.obstacles = (thing,)
         if has_driven:  # so that it does not creep through its blind zone first
             self.drive(lambda: self.fleet.robots['r001'].range_input)
-            self.fleet.robots['r001'].range_input._sensors[0]._memory._unchecked_m = 0.0
+            memory = self.fleet.robots['r001'].range_input._sensors[0]._memory
+            memory._unchecked_m, memory._has_left_start = 0.0, True
 
     def _stated_height_m(self):
         setup = self.fleet.lidars['r001'][0].setup

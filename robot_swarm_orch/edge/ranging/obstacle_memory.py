@@ -75,7 +75,7 @@ class ObstacleMemory:
         self._last: Optional[Odometry] = None  # as of the last cloud
         self._nearest_m = inf  # of all echoes: the sensor may be blind within that
         self._way_m = 0.0
-        self._unchecked_m = inf
+        self._unchecked_m, self._has_left_start = inf, False
 
     def update(self, cloud: LevelCloud, is_trusted: np.ndarray, taken_s: float,
                vantage: Vantage) -> Coverage:
@@ -143,10 +143,13 @@ class ObstacleMemory:
 
     def _leave_start(self, cloud: LevelCloud, slope: float, body_m: float) -> None:
         """Note how far it is to the floor that the lowest beam could show at the start."""
-        if self._unchecked_m > 0.0 and slope < inf:
+        if slope < inf and not self._has_left_start:
             blind_m = min(RANGE_M, cloud.height_m / -slope) if slope < 0.0 else 0.0
             front_m = max(0.0, body_m - abs(complex(*cloud.mount[:2])))
-            self._unchecked_m = max(0.0, blind_m - front_m - distance_m(ORIGIN, self._pose))
+            away_m = distance_m(ORIGIN, self._pose)
+            self._unchecked_m = max(0.0, blind_m - front_m - away_m)
+            # A first cloud without its lower beams must not decide this for good.
+            self._has_left_start = away_m > CELL_M and not self._unchecked_m
 
     def _is_same_view(self, cells: _Cells) -> np.ndarray:
         return np.asarray(self._way_m - cells.since_m < _SAME_VIEW_M)

@@ -12,14 +12,14 @@ from math import inf
 from typing import Callable, Collection, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.robot_reasons import BLIND, SafetyDetail
+from robot_swarm_orch.domain.robot_reasons import BLIND, REMEMBERED, SafetyDetail
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.lane_survey import LaneSurvey, survey_range_m
 from robot_swarm_orch.edge.track.roadmap import Roadmap
 from robot_swarm_orch.edge.track.track_geometry import Track
 from robot_swarm_orch.routing.lane_delays import directed, longest
 from robot_swarm_orch.routing.obstacle_reports import (
-    LaneReport, LASTS_S, OBJECT, OwnObstacles, PERSON, REMEMBERED, SOMETHING, undirected, Way)
+    LaneReport, LASTS_S, OBJECT, OwnObstacles, PERSON, SOMETHING, undirected, Way)
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.passing import passing_width_m
 from robot_swarm_orch.types import Odometry, Reason, Safety, Scan

@@ -9,7 +9,7 @@ from robot_swarm_orch.domain import confirmations, reasons
 from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport, REMEMBERED
 from robot_swarm_orch.domain.robot_states import OF_REASON, Passing
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.operations.insight.cause import Cause, CauseCode
@@ -23,7 +23,6 @@ from robot_swarm_orch.operations.insight.robot_causes import (  # noqa: F401 - n
     link_fault, no_lease, no_position, OWN_RULES, vehicle_trouble)
 from robot_swarm_orch.operations.insight.route_causes import at_device, authority, drive, ride
 from robot_swarm_orch.operations.insight.subject import Subject
-from robot_swarm_orch.routing.obstacle_reports import REMEMBERED
 from robot_swarm_orch.site.named_areas import part_named
 from robot_swarm_orch.types import Mode, Reason
 from robot_swarm_orch.util.graphs import breadth_first
