@@ -5,7 +5,12 @@
 from device_trials import fail_and_check, OPTIONS
 import numpy as np
 import pytest
+from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.right_of_way.lifts import level_for_rider
+from robot_swarm_orch.edge.reservation.doorways import shut_ahead
+from robot_swarm_orch.edge.track.roadmap import roadmap_of
+from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.integrations.vda5050.navigation.lift_rides import arrival_of
 from robot_swarm_orch.sim.checkers.door_checks import LiftChecker
 from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.site import load_site
@@ -104,3 +109,17 @@ def test_a_lift_rides_with_a_robot_that_is_off_center_by_the_sites_error(error_m
     held = tuple(map(site.node_named, ('lift_g', 'lift_u', 'u21')))
     report = Report('r001', 1, 1, Mode.AUTOMATIC, 0, held, (), Pose(8.0, 2.0 + off_m, 0.0))
     assert level_for_rider(site, site.devices[0], report) == level
+
+
+@pytest.mark.parametrize('error_m, off_m, is_inside', [
+    (0.1, 0.29, True), (0.1, 0.31, False), (0.4, 0.31, True), (0.4, 0.41, False)])
+def test_a_robot_that_rides_off_center_waits_for_the_door_and_learns_its_level(
+        error_m, off_m, is_inside):
+    site = house({'lift': 1}, footprint_radius_m=0.5, pose_error_m=error_m)
+    below, above, landing = map(site.node_named, ('lift_g', 'lift_u', 'u21'))
+    track = Track(roadmap_of(site), RobotConfig(), (above, landing))
+    shut = shut_ahead(track, frozenset((below, above, landing)), frozenset(),
+                      Pose(8.0, 32.0 + off_m, 0.0), 0.0)
+    assert (landing in shut) == is_inside
+    arrival = arrival_of(site, Pose(8.0, 2.0 + off_m, 0.0), frozenset((above,)))
+    assert (arrival and arrival.node) == (above if is_inside else None)

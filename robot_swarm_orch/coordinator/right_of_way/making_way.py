@@ -204,7 +204,7 @@ class MakingWay:
                 and report.safety in (Reason.NONE, Reason.AUTHORITY)
                 and not request.is_at_work
                 and (not request.count or not report.wanted)
-                and any(self._units.is_at(report.pose, node) for node in report.held))
+                and self._units.held_node_below(report) is not None)
 
     def _is_one_place(self, held: Nodes, end: int) -> bool:
         """Return whether a robot holds nothing but where it stands, which may be a cabin."""

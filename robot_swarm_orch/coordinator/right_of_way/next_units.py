@@ -8,7 +8,7 @@ nodes is worked out once, and then only how far the robot still is from the end 
 """
 
 from math import hypot
-from typing import Set, Tuple
+from typing import Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.right_of_way.reservation_request import ReservationRequest
 from robot_swarm_orch.coordinator.right_of_way.units import Units
@@ -29,6 +29,7 @@ class NextUnits:
         """Read the site once."""
         self._keeper, self._units = keeper, units
         self._x, self._y = site.xy[:, 0].tolist(), site.xy[:, 1].tolist()
+        self._resting_m = max(AT_NODE_M, site.pose_error_m)
 
     def off_m(self, pose: Pose, node: int) -> float:
         """Return how far a pose is from a node [m]."""
@@ -37,6 +38,15 @@ class NextUnits:
     def is_at(self, pose: Pose, node: int) -> bool:
         """Return whether a pose is on a node."""
         return self.off_m(pose, node) < AT_NODE_M
+
+    def held_node_below(self, report: Report) -> Optional[int]:
+        """
+        Return the held node that a robot is on, None if it is between nodes.
+
+        A robot that stops within the site's pose error of a node has arrived, and comes no nearer.
+        """
+        node = min(report.held, key=lambda node: self.off_m(report.pose, node), default=None)
+        return None if node is None or self.off_m(report.pose, node) > self._resting_m else node
 
     def allotted(self, wish: ReservationRequest) -> Set[int]:
         """Return the nodes that a robot owns, and the promised exit of its lift."""

@@ -58,7 +58,7 @@ class Situation:
         report, owned = request.report, self.allotted(robot)
         if request.moved_s >= request.heard_s or not owned.isdisjoint(report.wanted):
             return None
-        node = next((node for node in report.held if self._units.is_at(report.pose, node)), None)
+        node = self._units.held_node_below(report)
         if node is None or len(report.held) == 1:
             return node
         return node if node in guards and guards[node].cabin.issuperset(report.held) else None
@@ -76,7 +76,7 @@ class Situation:
                 or not self._graph.site.guards.keys().isdisjoint(report.held)
                 or self._graph.site.free_zone_at(report.held[0]) is not None):
             return None
-        return next((node for node in report.held if self._units.is_at(report.pose, node)), None)
+        return self._units.held_node_below(report)
 
     def position(self, robot: int) -> int:
         """Return where a robot stands, or will stand if it is granted nothing more."""

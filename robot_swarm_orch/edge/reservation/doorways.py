@@ -16,8 +16,8 @@ it is not entered, so it does not have to be open.
 from typing import FrozenSet
 
 from robot_swarm_orch.domain.kinematics import stop_distance_m
-from robot_swarm_orch.edge.track.nearest_node import STRAY_M
 from robot_swarm_orch.edge.track.track_geometry import Track
+from robot_swarm_orch.site.doorways import in_cabin_m
 from robot_swarm_orch.types import Pose
 
 
@@ -40,7 +40,8 @@ def shut_ahead(track: Track, held: FrozenSet[int], open_nodes: FrozenSet[int], p
     passed |= {guards[node].name for node in shut if guards[node].is_lift
                and guards[node].nodes.isdisjoint(track.nodes)}
     result = frozenset(node for node in shut if guards[node].name not in passed)
-    if here in shut and guards[here].is_lift and off_m(here) + stop_m <= STRAY_M:
+    cabin_m = in_cabin_m(track.roadmap.site.pose_error_m)
+    if here in shut and guards[here].is_lift and off_m(here) + stop_m <= cabin_m:
         result |= frozenset(track.nodes[1:2]) - guards[here].nodes
     return result
 

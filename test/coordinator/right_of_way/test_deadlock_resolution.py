@@ -13,6 +13,7 @@ from robot_swarm_orch.sim.engine.fleet import SimFleet
 from robot_swarm_orch.sim.engine.options import FleetOptions
 from robot_swarm_orch.sim.errands import Errands
 from robot_swarm_orch.sim.scenarios import load_scenario, run_scenario
+from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.site import load_site
 
 # west - n1 - n2 - n3 - n4 - n5 - east, with a bay beside n3
@@ -163,3 +164,16 @@ def test_a_robot_waits_in_its_bay_for_one_that_comes_the_other_way(plans, monkey
     assert two_visits().passed and not plans
     monkeypatch.setattr(Oncoming, 'obstacle', lambda *arguments: None)
     assert two_visits().passed and plans
+
+
+@pytest.mark.tier('commit')
+@pytest.mark.parametrize('orders', [[], [go('r2', 'west', at_s=3)]], ids=['idle', 'oncoming'])
+def test_a_robot_that_rests_off_its_node_within_the_sites_pose_error_makes_way(orders):
+    trial = Run(load_scenario({
+        'site': {**CORRIDOR, 'footprint_radius_m': 0.35, 'pose_error_m': 0.4},
+        'robot': {'position_error_m': 0.4}, 'robots': {'r1': {'at': 'n3'}, 'r2': {'at': 'n4'}},
+        'orders': [go('r1', 'east', at_s=3), *orders], 'duration_s': 60, 'step_s': 0.05,
+        'coordinator': {'schedule_robots_max': 0}}))
+    trial.fleet.world.y[:] = -0.33
+    result = trial.finish()
+    assert result.passed, result.summary()

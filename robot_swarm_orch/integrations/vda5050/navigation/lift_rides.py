@@ -11,8 +11,8 @@ from dataclasses import replace
 from math import hypot
 from typing import FrozenSet, NamedTuple, Optional
 
-from robot_swarm_orch.edge.track.nearest_node import STRAY_M
 from robot_swarm_orch.site import Site
+from robot_swarm_orch.site.doorways import in_cabin_m
 from robot_swarm_orch.types import Nodes, Pose
 
 
@@ -28,7 +28,7 @@ def arrival_of(site: Site, pose: Pose, open_nodes: FrozenSet[int]) -> Optional[A
     for there in open_nodes & site.guards.keys():
         for here in site.guards[there].cabin - {there}:
             off_x_m, off_y_m = (site.xy[here] - (pose.x_m, pose.y_m)).tolist()
-            if hypot(off_x_m, off_y_m) <= STRAY_M:
+            if hypot(off_x_m, off_y_m) <= in_cabin_m(site.pose_error_m):
                 x_m, y_m = site.xy[there].tolist()
                 return Arrival(there, replace(pose, x_m=x_m - off_x_m, y_m=y_m - off_y_m))
     return None
