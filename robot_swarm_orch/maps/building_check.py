@@ -97,7 +97,7 @@ class _FloorCheck:
             return ''
         if len(spot) == 1:
             return ', or list its lanes in `narrow`'
-        width_m = lane_width_m(self._floor, *ends,
+        width_m = lane_width_m(self._floor, ends[0], ends[1],
                                2.0 * (site.footprint_radius_m + self._beside_m + self._ahead_m))
         a, b = (site.node_names[node] for node in spot)
         return f', or add [{a}, {b}, {width_m:.2f}] to the lanes of `narrow`'
@@ -110,7 +110,7 @@ class _FloorCheck:
             yield self._too_close(spot, gap, NARROW_GAP_M)
         elif len(spot) == 2:
             stated_m = site.narrow[spot[0], spot[1]]
-            width_m = lane_width_m(self._floor, *ends, stated_m)
+            width_m = lane_width_m(self._floor, ends[0], ends[1], stated_m)
             if width_m < stated_m - 2.0 * _ROUNDING_M:
                 yield Finding(
                     'lane', tuple(ends.mean(axis=0).tolist()), f'{self._name(spot)} is '

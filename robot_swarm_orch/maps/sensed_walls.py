@@ -35,14 +35,15 @@ def open_edges(floor: Floor, radius_m: float) -> np.ndarray:
     # Beyond the image, all is unknown.
     size = 2 * int(_SHADOW_M / pixel_m / 2.0) + 1
     unknown = np.pad(~floor.free & ~occupied, size, constant_values=True)
-    void = cv2.morphologyEx(unknown.view(np.uint8), cv2.MORPH_OPEN, np.ones((size, size), 'u1'))
-    void = void[size:-size, size:-size] > 0
-    to_wall_m = pixel_m * cv2.distanceTransform((~occupied).view(np.uint8), cv2.DIST_L2,
-                                                cv2.DIST_MASK_PRECISE)
-    is_unguarded = to_wall_m > guarded_m + pixel_m / 2.0
-    count, parts = cv2.connectedComponents((is_unguarded & ~void).view(np.uint8))
+    wide = cv2.morphologyEx(unknown.view(np.uint8), cv2.MORPH_OPEN, np.ones((size, size), 'u1'))
+    void: np.ndarray = wide[size:-size, size:-size] > 0
+    is_unguarded = cv2.distanceTransform(
+        (~occupied).view(np.uint8), cv2.DIST_L2, cv2.DIST_MASK_PRECISE) > guarded_m / pixel_m + 0.5
+    is_roomy = floor.room_m() > radius_m
+    count, labels = cv2.connectedComponents((is_unguarded & ~void).view(np.uint8))
+    parts: np.ndarray = labels
     has_room = np.zeros(count, bool)  # rays that leaked through a wall leave no room for a robot
-    has_room[parts[floor.room_m() > radius_m]] = True
+    has_room[parts[is_roomy]] = True
     has_room[0] = False
     within_reach = has_room[parts]
     edges = void & (cv2.dilate(within_reach.view(np.uint8), np.ones((3, 3), 'u1')) > 0)

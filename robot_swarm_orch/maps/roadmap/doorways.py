@@ -13,6 +13,7 @@ _PROBE_M = 0.15
 _APART_M = 0.5
 _DEPTH_M, _OPENS_M = 0.8, 0.1  # within this depth, there is so much more room on both sides
 _SQUARE_RAD = radians(8.0)  # a doorway so nearly along the building is taken to be
+_AT_ONCE = 1000  # points; limits the memory
 _AXIS_GAPS = (0.51, 0.75, 1.02, 1.4)
 
 
@@ -26,8 +27,10 @@ class Doorways:
                              max(_WIDTH_MAX_M / 2.0, space.wide.ahead_m))
         points = points[_are_between_walls(space, points)]
         points = _tightest(space, points)
-        axes = _axes(space, points)
-        points = _centered(space, points, axes)
+        parts = np.array_split(points, len(points) // _AT_ONCE + 1)
+        axes = np.vstack([_axes(space, part) for part in parts])
+        points = np.vstack([_centered(space, *part)
+                            for part in zip(parts, np.array_split(axes, len(parts)))])
         room_m = space.room_m(points)
         depths_m = np.linspace(0.0, _DEPTH_M, 9)[:, None, None]
         fits = room_m >= space.side_m

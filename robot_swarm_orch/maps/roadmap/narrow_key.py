@@ -24,7 +24,7 @@ def narrow_width_m(draft: Draft, space: Space, a: Point, b: Point,
     if row is not None and draft.is_drawn(draft.edges[row]):
         # Its robots may be smaller than the site's largest, or its walls missing from the map.
         stated_m = draft.narrow_width_m(draft.edges[row])
-        return None if stated_m is None else _measured_m(space, a, b, stated_m)
+        return None if stated_m is None else max(0.01, _measured_m(space, a, b, stated_m))
     if not space.are_narrow(space.from_map(a)[None], space.from_map(b)[None])[0]:
         return None
     least_m = round(2.0 * (space.radius_m + NARROW_GAP_M), 4)

@@ -42,11 +42,11 @@ class Network:
         self.space, self.candidates, self.points = space, candidates, candidates.points
         self._given = nodes
         self.lanes: Dict[Pair, Lane] = {}
-        self.is_node = np.zeros(len(self.points), bool)
-        self.is_place = np.zeros(len(self.points), bool)
+        self.is_node: np.ndarray = np.zeros(len(self.points), bool)
+        self.is_place: np.ndarray = np.zeros(len(self.points), bool)
         self.is_place[list(places)] = True
-        self.is_on_lane = np.zeros(len(self.points), bool)
-        self.point_fits = np.ones(len(self.points), bool)
+        self.is_on_lane: np.ndarray = np.zeros(len(self.points), bool)
+        self.point_fits: np.ndarray = np.ones(len(self.points), bool)
         self._lane_fits = np.ones(len(candidates.lanes), bool)
         self._lane_at: Dict[int, Pair] = {}
         self._near_m = space.gap_m - EPSILON_M

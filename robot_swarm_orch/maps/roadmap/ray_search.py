@@ -47,19 +47,23 @@ class RaySearch:
         self._nodes = network.points[network.is_node]
         self._pairs = np.array(list(network.lanes), dtype=int).reshape(-1, 2)
         self._lanes = network.points[self._pairs]
+        self._may_split = np.array([lane.may_split for lane in network.lanes.values()], bool)
 
-    def junctions(self, among: np.ndarray) -> Routes:
+    def junctions(self, among: np.ndarray, near: Optional[np.ndarray] = None,
+                  within_m: float = np.inf) -> Routes:
         """Return where routes may start or end: the nodes of a mask, and points on their lanes."""
         network = self._network
         nodes = np.flatnonzero(among & network.is_node & ~network.is_siding())
+        near = np.zeros(2) if near is None else near
+        is_usable = (among[self._pairs].all(axis=1) & self._may_split
+                     & (point_segment_m(near, self._lanes[:, 0], self._lanes[:, 1]) <= within_m))
         on_lanes = [np.linspace(a, b, int(lengths(b - a) / _JUNCTION_STEP_M) + 2)
-                    for pair, (a, b) in zip(network.lanes, self._lanes)
-                    if among[list(pair)].all() and network.lanes[pair].may_split]
-        points = np.vstack([np.zeros((0, 2)), *on_lanes])
-        costs = self._node_costs(points)
-        found = Routes(np.vstack([network.points[nodes], points])[:, None],
-                       np.concatenate([_AT_PLACE_M * network.is_place[nodes], costs]))
-        return found.take(np.isfinite(found.costs))
+                    for a, b in self._lanes[is_usable]]
+        points = np.vstack([network.points[nodes], *on_lanes])
+        costs = np.concatenate([_AT_PLACE_M * network.is_place[nodes],
+                                *map(self._node_costs, on_lanes)])
+        return Routes(points[:, None], costs).take(
+            np.isfinite(costs) & (lengths(points - near) <= within_m))
 
     def route(self, starts: Routes, goals: Routes, lanes_max: int) -> Optional[np.ndarray]:
         """Return the corners of a cheap route from one of some junctions to one of others."""
@@ -71,7 +75,7 @@ class RaySearch:
             had_one = best is not None
             joined = self._joined(routes, goals, near_goals)
             if len(joined.costs) and (best is None or joined.costs.min() < best.costs[0]):
-                best = joined.take(joined.costs.argmin(keepdims=True))
+                best = joined.take(np.array([joined.costs.argmin()]))
             if had_one and best is not None and best.costs[0] < routes.costs.min() + _LOCK_M:
                 break
         return None if best is None else best.corners[0]
@@ -120,8 +124,8 @@ class RaySearch:
         near = near[near['v'] >= self._gap_m]
         starts, ends = routes.corners[near['i'], -1], goals.corners[near['j'], 0]
         for part in (0.5, 0.25, 0.75):  # most lead through a wall
-            is_free = self._space.at(self._space.grid, starts + part * (ends - starts)) > 0.9 * (
-                self._space.side_m)
+            room_m = self._space.at(self._space.grid, starts + part * (ends - starts))
+            is_free = room_m > self._space.side_m - self._space.step_m
             near, starts, ends = near[is_free], starts[is_free], ends[is_free]
         estimates = routes.costs[near['i']] + goals.costs[near['j']] + _TO_GO * near['v']
         some = _thinned(np.argsort(estimates, kind='stable'), _JOININGS_MAX)

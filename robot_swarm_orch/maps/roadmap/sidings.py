@@ -119,8 +119,7 @@ def _add_free_siding(network: Network, near: np.ndarray, within_m: float) -> Opt
     if network.space is network.space.wide:
         return None
     search = RaySearch(network)
-    roots = search.junctions(network.is_on_lane)
-    roots = roots.take(lengths(roots.corners[:, 0] - near) <= within_m)
+    roots = search.junctions(network.is_on_lane, near, within_m)
     for routes in islice(search.spread(roots, _FREE_LANES_MAX), 1, None):
         routes = routes.take(_has_room(network, routes.corners[:, -1]))
         if len(routes.costs):
