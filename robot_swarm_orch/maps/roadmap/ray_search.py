@@ -21,6 +21,7 @@ _JOINING_GAPS, _JOININGS_MAX = 3.5, 4000
 _JUNCTION_STEP_M = 0.1
 _CELL_GAPS = 0.12  # of routes that end in the same cell, only the best goes on
 _ROUTES_MAX, _RAYS, _RAYS_MIN = 300, 12_000, 40
+_RETURNS_MAX = 2  # a route with more lanes must end in a cell that no shorter one has
 _TO_GO = 6.0  # estimated cost per meter
 _CLOSE_M, _LOCK_M, _IN_DOORWAY_M, _AT_PLACE_M = 6.0, 150.0, 12.0, 25.0  # costs
 
@@ -83,7 +84,12 @@ class RaySearch:
     def spread(self, routes: Routes, lanes_max: int,
                towards: Optional[cKDTree] = None) -> Iterator[Routes]:
         """Yield routes, and then ever longer ones. Of too many, those near some points go on."""
+        seen: np.ndarray = np.zeros(0, np.int64)
         for count in range(lanes_max + 1):
+            cells = self._cells(routes.corners[:, -1])
+            if count > _RETURNS_MAX:
+                routes = routes.take(~np.isin(cells, seen))
+            seen = np.union1d(seen, cells)
             if not len(routes.costs):
                 return
             yield routes
@@ -111,8 +117,11 @@ class RaySearch:
         longer = self._with_lanes(routes.take(parents), ends, self._node_costs(ends))
         return longer.take(self._best_of_cells(longer.corners[:, -1], longer.costs, 1))
 
+    def _cells(self, points: np.ndarray) -> np.ndarray:
+        return (points // (_CELL_GAPS * self._gap_m)).astype(np.int64) @ (1, 1 << 32)
+
     def _best_of_cells(self, points: np.ndarray, costs: np.ndarray, count: int) -> np.ndarray:
-        cells = (points // (_CELL_GAPS * self._gap_m)).astype(np.int64) @ (1, 1 << 32)
+        cells = self._cells(points)
         order = np.lexsort((costs, cells))
         rank = np.arange(len(order)) - np.searchsorted(cells[order], cells[order])
         return order[rank < count]

@@ -48,8 +48,12 @@ def _on_the_same_floor(network: Network, wanted: Sequence[int]) -> Sequence[int]
 def _with_node(network: Network, node: int, joined: Sequence[int]) -> Optional[Network]:
     space = network.space
     for may_lock in (False, True)[:1 + (space.beside_m < space.tight_gap_m)]:
+        tried = set()
         for gaps in _RIP_UP_GAPS:
             trial = _ripped_up(network, node, gaps * space.gap_m)
+            if len(trial.lanes) in tried:
+                continue
+            tried.add(len(trial.lanes))
             if _join(trial, [node, *joined], may_lock):
                 trial = trial.without_loose_ends()
                 if not _has_trap(trial):
