@@ -40,6 +40,9 @@ BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.
 REMEMBERED = 'a remembered obstacle'
 """What a robot reports that it has seen earlier, and cannot see from where it has stopped."""
 
+TOO_NARROW = 'a gap that is too narrow'
+"""What a robot reports of a narrow lane that has less room than the site states."""
+
 # With these the detail is a name or free text, which could look like any row.
 _FREE_TEXT = Reason.EMERGENCY, Reason.INACTIVE, Reason.PEER
 

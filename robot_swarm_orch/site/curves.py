@@ -47,6 +47,9 @@ def line_of(told: Mapping[str, Json], start: Sequence[float],
     if keys != {'via'}:
         if 'free_m' in keys:
             raise SiteError('only a straight lane can state free_m, and with no other key')
+        if 'narrow' in keys:
+            raise SiteError('list a narrow lane at the top of the file: narrow: {lanes: [[a, b, '
+                            '0.9]]}')
         near = ''.join(did_you_mean(str(key), (*_KEYS, 'free_m'))
                        for key in told if key not in _KEYS)
         raise SiteError(f'its keys are: {", ".join(map(str, told)) or "nothing"}; it must be '

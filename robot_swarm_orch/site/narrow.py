@@ -7,7 +7,7 @@ Such a lane is reserved like any other, with the whole pose error. Only walls ma
 """
 
 from dataclasses import replace
-from math import inf, radians
+from math import radians
 from typing import Dict, Iterator, List, Mapping, Tuple
 
 from robot_swarm_orch.errors import SiteError
@@ -29,7 +29,7 @@ NARROW_MPS = 0.4
 """The speed limit of a narrow lane that states none [m/s]."""
 
 _ROUNDING_M = 0.005
-_GAP_MAX_M = 1.0
+_GAP_MAX_M, _WIDTH_MAX_M = 1.0, 20.0
 _LANE_EXAMPLE = '[a, b, 0.9], with the width between its walls in meters'
 
 
@@ -41,11 +41,12 @@ def narrow_lanes_of(drawing: Mapping[str, Json], layout: Layout) -> Dict[Lane, f
     widths_m = {}
     for row in part(given, 'lanes', list):
         if not (isinstance(row, (list, tuple)) and len(row) == 3
-                and 0.0 < number_or_nan(row[2]) < inf):
+                and 0.0 < number_or_nan(row[2]) < _WIDTH_MAX_M):
             raise SiteError(f'narrow: the lane {str(row)[:60]} must be like {_LANE_EXAMPLE} and '
                             'with a decimal point')
         ends = [as_name(name) for name in row[:2]]
-        check_known(ends, number, 'narrow: there is no node')
+        check_known(ends, number, 'narrow: there is no node', '; lanes join nodes, not places'
+                    * any(name in layout.places for name in ends))
         a, b = (number[name] for name in ends)
         if lanes.isdisjoint(((a, b), (b, a))):
             raise SiteError(f'narrow: no straight lane joins {ends[0]} and {ends[1]}: add one to '

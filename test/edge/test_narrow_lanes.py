@@ -61,6 +61,12 @@ def test_a_robot_stops_before_a_gap_that_is_not_as_on_the_map(tmp_path, walls):
     assert 'less room on this narrow lane' in why and '0.62 m needed' in why
 
 
+@pytest.mark.tier('rotation')
+def test_a_robot_that_has_given_up_its_route_still_names_the_gap(tmp_path):
+    why = why_it_stands(Drive(tmp_path, straight_through(wall_with_door(0.6))), after_s=45.0)
+    assert 'less room' in why and 'open the door fully' in why
+
+
 def test_a_robot_with_a_covered_lidar_does_not_enter_a_door(tmp_path):
     drive = Drive(tmp_path, straight_through(wall_with_door(0.9)), robot={'lidars': 'lds02'},
                   events=[{'at_s': 2.0, 'cover_lidar': 'r001'}])

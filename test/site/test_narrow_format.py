@@ -36,6 +36,8 @@ def test_narrow_lanes_are_reserved_like_others():
     ({'lane': []}, 'unknown key lane'),
     ({'lanes': [['a', 'b']]}, r'must be like \[a, b, 0.9\]'),
     ({'lanes': [['a', 'b', 0, 9]]}, 'decimal point'),
+    ({'lanes': [['a', 'b', 90]]}, 'in meters'),
+    ({'lanes': [['shelf', 'b', 0.9]]}, 'lanes join nodes, not places'),
     ({'lanes': [['a', 'x', 0.9]]}, 'there is no node x'),
     ({'lanes': [['a', 'c', 0.9]]}, 'no straight lane joins a and c'),
     ({'lanes': [['a', 'b', 0.65]]}, 'is 0.65 m wide, and robots need 0.70 m'),

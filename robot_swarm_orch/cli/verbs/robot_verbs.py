@@ -66,6 +66,9 @@ def check_robot(options: argparse.Namespace) -> int:
                                              CONFIRMABLE), encoding='utf-8')
     print(f'Wrote {out}.' + bool(report.unmeasured) * (
         f' NOT MEASURED, and left out: {", ".join(report.unmeasured)}.'))
+    if 'watchdog_s' in report.unmeasured:
+        print('If its base does not stop by itself when cmd_vel is silent, as a TurtleBot 3 does '
+              'not, set cmd_vel_watchdog: true.')
     if error_m := report.parameters.get('position_error_m'):
         print(f'Its position error is {error_m:g} m. Make its site with: swarm map edit MAP.yaml '
               f'--robot-file {out}')

@@ -12,7 +12,7 @@ from math import inf
 from typing import Callable, Collection, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig, STILL_MPS
-from robot_swarm_orch.domain.robot_reasons import BLIND, REMEMBERED, SafetyDetail
+from robot_swarm_orch.domain.robot_reasons import BLIND, REMEMBERED, SafetyDetail, TOO_NARROW
 from robot_swarm_orch.edge.peers import PeerTable
 from robot_swarm_orch.edge.routes.lane_survey import LaneSurvey, survey_range_m
 from robot_swarm_orch.edge.track.roadmap import Roadmap
@@ -33,6 +33,7 @@ _MOVED_ON_M = 0.5      # a robot that has driven this far is no longer stopped
 _SAME_PLACE_M = 0.15
 _TURNING_RADPS = 0.3   # scans taken in a faster turn are not used
 _TRAP_MAX = 30         # nodes that are searched for a way out of a one-way lane
+_REPORTED_AS = {SafetyDetail.SCAN_REMEMBERED: REMEMBERED, SafetyDetail.SCAN_TOO_NARROW: TOO_NARROW}
 
 
 @dataclass
@@ -120,8 +121,8 @@ class Obstacles:
         stop.seen_s = now_s
         if now_s - stop.since_s >= _REPORT_AFTER_S:
             by_lidar = safety.reason == Reason.SCAN and not stop.is_hard_to_see
-            what = (REMEMBERED if detail.code is SafetyDetail.SCAN_REMEMBERED
-                    else detail.args.get('what', SOMETHING if by_lidar else OBJECT))
+            what = _REPORTED_AS.get(detail.code) or detail.args.get(
+                'what', SOMETHING if by_lidar else OBJECT)
             stop.is_reported = True
             self._notes.report(now_s, stop.lane, what, position=stop.position,
                                since_s=stop.since_s)

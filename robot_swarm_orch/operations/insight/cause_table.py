@@ -182,8 +182,8 @@ class Why(ReasonTable):
     SCAN_BLIND = Row(
         ERROR, '{gait}: where it must drive or turn, its lidar sees neither free space nor an '
         'obstacle ({detail})', 'cannot see its way: its laser scanner may be dirty',
-        'clean the lidar, and check that it faces the driving direction; a polygon robot must '
-        'see all around to turn', 'clean the scanner')
+        'clean the lidar, and check that it faces the driving direction, and that nothing is '
+        'within its minimum range; a polygon robot must see all around to turn', 'clean the scanner')
     SCAN_SHORT_RANGE = SCAN_BLIND.variant(
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
@@ -202,6 +202,8 @@ class Why(ReasonTable):
         'does not fit through the passage ahead',
         'open the door fully, or remove what stands there; if the passage is free, the map or the '
         "robot's localization is wrong there", 'open the door fully, or clear the passage')
+    WAY_TOO_NARROW = SCAN_TOO_NARROW.variant(
+        'is waiting: the only route to {goal} has less room than the map shows{obstacles}')
     ODOM_FROZEN = Row(
         ERROR, 'is stopped: its odometry is frozen, or its base does not respond{since}',
         'is stopped: its drive does not respond', 'check that the base is on and its stop button '

@@ -9,7 +9,7 @@ from robot_swarm_orch.domain import confirmations, reasons
 from robot_swarm_orch.domain.alarm_text import areas_of
 from robot_swarm_orch.domain.charging import CHARGER_QUEUE, CHARGING, DETAINED, NO_CURRENT
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport, REMEMBERED
+from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport, REMEMBERED, TOO_NARROW
 from robot_swarm_orch.domain.robot_states import OF_REASON, Passing
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.operations.insight.cause import Cause, CauseCode
@@ -145,9 +145,9 @@ def _no_way(subject: Subject) -> Cause:
     also = obstacles and Part.ALSO(why=obstacles)
     # The leader reports no people, and things only after a while. But nothing else bars a lane.
     if has_route or has_route is None and obstacles and not blocked:
-        is_remembered = obstacles and obstacles.args['what'] == REMEMBERED
-        return subject.cause(Why.WAY_REMEMBERED if is_remembered else Why.WAY_OBSTRUCTED,
-                             obstacles=also)
+        rows = {REMEMBERED: Why.WAY_REMEMBERED, TOO_NARROW: Why.WAY_TOO_NARROW}
+        what = obstacles.args['what'] if obstacles else ''
+        return subject.cause(rows.get(what, Why.WAY_OBSTRUCTED), obstacles=also)
     return subject.cause(
         Why.NO_WAY, obstacles=also,
         blocked=Part.BLOCKED(nodes=location(picture.site, *blocked)) if blocked else '')
