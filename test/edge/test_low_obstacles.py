@@ -45,19 +45,19 @@ class Approach:
             'orders': [{'kind': 'go', 'drop': 'dock', 'robot': 'r001'}]}), seed)
         self.fleet, self.world = self.run.fleet, self.run.fleet.world
         self.thing, self.speed_mps, self.gap_m, self.top_mps = thing, speed_mps, inf, 0.0
-        self.lowest_m = self._stated_height_m()
+        self.zone = self._blind_zone()
+        self.lowest_m = self.zone.lowest_object_m(speed_mps * PERIOD_S)
         self.world.obstacles = (thing,)
         if has_driven:  # so that it does not creep through its blind zone first
             self.drive(lambda: self.fleet.robots['r001'].range_input)
             memory = self.fleet.robots['r001'].range_input._sensors[0]._memory
             memory._unchecked_m, memory._has_left_start = 0.0, True
 
-    def _stated_height_m(self):
+    def _blind_zone(self):
         setup = self.fleet.lidars['r001'][0].setup
         lidar = Lidar(self.world, 0, setup, 1)
-        zone = blind_zone_of(lidar._measure(0.0).points_m.reshape(-1, 3), lidar.transform,
+        return blind_zone_of(lidar._measure(0.0).points_m.reshape(-1, 3), lidar.transform,
                              RADIUS_M, setup.model)
-        return zone.lowest_object_m(self.speed_mps * PERIOD_S)
 
     def drive(self, until=lambda: False, for_s=inf):
         end_s = self.fleet.now_s + for_s
@@ -94,9 +94,13 @@ def drawn(seed):
         profile = rng.choice(['vlp16', 'os1_32', 'mid360', 'd435'])
         position = 'front' if profile == 'd435' else rng.choice(['center', 'front'])
         lidar = f'{profile} {position} height_m={height_m:.2f} pitch_deg={pitch_deg:.0f}'
-        slope = tan(radians(pitch_deg - parse_lidars([lidar])[0].profile.rings_deg[0]))
-        lowest_m = BlindZone(height_m, slope, 0.0, 0.1).lowest_object_m(speed_mps * PERIOD_S)
-        if lowest_m < raised_m + Obstacle(0.0, 0.0, 1.0, kind).height_m:
+        rings_deg = parse_lidars([lidar])[0].profile.rings_deg
+        slope, rise = (tan(radians(one)) for one in (pitch_deg - rings_deg[0],
+                                                     rings_deg[-1] - pitch_deg))
+        zone = BlindZone(height_m, slope, 0.0, 0.1, rise)
+        is_accepted = profile == 'd435' or not zone.is_tilted_too_far  # that has a lidar beside it
+        if is_accepted and zone.lowest_object_m(speed_mps * PERIOD_S) < raised_m + Obstacle(
+                0.0, 0.0, 1.0, kind).height_m:
             break
     # The robot reaches its speed, and the thing is outside its blind zone at the start.
     face_m = max(1.5 + 2.0 * speed_mps ** 2, min(height_m / slope, RANGE_M) + 1.0)
@@ -129,6 +133,14 @@ def test_a_robot_stops_before_an_obstacle_and_drives_on_when_that_is_gone(seed):
     approach = drawn(seed)
     assert outcome(approach) in ('by itself', 'after a restart')
     assert approach.gap_m > 0.05
+
+
+@pytest.mark.parametrize('mount, is_rejected', [
+    ('height_m=0.25 pitch_deg=21', True), ('height_m=0.25 pitch_deg=15', False),
+    ('height_m=0.6 pitch_deg=25', False)])
+def test_a_mount_that_hides_raised_forks_is_recognized(mount, is_rejected):
+    approach = Approach(f'os1_32 front {mount}', 1.0, Obstacle(5.0, 0.0, 0.2), has_driven=False)
+    assert approach.zone.is_tilted_too_far == is_rejected
 
 
 @pytest.mark.parametrize('kind, radius_m', [('box', 0.25), ('pallet', 0.5)])

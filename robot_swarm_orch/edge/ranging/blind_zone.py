@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a point cloud cannot show: the floor below its lowest beam, and very low objects."""
 
-from math import atan, degrees, radians, tan
+from math import asin, atan, copysign, degrees, inf, radians, tan
 from typing import NamedTuple, Optional
 
 import numpy as np
@@ -13,7 +13,12 @@ from robot_swarm_orch.edge.ranging.model import SensorModel
 LOW_OBSTACLE_REMEDY = ('keep that floor clear when the edge node starts, or add a 2D lidar near '
                        'the floor to range_sensors')
 
-_AHEAD_RAD = radians(30.0)
+OVERHANG_M = 0.5
+"""Up to this height, things such as raised forks stand out over free floor."""
+
+_FLAT_SLOPE = 0.05  # a cloud without steeper beams is that of a 2D lidar
+_UPRIGHT = 0.7      # the least cosine of a lidar's tilt; a camera's z axis points ahead
+_AHEAD_RAD, _STEEPEST_RAD = radians(30.0), radians(80.0)
 _POINTS_MAX = 20_000  # that are looked at, since this runs in a control tick
 
 
@@ -24,6 +29,18 @@ class BlindZone(NamedTuple):
     slope: float  # downwards; at most 0 if no beam points down
     front_m: float  # from the sensor to the robot's front
     floor_m: float  # lower points count as floor
+    rise: float = inf  # the slope of the highest beam, upwards
+
+    @property
+    def highest_object_m(self) -> float:
+        """Return up to what height a beam meets something that does not stand on the floor."""
+        return self.sensor_m + max(0.0, self.rise) * RANGE_M
+
+    @property
+    def is_tilted_too_far(self) -> bool:
+        """Return whether a 3D sensor looks down so much that raised forks are above its view."""
+        return (self.slope > _FLAT_SLOPE and self.sensor_m > self.floor_m
+                and self.highest_object_m < OVERHANG_M)
 
     def lowest_object_m(self, step_m: float) -> float:
         """Return the lowest object that is met by a beam, if the robot moves so far per cloud."""
@@ -60,4 +77,20 @@ def blind_zone_of(xyz: np.ndarray, pose: Transform, footprint_m: float,
     if not is_used.any():
         return None
     slope = float((down_m[is_used] / np.hypot(ahead_m, left_m)[is_used]).max())
-    return BlindZone(pose[2], slope, max(0.0, footprint_m - pose[0]), model.min_height_m)
+    return BlindZone(pose[2], slope, max(0.0, footprint_m - pose[0]), model.min_height_m,
+                     _rise(some, pose))
+
+
+def _rise(xyz: np.ndarray, pose: Transform) -> float:
+    """
+    Return the slope of a spinning lidar's highest beam ahead; inf for another kind of frame.
+
+    That beam may have no echo ahead, so its angle is taken from all directions.
+    """
+    on_axis = compose(pose, (0.0, 0.0, 1.0, 0.0, 0.0, 0.0, 1.0))
+    axis_x, axis_z = on_axis[0] - pose[0], on_axis[2] - pose[2]
+    if abs(axis_z) < _UPRIGHT:
+        return inf
+    up = copysign(1.0, axis_z)
+    top_rad = float(np.arctan2(up * xyz[:, 2], np.hypot(xyz[:, 0], xyz[:, 1])).max())
+    return tan(min(top_rad - asin(up * axis_x), _STEEPEST_RAD))

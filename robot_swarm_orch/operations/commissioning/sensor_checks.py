@@ -6,7 +6,7 @@ from collections import Counter
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
-from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY
+from robot_swarm_orch.edge.ranging.blind_zone import LOW_OBSTACLE_REMEDY, OVERHANG_M
 from robot_swarm_orch.operations.commissioning.lidar_checks import check_lidars
 from robot_swarm_orch.operations.commissioning.lidar_drivers import (
     check_minimum_range, clock_remedy)
@@ -31,7 +31,7 @@ def check_sensors(recording: Recording, report: Report) -> None:
     for lidar in recording.lidars:
         _check_stream('scan', lidar.stream, recording, report, clock_remedy(lidar))
         check_minimum_range(lidar, report)
-        _check_blind_zone(lidar, report)
+        _check_blind_zone(lidar, len(recording.lidars) == 1, report)
     _check_rings(recording, report)
     if recording.is_bag and not -_AHEAD_S <= odom.age_s <= 0.5 * _ROBOT.odometry_stale_s:
         report.warn('clock', f'{odom.name} is stamped {ahead_words(-odom.age_s)} in the recording',
@@ -47,7 +47,7 @@ def check_sensors(recording: Recording, report: Report) -> None:
     _check_battery(recording, report)
 
 
-def _check_blind_zone(lidar: Lidar, report: Report) -> None:
+def _check_blind_zone(lidar: Lidar, is_alone: bool, report: Report) -> None:
     """State the lowest object that a robot stops for, by a point cloud and at its full speed."""
     if not lidar.blind_zones:
         return
@@ -56,6 +56,11 @@ def _check_blind_zone(lidar: Lidar, report: Report) -> None:
     period_s = max(_ROBOT.tick_s, float(np.median(periods_s)) if len(periods_s) else 0.0)
     warning = zone.warning(report.value('speed_mps', _ROBOT.speed_mps) * period_s)
     report.warn('blind_zone', f'{lidar.stream.name} {warning}', LOW_OBSTACLE_REMEDY)
+    widest = max(lidar.blind_zones, key=lambda one: one.rise)
+    if is_alone and widest.is_tilted_too_far:
+        report.fail('tilt', f'{lidar.stream.name} shows nothing ahead that is higher than '
+                    f'{widest.highest_object_m:.2f} m, so the robot would drive into raised forks',
+                    f'tilt the sensor down less, or mount it at least {OVERHANG_M:g} m high')
 
 
 def _check_rings(recording: Recording, report: Report) -> None:

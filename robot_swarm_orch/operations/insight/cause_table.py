@@ -183,7 +183,8 @@ class Why(ReasonTable):
         ERROR, '{gait}: where it must drive or turn, its lidar sees neither free space nor an '
         'obstacle ({detail})', 'cannot see its way: its laser scanner may be dirty',
         'clean the lidar, and check that it faces the driving direction, and that nothing is '
-        'within its minimum range; a polygon robot must see all around to turn', 'clean the scanner')
+        'within its minimum range; a polygon robot must see all around to turn',
+        'clean the scanner')
     SCAN_SHORT_RANGE = SCAN_BLIND.variant(
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
