@@ -159,23 +159,31 @@ class Floor:
     def __init__(self, path: Path):
         """Read the map's YAML file and its image."""
         from PIL import Image
+        from scipy.ndimage import distance_transform_edt
         keys = yaml.safe_load(path.read_text())
         darkness = 1.0 - np.array(Image.open(path.parent / keys['image']).convert('L')) / 255.0
         self._occupied = darkness[::-1] > keys['occupied_thresh']
         self._cell_m, self._origin = keys['resolution'], keys['origin']
+        cells = distance_transform_edt(~self._occupied)
+        self._strides_m = self._cell_m * np.maximum(cells - 1.0, 0.4) * ~self._occupied
+        self._noise = np.random.default_rng(1)
 
     def scan(self, true: Place) -> list:
         """Return the ranges [m] from a pose to the walls."""
         angles = true.yaw + LIDAR_YAW_RAD + np.arange(BEAMS) * 6.2831853 / BEAMS
-        start = np.array([true.x - self._origin[0], true.y - self._origin[1]]) / self._cell_m
-        ways = np.array([np.cos(angles), np.sin(angles)]) + 1e-12  # never along a grid line
-        # A beam enters a cell where it crosses a line of the grid, of either direction.
-        lines = np.arange(RANGE_MAX_M / self._cell_m)
-        away = np.hstack([(lines + np.where(way > 0.0, 1.0 - at % 1.0, at % 1.0)[:, None])
-                          / abs(way)[:, None] for at, way in zip(start, ways)])
-        columns, rows = (start[:, None, None] + (away + 1e-6) * ways[:, :, None]).astype(int)
-        cells = np.ravel_multi_index((rows, columns), self._occupied.shape, 'clip')
-        ranges = self._cell_m * np.where(self._occupied.take(cells), away, inf).min(axis=1)
+        start = np.array([[true.y - self._origin[1]], [true.x - self._origin[0]]])
+        ways = np.array([np.sin(angles), np.cos(angles)])
+        ranges = np.zeros(BEAMS)
+        # Each beam advances by the distance to the nearest wall, until it is inside one.
+        while True:
+            cells = ((start + ranges * ways) / self._cell_m).astype(int)
+            strides = self._strides_m.take(
+                np.ravel_multi_index(cells, self._strides_m.shape, 'clip'))
+            strides[ranges >= RANGE_MAX_M] = 0.0
+            if not strides.any():
+                break
+            ranges += strides
+        ranges += self._noise.normal(0.0, 0.01, BEAMS)  # without noise, a lidar can seem frozen
         return np.where(ranges < RANGE_MAX_M, ranges, inf).tolist()  # REP-117: no return is +inf
 
     def message(self) -> OccupancyGrid:
