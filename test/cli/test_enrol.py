@@ -12,7 +12,8 @@ from robot_swarm_orch.errors import ConfigError  # noqa: E402
 from robot_swarm_orch.site import load_site  # noqa: E402
 from robot_swarm_orch.types import Pose  # noqa: E402
 
-SITE = load_site({'name': 'lane', 'nodes': {'a': [0, 0], 'b': [6, 0]}, 'edges': [['a', 'b']]})
+SITE = load_site({'name': 'lane', 'nodes': {'a': [0, 0], 'b': [6, 0]}, 'edges': [['a', 'b']],
+                  'footprint_radius_m': 0.25, 'pose_error_m': 0.4})
 
 
 @pytest.fixture
@@ -20,8 +21,10 @@ def enrol(monkeypatch, capsys):
     monkeypatch.setattr(coordinator_verbs, 'site_of_fleet', lambda *_: SITE)
     monkeypatch.setattr(coordinator_verbs, 'act', lambda *_: 0)
 
-    def run(node, x_m):
-        report = None if x_m is None else SimpleNamespace(pose=Pose(x_m, 0.0, 0.0))
+    def run(node, x_m, pose_error_m=0.05):
+        report = None if x_m is None else SimpleNamespace(
+            robot='r1', pose=Pose(x_m, 0.0, 0.0), pose_error_m=pose_error_m,
+            footprint_radius_m=0.25)
         client = SimpleNamespace(wait=lambda _, holds: holds(), port=SimpleNamespace(
             want_reports=lambda _: None, last_report=lambda _: (report, 0.0)))
         coordinator_verbs.enrol_robot(client, SimpleNamespace(robot='r1', node=node, timeout=1.0))
@@ -39,6 +42,11 @@ def test_a_robot_beside_its_node_is_told_where_that_is(enrol):
     assert '0.80 m from b at (6.00, 0.00)' in said and 'may now drive' not in said
     with pytest.raises(ConfigError, match=r'0\.80 m from b at \(6\.00, 0\.00\)'):
         enrol('', 5.2)
+
+
+def test_a_robot_must_be_nearer_if_its_pose_error_uses_up_the_margin(enrol):
+    assert 'may now drive' in enrol('b', 5.8, pose_error_m=0.17)
+    assert 'is 0.25 m from b' in enrol('b', 5.75, pose_error_m=0.17)
 
 
 def test_a_site_file_is_compared_once_a_starting_fleet_has_logged_its_site(tmp_path):

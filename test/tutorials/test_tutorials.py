@@ -23,12 +23,14 @@ from robot_swarm_orch.site.writing import site_text
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
-from tutorial_page import KEEP_RUNNING, parse_steps, places_in, read_page, Step  # noqa: E402
+from tutorial_page import (  # noqa: E402
+    KEEP_RUNNING, parse_steps, places_in, points_in, read_page, Step)
 from tutorial_runner import ROOT, TutorialRunner  # noqa: E402
 
 pytestmark = [pytest.mark.tier('commit'), pytest.mark.dds, pytest.mark.real_time]
 needs_curl = pytest.mark.skipif(not shutil.which('curl'), reason='curl is not installed')
 HAS_LAUNCH = all(importlib.util.find_spec(name) for name in ('ros2launch', 'launch_ros'))
+MOCK_START = 17.5, 8.5
 ROS2 = "python3 -c 'import sys; from ros2cli.cli import main; sys.exit(main())'"
 
 
@@ -73,12 +75,13 @@ def test_draw_a_site(tmp_path):
     assert read_report(tmp_path)['orders_accepted'] > 0
 
 
-def save_the_clicked_site(folder, page):
+def save_the_clicked_site(folder, page, start):
     """Write the site that the reader's clicks give; the editor numbers the places of a kind."""
     counts, places = Counter(), []
     for kind, points in places_in(page):
         counts[kind] += 1
         places.append(PlacePose(f'{kind}_{counts[kind]:02}', kind, *points[0]))
+    places[0] = PlacePose('parking_01', 'parking', *start)
     path = 'examples/workshop_map/map.yaml'
     site = {'name': 'workshop', 'building': {'map': path},
             **robot_size([str(folder / 'r101.yaml')])}
@@ -104,7 +107,9 @@ def test_nav2_robot(tmp_path, measures):
             step.command = f'{ROS2} {launch} {KEEP_RUNNING}'
     with TutorialRunner(tmp_path) as runner:
         runner.run(steps[:edit + 1])
-        save_the_clicked_site(tmp_path, page)
+        said = ''.join(log.read_text() for log in tmp_path.glob('terminal_*.log'))
+        start = points_in(said.partition('now stands at')[2])[0] if measures else MOCK_START
+        save_the_clicked_site(tmp_path, page, start)
         runner.run(steps[edit + 1:])
     assert not (tmp_path / 'swarm-data').exists()
 

@@ -118,9 +118,18 @@ def _away_from(site, node, report) -> str:
     """Return how far a robot is from a node, and where both are; '' if it is at the node."""
     (x_m, y_m), pose = site.xy[node], report.pose
     off_m = hypot(x_m - pose.x_m, y_m - pose.y_m)
-    return '' if off_m <= _AT_NODE_M else (
+    return '' if off_m <= _tolerance_m(site, report) else (
         f'reports the position ({pose.x_m:.2f}, {pose.y_m:.2f}), which is {off_m:.2f} m from '
         f'{site.node_names[node]} at ({x_m:.2f}, {y_m:.2f})')
+
+
+def _tolerance_m(site, report) -> float:
+    """Return how far from its node a robot may be: what its pose error leaves of the margin."""
+    room_m = site.pose_error_m - report.pose_error_m
+    if not site.polygon_of(report.robot):  # a smaller robot may have a larger position error
+        room_m += site.footprint_of(report.robot) - report.footprint_radius_m
+    # Without any room, its localizer has to converge first, wherever it stands.
+    return min(_AT_NODE_M, room_m) if room_m > 0.0 else _AT_NODE_M
 
 
 def site_of_fleet(client, options) -> Optional[Site]:

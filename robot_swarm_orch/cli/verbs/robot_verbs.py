@@ -69,6 +69,9 @@ def check_robot(options: argparse.Namespace) -> int:
     if 'watchdog_s' in report.unmeasured:
         print('If its base does not stop by itself when cmd_vel is silent, as a TurtleBot 3 does '
               'not, set cmd_vel_watchdog: true.')
+    if options.drive and recorder.recording.estimates:
+        pose = recorder.recording.last_map_pose()
+        print(f'{robot} now stands at ({pose.x_m:.2f}, {pose.y_m:.2f}).')
     if error_m := report.parameters.get('position_error_m'):
         print(f'Its position error is {error_m:g} m. Make its site with: swarm map edit MAP.yaml '
               f'--robot-file {out}')

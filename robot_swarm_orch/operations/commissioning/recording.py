@@ -10,7 +10,7 @@ from typing import Callable, Dict, List, Mapping, NamedTuple, Optional, Protocol
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.monitors.map_match import OccupancyMap
-from robot_swarm_orch.edge.poses import ORIGIN, pose_at, transformed
+from robot_swarm_orch.edge.poses import compose, ORIGIN, pose_at, relative, transformed
 from robot_swarm_orch.edge.ranging.blind_zone import BlindZone
 from robot_swarm_orch.edge.ranging.filters import in_sectors
 from robot_swarm_orch.edge.ranging.model import SensorModel, Sweep
@@ -184,6 +184,12 @@ class Recording:
     def pose_at(self, when_s: float) -> Pose:
         """Return the pose by odometry at a moment."""
         return pose_at(self.odometry_near(when_s), when_s)
+
+    def last_map_pose(self) -> Pose:
+        """Return the last estimate, moved on by odometry: AMCL is silent for short moves."""
+        estimate = self.estimates[-1]
+        return compose(estimate.pose,
+                       relative(self.pose_at(estimate.taken_s), self.odometry[-1].pose))
 
     def scan_before(self, when_s: float) -> RawScan:
         """Return the last scan up to a moment, or the first of all."""

@@ -22,7 +22,7 @@ ROOT = Path(__file__).resolve().parents[3]
 MAP = ROOT / 'examples' / 'workshop_map' / 'map.yaml'
 ROBOT = ROOT / 'examples' / 'nav2_amcl_robot.yaml'
 _TEXT = read_page('nav2_robot')
-KEEP_OUT = points_in(_TEXT)[:2]
+KEEP_OUT = points_in(_TEXT.partition('*Keep-out*')[2])[:2]
 PLACES = places_in(_TEXT)
 
 
