@@ -230,12 +230,16 @@ class Limiter:
         self.obstacle_room_m = inf  # how far the base may still move, as of the last `limit`
         self._margin_m = config.scan_margin_m
         self._rays = (None, None, None)
-        low_obstacles = LowObstacleRule(config, self._body, self._obstacle_m, self._approach_mps,
-                                        self._bars_turn)
-        self._rules = (low_obstacles, self._scan, self._range, self._peers, self._people)
+        self._rules = (self.low_obstacle_rule(), self._scan, self._range, self._peers,
+                       self._people)
         # A robot without a camera pays nothing for those that have one.
         if config.camera:
             self._rules += (self._camera, self._blind_camera)
+
+    def low_obstacle_rule(self) -> LowObstacleRule:
+        """Return the rule for point clouds and depth cameras, for this body."""
+        return LowObstacleRule(self.config, self._body, self._obstacle_m, self._approach_mps,
+                               self._bars_turn)
 
     def limit(self, situation: Situation) -> Safety:
         """

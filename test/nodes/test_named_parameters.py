@@ -21,7 +21,8 @@ OPENED_AT_START = {
     'camera_classes', 'camera_lighter', 'camera_model', 'camera_offload_rules', 'camera_providers',
     'camera_signers', 'crash_dir', 'data_dir', 'demo_dir', 'driver', 'fleet_keys', 'floor_plans',
     'default_data_dir', 'model', 'truth_path', 'webhooks_dir'}
-CHECKED_BY_THE_NODE = {'cluster_id', 'interface', 'manufacturer', 'serial_number', 'version'}
+CHECKED_BY_THE_NODE = {'cluster_id', 'interface', 'manufacturer', 'scan_start_service',
+                       'serial_number', 'version'}
 FREE_TEXT = {'audience', 'camera_ignores', 'client_id', 'issuer', 'map_id', 'oidc_audience',
              'series_name', 'user'}
 TEXTS = {(settings, item.name): item for kind in KINDS.values() for settings, _ in kind.classes()

@@ -21,6 +21,7 @@ Its dead band is learnt too (`dead_band.py`), and the last bit of a way or turn 
 """
 
 from collections import deque
+from functools import cached_property
 from math import ceil, copysign, cos, sin, sqrt
 from typing import Optional, Tuple
 
@@ -130,12 +131,16 @@ class Reckoner:
         self.commanded = STANDSTILL         # the last one sent
         self.acceleration_mps2 = 0.0        # by which its speed differs from the one before
         self.veer_radpm = 0.0               # how far the base turns left by itself [rad/m]
-        self.dead_band = DeadBand()
         self._sent = deque(maxlen=64)       # (acts from [s], motion), oldest first
         self._decided = (0.0, STANDSTILL)   # the newest of them, had it been sent on time
         self._is_withheld = False           # whether standstill was published in its place
         self._seen = None                   # the odometry before
         self._learnt_m = 0.0                # the way that the veer was learnt from
+
+    @cached_property
+    def dead_band(self) -> DeadBand:
+        """Return what is known of the base's dead band; recordings of 0.3.0 have none."""
+        return DeadBand()
 
     def sent(self, at_s: float, motion: Motion) -> None:
         """Note a command sent at a control time; a clock that was set back begins anew."""

@@ -9,6 +9,7 @@ from typing import Any, Callable, Dict, Mapping
 
 import numpy as np
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.safety import Limiter
 from robot_swarm_orch.edge.track.corners import Corners, corners_of
 from robot_swarm_orch.edge.track.roadmap import Roadmap, roadmap_of
 from robot_swarm_orch.errors import RecordingError
@@ -63,6 +64,13 @@ def _record(name: str, *items: Any) -> tuple:
     return tuple.__new__(kind, (*items, *(kind._field_defaults[field] for field in added)))
 
 
+def _method(owner: Any, name: str) -> Any:
+    """Return a bound method, or what has replaced it since release 0.3.0."""
+    if isinstance(owner, Limiter) and name == '_depth':
+        return owner.low_obstacle_rule()
+    return method_of(owner, name)
+
+
 def _random(state: tuple) -> Random:
     generator = Random(0)
     generator.setstate(state)
@@ -82,7 +90,7 @@ _BUILDERS: Dict[str, Callable[..., Any]] = {
     'memoryview': lambda array, form: memoryview(array).cast(form),
     'random': _random,
     'function': function_named,
-    'method': method_of,
+    'method': _method,
     'same': lambda value: value,
     'standstill': lambda: STANDSTILL,
     'part': lambda site, name: parts_of(site)[name],

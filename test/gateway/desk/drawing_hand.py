@@ -79,6 +79,7 @@ class Hand:
 
     def saved(self):
         """Save, and return the site."""
+        self.page.locator('#note').evaluate('(note) => note.replaceChildren()')  # of the last save
         self.press('Save')
         expect(self.page.locator('#note')).to_contain_text('Saved')
         return load_site(self.path)

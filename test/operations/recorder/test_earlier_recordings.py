@@ -6,12 +6,14 @@ from pathlib import Path
 import zlib
 
 import pytest
+from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.edge.safety import Limiter, Situation
 from robot_swarm_orch.errors import RecordingError
 from robot_swarm_orch.operations.recorder.allowed import class_named
 from robot_swarm_orch.operations.recorder.mcap_format import attachments_in
 from robot_swarm_orch.operations.recorder.recording_file import decode, TABLES
 from robot_swarm_orch.operations.recorder.replay import Player, recorded
-from robot_swarm_orch.operations.recorder.restore import _record
+from robot_swarm_orch.operations.recorder.restore import _method, _record
 
 # `recorded_fleets.obstacle_file()` as release 0.3.0 wrote it.
 FILE = Path(__file__).with_name('obstacle_0.3.0.mcap').read_bytes()
@@ -37,3 +39,8 @@ def test_an_old_path_allows_no_more_than_the_new_one(name):
 def test_a_record_of_an_earlier_release_gets_the_fields_that_were_added():
     coverage = _record('edge.ranging.coverage:Coverage', *range(8))
     assert coverage._replace(lag_s=1.0).hidden_m is None
+
+
+def test_the_depth_rule_of_a_recording_with_a_camera_is_still_found():
+    *_, must_stand = _method(Limiter(RobotConfig(camera=True)), '_depth')(Situation())
+    assert not must_stand

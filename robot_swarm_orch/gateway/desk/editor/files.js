@@ -41,7 +41,9 @@ export class SiteFile extends EventTarget {
     if (!isOpen) this.clear();
     if (building) this.editor.change((drawing) => drawing.setMaps(building));
     const sizes = Object.entries(robotSize ?? {});
-    if (sizes.length) this.editor.change((drawing) => sizes.forEach(([key, value]) => drawing.put('facts', key, value)));
+    if (sizes.length) {
+      this.editor.change((drawing) => sizes.forEach(([key, value]) => drawing.put('facts', key, value)));
+    }
     if (!isOpen) await (building ? this.resize('New site', 'Create') : this.renew());
   }
 
