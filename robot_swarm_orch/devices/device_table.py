@@ -24,8 +24,9 @@ By MQTT a device may have `max_age_s` and `availability` (`freshness.py`), and `
 """
 
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
-from typing import Collection, Dict, List, Mapping, NamedTuple
+from typing import Callable, Collection, Dict, List, Mapping, NamedTuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.freshness import UNLIMITED
@@ -52,7 +53,7 @@ class DeviceTable:
     """
     The devices of one broker, PLC or plugin.
 
-    kind: mqtt, modbus or plugin. server: how to reach it. doors: by name, as the file has them;
+    kind: a key of CONNECTIONS. server: how to reach it. doors: by name, as the file has them;
     behind a PLC those that are no lifts have their places as if `open` were a level.
     """
 
@@ -67,13 +68,23 @@ class DeviceTable:
         return name in self.doors or name in self.panels or name in self.buttons
 
 
+class Connection(NamedTuple):
+    """A kind of connection: its driver, and the checks of its parts of a table."""
+
+    driver: str  # module:Class in this package, built as Class(table, data_dir=...)
+    library: str  # what the module needs from pip, if anything
+    check_server: Callable[[Json], None]
+    check_door: Callable[[Json], None]
+    check_panel: Callable[[Json], None]
+    check_button: Callable[[Json], None]
+
+
 _PAYLOAD = (str, int, float)
-_SERVERS: Dict[str, Document] = {
-    'mqtt': {'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool,
-             'tls_ca_file': str, 'tls_cert_file': str, 'tls_key_file': str,
-             'max_age_s': object},
-    'modbus': {'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object},
-    'plugin': {}}
+_MQTT_KEYS: Document = {
+    'host': str, 'port': int, 'user': str, 'password_file': str, 'tls': bool, 'tls_ca_file': str,
+    'tls_cert_file': str, 'tls_key_file': str, 'max_age_s': object}
+_MODBUS_KEYS: Document = {
+    'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object}
 
 
 def read_table(path: str) -> DeviceTable:
@@ -84,18 +95,20 @@ def read_table(path: str) -> DeviceTable:
 
 
 def _table(drawn: Json) -> DeviceTable:
-    kinds = [kind for kind in _SERVERS if _has(drawn, [kind], ('doors', 'panels', 'buttons'))]
+    kinds = [kind for kind in CONNECTIONS if _has(drawn, [kind], ('doors', 'panels', 'buttons'))]
     check(bool(kinds) and len(drawn) > 1, 'it must contain doors, panels or buttons, and exactly '
-          f'one connection out of {", ".join(_SERVERS)}; see docs/how_to/devices.md')
+          f'one connection out of {", ".join(CONNECTIONS)}; see docs/how_to/devices.md')
     kind, panels, buttons = kinds[0], drawn.get('panels', {}), drawn.get('buttons', {})
     doors = drawn.get('doors', {} if panels or buttons else None)
-    _check_server(kind, drawn[kind])
+    connection = CONNECTIONS[kind]
+    connection.check_server(drawn[kind])
     check(isinstance(buttons, dict), 'buttons must map names to buttons')
     check(isinstance(panels, dict), f'panels is {panels!r}; it must map names to fire panels')
     check(isinstance(doors, dict) and bool(doors or panels or buttons),
           f'doors is {doors!r}; it must map names to devices')
     parts = {name: _by_openings(kind, door) for name, door in doors.items()}, panels, buttons
-    for devices, check_device in zip(parts, _CHECKS[kind]):
+    checks = connection.check_door, connection.check_panel, connection.check_button
+    for devices, check_device in zip(parts, checks):
         for name, device in devices.items():
             with located(str(name)):
                 check_device(device)
@@ -132,12 +145,7 @@ def _has(entry: Json, needs: Collection[str], may: Collection[str] = ()) -> bool
     return isinstance(entry, dict) and set(needs) <= set(entry) <= {*needs, *may}
 
 
-def _check_server(kind: str, server: Json) -> None:
-    if kind == 'plugin':  # its other keys are the plugin's own
-        check(isinstance(server, dict) and isinstance(server.get('driver'), str),
-              f'plugin is {server!r}; it needs a driver, as package.module:Class')
-        return
-    known = _SERVERS[kind]
+def _check_server(kind: str, known: Document, server: Json) -> None:
     check(isinstance(server, dict) and 'host' in server and all(
         isinstance(value, known.get(name, type(None))) for name, value in server.items()),
         f'{kind} is {server!r}; it needs a host, and may have {", ".join(known)}')
@@ -233,6 +241,11 @@ def _check_modbus_button(button: Json) -> None:
     _check_place('pressed', button['pressed'])
 
 
+def _check_plugin(server: Json) -> None:
+    check(isinstance(server, dict) and isinstance(server.get('driver'), str),
+          f'plugin is {server!r}; it needs a driver, as package.module:Class')
+
+
 def _check_plugin_device(device: Json) -> None:
     check(isinstance(device, dict), f"it is {device!r}; it must be the plugin's settings, or {{}}")
 
@@ -241,6 +254,15 @@ def _check_plugin_button(button: Json) -> None:
     check(False, 'a plugin cannot have buttons: use MQTT or Modbus, or POST /buttons/NAME/press')
 
 
-_CHECKS = {'mqtt': (_check_mqtt_door, _check_mqtt_panel, _check_mqtt_button),
-           'modbus': (_check_modbus_door, _check_modbus_panel, _check_modbus_button),
-           'plugin': (_check_plugin_device, _check_plugin_device, _check_plugin_button)}
+CONNECTIONS: Dict[str, Connection] = {
+    'mqtt': Connection(
+        'mqtt_driver:MqttDriver', 'paho-mqtt', partial(_check_server, 'mqtt', _MQTT_KEYS),
+        _check_mqtt_door, _check_mqtt_panel, _check_mqtt_button),
+    'modbus': Connection(
+        'modbus_driver:ModbusDriver', 'pymodbus', partial(_check_server, 'modbus', _MODBUS_KEYS),
+        _check_modbus_door, _check_modbus_panel, _check_modbus_button),
+    'plugin': Connection(
+        'plugin_driver:PluginDriver', '', _check_plugin,
+        _check_plugin_device, _check_plugin_device, _check_plugin_button),
+}
+"""The connections that a table may have, by their key."""

@@ -15,8 +15,8 @@ _OPENING_MAX = 64  # characters; so many fit into a message in any script
 class PluginDriver:
     """The driver that a device table names under `plugin`."""
 
-    def __init__(self, table: DeviceTable):
-        """Import and build the plugin; raises ConfigError."""
+    def __init__(self, table: DeviceTable, data_dir: str = ''):
+        """Import and build the plugin, which gets no data folder; raises ConfigError."""
         self._table, name = table, str(table.server['driver'])
         self._failed: Dict[str, DeviceSignal] = {}  # devices whose last request has raised
         try:
