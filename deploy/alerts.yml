@@ -124,6 +124,25 @@ groups:
           summary: 'A robot of {{ $labels.site }} has waited {{ $value | humanizeDuration }} for its next node'
           description: 'Possible causes are congestion, a blocking robot or a forgotten pause. `swarm why` names the cause.'
 
+  - name: upkeep
+    rules:
+      - alert: UpkeepDue
+        expr: max by (site, kind, machine, title, remedy) (robot_swarm_upkeep_finding) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.title }}: {{ $labels.remedy }}'
+          description: 'A certificate, key, roster, backup, disk or clock needs attention. The summary says what to do, and `swarm doctor` gives the figures.'
+      - alert: UpkeepCritical
+        expr: max by (site, kind, machine, title, remedy) (robot_swarm_upkeep_finding) == 2
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: '{{ $labels.title }}: {{ $labels.remedy }}'
+          description: 'A certificate, key, disk or clock disturbs the fleet now, or will within days. The summary says what to do, and `swarm doctor` gives the figures.'
+
   - name: load
     rules:
       - alert: TicksLate

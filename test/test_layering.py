@@ -45,7 +45,7 @@ UNITS = {
     'integrations': {'sheets', 'vda5050'},
     'network': {'client', 'link', 'security'},
     'operations': {'backups', 'bringup', 'commissioning', 'incidents', 'insight', 'recorder',
-                   'telemetry', 'viz'},
+                   'telemetry', 'upkeep', 'viz'},
     'routing': {'capacity'},
     'sim': {'sizing'},
     'site': {'description'},
@@ -57,11 +57,11 @@ BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'simtim
 # What each other unit may import, besides those.
 ALLOWED = {
     **dict.fromkeys(('client', 'devices', 'plugins', 'raft', 'routing', 'security', 'sheets',
-                     'telemetry'), set()),
+                     'telemetry', 'upkeep'), set()),
     'viz': {'maps'},
     'bringup': {'viz'},
     'link': {'security'},
-    'insight': {'link'},
+    'insight': {'link', 'upkeep'},
     'edge': {'routing'},
     'recorder': {'edge', 'routing', 'telemetry'},
     'incidents': {'client', 'telemetry'},
@@ -71,7 +71,7 @@ ALLOWED = {
     'perception': {'routing'},
     'coordinator': {'plugins', 'raft', 'routing'},
     'backups': {'bringup', 'coordinator', 'raft', 'security', 'telemetry'},
-    'gateway': {'bringup', 'client', 'incidents', 'security', 'sheets'},
+    'gateway': {'bringup', 'client', 'incidents', 'security', 'sheets', 'upkeep'},
     'vda5050': {'devices', 'edge'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'link', 'maps', 'perception', 'plugins',
             'raft', 'recorder', 'routing', 'security', 'vda5050', 'viz'},
@@ -80,7 +80,7 @@ ALLOWED = {
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
     'nodes': {'bringup', 'client', 'commissioning', 'coordinator', 'devices', 'edge', 'gateway',
               'insight', 'link', 'maps', 'perception', 'plugins', 'raft', 'routing', 'security',
-              'incidents', 'recorder', 'sim', 'telemetry', 'vda5050', 'viz'},
+              'incidents', 'recorder', 'sim', 'telemetry', 'upkeep', 'vda5050', 'viz'},
     'provisioning': {'bringup', 'gateway', 'maps', 'nodes', 'security'},
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
@@ -91,7 +91,7 @@ ALLOWED = {
     'cli': {'backups', 'benchmarks', 'bringup', 'capacity', 'client', 'commissioning',
             'coordinator', 'evaluation', 'gateway', 'insight', 'maps', 'nodes', 'perception',
             'plugins', 'provisioning', 'raft', 'security', 'sheets', 'sim', 'sizing', 'telemetry',
-            'incidents', 'recorder', 'vda5050'},
+            'incidents', 'recorder', 'upkeep', 'vda5050'},
 }
 # Which subpackages of its own package a subpackage may import.
 SIBLINGS = {

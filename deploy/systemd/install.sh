@@ -9,11 +9,11 @@ fail() { echo "install.sh: $*" >&2; exit 2; }
 installed() { sed -n "s/^$1=\"\(.*\)\"$/\1/p" /etc/fleet/fleet.env 2>/dev/null || true; }
 roster_number() { sed -n 's/^ "number": \([0-9]*\),$/\1/p' "$1"; }
 
-# put FILE MODE GROUP: replace /FILE in one step, because running nodes reload their keys.
+# put FILE MODE GROUP: replace /FILE in one step, because running nodes reload their keys and certificates.
 put() {
   install -D -m "$2" -g "$3" "$1" "/$1.new"
   if ! cmp -s "$1" "/$1"; then
-    case $1 in etc/fleet/keys/*) ;; *) changed="$changed /$1" ;; esac
+    case $1 in etc/fleet/keys/*|etc/fleet/tls/*) ;; *) changed="$changed /$1" ;; esac
     case $1 in *.yaml|*.env) [ ! -f "/$1" ] || cp -p "/$1" "/$1.old" ;; esac
   fi
   mv "/$1.new" "/$1"

@@ -19,7 +19,7 @@ from typing import Callable, Optional
 from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
-from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor, UpkeepSource
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
@@ -75,13 +75,14 @@ class Gateway:
                  sensors: SensorSources = SensorSources(), links: LinkSource = no_links,
                  site_file: Optional[str] = None, versions: VersionSource = dict,
                  incidents: Sources = Sources(),
-                 positions: PositionSink = lambda positions: None, **clocks):
+                 positions: PositionSink = lambda positions: None,
+                 upkeep: UpkeepSource = lambda: None, **clocks):
         """
         Build it. Raises ConfigError.
 
         site_word: returns the leader's newest word on the fleet's site. clocks: `clock` and
         `wall_clock` for the Gate. site_file: the maps that it names may be shown.
-        positions: takes those of tracked vehicles.
+        positions: takes those of tracked vehicles. upkeep: returns what needs maintenance.
         """
         self._site_word, self._sensors, self._links = site_word, sensors, links
         self._incidents = incidents
@@ -100,7 +101,7 @@ class Gateway:
         self.gate: Gate = Gate(config, self.login, port, count=count,
                                secret=shared_secret(config), **clocks)
         self.alerts = AlertMonitor(self.gate, notes_of(self.gate), lambda: self.film.is_rolling,
-                                   count)
+                                   count, upkeep)
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)

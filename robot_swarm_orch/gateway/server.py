@@ -11,7 +11,6 @@ unread, because it may bring an emergency stop.
 import asyncio
 from contextlib import suppress
 import socket
-import ssl
 import threading
 import time
 from typing import Awaitable, Callable
@@ -22,6 +21,7 @@ from robot_swarm_orch.gateway.middleware.shield import belongs_to_stop, refuse
 from robot_swarm_orch.gateway.packages import HOW_TO_GET
 from robot_swarm_orch.gateway.problems import of_status, Problem
 from robot_swarm_orch.gateway.settings import GatewayConfig
+from robot_swarm_orch.gateway.tls_files import TlsFiles
 from robot_swarm_orch.util.precedence import PRECEDENCE, switch_threads_quickly
 
 HEAD_BYTES_MAX = 32_768
@@ -204,25 +204,6 @@ def listen(config: GatewayConfig) -> socket.socket:
     return made
 
 
-def _tls(config):
-    """Return uvicorn's TLS options; raises ConfigError for files that are wrong."""
-    if not config.tls_cert_file:
-        return {}
-    try:
-        context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
-        context.load_cert_chain(config.tls_cert_file, config.tls_key_file)
-        if config.tls_client_ca_file:
-            context.load_verify_locations(config.tls_client_ca_file)
-    except (OSError, ssl.SSLError) as error:
-        raise ConfigError(f'tls_cert_file {config.tls_cert_file}, tls_key_file '
-                          f'{config.tls_key_file} or tls_client_ca_file '
-                          f'{config.tls_client_ca_file!r} cannot be used: {error}') from error
-    options = {'ssl_certfile': config.tls_cert_file, 'ssl_keyfile': config.tls_key_file}
-    if config.tls_client_ca_file:
-        options.update(ssl_ca_certs=config.tls_client_ca_file, ssl_cert_reqs=ssl.CERT_REQUIRED)
-    return options
-
-
 class WebServer:
     """A gateway's server, from `start` to `stop`."""
 
@@ -234,7 +215,7 @@ class WebServer:
         all of it belongs to that thread's loop.
         """
         self._uvicorn, self._base = _modules()
-        self._tls = _tls(config)
+        self.tls = TlsFiles(config) if config.tls_cert_file else None
         self._config, self._make_gateway = config, make_gateway
         self._socket = listen(config)
         self._sockets = [self._socket, *(self._socket.dup() for _ in range(DESCRIPTORS - 1))]
@@ -247,7 +228,7 @@ class WebServer:
     def url(self) -> str:
         """Return where it serves."""
         host = self._config.address
-        return (f'{"https" if self._tls else "http"}://'
+        return (f'{"https" if self.tls else "http"}://'
                 f'{f"[{host}]" if ":" in host else host}:{self.port}')
 
     def start(self) -> None:
@@ -289,8 +270,9 @@ class WebServer:
                 interface='asgi3', http=protocol(self._base, self._config),
                 ws='websockets-sansio', ws_max_size=4096, ws_per_message_deflate=False,
                 log_config=None, access_log=False, server_header=False, proxy_headers=False,
-                lifespan='on', timeout_keep_alive=KEEP_ALIVE_S, timeout_graceful_shutdown=1,
-                **self._tls)
+                lifespan='on', timeout_keep_alive=KEEP_ALIVE_S, timeout_graceful_shutdown=1)
+            settings.load()
+            settings.ssl = self.tls and self.tls.context
             factory = settings.get_loop_factory() or asyncio.new_event_loop
             self.loop = factory()
             asyncio.set_event_loop(self.loop)
@@ -311,4 +293,10 @@ class WebServer:
         while not (self._server.started or serving.done()) and time.monotonic() < until_s:
             await asyncio.sleep(0.005)
         self._ready.set()
-        await serving
+        watching = self.tls and asyncio.ensure_future(self.tls.watch())
+        try:
+            await serving
+        finally:
+            if watching:
+                watching.cancel()
+                await asyncio.wait([watching])

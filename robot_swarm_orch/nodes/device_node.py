@@ -34,6 +34,10 @@ class DeviceNode(Host):
         self._options = declare(self, DeviceParams)
         self._table = read_table(self._options.doors_file)
 
+    def certificate_settings(self) -> dict:
+        """Return those of the connection to the devices."""
+        return dict(self._table.server)
+
     def build(self) -> None:
         """Open the topics, and begin to reach the doors."""
         self._asked_in = self.endpoints.inbox(self, topics.DEVICE_REQUEST)

@@ -26,6 +26,7 @@ from robot_swarm_orch.nodes.client.link_feed import LinkFeed
 from robot_swarm_orch.nodes.client.position_forwarder import PositionForwarder
 from robot_swarm_orch.nodes.client.radio import Radio
 from robot_swarm_orch.nodes.client.sensor_view_feed import SensorViewFeed
+from robot_swarm_orch.nodes.client.upkeep_feed import UpkeepFeed
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.process.incident_files import process_file
 from robot_swarm_orch.nodes.process.lifecycle import Host
@@ -49,7 +50,7 @@ class GatewayNode(Host):
 
     def __init__(self):
         """Declare and check parameters; raises ConfigError."""
-        self._desk = self._gateway = None
+        self._desk = self._gateway = self._server = self._site_upkeep = None
         self._restarts, self._restart_s = Restarts('the web server', self._count), None
         super().__init__('gateway')
         self._config = declare(self, GatewayConfig)
@@ -79,6 +80,8 @@ class GatewayNode(Host):
         feed = self._sensor_views = SensorViewFeed(node, self.endpoints, self.wire)
         links = self._links = LinkFeed(node, self.endpoints, self.site_id)
         versions = self._versions = VersionFeed(node, self.endpoints, self.site_id)
+        upkeep = self._site_upkeep = UpkeepFeed(node, self.endpoints, self.site_id,
+                                                self.upkeep_facts().machine)
         self._files = IncidentFiles(node, self.endpoints, self.wire)
         tracked = self._tracked = PositionForwarder(node, self.endpoints, self.wire)
         site_file = self.shared.site_file
@@ -95,7 +98,7 @@ class GatewayNode(Host):
                                     versions=lambda: versions.look(time.monotonic()),
                                     incidents=Sources(self._files, lambda: process_file(self)),
                                     positions=lambda new: tracked.add(new, time.monotonic()),
-                                    site_file=site_file or None)
+                                    site_file=site_file or None, upkeep=lambda: upkeep.findings)
             return self._gateway
         self._server = WebServer(make, self._config)
         self.resources.callback(self._server.stop)
@@ -136,6 +139,7 @@ class GatewayNode(Host):
             self._tracked.publish(time.monotonic())
         self._links.turn(time.monotonic())
         self._versions.turn(time.monotonic())
+        self._site_upkeep.turn(time.monotonic())
         self._files.turn()
         if self._files.is_busy:
             self.pulse.period_s = REPORTS_PERIOD_S
@@ -150,6 +154,20 @@ class GatewayNode(Host):
         elif time.monotonic() >= self._restart_s:
             self.dismantle()
             self._build()
+
+    def certificate_settings(self) -> dict:
+        """Return none: what counts is the certificate that is served, not the one in the file."""
+        return {}
+
+    def upkeep_facts(self):
+        """Add the certificates in use."""
+        facts, tls = super().upkeep_facts(), self._server and self._server.tls
+        return replace(facts, expiries=(*facts.expiries, *tls.expiries),
+                       renewal_failure=tls.failure) if tls else facts
+
+    def upkeep_findings(self):
+        """Return those of the whole site."""
+        return self._site_upkeep and self._site_upkeep.findings or super().upkeep_findings()
 
     def gather(self) -> None:
         """Add what waits for the fleet."""

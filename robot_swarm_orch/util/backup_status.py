@@ -1,9 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The result of a server's last backup, which `swarm backup` leaves for its gateway to show."""
+"""The result of a server's last backup, which `swarm backup` leaves for the upkeep check."""
 
 from dataclasses import asdict, dataclass
 import json
+import os
 from pathlib import Path
 from typing import Optional
 
@@ -22,8 +23,13 @@ class BackupStatus:
     failure: Optional[str] = None
 
 
+def status_folder(gateway_data: Optional[Path], state_dir: Path) -> Path:
+    """Return where a server keeps the status: with its gateway's data, if it has any."""
+    return gateway_data if gateway_data and os.path.isdir(gateway_data) else state_dir
+
+
 def read_status(folder: Path) -> BackupStatus:
-    """Return the status in a gateway's data_dir."""
+    """Return the status in a `status_folder`."""
     try:
         content = json.loads((folder / FILE_NAME).read_bytes())
         if content['version'] != VERSION:

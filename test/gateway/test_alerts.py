@@ -18,6 +18,7 @@ from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.network.client.port import GetLog, LogPage
+from robot_swarm_orch.operations.upkeep.finding import Finding
 from robot_swarm_orch.types import LogLine, Reason
 import virtual_fleet
 from virtual_fleet import SITE
@@ -180,3 +181,23 @@ def test_alerts_are_raised_while_the_disk_hangs(rig, monkeypatch):
     finally:
         monitor._saving.release()
     assert {one.condition.robot for one in monitor.book.alerts()} == set(rig.robots[:2])
+
+
+def test_an_upkeep_alert_is_raised_anew_when_critical_and_outlasts_a_restart(rig, monkeypatch):
+    gate, now_s = rig.gateway.gate, 1000.0
+    monkeypatch.setattr(gate, 'wall_clock', lambda: now_s)
+    findings = [Finding('disk', 'c1', 'The disk is full', 'it has 1 GiB left', 'free it')]
+    monitor = AlertMonitor(gate, notes_of(gate), lambda: True, print, lambda: findings)
+
+    def shown():
+        monitor.check()
+        return sorted((one.severity, one.cause, one.action) for one in tell_alerts(
+            monitor, monitor.book.active.values()).alerts if one.kind == 'disk')
+    warning = 'warning', 'It has 1 GiB left', 'Call IT to free it.'
+    assert shown() == [warning]
+    findings, now_s = [replace(findings[0], is_critical=True)], 1030.0
+    assert warning in shown(), 'a gateway that has just started may not have sampled c1 yet'
+    now_s = 1200.0
+    assert shown() == [('critical', *warning[1:])]
+    findings = []
+    assert shown() == []

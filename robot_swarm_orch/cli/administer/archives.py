@@ -23,7 +23,8 @@ from robot_swarm_orch.operations.backups.create import create, expired, select
 from robot_swarm_orch.operations.backups.folders import Folders, GATEWAY, PARTS
 from robot_swarm_orch.operations.backups.restore import (
     CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target, with_more_history)
-from robot_swarm_orch.util.backup_status import BackupStatus, read_status, write_status
+from robot_swarm_orch.util.backup_status import (
+    BackupStatus, read_status, status_folder, write_status)
 from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.wording import counted, first_few
 
@@ -156,15 +157,14 @@ def _write(options: Namespace, folders: Folders, destination: Path, server: str)
 
 def _record(folders: Folders, archive: Optional[Archive] = None,
             failure: Optional[str] = None) -> None:
-    """Leave the result for the administration page."""
-    if folders.gateway is None or not os.path.isdir(folders.gateway):
-        return
+    """Leave the result for the upkeep check and the administration page."""
+    folder = status_folder(folders.gateway, folders.data)
     try:
-        folders.give_to_service(write_status(folders.gateway, BackupStatus(
+        folders.give_to_service(write_status(folder, BackupStatus(
             archive.origin.time_s, str(archive.path), archive.path.stat().st_size) if archive
-            else replace(read_status(folders.gateway), failure=failure)))
+            else replace(read_status(folder), failure=failure)))
     except OSError as error:
-        _warn(f'the web UI will not show this result: {error}')
+        _warn(f'alerts and the web UI will not show this result: {error}')
 
 
 def _check(archive: Archive) -> int:

@@ -22,7 +22,10 @@ checks, and what they find:
                  150 ms round-trip time; gaps in the last 10 minutes
   disk           p99 sync latency of 50 ms (warning) or 150 ms (error: causes
                  elections)
-  clocks         clock offset of 0.3 s (warning) or 1 s (error)
+  clocks         clock offset of 0.3 s (warning) or 1 s (error); clocks that
+                 were never set, or follow no time server
+  upkeep         certificates and keys that expire, old rosters, failed or
+                 overdue backups, disks that fill up
   consensus      no leader, elections; coordinators missing or unable to vote
   one_fleet      duplicate site id
   one_name       duplicate robot name

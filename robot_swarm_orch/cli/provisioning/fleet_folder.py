@@ -86,7 +86,7 @@ class FleetFolder:
                                        inventory.servers[name], issuer, now)
                       for name in inventory.gateways}
         changed = [name for name in inventory.machines if _mirror(
-            self.machines / name, self._files(plan, name, keys, identities.get(name)))]
+            self.machines / name, self._files(plan, name, keys, identities.get(name), issuer))]
         for name in self.before.machines if self.before else ():
             if name not in inventory.machines:
                 shutil.rmtree(self.machines / name, ignore_errors=True)
@@ -114,7 +114,7 @@ class FleetFolder:
         return keys
 
     def _files(self, plan: Plan, machine: str, keys: KeyAuthority,
-               gateway: Optional[tls.Identity]) -> Files:
+               gateway: Optional[tls.Identity], issuer: tls.Identity) -> Files:
         files = machine_files(plan.inventory, machine, keys.roster, plan.parameters[machine])
         files[KEYS_DIR / ROSTER] = (self.keys / ROSTER).read_bytes()
         for name, (member, _) in plan.inventory.keys_on(machine).items():
@@ -122,7 +122,9 @@ class FleetFolder:
         files.update({SITE_FILE.parent / path: data for path, data in plan.site_files.items()
                       if path == NAME or machine in plan.inventory.servers})
         if gateway:
-            files.update({TLS_CERTIFICATE: gateway.certificate_pem(), TLS_KEY: gateway.key_pem(),
+            # With the authority in its chain, the gateway can warn before that expires, too.
+            chain = gateway.certificate_pem() + issuer.certificate_pem()
+            files.update({TLS_CERTIFICATE: chain, TLS_KEY: gateway.key_pem(),
                           GATEWAY_DATA / USERS: self.users.read_bytes()})
         return {path.relative_to('/'): data for path, data in files.items()}
 

@@ -24,12 +24,16 @@ from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer
 from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
+from robot_swarm_orch.nodes.process.upkeep_watch import key_expiries
 from robot_swarm_orch.operations.insight import doctor, top
 from robot_swarm_orch.operations.insight.link_checks import link_rows, link_table
 from robot_swarm_orch.operations.insight.machine import DOMAINS, read_machine
 from robot_swarm_orch.operations.insight.orders import explain_order, unknown_subject
 from robot_swarm_orch.operations.insight.why import Answer, explain, explain_fleet
 from robot_swarm_orch.operations.telemetry.crashes import Crash, FOLDER, found_in
+from robot_swarm_orch.operations.upkeep.facts import Facts as UpkeepFacts
+from robot_swarm_orch.operations.upkeep.probe import Probe
+from robot_swarm_orch.util.installation import find_installation
 from robot_swarm_orch.util.spelling import meant
 
 # How long robots' limiters get to answer, and how often the chain may grow by them.
@@ -152,13 +156,22 @@ def examine(client: FleetClient, options) -> int:
     facts = doctor.Facts(
         machine, picture, settings, tuple(sites_on(client.node)),
         relayed_here=tuple(relayed_robots(client.node)),
-        other_middleware=other_middleware(client.node, client.site_id))
+        other_middleware=other_middleware(client.node, client.site_id),
+        upkeep_here=_upkeep_here(client, Path(data_dir)))
     if not (picture.is_heard or facts.is_on_robot):
         facts = replace(facts, elsewhere=elsewhere(picture.domain, machine.participants))
     results, rows = doctor.examine(facts), link_rows(picture)
     show(options, {**doctor.to_plain(results), 'links': [row.to_plain() for row in rows]},
          doctor.lines(results, link_table(rows, options.all_links)))
     return 0 if doctor.is_healthy(results) else 1
+
+
+def _upkeep_here(client: FleetClient, data_dir: Path) -> UpkeepFacts:
+    """Return the facts of this machine, and of the key that this command uses."""
+    facts = Probe(find_installation(), data_dir).measure(0.0, {})
+    if client.guard is None:
+        return facts
+    return replace(facts, expiries=tuple(key_expiries(client.guard.files.ring)))
 
 
 def _crashes(data_dir: Path) -> Tuple[Crash, ...]:

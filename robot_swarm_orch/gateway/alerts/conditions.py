@@ -10,6 +10,7 @@ from robot_swarm_orch.domain.robot_states import OF_REASON
 from robot_swarm_orch.domain.stalls import CAUSES
 from robot_swarm_orch.domain.stops.overview import HeldStop, NO_REASON
 from robot_swarm_orch.gateway.alerts.book import Condition
+from robot_swarm_orch.operations.upkeep.finding import CLOCK, Finding
 from robot_swarm_orch.types import FleetView, Mode, Reason, Report
 from robot_swarm_orch.util.documents import Document
 
@@ -24,6 +25,7 @@ STALL_TITLES = {'stalled': '{} is stuck', 'lane_obstructed': 'Lane {} is obstruc
 # What passes by itself within this time, such as an election or one late scan, is no alert [s].
 _DELAY_S = 3.0
 _DEAF_S = 5.0  # longer than the fleet status outlasts its leader
+_CLOCK_S = 30.0  # delayed messages look like a clock that is behind
 _BATTERY_LOW = 0.1
 _BATTERY = 'has a low battery', 'Check that a charger is free and reachable.'
 _DEAF = ('gets no answers from fleet control',
@@ -89,6 +91,14 @@ def of_report(report: Report, view: Optional[FleetView] = None) -> Optional[Cond
     return fault and Condition(
         ROBOT_FAULT, f'{report.robot} {fault[0]}', WARNING, f'{report.robot} {fault[0]}', fault[1],
         robot=report.robot, delay_s=_DEAF_S if fault is _DEAF else _DELAY_S, reason_code=code)
+
+
+def of_upkeep(finding: Finding) -> Condition:
+    """Return the condition of a finding; one that turns critical is a new alert."""
+    severity = CRITICAL if finding.is_critical else WARNING
+    return Condition(finding.kind, f'{severity} {finding.title}', severity, finding.title,
+                     f'Call IT to {finding.remedy}.', finding.text[0].upper() + finding.text[1:],
+                     delay_s=_CLOCK_S if finding.kind == CLOCK else 0.0)
 
 
 def of_explanation(why: Document) -> Iterator[Condition]:

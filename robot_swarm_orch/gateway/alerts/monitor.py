@@ -28,12 +28,18 @@ from robot_swarm_orch.gateway.schemas.told import object_in
 from robot_swarm_orch.gateway.supervision import Supervised, Trouble
 from robot_swarm_orch.network.client.port import FleetPort, GetLog, NoConsensus
 from robot_swarm_orch.network.client.simulation import age_scale, is_paused
+from robot_swarm_orch.operations.upkeep.finding import Finding, KINDS as UPKEEP_KINDS
 from robot_swarm_orch.types import LogLine
+
+UpkeepSource = Callable[[], Optional[Sequence[Finding]]]
+"""Returns the findings of the upkeep check, None while they are unknown."""
 
 _CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 1.0
 _CATCH_UP_S = 2.0  # a request for the alerts waits this long for the disk at most
 # A gateway that has just started needs this long to discover the fleet [s].
 _DISCOVERY_S = 15.0
+# And this long to sample the diagnostics of a large one; until then, no upkeep alert ends [s].
+_SURVEY_S = 120.0
 _BELIEVED_S = 30 * 86400.0
 _IDS_PER_NOTE = 8
 _LINES, _PAGES_MAX = 500, 4
@@ -43,9 +49,10 @@ class AlertMonitor:
     """Runs in the gateway's event loop. `book` is for reading."""
 
     def __init__(self, gate: Gate, notes: Notes, is_watched: Callable[[], bool],
-                 count: Callable[[str], None]):
+                 count: Callable[[str], None], upkeep: UpkeepSource = lambda: None):
         """Read the history. is_watched(): whether the gateway receives the robots' reports."""
         self._gate, self._notes, self._is_watched = gate, notes, is_watched
+        self._upkeep = upkeep
         self._port: FleetPort = gate.port
         self._files = AlertFiles(Path(gate.config.data_dir))
         self._started_s = self._no_view_s = gate.wall_clock()
@@ -104,6 +111,10 @@ class AlertMonitor:
         if self._explained is not None:
             present += self._explained
             checked |= {found.STALL, found.COORDINATOR_OFFLINE, found.INTERNAL_ERROR}
+        if (findings := self._upkeep()) is not None:
+            present += map(found.of_upkeep, findings)
+            if now_s > self._started_s + _SURVEY_S:
+                checked.update(UPKEEP_KINDS)
         self.book.update(present, checked, now_s)
 
     async def catch_up(self) -> None:

@@ -13,6 +13,7 @@ from robot_swarm_orch.about import version
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
+from robot_swarm_orch.operations.upkeep.findings import is_backup_overdue
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_name
 from robot_swarm_orch.types import Report
@@ -21,7 +22,6 @@ from robot_swarm_orch.util.backup_status import read_status
 VersionSource = Callable[[], Optional[Mapping[str, Optional[str]]]]
 """Returns the version of each node, or None for the few seconds that it takes to collect them."""
 
-OVERDUE_S = 26 * 3600.0
 _POLL_S = 0.1
 
 
@@ -88,7 +88,7 @@ def add_admin_routes(app: Api, gate: Gate, names: Names, versions: VersionSource
         """Get the result of `swarm backup` on this gateway's server."""
         status = await asyncio.to_thread(read_status, Path(gate.config.data_dir))
         return ToldBackup(**asdict(status), is_overdue=(
-            status.time_s is None or gate.wall_clock() - status.time_s > OVERDUE_S))
+            status.time_s is None or is_backup_overdue(status.time_s, gate.wall_clock())))
 
 
 def _waiting(report: Report, site: Site) -> ToldWaitingRobot:

@@ -33,7 +33,8 @@ class ToldAlert(BaseModel):
 
     alert_id: str
     kind: str = Field(description='stop, alarm, no_quorum, coordinator_offline, robot_offline, '
-                      'robot_fault, stall, queue_full or internal_error')
+                      'robot_fault, stall, queue_full, internal_error; or of upkeep: certificate, '
+                      'key, roster, backup, disk or clock')
     reason_code: Optional[str] = Field(
         None, description='of a robot fault: `battery`, or what limits the robot; of a stall: its '
         'cause')

@@ -36,6 +36,7 @@ from robot_swarm_orch.operations.insight.group import read_word
 from robot_swarm_orch.operations.insight.links import LinkBook
 from robot_swarm_orch.operations.insight.picture import (
     doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
+from robot_swarm_orch.operations.upkeep.survey import Surveyor
 from robot_swarm_orch.site.versions import site_of
 from robot_swarm_orch.types import Order, OrderKind
 from robot_swarm_orch.util.metrics import Metrics
@@ -105,7 +106,7 @@ class Lookout:
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
         self._links, self._terms, self._leading_s = LinkBook(), {}, inf
-        self._orders_out = None
+        self._orders_out, self._surveyor = None, Surveyor()
 
     def follow(self, robots: Iterable[str]) -> bool:
         """Listen to the limiters of some robots, too; return whether any of them is new."""
@@ -259,6 +260,7 @@ class Lookout:
                 with suppress(ValueError):
                     self._leading_s = float(values.get('leading_s', inf))
             self._links.receive(status.name, values, now_s)
+            self._surveyor.receive(status.name, values, time.time(), now_s)
             word = read_word(values.get('group', ''))
             if word is not None:
                 self._voters = set(word['voters'])
@@ -317,7 +319,7 @@ class Lookout:
             {name: word for name, (word, heard_s) in self._members.items()
              if now_s - heard_s < _PROCESS_GONE_S}, self._rejected(),
             tuple(self._stops.held(fleet_s)), self._links.links(now_s), self._leading_s,
-            running_clocks=frozenset(self._running_clocks))
+            running_clocks=frozenset(self._running_clocks), upkeep=self._surveyor.survey(now_s))
 
     def _rejected(self) -> dict:
         """Return why robots and the leader reject each other, by robot."""

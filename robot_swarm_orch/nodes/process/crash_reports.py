@@ -110,9 +110,14 @@ def _folder_of(host: Any) -> Optional[Path]:
     """Return where reports go: as the parameter says, else into the node's data."""
     if host.shared.crash_dir:
         return Path(host.shared.crash_dir)
-    data = host.get_parameter('data_dir').value if host.has_parameter('data_dir') else ''
-    data = getattr(host, 'data_dir', data)  # a node may have chosen a default
+    data = data_dir_of(host)
     return Path(data) / crashes.FOLDER if data else None
+
+
+def data_dir_of(host: Any) -> str:
+    """Return where a node stores its data, '' if it does not."""
+    data = host.get_parameter('data_dir').value if host.has_parameter('data_dir') else ''
+    return str(getattr(host, 'data_dir', data))  # a node may have chosen a default
 
 
 def ros_log() -> str:

@@ -29,6 +29,7 @@ from robot_swarm_orch.nodes.params import (
     check_ids, declare, HostParams, LIVE_PARAMETERS, take_own)
 from robot_swarm_orch.nodes.process.bond import bond_of
 from robot_swarm_orch.nodes.process.clock import FollowerClock, ObserverClock, SteadyClock
+from robot_swarm_orch.nodes.process.crash_reports import data_dir_of
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
@@ -38,10 +39,13 @@ from robot_swarm_orch.nodes.process.running import (  # noqa: F401 - released as
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
 from robot_swarm_orch.nodes.process.signed_endpoints import guarded
+from robot_swarm_orch.nodes.process.upkeep_watch import samples_of, UpkeepWatch
 from robot_swarm_orch.operations.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.operations.telemetry.event_log import EventLog
 from robot_swarm_orch.operations.telemetry.health import HealthParams, judge_process, Window, worst
 from robot_swarm_orch.operations.telemetry.probes import Standing
+from robot_swarm_orch.operations.upkeep.facts import Facts, to_values
+from robot_swarm_orch.operations.upkeep.probe import CERTIFICATE_SETTINGS
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.clock_skew import NO_CLOCK, NO_SIMULATOR
 from robot_swarm_orch.util.metrics import Metrics
@@ -102,7 +106,7 @@ class Host(LifecycleNode):
         self._window = Window()
         self._standing = Standing()
         self._exporter = self.aftermath = None
-        self._health = self._bond = None
+        self._health = self._bond = self._upkeep = None
         self._started_s = time.monotonic()
         self.add_on_set_parameters_callback(self._change)
 
@@ -194,6 +198,21 @@ class Host(LifecycleNode):
         """Return what tells its state from that of others, for the report of a crash."""
         return {}
 
+    def certificate_settings(self) -> dict:
+        """Return the settings that name certificates in use, for the upkeep check."""
+        return {name: self.get_parameter(name).value for name in CERTIFICATE_SETTINGS
+                if self.has_parameter(name)}
+
+    def upkeep_facts(self) -> Facts:
+        """Return what the upkeep check needs to know of this process and its machine."""
+        if self._upkeep is None:
+            self._upkeep = UpkeepWatch(data_dir_of(self), self.certificate_settings())
+        return self._upkeep.facts(self.endpoints.guard)
+
+    def upkeep_findings(self) -> Sequence:
+        """Return the findings that it exports; a scraper's thread asks."""
+        return self._upkeep.findings if self._upkeep else ()
+
     # -- transitions ----------------------------------------------------------------------------
 
     def open_clock(self) -> None:
@@ -262,8 +281,9 @@ class Host(LifecycleNode):
             from robot_swarm_orch.operations.telemetry.exporter import (  # a web server
                 Collector, Exporter)
             self._exporter = Exporter(
-                Collector(self.metrics, self.site_id, self.samples), self.shared.metrics_port,
-                self.shared.metrics_address, self._standing)
+                Collector(self.metrics, self.site_id,
+                          lambda: [*self.samples(), *samples_of(self.upkeep_findings())]),
+                self.shared.metrics_port, self.shared.metrics_address, self._standing)
 
     def close_telemetry(self) -> None:
         """Write the last log lines and serve metrics no longer."""
@@ -365,8 +385,8 @@ class Host(LifecycleNode):
         found = [*self.troubles(), *[(1, NO_CLOCK)] * self._lacks_clock()]
         if isinstance(self.clock, FollowerClock) and self.clock.simulation is None:
             found.append((2, NO_SIMULATOR))
-        if self.endpoints.guard is not None:
-            found += self.endpoints.guard.troubles(time.time())
+        if self.endpoints.guard is not None and self.endpoints.guard.files.trouble:
+            found.append((1, self.endpoints.guard.files.trouble))
         if self.aftermath is not None and self.aftermath.trouble:
             found.append((1, self.aftermath.trouble))
         grave, current, news = self._troubles.look(time.monotonic(), found)
@@ -408,6 +428,9 @@ class Host(LifecycleNode):
         if self.shared.diagnostics or self._exporter is not None:
             self.gather()
             self._standing.say(time.monotonic(), self.lacks())
+        facts = self.upkeep_facts()
+        for finding in self._upkeep.judge(facts):
+            self.get_logger().warning(f'{finding.text}; {finding.remedy}')
         if not self.shared.diagnostics:
             return
         level, word = self._judged()
@@ -417,7 +440,8 @@ class Host(LifecycleNode):
         values = {'metrics': self.metrics.to_json(), 'pid': str(os.getpid()), 'version': _VERSION,
                   'cpu_share': f"{counters['cpu_s'] / max(counters['wall_s'], 1e-3):.3f}",
                   'memory_peak_mib': f"{counters['memory_peak_bytes'] / 2 ** 20:.1f}",
-                  'endpoints': str(self.traffic.endpoints), **self.words()}
+                  'endpoints': str(self.traffic.endpoints), **self.words(),
+                  **to_values(replace(facts, time_s=time.time()))}
         for name, histogram in self.metrics.histograms.items():
             p99 = histogram.quantile(0.99)
             if p99 is not None:

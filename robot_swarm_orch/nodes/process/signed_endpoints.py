@@ -19,7 +19,7 @@ import os
 import secrets
 import time
 from types import MappingProxyType
-from typing import Any, Callable, List, Mapping, Optional, Sequence, Tuple
+from typing import Any, Callable, Mapping, Optional, Sequence, Tuple
 
 from rcl_interfaces.msg import SetParametersResult
 from rclpy.node import Node
@@ -42,9 +42,6 @@ DEPTH = 512
 ANSWERS_S = 1.0
 """Who calls without keys is told so, but only one in this time [s]."""
 
-ENDS_S = 3600.0
-"""Who still uses a key that ends within this time says so [s]."""
-
 ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim': 'device',
                           'perception': 'device', 'gateway': 'operator', 'relay': 'coordinator'})
 """Which role kinds of node have that are no robots'."""
@@ -66,14 +63,6 @@ class Guard:
         """Seal with the keys in some files; what is refused is counted where `wire` counts."""
         self.files, self._wire, self._unix_ns = files, wire, unix_ns
         self._monotonic_ns = monotonic_ns
-
-    def troubles(self, now_s: float) -> List[Tuple[int, str]]:
-        """Return (level, sentence) of what is wrong with the keys [s, Unix time]."""
-        left_s = self.files.ring.ends_s() - now_s
-        ends = '' if left_s > ENDS_S else (
-            f'a key of this process expires in {max(0.0, left_s) / 60.0:.0f} min: copy the new '
-            'key from `swarm keys rotate` to this machine')
-        return [(1, text) for text in (self.files.trouble, ends) if text]
 
     def _rule(self, topic: Topic, is_heard: bool) -> Optional[Rule]:
         """Return the rule of a topic if this process has to keep to it, else None."""

@@ -26,7 +26,7 @@ _LEFT_OUT = {
     # A restored session could be one that has been ended since.
     GATEWAY: ('sessions', 'alerts_observed.json', STATUS_FILE),
     # Robots and devices must not act on an outdated journal.
-    DATA: ('coordinator_*', 'robots', 'devices', 'logs', '.*'),
+    DATA: ('coordinator_*', 'robots', 'devices', 'logs', '.*', STATUS_FILE),
     CONFIG: ()}
 _SECRET_PARAMETERS = ('keys_file', 'oidc_client_secret_file', 'tls_key_file', 'webhooks_file')
 _ABSOLUTE_PATH = re.compile(r"""(?<=[\s'"=\[,])(?:/[\w.-]+){2,}""")

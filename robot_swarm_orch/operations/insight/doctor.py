@@ -13,12 +13,15 @@ from typing import Callable, Dict, List, Mapping, Sequence
 
 from robot_swarm_orch.operations.insight.findings import Facts, Finding, Level
 from robot_swarm_orch.operations.insight.fleet_checks import (  # noqa: F401 - the numbers are released
-    cameras, CLOCK_ERROR_S, CLOCK_WARN_S, clocks, consensus, fleet_heard, floor, one_fleet,
-    one_name_each, processes, queue, QUEUE_BOUND, QUEUE_SHARE, robots, signatures)
+    cameras, consensus, fleet_heard, floor, one_fleet, one_name_each, processes, queue,
+    QUEUE_BOUND, QUEUE_SHARE, robots, signatures)
 from robot_swarm_orch.operations.insight.link_checks import address, links, relays
 from robot_swarm_orch.operations.insight.machine_checks import (  # noqa: F401 - the numbers are released
     crashes, disk, domain, DOMAIN_MAX, LOCALHOST_MAX, multicast, participants, PARTICIPANTS_MANY,
     PARTICIPANTS_MAX, shared_memory, SHM_FREE_BYTES, SYNC_ERROR_S, SYNC_WARN_S)
+from robot_swarm_orch.operations.insight.upkeep_checks import clocks, upkeep
+from robot_swarm_orch.operations.upkeep.clocks import (  # noqa: F401 - the numbers are released
+    CLOCK_ERROR_S, CLOCK_WARN_S)
 from robot_swarm_orch.util.wording import counted
 
 
@@ -52,7 +55,8 @@ CHECKS = (
     Check('consensus', 'leader and quorum', consensus, of_fleet=True),
     Check('one_fleet', 'one fleet on this site id', one_fleet, of_fleet=True),
     Check('one_name', 'unique robot names', one_name_each, of_fleet=True),
-    Check('clocks', 'clocks', clocks, of_fleet=True),
+    Check('clocks', 'clocks', clocks),
+    Check('upkeep', 'certificates, keys, backups and disk space', upkeep),
     Check('queue', 'order queue', queue, of_fleet=True),
     Check('robots', 'robots that need an operator', robots, of_fleet=True),
     Check('floor', 'obstacles', floor, of_fleet=True),

@@ -4,10 +4,11 @@
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import Iterable, Mapping, Tuple
+from typing import Iterable, Mapping, Optional, Tuple
 
 from robot_swarm_orch.operations.insight.machine import Machine
 from robot_swarm_orch.operations.insight.picture import Picture
+from robot_swarm_orch.operations.upkeep.facts import Facts as UpkeepFacts
 from robot_swarm_orch.util.documents import Json
 
 NAMED_MAX = 8
@@ -39,6 +40,7 @@ class Facts:
     sites whose topics exist on this domain. elsewhere: those on other domains, by domain.
     relayed_here: the robots whose edge nodes are in the ROS graph, but have no fleet topics.
     other_middleware: the coordinators' RMW implementation, if it is not this program's.
+    upkeep_here: of this machine, where no node may be running.
     """
 
     machine: Machine
@@ -48,6 +50,7 @@ class Facts:
     elsewhere: Mapping[int, Tuple[str, ...]] = field(default_factory=dict)
     relayed_here: Tuple[str, ...] = ()
     other_middleware: str = ''
+    upkeep_here: Optional[UpkeepFacts] = None
 
     @property
     def is_on_robot(self) -> bool:

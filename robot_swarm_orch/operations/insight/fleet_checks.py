@@ -1,9 +1,8 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Fleet checks of `swarm doctor`: quorum, names, clocks, queue, robots, authentication."""
+"""Fleet checks of `swarm doctor`: quorum, names, queue, robots, authentication."""
 
-from statistics import median
-from typing import Callable, Dict, List, Mapping, Tuple
+from typing import Callable, Dict, List, Tuple
 
 from robot_swarm_orch.domain.robot_reasons import Diagnosis
 from robot_swarm_orch.operations.insight.blockages import (
@@ -11,20 +10,16 @@ from robot_swarm_orch.operations.insight.blockages import (
 from robot_swarm_orch.operations.insight.cause import Cause
 from robot_swarm_orch.operations.insight.cause_table import CLEAR_AWAY, Why
 from robot_swarm_orch.operations.insight.causes import cause_of, has_twin
-from robot_swarm_orch.operations.insight.findings import Facts, Finding, Level, listed, NAMED_MAX
+from robot_swarm_orch.operations.insight.findings import Facts, Finding, Level, listed
 from robot_swarm_orch.operations.insight.group import (
     DISK_FAILED, group_rows, in_contact, NO_CONTACT, OTHER_GROUP)
 from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.operations.insight.robot_causes import no_lease
 from robot_swarm_orch.operations.insight.stalls import stalls_in
 from robot_swarm_orch.site.named_areas import closed_parts
-from robot_swarm_orch.util.clock_skew import ALIKE, SET_CLOCK, SIMULATED_S
 from robot_swarm_orch.util.wording import counted
 
-# Odometry is stale after 0.35 s, by its stamp; orders' deadlines are ROS time, too.
-CLOCK_WARN_S, CLOCK_ERROR_S = 0.3, 1.0
 QUEUE_BOUND, QUEUE_SHARE = 1000, 0.8
-_YEAR_S = 365.25 * 86_400
 _GRAVE = frozenset(('silent', 'halted', 'rival', 'in_doubt', 'camera_frozen'))
 _RELIEVE = ('the process is short of CPU time: if this persists, stop other programs on its '
             'machine, give it a dedicated core, or host fewer robots per process')
@@ -147,49 +142,6 @@ def one_name_each(facts: Facts) -> List[Finding]:
         return []
     return [Finding(Level.ERROR, f'two processes report under the same name: {listed(twins)}',
                     'give each robot a unique name (namespace) and restart it')]
-
-
-def clocks(facts: Facts) -> List[Finding]:
-    """Compare the stamps of robots and coordinators with when their messages came."""
-    offsets, than = facts.picture.offsets_s, 'this machine'
-    # There are offsets only while nothing publishes /clock, so simulated time stands still.
-    simulated = {name for name, offset in offsets.items()
-                 if offset > SIMULATED_S and name not in facts.picture.running_clocks}
-    if simulated and len(simulated) < len(offsets):
-        return [Finding(Level.ERROR, f'{listed(simulated)} use simulated time, the others real '
-                        'time', ALIKE)]
-    if simulated:  # a whole fleet in a simulation: its members are compared with each other
-        common, than = median(offsets.values()), 'the others'
-        offsets = {name: offset - common for name, offset in offsets.items()}
-    wrong = {name: offset for name, offset in offsets.items() if not
-             -CLOCK_WARN_S < offset < CLOCK_WARN_S}
-    if not wrong:
-        return []
-    common = median(offsets.values())
-    if len(offsets) > 2 and len(wrong) > len(offsets) / 2 and _alike(wrong, common):
-        return [_clock('this machine', -common, 'all others')]
-    return [_clock(name, offset, than) for name, offset in sorted(wrong.items())][:NAMED_MAX]
-
-
-def _alike(offsets: Mapping[str, float], common: float) -> bool:
-    """Return whether most clocks are off by the same."""
-    return sum(abs(offset - common) < CLOCK_WARN_S for offset in offsets.values()) \
-        > len(offsets) / 2
-
-
-def _clock(whose: str, behind_s: float, than: str) -> Finding:
-    """Return the finding that a clock is behind that of others, or ahead."""
-    way = 'behind' if behind_s > 0.0 else 'ahead of'
-    if abs(behind_s) > SIMULATED_S:
-        return Finding(
-            Level.ERROR,
-            f'the clock of {whose} is {abs(behind_s) / _YEAR_S:.0f} years {way} that of {than}',
-            f'compare `date` on these computers, and {SET_CLOCK}')
-    return Finding(
-        Level.ERROR if abs(behind_s) >= CLOCK_ERROR_S else Level.WARN,
-        f'the clock of {whose} is {abs(behind_s):.1f} s {way} that of {than}, or its messages '
-        'arrive late',
-        'synchronize all clocks with chrony (`chronyc tracking`, `chronyc makestep`)')
 
 
 # -- how the fleet does --------------------------------------------------------------------------

@@ -15,6 +15,7 @@ from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
 from robot_swarm_orch.domain.simtime.state import ClockState
 from robot_swarm_orch.domain.stops.overview import HeldStop
 from robot_swarm_orch.operations.insight.links import GONE, LinkRow, Links, SAME_OUTAGE_S
+from robot_swarm_orch.operations.upkeep.survey import Survey
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.site.node_names import node_label
 from robot_swarm_orch.types import FleetView, Grant, LastPlace, Lease, OrderStatus, Report, Safety
@@ -80,7 +81,8 @@ class Picture:
     coordinator (`group.read_word`). rejected: why the leader rejects a robot's signed reports.
     stops: the emergency stops in force. leading_s: for how long the leader has led, if known.
     all_obstacles: also people and new obstacles, if the leader was asked for them.
-    running_clocks: the senders whose stamps were seen to advance.
+    running_clocks: the senders whose stamps were seen to advance. upkeep: what the nodes report
+    of their machines.
     """
 
     site_id: str
@@ -115,6 +117,7 @@ class Picture:
     leading_s: float = inf
     all_obstacles: Tuple[ReportedObstacle, ...] = ()
     running_clocks: FrozenSet[str] = frozenset()
+    upkeep: Survey = field(default_factory=Survey)
 
     @property
     def is_paused(self) -> bool:

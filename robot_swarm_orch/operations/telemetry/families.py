@@ -279,6 +279,10 @@ FAMILIES: Tuple[Family, ...] = (
            {'scenes': ()}),
     Family('scene_seconds', HISTOGRAM, 'Time to build one marker update from the fleet state.',
            'viz', {'scene_s': ()}, (), TICKS_S),
+    Family('upkeep_finding', GAUGE,
+           'A certificate, key, roster, backup, disk or clock that needs attention: 1 for a '
+           'warning, 2 if it is critical. A gateway exports those of the whole site.', 'all', {},
+           ('kind', 'machine', 'title', 'remedy')),
     Family('log_lines_dropped_total', COUNTER, 'Log lines dropped by the rate limit.', 'all',
            {'log_lines_dropped': ()}),
     Family('series_dropped', GAUGE,

@@ -15,6 +15,8 @@ from robot_swarm_orch.operations.insight.machine import (
     read_machine, sync_times_s, udp_ports)
 from robot_swarm_orch.operations.insight.picture import Process
 from robot_swarm_orch.operations.telemetry.crashes import Crash
+from robot_swarm_orch.operations.upkeep.facts import Backup, Facts
+from robot_swarm_orch.operations.upkeep.survey import Sighting, Survey
 from robot_swarm_orch.types import BARS, LastPlace, Reason
 
 
@@ -67,6 +69,19 @@ def test_a_running_clock_in_1970_is_not_taken_for_simulated_time(offsets_s, text
         report('r1'), offsets_s=offsets_s, running_clocks=frozenset(offsets_s))))
     assert text in finding.text and 'chronyc' in finding.remedy
     assert 'use_sim_time' not in finding.text + finding.remedy
+
+
+def test_one_stamp_from_1970_is_explained_by_the_facts_of_its_machine():
+    finding = found('clocks', healthy(picture=picture(
+        report('r1'), offsets_s={'r1': 1.8e9, 'c1': 0.0},
+        upkeep=Survey((Sighting(Facts('r1', 60.0)),)))))
+    assert 'r1 was never set' in finding.text and 'use_sim_time' not in finding.remedy
+
+
+def test_upkeep_of_this_machine_is_checked_without_a_node():
+    here = Facts('c1', 1.8e9, backup=Backup(None, 'no space'))
+    assert found('upkeep', healthy(upkeep_here=here)).text == (
+        'the last backup of c1 failed: no space')
 
 
 @pytest.mark.parametrize('environment, words', [

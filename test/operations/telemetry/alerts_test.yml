@@ -439,3 +439,32 @@ tests:
             exp_annotations:
               summary: 'The coordinators of ring keep holding elections'
               description: 'Restarting a coordinator rarely helps: check their network, CPU load and disks. Unreachable robots on direct DDS can block them too; use relays.'
+
+  - name: a node and a gateway report the same finding, which then turns critical
+    interval: 1m
+    input_series:
+      - series: 'robot_swarm_upkeep_finding{site="ring",process="c1",kind="disk",machine="c1",title="The disk / on c1 is running out of space",remedy="free it"}'
+        values: '1x9 2x9'
+      - series: 'robot_swarm_upkeep_finding{site="ring",process="gateway",kind="disk",machine="c1",title="The disk / on c1 is running out of space",remedy="free it"}'
+        values: '1x9 2x9'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: UpkeepDue
+        exp_alerts:
+          - exp_labels: {severity: warning, site: ring, kind: disk, machine: c1, title: The disk / on c1 is running out of space, remedy: free it}
+            exp_annotations:
+              summary: 'The disk / on c1 is running out of space: free it'
+              description: 'A certificate, key, roster, backup, disk or clock needs attention. The summary says what to do, and `swarm doctor` gives the figures.'
+      - eval_time: 8m
+        alertname: UpkeepCritical
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: UpkeepDue
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: UpkeepCritical
+        exp_alerts:
+          - exp_labels: {severity: critical, site: ring, kind: disk, machine: c1, title: The disk / on c1 is running out of space, remedy: free it}
+            exp_annotations:
+              summary: 'The disk / on c1 is running out of space: free it'
+              description: 'A certificate, key, disk or clock disturbs the fleet now, or will within days. The summary says what to do, and `swarm doctor` gives the figures.'

@@ -21,7 +21,8 @@ OURS = {family.full_name for family in FAMILIES}
 WORDS = {'sum', 'max', 'by', 'rate', 'increase', 'histogram_quantile', 'bottomk', 'or', 'up',
          'label_values', 'site', 'le', 'process', 'loop', 'kind', 'status', 'reason', 'mode',
          'result', 'task_type', 'instance', 'job', 'robot_id', 'group', 'on', 'unless', 'absent',
-         'avg_over_time', 'last_over_time', 'robots', 'place', 'cause'}
+         'avg_over_time', 'last_over_time', 'robots', 'place', 'cause', 'machine', 'title',
+         'remedy'}
 
 
 def metrics_in(query):
