@@ -10,10 +10,10 @@ import re
 from typing import Optional
 from urllib.parse import urlsplit
 
-from robot_swarm_orch.about import PACKAGE
 from robot_swarm_orch.config import check, check_ranges, param
 from robot_swarm_orch.domain.shifts import DEFAULT_SHIFTS, read_shifts
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.util.installation import site_home
 
 ROLES = ('viewer', 'operator', 'admin')
 """Who may only look; who may also order, pause and block; who may do what cannot be undone."""
@@ -49,7 +49,7 @@ def origin_of(url: str) -> str:
 
 def default_data_dir(site_id: str, preferred: Optional[Path] = None) -> Path:
     """Return the directory that an empty `data_dir` stands for; existing data stays in use."""
-    home = Path(os.environ.get('ROS_HOME') or Path.home() / '.ros') / PACKAGE / site_id / 'gateway'
+    home = site_home(site_id) / 'gateway'
     if preferred and (os.path.isdir(preferred) or not os.path.isdir(home)):
         return preferred
     return home

@@ -42,6 +42,7 @@ from robot_swarm_orch.operations.bringup.plan import shown_robot
 from robot_swarm_orch.operations.bringup.shards import shard_processes
 from robot_swarm_orch.operations.telemetry import crashes
 from robot_swarm_orch.site import load_site, robot_ids
+from robot_swarm_orch.util.installation import site_home
 
 COORDINATOR = 'coordinator_node'
 LOG_LEVELS = ('debug', 'info', 'warn', 'error', 'fatal')
@@ -395,8 +396,7 @@ def data_dir_of(given: Dict[str, str]) -> str:
     """Return the data folder that an argument names, or the default one of this site."""
     if given['data_dir']:
         return os.path.abspath(os.path.expanduser(given['data_dir']))
-    home = os.environ.get('ROS_HOME') or Path.home() / '.ros'
-    return str(Path(home) / PACKAGE / site_id_of(given))
+    return str(site_home(site_id_of(given)))
 
 
 def fresh_dir() -> str:

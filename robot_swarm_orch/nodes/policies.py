@@ -15,14 +15,15 @@ from xml.etree import ElementTree
 from robot_swarm_orch.network.link.channels import DOWNLINK, UPLINK
 from robot_swarm_orch.network.security.roster import ROLES, Roster
 from robot_swarm_orch.nodes.process.authentication_rules import RULES
-from robot_swarm_orch.nodes.topics import OF_ACTION, Topic, TOPICS
+from robot_swarm_orch.nodes.topics import OF_ACTION, ROSTER, ROSTER_OFFER, Topic, TOPICS
 
 BASE = 'base'
 """What stands for all that runs on a robot beside its edge node."""
 
 RELAY = 'relay'
 # What a relay publishes, and what it subscribes to, on behalf of its robots.
-_RELAYED = (frozenset(UPLINK), frozenset(channel.topic for channel in DOWNLINK))
+_RELAYED = (frozenset((*UPLINK, ROSTER.key)),
+            frozenset((*(channel.topic for channel in DOWNLINK), ROSTER.key, ROSTER_OFFER.key)))
 
 # Who is meant by the words of `Topic.flow`, where no rule of seals says it.
 _MEANT: Dict[str, FrozenSet[str]] = {
@@ -30,7 +31,8 @@ _MEANT: Dict[str, FrozenSet[str]] = {
     'client': frozenset(('client', 'operator')), 'edge': frozenset(('robot',)),
     'robot': frozenset(('robot',)), 'perception': frozenset(('device',)),
     'all': frozenset((*ROLES, BASE, RELAY)), 'people': frozenset(('operator',)),
-    'viz': frozenset(('operator',)), 'RViz, Foxglove': frozenset(('operator',)),
+    'members': frozenset(ROLES), 'viz': frozenset(('operator',)),
+    'RViz, Foxglove': frozenset(('operator',)),
     # A caller of the action can cancel any goal, which the role `client` may not.
     'operator': frozenset(('operator',)), 'action server': frozenset(('operator',)),
     'simulated fleet': frozenset(),  # frames are for processes of many robots, which no member is

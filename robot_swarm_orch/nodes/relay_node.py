@@ -14,6 +14,7 @@ from typing import Callable, Dict, Tuple
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.network.link.quality import LinkState, peers_to_json, RELAY_FAULTS, RELAY_KEY
+from robot_swarm_orch.network.link.roster_transfer import RosterServer
 from robot_swarm_orch.network.link.server import LinkServer, SESSIONS_MAX
 from robot_swarm_orch.network.link.settings import RelayParams
 from robot_swarm_orch.nodes.link.keys import link_keys
@@ -74,10 +75,10 @@ class RelayNode(Host):
 
     def build(self) -> None:
         """Open the port and the fleet's topics."""
-        options, node = self._options, self.open_io()
+        options, node, guard = self._options, self.open_io(), self.endpoints.guard
         self._server = LinkServer(
-            self.site_id, link_keys(self.endpoints.guard, options.node_id, 'robot'),
-            SystemRandom(), options.require_encryption)
+            self.site_id, link_keys(guard, options.node_id, 'robot'), SystemRandom(),
+            options.require_encryption, guard and RosterServer(guard.files.newest))
         self._sockets = self.resources.enter_context(closing(
             RelaySockets(options.relay_address, options.relay_port)))
         plain = self.resources.enter_context(closing(Endpoints(self, self.site_id, self.traffic)))

@@ -252,6 +252,14 @@ SITE = _fleet(
     'site', 'RaftMessage', 'leader -> everybody', _latched(1),
     'The active site version and the pending one. Latched, so that a starting node gets the site '
     'from the fleet.')
+ROSTER = _fleet(
+    'roster', 'std_msgs/msg/String', 'coordinators -> members', _latched(1),
+    'The signed roster of a fleet with keys. Latched for members that start later; subscription '
+    'depth 32, because every coordinator and relay publishes.', heard=_latched(32))
+ROSTER_OFFER = _fleet(
+    'roster_offer', 'std_msgs/msg/String', 'members -> coordinators', _latched(1),
+    "A roster that is newer than the coordinators', from a new member or the key authority. "
+    'Latched, and withdrawn once the coordinators publish it.', heard=_latched(32))
 EMERGENCY_STOP = _fleet(
     'emergency_stop', 'EmergencyStop', 'operator -> robots', _latched(16),
     'Emergency stops and releases for all robots. Coordinators subscribe too, and every receiver '

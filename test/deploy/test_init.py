@@ -4,9 +4,11 @@
 
 from contextlib import suppress
 from datetime import datetime, timedelta, timezone
+import errno
 import io
 import os
 from pathlib import Path
+import re
 import shutil
 import ssl
 from unittest import mock
@@ -17,6 +19,7 @@ import yaml
 
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from robot_swarm_orch.cli import main, parser  # noqa: E402,I100
+from robot_swarm_orch.cli.administer import roster_delivery  # noqa: E402
 from robot_swarm_orch.cli.installed import use_installation  # noqa: E402
 from robot_swarm_orch.cli.provisioning import tls  # noqa: E402
 from robot_swarm_orch.gateway.login import users  # noqa: E402
@@ -40,6 +43,18 @@ def in_a_new_folder(tmp_path, monkeypatch):
     monkeypatch.setattr(users, 'COST', (10, 1, 1))
     monkeypatch.setattr(os, 'fsync', lambda _: None)
     Path('site.yaml').write_text(SITE)
+
+
+@pytest.fixture(autouse=True)
+def contacted(monkeypatch):
+    """Return the servers that a roster was sent to. Their addresses are made up, so none is."""
+    servers = []
+
+    def unreachable(relay, newest):
+        servers.append(relay)
+        raise OSError(errno.ENETUNREACH, 'Network is unreachable')
+    monkeypatch.setattr(roster_delivery, 'exchange', unreachable)
+    return servers
 
 
 def swarm(line, on=None, password=PASSWORD):
@@ -118,7 +133,7 @@ def test_the_units_are_those_of_the_package_and_have_their_variables(judge):
     judge('systemd-analyze', 'verify', *{unit.name: unit.resolve() for unit in units}.values())
 
 
-def test_adding_a_robot_changes_only_the_roster_which_running_nodes_accept():
+def test_adding_a_robot_changes_only_the_roster_which_running_nodes_accept(capsys, contacted):
     parameter_file('all.yaml', speed_mps=0.8)
     swarm(f'{FIRST} --params robots=all.yaml')
     before, running = contents(), keys_of('c2')
@@ -126,9 +141,20 @@ def test_adding_a_robot_changes_only_the_roster_which_running_nodes_accept():
     for given in ('site.yaml', 'all.yaml'):
         Path(given).unlink()
     assert swarm('init --robots r003', password='') == 0
+    assert 'Wrote r003 in' in capsys.readouterr().out and not contacted
     assert {path.name for path, data in before.items() if path.read_bytes() != data} == {'roster'}
     assert parameters('r003', 'robot') == parameters('r001', 'robot')
     assert running.look(0.0) and running.ring.roster.of('r003')
+
+
+def test_removing_a_robot_tells_the_servers_or_says_that_its_key_still_works(capsys, contacted):
+    swarm(FIRST)
+    capsys.readouterr()
+    assert swarm('init --remove r002') == 0
+    assert sorted(contacted) == ['10.0.0.1', '10.0.0.2', 'three.example']
+    output = capsys.readouterr().out
+    assert 'install.sh' not in output and 'still accepts revoked keys' in output
+    assert swarm(re.search('`swarm (keys send .*?)`', output)[1]) == 1
 
 
 def test_only_current_gateways_have_a_tls_key():

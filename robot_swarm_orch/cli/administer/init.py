@@ -45,7 +45,8 @@ def add_init(verbs: Subcommands) -> None:
     add_list('--servers', 'HOST', 'servers to add, by IPv4 address or host name. They are named '
              'c1, c2 and so on; NAME=HOST chooses a name, or changes an address')
     add_list('--robots', 'ID', 'robots to add')
-    add_list('--remove', 'NAME', 'machines to remove; their keys are revoked')
+    add_list('--remove', 'NAME', 'machines to remove; their keys are revoked, and the running '
+             'fleet is told so')
     add_list('--params', 'TARGET=YAML', 'parameter file for all `robots`, `coordinators` or '
              "`gateways`, or for one robot by its ID; it replaces that target's earlier file")
     add_list('--remap', 'FROM:=TO', 'topic remapping on all robots, such as pose:=amcl_pose')
@@ -82,6 +83,9 @@ def _init(options: Namespace) -> int:
     if has_new_site:
         print('The site has changed. If the fleet has run, apply it with `swarm site apply` '
               'before you install these folders.')
+    if options.remove:  # an added machine brings the roster along, but a removed one does not
+        from robot_swarm_orch.cli.administer.roster_delivery import send_roster
+        send_roster(folder.keys)
     return 0
 
 
@@ -158,7 +162,7 @@ def _report(folder: 'FleetFolder', plan: 'Plan', written: 'Written') -> Iterator
     """Yield what was written, and what to do next."""
     inventory, before = plan.inventory, folder.before
     if not written.changed:
-        yield f'Nothing has changed in {folder.machines}.'
+        yield f'Nothing has changed that a machine in {folder.machines} must install.'
         return
     first = written.changed[0]
     host = inventory.servers.get(first, first)

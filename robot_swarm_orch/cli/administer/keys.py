@@ -5,7 +5,7 @@
 import argparse
 from pathlib import Path
 import time
-from typing import Callable, List
+from typing import Callable, List, Sequence
 
 from robot_swarm_orch.cli.arguments import a_positive
 from robot_swarm_orch.cli.commands import Subcommands
@@ -17,7 +17,8 @@ _ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 _HELP = """\
 Create and manage the keys for message authentication. Each machine needs the
 roster and the keys of the members that run on it. Running processes reload
-changed files automatically. See docs/how_to/authentication.md."""
+changed files, and pass a newer roster on to all others. See
+docs/how_to/authentication.md."""
 
 
 def add_keys(verbs: Subcommands) -> None:
@@ -43,6 +44,11 @@ def add_keys(verbs: Subcommands) -> None:
     _add_names(_act(acts, 'revoke', 'revoke the keys of members, for example of a stolen '
                     'robot', _revoke),
                'member names')
+    send = _act(acts, 'send', 'send the roster to the running fleet; `revoke` does that too',
+                _send)
+    send.add_argument('relays', nargs='*', metavar='HOST[:PORT]', help='relays to send it to '
+                      '(default: the servers of `swarm init`, else the coordinators on this ROS '
+                      'domain)')
     _act(acts, 'list', 'list the members and their keys', _list)
     _act(acts, 'policy', 'print the SROS2 access control policy for all members', _policy)
 
@@ -69,15 +75,15 @@ def _init(options: argparse.Namespace) -> int:
 
 def _issue(options: argparse.Namespace) -> int:
     made = KeyAuthority(options.keys).issue(options.role, options.names)
-    return _tell(made, options.keys, 'Copy the new roster to every machine, and each key only to '
-                 'the member that it names')
+    return _tell(made, options.keys, 'Give each key only to the member that it names, together '
+                 'with the roster. The fleet gets the roster from there')
 
 
 def _rotate(options: argparse.Namespace) -> int:
     now_s = time.time()
     made = KeyAuthority(options.keys).rotate(options.names, now_s + 3600.0 * options.keep, now_s)
-    return _tell(made, options.keys, 'Copy the new roster to every machine first, then these keys '
-                 f'to their machines within {options.keep:g} h')
+    return _tell(made, options.keys, 'Copy each key to its machine, together with the roster, '
+                 f'within {options.keep:g} h. The fleet gets the roster from there')
 
 
 def _tell(made: List[Path], folder: Path, what: str) -> int:
@@ -88,9 +94,19 @@ def _tell(made: List[Path], folder: Path, what: str) -> int:
 
 def _revoke(options: argparse.Namespace) -> int:
     KeyAuthority(options.keys).revoke(options.names, time.time())
-    print(f'{options.keys / ROSTER}\nCopy this roster to every machine. Machines that have it '
-          f'reject messages from {", ".join(options.names)}.')
+    print(f'{options.keys / ROSTER}\nMachines that have this roster reject messages from '
+          f'{", ".join(options.names)}.')
+    _send_roster(options.keys)
     return 0
+
+
+def _send(options: argparse.Namespace) -> int:
+    return 0 if _send_roster(options.keys, options.relays) else 1
+
+
+def _send_roster(folder: Path, relays: Sequence[str] = ()) -> bool:
+    from robot_swarm_orch.cli.administer.roster_delivery import send_roster
+    return send_roster(folder, relays)
 
 
 def _list(options: argparse.Namespace) -> int:

@@ -15,7 +15,7 @@ import shutil
 from typing import Dict, List, Mapping, NamedTuple, Optional
 
 from robot_swarm_orch.cli.provisioning import tls
-from robot_swarm_orch.cli.provisioning.inventory import Inventory, read_inventory
+from robot_swarm_orch.cli.provisioning.inventory import INVENTORY, Inventory, read_inventory
 from robot_swarm_orch.cli.provisioning.machine import Files, machine_files
 from robot_swarm_orch.cli.provisioning.parameters import FleetParameters, TLS_CERTIFICATE, TLS_KEY
 from robot_swarm_orch.cli.provisioning.site_files import NAME, site_files
@@ -42,7 +42,7 @@ class Plan:
 
 
 class Written(NamedTuple):
-    """The machines whose folders have changed, and the state of the HTTPS certificates."""
+    """The machines that must be installed, and the state of the HTTPS certificates."""
 
     changed: List[str]
     has_new_authority: bool
@@ -56,7 +56,7 @@ class FleetFolder:
         """Open a folder of an earlier run, or an empty or missing one; raises ConfigError."""
         self.path, self.machines, self.keys = path, path / 'machines', path / 'keys'
         self.site_file, self.users, self.ca = path / 'site' / NAME, path / USERS, path / 'ca.crt'
-        self._inventory = path / 'inventory.json'
+        self._inventory = path / INVENTORY
         self.before: Optional[Inventory] = None
         if self._inventory.exists():
             self.before = read_inventory(self._inventory)
@@ -130,9 +130,10 @@ class FleetFolder:
 
 
 def _mirror(folder: Path, files: Files) -> bool:
-    """Make a folder hold exactly these files; return whether that changed it."""
+    """Make a folder hold exactly these files; return whether more than its roster changed."""
     folder.mkdir(parents=True, exist_ok=True, mode=0o700)
-    written = [path for path, data in files.items() if _put(folder / path, data)]
+    written = [path for path, data in files.items()
+               if _put(folder / path, data) and Path('/', path) != KEYS_DIR / ROSTER]
     stale = [path for path in folder.rglob('*')
              if path.is_file() and path.relative_to(folder) not in files]
     for path in stale:

@@ -13,7 +13,7 @@ from robot_swarm_orch.config import check
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.spelling import is_ros_name
 
-FORMAT = 1
+INVENTORY, FORMAT = 'inventory.json', 1
 GROUPS = {'edge': 'robots', 'coordinator': 'coordinators', 'gateway': 'gateways'}
 """By kind of node, the target of a parameter file that all nodes of that kind get."""
 DISCOVERY = ('multicast', 'servers')

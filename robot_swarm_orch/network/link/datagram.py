@@ -43,6 +43,7 @@ class Kind(IntEnum):
     DATA = 3  # body: the robot's Interest or the relay's Service, then a `connection` packet
     RESET = 4  # the relay has no such session with this address
     REFUSAL = 5  # body: a LinkState
+    ROSTER = 6  # outside any session, and protected as `roster_transfer.py` says
 
 
 class Service(IntEnum):
@@ -100,6 +101,11 @@ def parse(raw: bytes) -> Datagram:
                         'this UDP port')
     _, kind, token, key_id = _HEAD.unpack_from(raw)
     return Datagram(kind, token, key_id, raw[_HEAD.size:-len(_NO_MAC)], raw)
+
+
+def without_keys(kind: Kind, token: bytes, body: bytes) -> bytes:
+    """Return a datagram that names no key, and has no MAC."""
+    return _HEAD.pack(_MAGIC, kind, token, NO_KEY) + body + _NO_MAC
 
 
 def to_encrypt(kind: Kind, token: bytes, body: bytes) -> bytes:

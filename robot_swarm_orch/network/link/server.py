@@ -25,6 +25,7 @@ from robot_swarm_orch.util.spelling import is_ros_name
 
 if TYPE_CHECKING:
     from robot_swarm_orch.network.link.dtls.listener import Listener
+    from robot_swarm_orch.network.link.roster_transfer import RosterServer
 
 SESSIONS_MAX = 512
 SESSIONS_PER_ROBOT = 4  # restarts and new addresses leave old ones behind
@@ -103,13 +104,13 @@ class LinkServer:
     """Turns the datagrams of robots into sessions and messages, and back."""
 
     def __init__(self, site_id: str, keys: LinkKeys, rng: Random,
-                 require_encryption: bool = False):
+                 require_encryption: bool = False, rosters: Optional['RosterServer'] = None):
         """Start without sessions; `rng` makes tokens, so it must be unpredictable."""
         self.sessions: Dict[bytes, Session] = {}
         self.admitted: List[Session] = []  # new ones, for the caller to take
         self._site_id, self._keys, self._rng = site_id, keys, rng
         self.dropped = 0  # datagrams that failed authentication or were replayed
-        self._require_encryption = require_encryption
+        self._require_encryption, self._rosters = require_encryption, rosters
         # By token: the address, the robot, and whether it asked inside DTLS.
         self._offers: Dict[bytes, Tuple[Address, str, bool]] = BoundedDict(_OFFERS_MAX)
         self._latest: Dict[str, Session] = BoundedDict(SESSIONS_MAX)  # by robot; it may have ended
@@ -144,6 +145,10 @@ class LinkServer:
         if datagram.kind == Kind.HELLO:
             reply = self._greet(address, datagram, now_s)
             return Received(reply if len(reply) <= len(datagram.raw) else b'')
+        if datagram.kind == Kind.ROSTER and self._rosters is not None:
+            reply = self._rosters.answer(address, datagram, now_s)
+            self.dropped += not reply
+            return Received(reply)
         if datagram.kind != Kind.DATA:
             self.dropped += 1
             return Received()

@@ -28,7 +28,7 @@ NAMESPACE = 'robot_swarm_orch'
 
 KIND = b'ssh-ed25519'
 _MAGIC, _HASH, _LINE = b'SSHSIG', b'sha512', 70
-BEGIN, _END = '-----BEGIN SSH SIGNATURE-----', '-----END SSH SIGNATURE-----'
+BEGIN, END = '-----BEGIN SSH SIGNATURE-----', '-----END SSH SIGNATURE-----'
 
 
 class Unsigned(ConfigError):
@@ -132,14 +132,14 @@ def signature_of(content: bytes, key: 'Ed25519PrivateKey') -> str:
         _string(KIND, key.sign(_signed(content))))
     text = base64.b64encode(blob).decode()
     lines = [text[start:start + _LINE] for start in range(0, len(text), _LINE)]
-    return '\n'.join([BEGIN, *lines, _END, ''])
+    return '\n'.join([BEGIN, *lines, END, ''])
 
 
 def check(content: bytes, signature: str, keys: Tuple[bytes, ...]) -> None:
     """Raise ValueError, which says why, unless one of the keys has signed these bytes."""
     ed25519 = ed25519_of_cryptography()
     from cryptography.exceptions import InvalidSignature
-    blob = base64.b64decode(signature.replace(BEGIN, '').replace(_END, ''))
+    blob = base64.b64decode(signature.replace(BEGIN, '').replace(END, ''))
     if blob[:6] != _MAGIC or int.from_bytes(blob[6:10], 'big') != 1:
         raise ValueError('it is not an OpenSSH signature')
     key, name, _, digest, proof = _parts(blob[10:])

@@ -4,10 +4,8 @@
 The key authority's directory: the secret that signs the roster, and the issued keys.
 
     authority.key   signs the roster; it never leaves this folder
-    roster          for every machine of the fleet
+    roster          goes with each key; running machines pass the newest one on
     r001.key        for the machine of r001 alone, and so on
-
-A new roster goes to the machines before a new key does: they then know both keys of its member.
 """
 
 from contextlib import ExitStack
@@ -23,6 +21,7 @@ from robot_swarm_orch.network.security.file_signatures import (
     ed25519_of_cryptography, keys_of, private_key, public_line)
 from robot_swarm_orch.network.security.keys import (
     check_private, PRIVATE, Secret, SECRET_SIZE, secret_text, SUFFIX, write_private)
+from robot_swarm_orch.network.security.newest_roster import NewestRoster, SignedRoster
 from robot_swarm_orch.network.security.roster import (
     IN_COMMON, lock, Member, read_roster, ROLES, Roster, write_roster)
 from robot_swarm_orch.util.atomic_files import staged, write_whole
@@ -70,6 +69,11 @@ class KeyAuthority:
         self._line = public_line(self._key)
         self.roster: Roster = roster or read_roster(
             read_text(folder / ROSTER, 'roster'), keys_of([self._line], path), folder / ROSTER)
+
+    def newest(self) -> NewestRoster:
+        """Return the roster in the form in which it is exchanged with the fleet."""
+        signed = SignedRoster(self.roster, read_text(self.folder / ROSTER, 'roster'))
+        return NewestRoster(signed, keys_of([self._line], self.folder / AUTHORITY))
 
     def issue(self, role: str, names: Iterable[str]) -> List[Path]:
         """Make keys for new members; return their files. All or none; raises ConfigError."""

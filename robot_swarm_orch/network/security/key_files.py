@@ -1,8 +1,10 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Loads the key files of one process, and reloads them when they change."""
+"""Loads the key files of one process, and follows changes of them and of the roster."""
 
+from concurrent.futures import Future
 from contextlib import suppress
+from functools import partial
 import getpass
 from math import inf
 import os
@@ -14,7 +16,9 @@ from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.security.key_authority import AUTHORITY, ROSTER
 from robot_swarm_orch.network.security.keyring import Keyring
 from robot_swarm_orch.network.security.keys import read_secret, Secret, SUFFIX
+from robot_swarm_orch.network.security.newest_roster import NewestRoster, SignedRoster
 from robot_swarm_orch.network.security.roster import read_roster, Roster
+from robot_swarm_orch.util.daemon_call import call_in_daemon
 from robot_swarm_orch.util.text_files import read_text
 
 
@@ -78,28 +82,36 @@ def default_site_id() -> str:
 
 
 class KeyFiles:
-    """A `Keyring` that follows its files."""
+    """A `Keyring` that follows its files, and the rosters that are offered to `newest`."""
 
     def __init__(self, place: str, site: str, names: Sequence[str] = (), usual: str = '',
-                 role: str = 'robot'):
+                 role: str = 'robot', stores_roster: bool = False):
         """
         Read them; raises ConfigError that says what is missing, and how to get it.
 
         names, usual: as `own_files` has them. role: that of a member who may have no key yet.
+        stores_roster: whether to keep each new roster on disk for the next start.
         """
-        self._role = role
+        self._role, self._stores_roster = role, stores_roster
         self._own = own_files(Path(place).expanduser(), names, usual)
         self._roster = self._own[0].parent / ROSTER
         self.trouble = ''  # why the files as they are now are not used; '' if they are
+        self.storage_trouble = ''  # why the roster in use is not on disk
         self._seen, self._due_s = self._looks(), inf  # when own new keys begin to speak
-        own, roster = self._read()
-        if roster.site != site:
-            raise ConfigError(f'the keys in {self._roster.parent} are for site {roster.site!r}, '
-                              f'but this site is {site!r}: use its keys, or select the site with '
-                              '--site (for a node: site_file or site_id)')
-        self.ring = Keyring(own, roster)
+        own, installed, signers = self._read()
+        if installed.roster.site != site:
+            raise ConfigError(f'the keys in {self._roster.parent} are for site '
+                              f'{installed.roster.site!r}, but this site is {site!r}: use its '
+                              'keys, or select the site with --site (for a node: site_file or '
+                              'site_id)')
+        self.newest = NewestRoster(installed, signers)
+        self.newest.load()
+        self.ring = Keyring(own, self.newest.signed.roster)
+        self._tried = self._stored = self.newest.number
+        self._storing: Optional['Future[None]'] = None
 
-    def _read(self) -> Tuple[Sequence[Secret], Roster]:
+    def _read(self) -> Tuple[Sequence[Secret], SignedRoster, Tuple[bytes, ...]]:
+        """Return the own keys, the roster beside them, and who may sign a roster."""
         missing = [path.stem for path in self._own if not path.exists()]
         if missing:
             raise ConfigError(f'{self._roster.parent} has no key for the {self._role} '
@@ -110,8 +122,9 @@ class KeyFiles:
                 raise ConfigError(f'{user_name() or "this user"} may not read the key {path}: '
                                   f'run commands with sudo, or set {KEYS} to a key of your own')
         read = [read_secret(path) for path in self._own]
-        return [secret for secret, _ in read], read_roster(
-            read_text(self._roster, 'roster'), read[0][1], self._roster)
+        text, signers = read_text(self._roster, 'roster'), read[0][1]
+        installed = SignedRoster(read_roster(text, signers, self._roster), text)
+        return [secret for secret, _ in read], installed, signers
 
     def _looks(self) -> Dict[Path, Tuple[int, ...]]:
         """Return by what one sees that files have changed."""
@@ -130,6 +143,13 @@ class KeyFiles:
 
         Files that do not fit together change nothing: `trouble` says so, until they do.
         """
+        has_new_files = self._take_files(now_s)
+        has_new_roster = self._take_newest_roster()
+        if self._stores_roster:
+            self._store_roster()
+        return has_new_files or has_new_roster
+
+    def _take_files(self, now_s: float) -> bool:
         if now_s + SETTLES_S < self._due_s < inf:  # the clock was set back
             self._due_s = now_s + SETTLES_S
         seen = self._looks()
@@ -137,7 +157,11 @@ class KeyFiles:
             return False
         is_news, self._seen = seen != self._seen, seen
         try:
-            own, roster = self._read()
+            own, installed, _ = self._read()
+            self.newest.keep_if_newer(installed)
+            roster = self.newest.signed.roster
+            if installed.roster.fleet != roster.fleet:
+                roster = installed.roster  # for `renew` to reject
             if is_news:
                 self._due_s = now_s + SETTLES_S if self._may_wait(own, roster, now_s) else inf
             if now_s < self._due_s < inf:
@@ -150,6 +174,34 @@ class KeyFiles:
         else:
             self.trouble = ''
         return True
+
+    def _take_newest_roster(self) -> bool:
+        """Use a roster that was offered, whatever state the files are in."""
+        roster = self.newest.signed.roster
+        if roster.number <= max(self._tried, self.ring.roster.number):
+            return False
+        self._tried = roster.number
+        try:
+            self.ring.renew(self.ring.own, roster)
+        except ConfigError as error:
+            self.trouble = f'roster {roster.number} is not used: {error}'
+        return True
+
+    def _store_roster(self) -> None:
+        """Have the roster in use written by another thread, and again until that succeeds."""
+        if self._storing is not None:
+            if not self._storing.done():
+                return
+            error, self._storing, self.storage_trouble = self._storing.exception(), None, ''
+            if error is not None:
+                self._stored = 0
+                self.storage_trouble = (
+                    f'the roster cannot be stored ({error}), so a restart would begin with an '
+                    'older one: let this user write there, or set ROS_HOME')
+        signed = self.newest.signed
+        if self._stored < signed.roster.number == self.ring.roster.number:
+            self._stored = signed.roster.number
+            self._storing = call_in_daemon(partial(self.newest.store, signed))
 
     def _may_wait(self, own: Sequence[Secret], roster: Roster, now_s: float) -> bool:
         """Return whether there are new keys of our own, and the present ones are good as yet."""

@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Mapping, Tuple, TYPE_CHECKING, Union
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.network.security.file_signatures import BEGIN, check, signature_of
+from robot_swarm_orch.network.security.file_signatures import BEGIN, check, END, signature_of
 from robot_swarm_orch.network.security.keys import key_id, PUBLIC_SIZE, Secret
 from robot_swarm_orch.util.documents import Document
 from robot_swarm_orch.util.error_messages import explained
@@ -29,6 +29,7 @@ ROLES = ('robot', 'coordinator', 'operator', 'client', 'device')
 IN_COMMON = frozenset(('robot', 'coordinator'))
 """Roles that know the common key."""
 _FORMAT = 1
+_SIGNATURE_MAX = 1024
 
 
 @dataclass(frozen=True)
@@ -117,6 +118,8 @@ def read_roster(text: str, keys: Tuple[bytes, ...], path: Union[str, Path]) -> R
     """Return the roster in a text that one of the keys has signed; raises ConfigError."""
     content, begin, signature = text.partition(BEGIN)
     try:
+        if not signature.rstrip().endswith(END) or len(signature) > _SIGNATURE_MAX:
+            raise ValueError('its signature is missing, truncated or followed by other text')
         check(content.encode(), begin + signature, keys)
     except ValueError as error:
         raise ConfigError(f'the roster {path} is rejected: it is unsigned, or not signed by the '

@@ -11,6 +11,7 @@ node, and opens the same port on that.
 import asyncio
 from contextlib import contextmanager, ExitStack
 import re
+import time
 from typing import Any, Callable, Iterator, List, Optional
 
 from rclpy.context import Context
@@ -23,11 +24,13 @@ from robot_swarm_orch.nodes.messages.wire import Wire
 from robot_swarm_orch.nodes.process.clock import ObserverClock
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
+from robot_swarm_orch.nodes.process.roster_topics import RosterTopics
 from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user
 from robot_swarm_orch.operations.bringup.type_matching import matching_by_type_name
 
 _SITE_TOPIC = re.compile(r'/fleet/([A-Za-z0-9_]+)/(?:lease|robot_report)').fullmatch
 _ROBOT_TOPIC = re.compile(r'/([A-Za-z0-9_]+)/safety_state').fullmatch
+_KEYS_PERIOD_S = 0.25
 # An endpoint's GUID begins with the RTPS vendor id.
 _VENDORS = {b'\x01\x0f': 'rmw_fastrtps_cpp', b'\x01\x10': 'rmw_cyclonedds_cpp'}
 
@@ -68,6 +71,10 @@ class Connection:
             self.endpoints = Endpoints(self.node, self.site_id, Traffic(), self.guard)
             stack.callback(self.endpoints.close)
             self.clock = make_clock(self.node, self.endpoints, wire)
+            self._rosters: Optional[RosterTopics] = None
+            self._keys_due_s = 0.0
+            if self.guard is not None and ros.get('context') is None:  # else the host does it
+                self._rosters = RosterTopics(self.node, self.endpoints, self.guard.files.newest)
             self._resources = stack.pop_all()
 
     def __enter__(self) -> Any:
@@ -95,7 +102,15 @@ class Connection:
         """Wait up to `for_s` for a message or a request, then serve the open port."""
         self.radio.ears.wait(for_s)
         self.clock.poll()
+        self.follow_keys()
         self.radio.turn(self.clock.timeout_s())
+
+    def follow_keys(self) -> None:
+        """Exchange rosters with the fleet, and take in changed key files."""
+        if self.guard and self._rosters and time.monotonic() >= self._keys_due_s:
+            self._keys_due_s = time.monotonic() + _KEYS_PERIOD_S
+            self._rosters.exchange()
+            self.guard.files.look(time.time())
 
 
 def on_domain(node: Node) -> str:

@@ -152,6 +152,7 @@ class FleetClient(Connection):
             if self._desk is None:
                 self._executor.spin_once(timeout_sec=min(left_s, _LOOK_EVERY_S))
                 self.clock.poll()
+                self.follow_keys()
             else:
                 self.poll(min(left_s, _LOOK_EVERY_S))
                 self.radio.turn_on_demand(self.clock.timeout_s())

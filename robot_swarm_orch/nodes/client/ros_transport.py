@@ -31,7 +31,6 @@ from robot_swarm_orch.nodes.process.signed_endpoints import Guard, guard_of_user
 from robot_swarm_orch.types import FleetView, Report
 
 _IDLE_S = 0.25  # requests and their answers wake the thread at once
-_KEYS_PERIOD_S = 1.0
 _QUEUE_FULL_S = 2.0
 _DISCOVERY_S, _POLL_S = 2.0, 0.02
 _LOG_LINES = 200
@@ -58,7 +57,6 @@ class RosTransport:
                               'underscores, as in ros://warehouse')
         self._who = who or operator_name(keys)
         self._checker = Wire(site_id)  # the other thread has its own
-        self._owns_guard = context is None
 
         def make_guard(wire: Wire) -> Optional[Guard]:
             if context is not None:
@@ -191,12 +189,8 @@ class RosTransport:
 
     def _exchange(self) -> None:
         """Carry messages between the desk and DDS, until closed."""
-        guard, keys_due_s = self._fleet.guard if self._owns_guard else None, 0.0
         while not self._is_closing:
             self._fleet.poll(_IDLE_S)
-            if guard is not None and time.monotonic() >= keys_due_s:
-                keys_due_s = time.monotonic() + _KEYS_PERIOD_S
-                guard.files.look(time.time())
 
     def _release(self) -> None:
         atexit.unregister(self._release)

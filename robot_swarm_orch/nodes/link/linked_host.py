@@ -9,6 +9,7 @@ from typing import Callable, Dict, Optional
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.network.link.quality import LinkState, ROBOT_KEY
+from robot_swarm_orch.network.link.roster_courier import RosterCourier
 from robot_swarm_orch.network.link.settings import LinkParams
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.keys import link_keys
@@ -50,6 +51,8 @@ class LinkedHost(RobotHost):
             self.site_id, robot, self._relays, link_keys(guard, robot, 'coordinator'))))
         self.endpoints.link = LinkEndpoints(self._link, self.traffic, guard)
         self.resources.callback(self._forget_link)
+        if guard is not None:
+            self.resources.enter_context(closing(RosterCourier(self._relays, guard.files.newest)))
         self._link_s = time.monotonic()
         self._link.start((lambda: None) if wakeup is None else wakeup.trigger)
 

@@ -35,6 +35,7 @@ from robot_swarm_orch.nodes.process.frames import Frames
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.nodes.process.quiet_node import quiet_node, remappings
 from robot_swarm_orch.nodes.process.refusals import Troubles
+from robot_swarm_orch.nodes.process.roster_topics import RosterTopics
 from robot_swarm_orch.nodes.process.running import (  # noqa: F401 - released as names of it
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
@@ -106,7 +107,7 @@ class Host(LifecycleNode):
         self._window = Window()
         self._standing = Standing()
         self._exporter = self.aftermath = None
-        self._health = self._bond = self._upkeep = None
+        self._health = self._bond = self._upkeep = self._rosters = None
         self._started_s = time.monotonic()
         self.add_on_set_parameters_callback(self._change)
 
@@ -225,8 +226,12 @@ class Host(LifecycleNode):
         # The events executor would empty the subscriptions of this node.
         self._clock_node = (self if self.shared.executor != 'events' else
                             quiet_node(self, f'_{self.get_name()}_clock', self.get_namespace()))
-        self.clock = self.make_clock(self._clock_node, Endpoints(
-            self, self.site_id, self.traffic, self.endpoints.guard))
+        guard = self.endpoints.guard
+        lasting = Endpoints(self, self.site_id, self.traffic, guard)
+        self.clock = self.make_clock(self._clock_node, lasting)
+        if guard is not None:
+            self._rosters = RosterTopics(self._clock_node, lasting, guard.files.newest,
+                                         'coordinator' in guard.files.ring.roles)
 
     def restart(self) -> None:
         """Start from empty state, because the simulation was reset."""
@@ -385,8 +390,9 @@ class Host(LifecycleNode):
         found = [*self.troubles(), *[(1, NO_CLOCK)] * self._lacks_clock()]
         if isinstance(self.clock, FollowerClock) and self.clock.simulation is None:
             found.append((2, NO_SIMULATOR))
-        if self.endpoints.guard is not None and self.endpoints.guard.files.trouble:
-            found.append((1, self.endpoints.guard.files.trouble))
+        if self.endpoints.guard is not None:
+            files = self.endpoints.guard.files
+            found += [(1, text) for text in (files.trouble, files.storage_trouble) if text]
         if self.aftermath is not None and self.aftermath.trouble:
             found.append((1, self.aftermath.trouble))
         grave, current, news = self._troubles.look(time.monotonic(), found)
@@ -421,8 +427,11 @@ class Host(LifecycleNode):
 
     def tell_health(self) -> None:
         """Publish one diagnostic status for this process, and look for new keys."""
-        if self.endpoints.guard is not None:
-            self.endpoints.guard.files.look(time.time())
+        guard = self.endpoints.guard
+        if self._rosters is not None:
+            self._rosters.exchange()
+        if guard is not None:
+            guard.files.look(time.time())
         if self.aftermath is not None:
             self.aftermath.retry()
         if self.shared.diagnostics or self._exporter is not None:

@@ -49,6 +49,7 @@ ROLES = MappingProxyType({'coordinator': 'coordinator', 'device': 'device', 'sim
 NO_KEYS = ('this fleet accepts only signed calls: set SWARM_KEYS or the parameter `fleet_keys` to '
            'your key (docs/how_to/authentication.md)')
 
+_WITHOUT_STATE = ('relay', 'action')  # they read the roster that the coordinator has stored
 _CHANGING = ('ChangeState', 'SetParameters', 'SetParametersAtomically')
 
 _Parts = Mapping[str, str]
@@ -284,7 +285,8 @@ def guarded(node: Node, place: str, wire: Wire, kind: str, names: Sequence[str])
     place, names: as `KeyFiles` has them; kind: of node, a key's name where there are no names.
     Calls by which anybody may change a node of ROS have no seal, so none of them counts.
     """
-    guard = Guard(KeyFiles(place, wire.site_id, names, kind, ROLES.get(kind, 'robot')), wire)
+    guard = Guard(KeyFiles(place, wire.site_id, names, kind, ROLES.get(kind, 'robot'),
+                           stores_roster=kind not in _WITHOUT_STATE), wire)
     for service in node.services:
         if service.srv_type.__name__ in _CHANGING:
             service.callback = _refuse

@@ -9,6 +9,7 @@ import subprocess
 
 import pytest
 from robot_swarm_orch.cli import main
+from robot_swarm_orch.cli.administer import roster_delivery
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.evaluation.demo.keys import with_keys
 from robot_swarm_orch.network.security.file_signatures import (
@@ -32,11 +33,12 @@ def folder(tmp_path):
 
 def test_keys_are_made_listed_changed_and_revoked_by_command(tmp_path, capsys, monkeypatch):
     monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(roster_delivery, '_over_dds', lambda _: roster_delivery.Answer('DDS'))
     assert main(['keys', 'init', '--site', 'hall']) == 0
     assert main(['keys', 'issue', 'robot', 'r1', 'r2']) == 0
     assert main(['keys', 'rotate', 'r1', '--keep', '2']) == 0
     assert main(['keys', 'revoke', 'r2']) == 0
-    capsys.readouterr()
+    assert 'swarm keys send' in capsys.readouterr().out
     assert main(['keys', 'list']) == 0
     told = capsys.readouterr().out.splitlines()
     assert told[0] == 'site hall, roster 4'
