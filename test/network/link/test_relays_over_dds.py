@@ -11,6 +11,7 @@ import pytest
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
 from fleet_rig import PATIENT  # noqa: E402,I100
+from rclpy.duration import Duration  # noqa: E402
 from robot_swarm_orch.network.link.quality import (  # noqa: E402
     LinkState, read_peers, read_robot_link)
 from robot_swarm_orch.network.security.key_authority import found  # noqa: E402
@@ -134,10 +135,13 @@ def test_a_dead_edge_node_is_told_apart_and_gets_the_stop_that_it_missed(fleet):
     outlet = watcher.endpoints.outlet(watcher.node, topics.ROBOT_STOP.of_a_robot, robot='r002')
     watcher.until(lambda: outlet.listeners == 4, 'both relays subscribe twice')
     outlet.send(watcher.wire.write_stop(EmergencyStop('tester', 2 ** 60, True, 'service')))
+    # The relays discover this publisher later than it discovers them.
+    watcher.until(lambda: outlet._publisher.wait_for_all_acked(Duration(seconds=0.1)),
+                  'both relays have the stop')
+    watcher.endpoints.drop(outlet)
     watcher.until(lambda: any(
         peer.state == LinkState.PORT_CLOSED for relay in fleet.ports
         for peer in read_peers(fleet.value(relay, 'links')).values()), 'a relay notices')
-    watcher.endpoints.drop(outlet)
     fleet.start_robot('r002')
     fleet.until_stopped('r002')
     fleet.swarm('estop', '--release', 'r002')
