@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The keys of one process: its own, and the public keys of the members on the roster."""
 
-from typing import Dict, FrozenSet, Optional, Sequence, Tuple, TYPE_CHECKING
+from typing import Dict, FrozenSet, Optional, Sequence, Set, Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.security.keys import HALF, Secret, verifier
@@ -27,6 +27,7 @@ class Keyring:
         """Take secrets and their roster; raises ConfigError when they do not belong together."""
         self.version = 0
         self.fleet = f'{roster.site}/{roster.fleet}'
+        self.outdated: Set[str] = set()  # see `note_rejected_common`; the reader empties it
         self._pairs: Dict[Tuple[bytes, bytes], bytes] = {}
         self._verifiers: Dict[bytes, 'Ed25519PublicKey'] = {}
         self._take(tuple(own), roster)
@@ -117,3 +118,9 @@ class Keyring:
         is_over = any(from_s < later_s <= now_s - COMMON_OVERLAPS_S
                       for later_s, _ in self._common.values())
         return None if is_over else key
+
+    def note_rejected_common(self, member: Member, name: bytes) -> None:
+        """Add a member to `outdated` if it seems to use a common key that was replaced."""
+        if int.from_bytes(name, 'little') < max((one.number for one in self.roster.common),
+                                                default=0):
+            self.outdated.add(member.name)

@@ -243,6 +243,8 @@ class Verifier:
             return self._ring.has_signed(member, proofs, digest)
         if self._rule.proof == Proof.COMMON:
             key = self._ring.common(proofs[:_ID_SIZE], now_ns * 1e-9)
+            if key is None:
+                self._ring.note_rejected_common(member, proofs[:_ID_SIZE])
             return key is not None and _is_tag(proofs[_ID_SIZE:], digest, key)
         for own in self._ring.own:
             at = proofs.find(own.id)

@@ -17,6 +17,7 @@ from robot_swarm_orch.operations.upkeep.survey import Sighting, Survey
 from robot_swarm_orch.util.installation import find_installation
 
 MEASURE_S = 30.0
+_OUTDATED_MAX = 16
 
 
 class UpkeepWatch:
@@ -31,6 +32,8 @@ class UpkeepWatch:
         self._started_s, self._due_s = time.monotonic(), -inf
         self._serial: Optional[int] = None
         self._serial_since_s = self._started_s
+        self._suspected: Set[str] = set()  # of an old roster, in the last period
+        self._outdated: Tuple[str, ...] = ()  # and in the one before
         self.findings: Sequence[Finding] = ()
 
     def facts(self, guard: Any) -> Facts:
@@ -40,6 +43,8 @@ class UpkeepWatch:
             self._due_s = now_s + MEASURE_S
             self._thread = Thread(target=self._measure, name='upkeep', daemon=True)
             self._thread.start()
+            if guard is not None:
+                self._note_outdated(guard.files.ring)
         facts = replace(self._measured, time_s=time.time(), running_s=now_s - self._started_s)
         if guard is None:
             return facts
@@ -47,7 +52,13 @@ class UpkeepWatch:
         if ring.roster.number != self._serial:
             self._serial, self._serial_since_s = ring.roster.number, now_s
         return replace(facts, expiries=(*facts.expiries, *key_expiries(ring)),
-                       roster_serial=self._serial, roster_held_s=now_s - self._serial_since_s)
+                       roster_serial=self._serial, roster_held_s=now_s - self._serial_since_s,
+                       outdated=self._outdated)
+
+    def _note_outdated(self, ring: Any) -> None:
+        seen, ring.outdated = ring.outdated, set()
+        self._outdated = tuple(sorted(seen & self._suspected))[:_OUTDATED_MAX]
+        self._suspected = seen
 
     def _measure(self) -> None:
         self._measured = self._probe.measure(time.monotonic() - self._started_s,

@@ -45,7 +45,8 @@ class Facts:
 
     running_s: for how long the process has run. is_synchronized: None where unknown, or not
     required. backup: None where none is expected. renewal_failure: why new HTTPS files are not in
-    use. roster_held_s: for how long it has had the roster `roster_serial`.
+    use. roster_held_s: for how long it has had the roster `roster_serial`. outdated: members
+    whose messages keep showing an older roster; this finds those that report no facts.
     """
 
     machine: str
@@ -58,6 +59,7 @@ class Facts:
     renewal_failure: str = ''
     roster_serial: Optional[int] = None
     roster_held_s: float = 0.0
+    outdated: Tuple[str, ...] = ()
 
 
 def to_values(facts: Facts) -> Mapping[str, str]:
@@ -88,7 +90,8 @@ def from_values(values: Mapping[str, str]) -> Optional[Facts]:
                 None if backup[0] is None else _number(backup[0]), _text(backup[1])),
             renewal_failure=_text(content.get('renewal_failure', '')),
             roster_serial=int(values[ROSTER_KEY]) if ROSTER_KEY in values else None,
-            roster_held_s=_number(content.get('roster_held_s', 0.0)))
+            roster_held_s=_number(content.get('roster_held_s', 0.0)),
+            outdated=tuple(map(_text, content.get('outdated', ())[:_ITEMS_MAX])))
     except (AttributeError, LookupError, OverflowError, RecursionError, TypeError, ValueError):
         return None  # anybody can publish diagnostics
 

@@ -126,9 +126,15 @@ def _rosters(sightings: Sequence[Sighting]) -> Iterator[Finding]:
         missed = [serial for serial, ago_s in first_ago_s.items()
                   if serial > facts.roster_serial and ago_s - age_s > ROSTER_SPREADS_S]
         if missed:
-            yield Finding(
-                ROSTER, facts.machine, f'Machine {facts.machine} has an older roster than the '
-                'fleet', f'the fleet has roster {max(missed)}, but {facts.machine} still has '
-                f'{facts.roster_serial}: it rejects new keys, and accepts revoked ones',
-                'check its connection and that it can write its state folder, or copy the roster '
-                'to it by hand')
+            yield _old_roster(
+                facts.machine, f'the fleet has roster {max(missed)}, but {facts.machine} still '
+                f'has {facts.roster_serial}: it rejects new keys, and accepts revoked ones',
+                'check its connection and that it can write its state folder')
+    for member in sorted({member for facts, _ in sightings for member in facts.outdated}):
+        yield _old_roster(member, f'{member} signs with a shared key that was replaced, so other '
+                          'robots reject its position', 'upgrade it, so that it fetches rosters')
+
+
+def _old_roster(machine: str, text: str, remedy: str) -> Finding:
+    return Finding(ROSTER, machine, f'Machine {machine} has an older roster than the fleet', text,
+                   f'{remedy}, or copy the roster to it by hand')
