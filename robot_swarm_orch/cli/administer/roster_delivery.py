@@ -10,8 +10,8 @@ import time
 from typing import List, NamedTuple, Sequence
 
 from robot_swarm_orch.cli.provisioning.inventory import INVENTORY, read_inventory
-from robot_swarm_orch.network.link.roster_courier import exchange
 from robot_swarm_orch.network.security.key_authority import KeyAuthority, ROSTER
+from robot_swarm_orch.nodes.link.roster_courier import exchange
 
 # Coordinators are discovered, and confirm, within this time [s].
 _PATIENCE_S = 8.0

@@ -3,7 +3,6 @@
 """The newest roster that a process has seen, and its copy on disk for the next start."""
 
 from pathlib import Path
-from threading import Lock
 from typing import NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.errors import ConfigError
@@ -31,8 +30,15 @@ class NewestRoster:
 
     def __init__(self, first: SignedRoster, signers: Tuple[bytes, ...]):
         """Begin with a roster from a file; `signers` are the authority's public keys."""
-        self.signed, self.signers = first, signers
-        self._lock = Lock()
+        self.signers = signers
+        # Threads need no lock for this, because none removes the entry with the highest number.
+        self._by_number = {first.roster.number: first}
+
+    @property
+    def signed(self) -> SignedRoster:
+        """Return the newest roster."""
+        rosters = self._by_number.copy()
+        return rosters[max(rosters)]
 
     @property
     def number(self) -> int:
@@ -55,9 +61,11 @@ class NewestRoster:
 
     def keep_if_newer(self, signed: SignedRoster) -> None:
         """Take a verified roster, unless it is an older one or of another fleet."""
-        with self._lock:
-            if self._is_ours(signed.roster) and signed.roster.number > self.number:
-                self.signed = signed
+        if not self._is_ours(signed.roster):
+            return
+        self._by_number.setdefault(signed.roster.number, signed)
+        for older in sorted(self._by_number.copy())[:-1]:
+            self._by_number.pop(older, None)
 
     def load(self) -> None:
         """Offer the copy on disk. The fleet replaces one that is missing or damaged."""

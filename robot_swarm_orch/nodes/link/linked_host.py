@@ -9,12 +9,12 @@ from typing import Callable, Dict, Optional
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import InvariantError
 from robot_swarm_orch.network.link.quality import LinkState, ROBOT_KEY
-from robot_swarm_orch.network.link.roster_courier import RosterCourier
 from robot_swarm_orch.network.link.settings import LinkParams
 from robot_swarm_orch.nodes import topics
 from robot_swarm_orch.nodes.link.keys import link_keys
 from robot_swarm_orch.nodes.link.robot_endpoints import LinkEndpoints
 from robot_swarm_orch.nodes.link.robot_link import RobotLink
+from robot_swarm_orch.nodes.link.roster_courier import RosterCourier
 from robot_swarm_orch.nodes.params import declare
 from robot_swarm_orch.nodes.robot.robot_host import RobotHost
 

@@ -6,7 +6,7 @@ Message authentication: the roles of `network/security/topic_rules.py`, and how 
 What is not in it changes nothing in the fleet (diagnostics, drawings, questions), or belongs to a
 robot's own computer (`cmd_vel`, `scan`), where DDS's own security is the guard
 (docs/how_to/authentication.md). A frame has no signature of its own: each message in it has that
-of its topic.
+of its topic. A roster has that of the key authority.
 """
 
 from struct import error as StructError

@@ -223,10 +223,10 @@ def test_a_node_with_keys_takes_no_parameters_from_the_network(keys):
 
 
 def test_every_word_that_changes_the_fleet_is_signed():
-    """What is left out is only shown, a question, or a frame of messages that are signed."""
+    """What is left out is only shown, a question, or has content that is signed."""
     unsigned = {topic.key for topic in topics.TOPICS if topic.is_fleet} - set(RULES)
     assert unsigned == {'get_order', 'list_orders', 'get_log', 'get_group', 'get_report',
                         'plan_recovery', 'get_standstills', 'get_obstacles',
                         'get_audit',
                         'find_orders', 'find_loads', 'markers', 'roadmap', 'map', 'frame',
-                        'robot_markers', 'goal_markers'}
+                        'robot_markers', 'goal_markers', 'roster', 'roster_offer'}

@@ -1,6 +1,6 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The socket and the thread of `roster_transfer.py`, for robots and for the key authority."""
+"""The socket and the thread of the roster transfer, for robots and for the key authority."""
 
 from contextlib import suppress
 from itertools import cycle
