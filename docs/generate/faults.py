@@ -3,10 +3,14 @@
 """The page with the faults of the simulator, from their catalog."""
 
 from dataclasses import fields
+from textwrap import fill
 from typing import Iterator
 
 from docs.generate.markdown import table
+from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties
 from robot_swarm_orch.sim.injection.catalog import DRAWN, TARGETED
+from robot_swarm_orch.sim.injection.order_points import POINTS
+from robot_swarm_orch.sim.injection.vehicle_interruptions import INTERRUPTIONS
 from robot_swarm_orch.sim.verification.profiles import FaultOptions, PROFILES
 
 
@@ -31,14 +35,25 @@ def blocks() -> Iterator[str]:
     yield table(('Fault', 'Effect', 'Profiles'), (
         (f'`{name}`', kind.description + f' Range: `{kind.size}`.' * bool(kind.size),
          ', '.join(f'`{profile}`' for profile, kinds in PROFILES.items() if name in kinds)
-         or 'at the start of `vehicles`')
+         or ('`--vehicles`' if name in INTERRUPTIONS else 'at the start of `vehicles`'))
         for name, kind in DRAWN.items()))
+    points = ', '.join(f'`{one}`' for one in POINTS)
+    yield fill('The `interrupt_` faults wait until a vehicle with `liberties` reaches the point '
+               'that the first word of `draw` names, as in `draw: picking`; a second word may '
+               f'name the operating mode. The points are {points}.', 120)
     yield '## Number and size'
     yield ('The file of `swarm verify --faults faults.yaml` can set these keys. A range is '
            '`[least, most]`.')
     yield table(('Key', 'Default', 'Meaning'), (
         (f'`{one.name}`', _shown(one.default), one.metadata['doc'])
         for one in fields(FaultOptions)))
+    yield '## Liberties of VDA 5050 vehicles'
+    yield ("These are the keys of a robot's [`liberties`](scenario_format.md#vda-5050-vehicles). "
+           'A limit of 0 is none, and a list\ntakes any of its values.')
+    yield table(('Key', 'Default', 'Drawn values', 'Meaning'), (
+        (f'`{one.name}`', _shown(one.default),
+         ', '.join(f'`{value}`' for value in one.metadata['choices']), one.metadata['doc'])
+        for one in fields(Liberties)))
 
 
 def _shown(default: object) -> str:

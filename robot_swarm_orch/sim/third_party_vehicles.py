@@ -8,7 +8,7 @@ fleet's adapter.
 """
 
 from dataclasses import dataclass, field, replace
-from math import pi, sqrt
+from math import dist, pi, sqrt
 from typing import Dict, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import STILL_MPS
@@ -18,6 +18,7 @@ from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.ports import Inputs, Outputs
 from robot_swarm_orch.integrations.vda5050.device_ids import master_id
 from robot_swarm_orch.integrations.vda5050.dialects import Address
+from robot_swarm_orch.integrations.vda5050.liberties.admission import Point
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMaps
@@ -28,6 +29,7 @@ from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LoadAction, LoadReading, LoadRequest, Motion, Odometry, Pose
 
+_ON_NODE_M = 0.01
 _MOVED_M = 1.0  # a body that gets further in one tick was moved by a person
 
 
@@ -40,9 +42,13 @@ class Forks:
         self._awaits_trigger = False
 
     def request(self, request: LoadRequest) -> None:
-        """Start an action."""
+        """Start an action; a pick or drop that names no station is at the nearest place."""
+        world, index = self._world, self._index
+        if request.action in (LoadAction.PICK, LoadAction.DROP) and not request.place:
+            place = world.site.place_at(world.site.node_near(world.x[index], world.y[index]))
+            request = replace(request, place=place.name if place else '')
         self._awaits_trigger = request.action_name == TRIGGER
-        self._world.request_load(self._index, replace(
+        world.request_load(index, replace(
             request, order_id=self._orders.get(master_id(request.action_id), '')))
 
     def cancel(self, action_id: str) -> None:
@@ -70,10 +76,22 @@ class ThirdParty:
     at: Optional[complex] = None  # its true position in the last tick [m]
     carried: complex = 0j     # how far lifts have taken it since it was last localized [m]
     is_paused_by_fleet: Optional[bool] = None  # what the adapter keeps across its restarts
+    mode: str = 'AUTOMATIC'   # what its mode switch is set to
 
     def set_faults(self, faults: Faults) -> None:
         """Let the vehicle do wrong this from now on, and nothing else."""
-        self.robot.faults = replace(faults)
+        self.robot.set_faults(faults)
+
+    def has_lane(self, site: Site, start: Optional[Point], end: Point) -> bool:
+        """Return whether a lane links two points of its map; from None: whether `end` is one."""
+        to_site = self.maps.by_id[self.robot.map_id].transform.to_site
+        nodes = []
+        for point in (start or end, end):
+            pose = to_site(Pose(*point, 0.0))
+            nodes.append(site.node_near(pose.x_m, pose.y_m))
+            if dist(site.xy[nodes[-1]], (pose.x_m, pose.y_m)) > _ON_NODE_M:
+                return False
+        return nodes[0] == nodes[1] or site.is_edge(*nodes)
 
     def localize(self, world: World) -> Odometry:
         """

@@ -47,6 +47,11 @@ leader fail. Some seeds have relays, real bases, lidar profiles, walls, people
 and boxes to pass, tracked forklifts, or storage. A seed fails on an exception,
 a stall, a stock error or another violated invariant.
 
+With --vehicles, each seed draws VDA 5050 vehicles from what the standard leaves
+open. They reject what their factsheet forbids. Their adapter, their power and
+their operating mode are interrupted at each point of an order in turn. A seed
+fails on a stall, a stock error or another violated invariant.
+
 Runs are deterministic. In every mode, a failing seed is shrunk to a short
 scenario for `swarm simulate`, and the exit status is 1. A known failure is
 named, and leaves the status 0. See docs/concepts/verification.md for what is
@@ -112,6 +117,8 @@ def add_verify(verbs) -> None:
         'unless with --operator')
     add('--operator', action='store_true',
         help='send random orders, commands, queries and site changes; implies --sites')
+    add('--vehicles', action='store_true',
+        help='draw VDA 5050 vehicles that take the liberties of the standard; implies --sites')
     add_ordinary_day(command, None,
                      'in every fifth seed of --sites, --combinations and --operator')
     add('--storage', action='store_true', default=None,
@@ -144,6 +151,10 @@ def _verify_sites(options: argparse.Namespace) -> int:
                              or options.combinations):
         raise ConfigError('--operator chooses its own sites and faults: remove the family, '
                           '--breakdowns, --combinations and --full-solo')
+    if options.vehicles and (family or options.breakdowns or options.full_solo or options.operator
+                             or options.combinations or options.ordinary_day):
+        raise ConfigError('--vehicles chooses its own site and faults: remove the family, the '
+                          'other modes, --ordinary-day and --full-solo')
     if options.ordinary_day and options.breakdowns:
         raise ConfigError('--breakdowns runs on an empty floor: remove --ordinary-day')
     from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
@@ -151,7 +162,7 @@ def _verify_sites(options: argparse.Namespace) -> int:
         options.seeds, options.first_seed, options.workers, options.failures or FAILURES,
         family, options.results, options.full_solo, options.ray, options.breakdowns,
         options.combinations, options.operator, options.shrink_runs, options.relays,
-        options.ordinary_day, options.storage))
+        options.ordinary_day, options.storage, options.vehicles))
 
 
 def _verify(options) -> int:
@@ -162,7 +173,7 @@ def _verify(options) -> int:
         raise ConfigError(f'--shrink-runs is {options.shrink_runs}: it must be 0 or more')
     if options.storage and not (options.combinations or options.operator):
         raise ConfigError('--storage applies to two modes: add --combinations or --operator')
-    if options.sites or options.combinations or options.operator:
+    if options.sites or options.combinations or options.operator or options.vehicles:
         return _verify_sites(options)
     if options.breakdowns:
         raise ConfigError('--breakdowns applies to generated sites: add --sites')

@@ -8,6 +8,7 @@ and does them there one after the other, whatever their `blockingType` allows. I
 it has to turn to a node's `theta`, and has traversed that node only after the turn.
 """
 
+from dataclasses import replace
 from math import atan2, cos, hypot, inf, pi, sin
 from typing import Dict, List, Optional, Tuple
 
@@ -161,6 +162,16 @@ class ActiveOrder:
             if told['actionStatus'] not in (*ENDED, 'RUNNING'):
                 told['actionStatus'] = 'FAILED'
         return self.todo[0][1] if self.todo else None
+
+    def end_after(self, pose: Pose, distance_m: float) -> None:
+        """Cut the order at the first node that is at least so far ahead, or at its next action."""
+        self._is_cancelled, self.horizon = True, ()
+        left_m = distance_m + (self._legs[0][0].along_m(pose.x_m, pose.y_m) if self._legs else 0.0)
+        for index, (leg, stop) in enumerate(self._legs):
+            left_m -= leg.length_m
+            if left_m <= 0.0 or stop.actions:
+                self._legs[index:] = [(leg, replace(stop, actions=()))]
+                break
 
     # What it does
 

@@ -105,8 +105,13 @@ class VdaRobot:
         for key in list(islice(ended, max(0, count))):
             del self.instant[key]
 
+    @property
+    def takes_orders(self) -> bool:
+        """Return whether its operating mode allows orders."""
+        return self.mode in CONTROLLED
+
     def _hear_order(self, told: Document) -> None:
-        if self.mode not in CONTROLLED:
+        if not self.takes_orders:
             raise OrderRefused('MOBILE_ROBOT_NOT_AVAILABLE', f'its mode is {self.mode}')
         order = order_of(told, self.address, self.map_id,
                          frozenset((*self.load_actions, *self.config.tools)), self.reverses,
@@ -263,8 +268,7 @@ class VdaRobot:
         is_localized = state[words['position']][words['localized']]
         news = json.dumps({**state, words['position']: is_localized, 'velocity': 0,
                            words['power']: self.charging})
-        is_new = news != self._told and now_s - self._told_s >= _STATE_MIN_S
-        if is_new or self._is_asked or now_s - self._told_s >= _STATE_MAX_S:
+        if self._is_state_due(news != self._told, now_s - self._told_s):
             self._told, self._told_s, self._is_asked = news, now_s, False
             letters.append(self._letter('state', state, utc))
         if self.body is not None and now_s - self._seen_s >= self._visualization_s:
@@ -273,6 +277,9 @@ class VdaRobot:
                 words['position']: state[words['position']], 'velocity': state['velocity'],
                 'referenceStateHeaderId': self._headers.get('state', 0)}, utc))
         return letters
+
+    def _is_state_due(self, is_new: bool, since_s: float) -> bool:
+        return is_new and since_s >= _STATE_MIN_S or self._is_asked or since_s >= _STATE_MAX_S
 
     def go_offline(self) -> None:
         """Say that it is there when it is heard next."""

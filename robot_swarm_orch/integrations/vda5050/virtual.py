@@ -106,6 +106,16 @@ class VirtualVehicle(VdaRobot):
             self._reckoner.config = replace(self._follower.config, brake_mps2=brake_mps2)
             self._follower.configure(self._reckoner.config)
 
+    def set_faults(self, faults: Faults) -> None:
+        """Do this wrong from now on, and nothing else."""
+        self.faults = replace(faults)
+
+    def set_mode(self, mode: str) -> None:
+        """Enter an operating mode; the order ends when a person takes over."""
+        self.mode = mode
+        if not (self.takes_orders or self.is_idle):
+            self.cancel({})
+
     def reboot(self) -> None:
         """Restart: order, pause, errors and message numbers are lost; body and load stay."""
         if self.errand.cancel() is not None:
@@ -140,6 +150,10 @@ class VirtualVehicle(VdaRobot):
     @property
     def _is_disabled(self) -> bool:
         return bool(self.faults.fatal_error) or self.faults.emergency_pressed
+
+    @property
+    def _is_held(self) -> bool:
+        return self.paused or self._is_disabled
 
     def cancel(self, told: Document, order_id: object = None) -> str:
         """Forget the order, or pretend to."""
@@ -184,8 +198,8 @@ class VirtualVehicle(VdaRobot):
             body = replace(body, pose=replace(body.pose, yaw_rad=body.pose.yaw_rad + pi),
                            motion=Motion(-body.motion.speed_mps, body.motion.yaw_rate_radps))
         state = self._reckoner.at(body, now_s)
-        base = self.errand.base(body, self.paused or self._is_disabled
-                                or self._is_backwards != self.errand.is_backwards)
+        base = self.errand.base(
+            body, self._is_held or self._is_backwards != self.errand.is_backwards)
         if self.swerves and base.edges:
             base = self.swerve.base(self.errand, body) or base
         motion = self._follower.drive(state, base, base.speed_mps(
@@ -248,8 +262,8 @@ class VirtualVehicle(VdaRobot):
                 del self.instant[key]
 
     def _spoil_state(self, told: Document) -> None:
-        if self.faults.unknown_mass:
-            told['loads'] = [{} for _ in told['loads']]
+        for load in told.get('loads', ()) if self.faults.unknown_mass else ():
+            load.pop('weight', None)
         if self.faults.malformed_every:
             self._states += 1
             if not self._states % self.faults.malformed_every:

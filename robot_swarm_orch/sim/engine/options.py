@@ -8,6 +8,7 @@ from typing import Callable, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import check, CoordinatorConfig, RobotConfig
 from robot_swarm_orch.edge.free_zones.neighbours import AvoidanceConfig
+from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties
 from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.plugins.process import PluginProcess, Runner
 from robot_swarm_orch.sim.hardware.lidars import LidarSetup
@@ -34,6 +35,7 @@ class VehicleSetup:
     with_corridors: Tuple[str, ...] = ()
     options: Optional[VehicleOptions] = None
     broker: NetworkOptions = NetworkOptions()
+    liberties: Mapping[str, Liberties] = field(default_factory=dict, hash=False)  # of strict ones
 
 
 @dataclass(frozen=True)

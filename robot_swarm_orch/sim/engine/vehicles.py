@@ -7,13 +7,14 @@ The broker loses, repeats and delays messages. A vehicle drives on when its adap
 """
 
 from datetime import datetime, timedelta, timezone
-from functools import lru_cache
-from typing import Dict, List, Tuple
+from functools import lru_cache, partial
+from typing import Callable, Dict, List, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.edge.agent import RobotAgent
 from robot_swarm_orch.edge.journal import Journal
 from robot_swarm_orch.integrations.vda5050.dialects import Address, Dialect, VERSIONS
+from robot_swarm_orch.integrations.vda5050.liberties.strict_vehicle import StrictVehicle
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
 from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMaps
 from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
@@ -26,6 +27,7 @@ from robot_swarm_orch.sim.network import Network
 from robot_swarm_orch.sim.third_party_vehicles import (
     AdapterAgent, Forks, maps_of, Remote, ThirdParty)
 from robot_swarm_orch.sim.vehicle_docking import VehicleDocking
+from robot_swarm_orch.sim.vehicle_integration import options_for
 
 _START = datetime(2026, 1, 1, tzinfo=timezone.utc)
 _KEEP_ALIVE_S = 3.0  # the broker then sends the last will of a silent vehicle
@@ -33,7 +35,11 @@ _VEHICLE, _ADAPTER = 'vehicle', 'fleet'
 
 
 class Vehicles:
-    """`by_name` has the vehicles whose adapter has started at least once."""
+    """
+    `by_name` has the vehicles whose adapter has started at least once.
+
+    `listeners` get each message as it is published, with the name of its vehicle.
+    """
 
     def __init__(self, fleet: FleetBase):
         """Start the broker."""
@@ -41,6 +47,7 @@ class Vehicles:
         self._options = self._setup.options or VehicleOptions(maps=maps_of([fleet.site]))
         self._planner = lru_cache(None)(Planner)
         self.by_name: Dict[str, ThirdParty] = {}
+        self.listeners: List[Callable[[str, MqttMessage], object]] = []
         self.broker = Network(fleet.seed + 2, self._setup.broker)
 
     def start_adapter(self, name: str, index: int, config: RobotConfig, boot_id: int,
@@ -52,7 +59,8 @@ class Vehicles:
         here = self.by_name[name]
         for message in here.kept.values():
             self._publish(_ADAPTER, name, message)
-        vehicle = Vehicle(name, here.address, fleet.site, config, self._options, self._planner)
+        options = options_for(self._setup.liberties.get(name), self._options)
+        vehicle = Vehicle(name, here.address, fleet.site, config, options, self._planner)
         vehicle.pause = Pause(here.is_paused_by_fleet)
         agent = AdapterAgent(name, fleet.site, config, boot_id, journal, fleet.planner_of(name),
                              fleet.peers, driver=vehicle)
@@ -60,7 +68,7 @@ class Vehicles:
         return agent, Remote(vehicle, here.orders)
 
     def _build(self, name: str, index: int, config: RobotConfig) -> ThirdParty:
-        """Return a new vehicle; the versions of the standard take turns."""
+        """Return a new vehicle; unless its liberties name one, the versions take turns."""
         site, world = self._fleet.site, self._fleet.world
         swerves = name in self._setup.with_corridors
         versions = [one for one in VERSIONS if not swerves or Dialect(one)['corridor']]
@@ -68,10 +76,16 @@ class Vehicles:
         orders: Dict[str, str] = {}
         device = VehicleDocking(world, index, Forks(world, index, orders))
         maps = VehicleMaps(site, self._options, config.position_error_m)
-        vehicle = VirtualVehicle(address, config, next(iter(maps.by_id)), device)
+        map_id, liberties = next(iter(maps.by_id)), self._setup.liberties.get(name)
+        vehicle = (VirtualVehicle(address, config, map_id, device) if liberties is None
+                   else StrictVehicle(address, config, map_id, liberties, device))
         vehicle.swerves = swerves
         vehicle.fit(site, name)
-        return ThirdParty(index, address, vehicle, maps, orders)
+        here = ThirdParty(index, vehicle.address, vehicle, maps, orders)
+        if isinstance(vehicle, StrictVehicle):
+            vehicle.has_lane = lambda start, end: here.has_lane(world.site, start, end)
+            vehicle.abort_transfer = partial(world.interrupt_transfer, index)
+        return here
 
     def note_lift_rides(self) -> None:
         """Note how far lifts have just carried vehicles, which these do not notice."""
@@ -115,9 +129,7 @@ class Vehicles:
         vehicle.battery = float(world.battery[here.index])
         agent = fleet.robots[name].agent
         is_by_hand = name in fleet.joysticks and agent is not None and agent.is_by_hand
-        if is_by_hand and not vehicle.is_idle:
-            vehicle.cancel({})  # as the standard has it when a person takes over
-        vehicle.mode = 'MANUAL' if is_by_hand else 'AUTOMATIC'
+        vehicle.set_mode('MANUAL' if is_by_hand else here.mode)
         if vehicle.swerves and fleet.options.scans:
             here.show_obstacles(world)
         vehicle.brake_at(world.brakes.now_mps2.item(here.index))
@@ -137,6 +149,8 @@ class Vehicles:
             self._publish(_ADAPTER, name, vehicle.last_will(self._utc()))
 
     def _publish(self, receiver: str, name: str, message: MqttMessage) -> None:
+        for listener in self.listeners:
+            listener(name, message)
         if message.retain:
             self.by_name[name].kept[message.topic] = message
         self.broker.send(self._fleet.now_s, name, receiver, (name, message), message.qos > 0)

@@ -15,6 +15,7 @@ from robot_swarm_orch.domain.error_codes import words_of
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
+from robot_swarm_orch.integrations.vda5050.conditions import by_key
 from robot_swarm_orch.operations.insight.orders import explain_order
 from robot_swarm_orch.operations.insight.picture import Picture, waits_from_json, waits_to_json
 from robot_swarm_orch.operations.insight.why import explain
@@ -234,6 +235,8 @@ class ScenarioFleet(SimFleet):
             lease_age_s=now_s - self._lease_s if is_led else 0.0,
             waits=waits_from_json(waits_to_json(waits)), silent_s=silent,
             alive=frozenset(self.replicas), voters=frozenset(self.hosts), site=self.world.site,
+            lacks={name: by_key(self.robots[name].hardware.vehicle.conditions())
+                   for name in self.bought if self.robots[name].agent is not None},
             all_obstacles=() if leader is None else self.replicas[leader].obstacles().reports,
             doors={} if leader is None else self.replicas[leader].doors()[0])
 

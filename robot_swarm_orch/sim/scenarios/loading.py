@@ -46,7 +46,7 @@ _LEG_FORM = {**dict.fromkeys(('kind', 'pick', 'drop', 'place', 'alternates', 'pl
 _FORM = {
     'name': str, 'description': str, 'site': SITE_FORM, 'robot': {'tools': str},
     'camera_model': str, 'pallets': PALLETS_FORM, **LIDAR_FORM,
-    'robots': {...: {'at': str, 'tools': str, **LIDAR_FORM}},
+    'robots': {...: {'at': str, 'tools': str, 'liberties': {'version': str}, **LIDAR_FORM}},
     'orders': [{**_LEG_FORM, 'legs': [_LEG_FORM],
                 **dict.fromkeys(('order_id', 'robot', 'tools', 'group', 'after', 'repeat'), str)}],
     'events': [EVENT_FORM],

@@ -10,6 +10,7 @@ from typing import FrozenSet, Optional, Tuple
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.coordinator.leader import Leader
+from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties
 from robot_swarm_orch.routing.planning import Planner
 from robot_swarm_orch.sim.actors.cast import ActorSetup
 from robot_swarm_orch.sim.engine.coordinators import LeaderFactory
@@ -47,6 +48,7 @@ class RobotSetup:
     lidars: Tuple[LidarSetup, ...] = ()  # in the place of the ideal lidar
     is_path_follower: bool = False
     takes_corridors: bool = False
+    liberties: Optional[Liberties] = None  # of a strict VDA 5050 vehicle
 
 
 @dataclass(frozen=True)

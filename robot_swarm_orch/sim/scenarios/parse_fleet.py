@@ -6,9 +6,11 @@ from dataclasses import replace
 from itertools import combinations, product
 from math import pi
 from time import perf_counter
-from typing import Collection, Dict, Iterable, List, Sequence, Tuple
+from typing import Collection, Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.config import check_fleet, CoordinatorConfig, RobotConfig, why_too_large
+from robot_swarm_orch.integrations.vda5050.dialects import Dialect
+from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties
 from robot_swarm_orch.integrations.vda5050.options import config_of, VehicleOptions
 from robot_swarm_orch.network.link.settings import RELAYS_MAX
 from robot_swarm_orch.sim.engine.options import COARSEST_STEP_S, FleetOptions, VehicleSetup
@@ -38,7 +40,8 @@ _FLEET_KEYS = parameter_names(RobotConfig(), ('tick_s', 'scan_required'))
 # The simulated world and the checkers have one value of these for all robots.
 _SHARED = ('watchdog_s', 'actuation_delay_s', 'peer_forget_s', 'odometry_stale_s', 'scan_stale_s',
            'command_ttl_max_s')
-_ROBOT_KEYS = ['at', 'battery', 'vda5050', 'corridors', 'path_follower', *LIDAR_KEYS, *_FLEET_KEYS]
+_ROBOT_KEYS = ['at', 'battery', 'vda5050', 'corridors', 'liberties', 'path_follower', *LIDAR_KEYS,
+               *_FLEET_KEYS]
 _WORLD_KEYS = ('pick_s', 'drop_s', 'dock_s', 'inspect_s', 'pose_noise_m', 'beams', 'scan_range_m',
                'drive_hours', 'charge_hours', 'pose_bias_m', 'day_ends_s', 'track_forklifts',
                'base')
@@ -56,7 +59,8 @@ def parse_fleet(top: Section, site: Site) -> Tuple[FleetOptions, Tuple[RobotSetu
     vehicles = VehicleSetup(
         names=tuple(robot.name for robot in robots if robot.is_vda5050),
         with_corridors=tuple(robot.name for robot in robots if robot.takes_corridors),
-        broker=_network(top, 'broker'))
+        broker=_network(top, 'broker'),
+        liberties={robot.name: robot.liberties for robot in robots if robot.liberties})
     return replace(options, own=own, path_followers=followers, vehicles=vehicles,
                    lidars={robot.name: robot.lidars for robot in robots if robot.lidars},
                    step_s=COARSEST_STEP_S if is_lockstep else options.step_s), robots
@@ -201,7 +205,18 @@ def _robot(name: str, section: Section, node: int, site: Site,
     battery = None if is_drawn else section.number('battery', _BATTERY, 0.0, 1.0)
     return RobotSetup(name, node, battery, config, is_vda5050,
                       is_path_follower=section.flag('path_follower'),
-                      takes_corridors=section.flag('corridors'))
+                      takes_corridors=section.flag('corridors'), liberties=_liberties(section))
+
+
+def _liberties(robot: Section) -> Optional[Liberties]:
+    if 'liberties' not in robot:
+        return None
+    if not robot.flag('vda5050'):
+        raise robot.error('`liberties` is for VDA 5050 vehicles: add `vda5050: true`')
+    liberties = robot.section('liberties', parameter_names(Liberties())).applied_to(Liberties())
+    if robot.flag('corridors') and not Dialect(liberties.version)['corridor']:
+        raise robot.error(f'version {liberties.version} has no corridors: remove `corridors`')
+    return liberties
 
 
 def check_vehicles(top: Section, robots: Iterable[RobotSetup], sites: Sequence[Site]) -> None:

@@ -22,7 +22,8 @@ FEATURES = tuple(_TESTS)
 ELSEWHERE = {
     '--sites': 'other roadmaps, doors, lifts, low batteries',
     '--combinations': 'polygons, free zones, docking, authentication',
-    '--operator': 'relays, real bases, lidar profiles, walls, passing, tracked vehicles, storage'}
+    '--operator': 'relays, real bases, lidar profiles, walls, passing, tracked vehicles, storage',
+    '--vehicles': 'VDA 5050 vehicles with the limits and omissions that the standard allows'}
 """What they never have, by the mode that does."""
 
 

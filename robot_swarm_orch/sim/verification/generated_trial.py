@@ -5,7 +5,7 @@
 from dataclasses import dataclass, field
 import gc
 from time import process_time
-from typing import Dict, NamedTuple, Optional
+from typing import Callable, Dict, NamedTuple, Optional
 
 from robot_swarm_orch.sim.checkers.motion_checks import known_failure_in
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
@@ -51,15 +51,21 @@ def run_seed(seed: int, family: str = '', full_solo: bool = False,
 
 
 def run_generated(generated: Generated, full_solo: bool = False, checks: str = 'liveness',
-                  shrink_runs: int = 0) -> SeedOutcome:
-    """Run a scenario; full_solo: let the solo robot finish even once it has lost."""
+                  shrink_runs: int = 0, prepare: Callable[[Run], object] = lambda run: None,
+                  is_compared: bool = True) -> SeedOutcome:
+    """
+    Run a scenario; full_solo: let the solo robot finish even once it has lost.
+
+    prepare: gets the run before its first step. is_compared: False leaves out the solo robot.
+    """
     started_s = process_time()
     run = Run(load_scenario({**generated.scenario, 'checks': checks}))
+    prepare(run)
     checkers = run.fleet.judges
     storage = StorageCounts(run.fleet, checkers)
     result = _finish(run)
     failure, solo = _failure_of(result), _Solo()
-    if failure is None and not generated.has_faults and DAY not in generated.features:
+    if is_compared and not (failure or generated.has_faults or DAY in generated.features):
         solo = _compare_with_solo(generated, result, full_solo)
         failure = solo.failure
     finding = failure.finding if failure else ''

@@ -7,7 +7,7 @@ from functools import partial
 from pathlib import Path
 import sys
 from time import perf_counter
-from typing import Callable, List, Optional, TextIO
+from typing import Callable, List, Optional, Sequence, TextIO
 
 from robot_swarm_orch.about import commit
 from robot_swarm_orch.errors import ConfigError
@@ -27,6 +27,7 @@ from robot_swarm_orch.sim.verification.saving import save_scenario
 from robot_swarm_orch.sim.verification.seed_records import (
     append_records, counts_table, figure_lines, read_records, SeedRecord, summary_table)
 from robot_swarm_orch.sim.verification.storage_counts import storage_table
+from robot_swarm_orch.sim.verification.vehicle_trial import run_vehicle_seed, vehicles_table
 from robot_swarm_orch.sim.verification.verify import shared_out
 
 _PROGRESS_PERIOD_S = 10.0
@@ -51,6 +52,7 @@ class SitesOptions:
     relays: bool = False
     ordinary_day: Optional[float] = None  # None: in some seeds
     storage: Optional[bool] = None        # likewise
+    vehicles: bool = False
 
 
 def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
@@ -77,10 +79,10 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
             show(f'{len(records)} of {len(seeds)} seeds, {len(_failed(records))} failed, '
                  f'{shown_s - started_s:.0f} s')
     failed = _failed(records)
-    show(*(requests_table if options.operator else counts_table if options.breakdowns
-           else summary_table)(records), sep='\n')
+    show(*_table(options)(records), sep='\n')
+    has_limit = not (options.combinations or options.operator or options.vehicles)
     at_limit = (f' {sum(one.is_at_limit for one in records)} at the limit of the progress '
-                'guarantee,') * (not options.combinations and not options.operator)
+                'guarantee,') * has_limit
     if options.combinations:
         show(*coverage_table(records), sep='\n')
     for line in (*storage_table(records), *figure_lines(records)):
@@ -92,9 +94,19 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
     return 1 if failed else 0
 
 
+def _table(options: SitesOptions) -> Callable[[Sequence[SeedRecord]], List[str]]:
+    if options.vehicles:
+        return vehicles_table
+    if options.operator:
+        return requests_table
+    return counts_table if options.breakdowns else summary_table
+
+
 def _mode(options: SitesOptions) -> Callable[[int], SeedOutcome]:
     """Return the function that generates and runs a seed."""
     runs, day = options.shrink_runs, options.ordinary_day
+    if options.vehicles:
+        return partial(run_vehicle_seed, shrink_runs=runs)
     if options.combinations or options.operator:
         return partial(run_combination if options.combinations else run_operator_seed,
                        relays=options.relays, ordinary_day=day, storage=options.storage,
@@ -118,6 +130,8 @@ def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
 def _is_of(record: SeedRecord, options: SitesOptions) -> bool:
     """Return whether these options give a seed the scenario that its record is of."""
     seed, features = record.seed, set(record.features)
+    if options.vehicles or record.vehicles is not None:
+        return options.vehicles and record.vehicles is not None
     mode = bool(record.counts), record.covered is not None, record.requests is not None
     if mode != (options.breakdowns, options.combinations, options.operator):
         return False

@@ -16,8 +16,9 @@ from robot_swarm_orch.config import check, param
 from robot_swarm_orch.sim.injection.catalog import DRAWN
 from robot_swarm_orch.sim.injection.injector import Fault
 from robot_swarm_orch.sim.injection.ranges import between, FaultRanges
+from robot_swarm_orch.sim.injection.vehicle_interruptions import INTERRUPTIONS
 
-KINDS = {name: kind.description for name, kind in DRAWN.items()}
+KINDS = {name: kind.description for name, kind in DRAWN.items() if name not in INTERRUPTIONS}
 
 PROFILES = {
     'mixed': tuple(name for name, kind in DRAWN.items() if kind.is_mixed),

@@ -26,6 +26,7 @@ class SeedRecord:
     requests: what happened how often in a run of the random operator; else None.
     storage: what robots did in racks and deep lanes; None if the site has none.
     known_failure: the name of the failure, if it is one of `KNOWN_FAILURES`.
+    vehicles: what happened how often in a run with drawn vehicles; else None.
     """
 
     seed: int
@@ -48,6 +49,7 @@ class SeedRecord:
     requests: Optional[Dict[str, int]] = field(default=None, hash=False)
     storage: Optional[Dict[str, int]] = field(default=None, hash=False)
     known_failure: str = ''
+    vehicles: Optional[Dict[str, int]] = field(default=None, hash=False)
 
     @property
     def has_failed(self) -> bool:

@@ -55,8 +55,9 @@ def shrink_failure(result: Result, runs_max: int, scenario: Optional[Document] =
     """
     Return a short scenario that fails as a run did, whose scenario is the default.
 
-    Without `removes_settings`, only whole events and orders go, and the time limit stays. What is
-    left is then still within the conditions under which the fleet has to make progress.
+    Without `removes_settings`, only whole events, orders and liberties go, and the time limit
+    stays. What is left is then still within the conditions under which the fleet has to make
+    progress.
     """
     whole = dict(scenario or result.scenario.to_dict())
     whole['duration_s'] = duration_s = result.scenario.duration_s
@@ -98,6 +99,7 @@ def shrink(scenario: Document, failed_s: float, fails_at: FailsAt, runs_max: int
         before = search.best
         for key in filter(search.best.__contains__, _LISTS):
             search.remove_items(key)
+        search.remove_liberties()
         if removes_settings:
             search.remove_keys()
     return search.best
@@ -125,6 +127,14 @@ class _Search:
             for start in reversed(range(0, len(self.best[key]), size)):
                 items = self.best[key]
                 self._try({**self.best, key: items[:start] + items[start + size:]})
+
+    def remove_liberties(self) -> None:
+        """Remove the liberties of VDA 5050 vehicles one by one, except for their version."""
+        robots = self.best.get('robots')
+        for name, robot in robots.items() if isinstance(robots, dict) else ():
+            for key in (robot or {}).get('liberties') or ():
+                if key != 'version':
+                    self._try(_without(self.best, ('robots', name, 'liberties', key)))
 
     def remove_keys(self) -> None:
         """Remove fields of events, then settings and robots, then sections of the site."""
