@@ -99,7 +99,6 @@ def test_members_come_and_go_without_touching_other_machines(new_fleet, tmp_path
         assert not site.wired.exits() + site.floor.exits()
 
 
-@pytest.mark.tier('rotation')
 def test_machines_of_b482f904_keep_working_beside_those_that_pass_rosters_on(new_fleet, tmp_path):
     old = tmp_path / 'b482f904'
     old.mkdir()
