@@ -26,7 +26,7 @@ ROS_PACKAGES = {
     'diagnostic_msgs', 'lifecycle_msgs', 'visualization_msgs', 'vision_msgs', 'nav2_msgs',
     'tf2_ros', 'tf2_msgs', 'launch', 'launch_ros', 'launch_testing', 'ament_index_python',
     'cv_bridge', f'{PACKAGE}.msg', f'{PACKAGE}.srv', f'{PACKAGE}.action', 'action_msgs',
-    'unique_identifier_msgs'}
+    'unique_identifier_msgs', 'rmf_door_msgs', 'rmf_fleet_msgs', 'rmf_lift_msgs'}
 
 ROS_FOLDERS = ('nodes/', 'cli/verbs/', 'evaluation/trials/', 'evaluation/benchmarks/fleet/',
                'evaluation/benchmarks/network/')
@@ -42,7 +42,7 @@ UNITS = {
     'domain': {'simtime', 'standstills', 'stops'},
     'evaluation': {'benchmarks'},
     'gateway': {'order_sheets', 'site_editor'},
-    'integrations': {'sheets', 'vda5050'},
+    'integrations': {'open_rmf', 'sheets', 'vda5050'},
     'network': {'client', 'link', 'security'},
     'operations': {'backups', 'bringup', 'commissioning', 'incidents', 'insight', 'recorder',
                    'telemetry', 'upkeep', 'viz'},
@@ -73,6 +73,7 @@ ALLOWED = {
     'backups': {'bringup', 'coordinator', 'raft', 'security', 'telemetry'},
     'gateway': {'bringup', 'client', 'incidents', 'security', 'sheets', 'upkeep'},
     'vda5050': {'devices', 'edge'},
+    'open_rmf': {'devices', 'vda5050'},
     'sim': {'client', 'coordinator', 'edge', 'insight', 'link', 'maps', 'perception', 'plugins',
             'raft', 'recorder', 'routing', 'security', 'vda5050', 'viz'},
     'sizing': {'client', 'coordinator', 'maps', 'sheets', 'sim', 'vda5050'},
@@ -80,7 +81,8 @@ ALLOWED = {
     'order_sheets': {'client', 'coordinator', 'gateway', 'sheets'},
     'nodes': {'bringup', 'client', 'commissioning', 'coordinator', 'devices', 'edge', 'gateway',
               'insight', 'link', 'maps', 'perception', 'plugins', 'raft', 'routing', 'security',
-              'incidents', 'recorder', 'sim', 'telemetry', 'upkeep', 'vda5050', 'viz'},
+              'incidents', 'open_rmf', 'recorder', 'sim', 'telemetry', 'upkeep', 'vda5050',
+              'viz'},
     'provisioning': {'bringup', 'gateway', 'maps', 'nodes', 'security'},
     'api': {'client', 'nodes'},
     'evaluation': {'bringup', 'client', 'coordinator', 'edge', 'gateway', 'insight', 'maps',
@@ -129,6 +131,7 @@ SIBLINGS = {
     'nodes.commissioning': {'messages', 'robot'},
     'nodes.coordinator': {'messages', 'process'},
     'nodes.link': {'messages', 'process', 'robot'},
+    'nodes.open_rmf': {'messages', 'process'},
     'nodes.process': {'messages'},
     'nodes.robot': {'messages', 'process'},
     'nodes.simulation': {'messages', 'process'},
@@ -304,7 +307,7 @@ def test_the_package_names_none_of_its_old_paths():
 
 @pytest.mark.parametrize('part', ('edge', 'raft', 'coordinator', 'site', 'viz', 'sheets',
                                   'security', 'routing', 'stops', 'link', 'commissioning',
-                                  'capacity'))
+                                  'capacity', 'open_rmf'))
 def test_the_cores_know_no_clock_thread_or_log(part):
     """Time and randomness are passed in, so that one seed replays everything."""
     wrong = [f'{path.relative_to(ROOT)}:{line} imports {module}'

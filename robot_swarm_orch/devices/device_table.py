@@ -71,12 +71,13 @@ class DeviceTable:
 class Connection(NamedTuple):
     """A kind of connection: its driver, and the checks of its parts of a table."""
 
-    driver: str  # module:Class in this package, built as Class(table, data_dir=...)
+    driver: str  # module:Class in this package, built as Class(table, data_dir=...); '': in nodes
     library: str  # what the module needs from pip, if anything
     check_server: Callable[[Json], None]
     check_door: Callable[[Json], None]
     check_panel: Callable[[Json], None]
     check_button: Callable[[Json], None]
+    needs_devices: bool = True
 
 
 _PAYLOAD = (str, int, float)
@@ -96,15 +97,17 @@ def read_table(path: str) -> DeviceTable:
 
 def _table(drawn: Json) -> DeviceTable:
     kinds = [kind for kind in CONNECTIONS if _has(drawn, [kind], ('doors', 'panels', 'buttons'))]
-    check(bool(kinds) and len(drawn) > 1, 'it must contain doors, panels or buttons, and exactly '
+    check(bool(kinds) and (len(drawn) > 1 or not CONNECTIONS[kinds[0]].needs_devices),
+          'it must contain doors, panels or buttons, and exactly '
           f'one connection out of {", ".join(CONNECTIONS)}; see docs/how_to/devices.md')
     kind, panels, buttons = kinds[0], drawn.get('panels', {}), drawn.get('buttons', {})
-    doors = drawn.get('doors', {} if panels or buttons else None)
     connection = CONNECTIONS[kind]
+    may_lack_doors = bool(panels or buttons) or not connection.needs_devices
+    doors = drawn.get('doors', {} if may_lack_doors else None)
     connection.check_server(drawn[kind])
     check(isinstance(buttons, dict), 'buttons must map names to buttons')
     check(isinstance(panels, dict), f'panels is {panels!r}; it must map names to fire panels')
-    check(isinstance(doors, dict) and bool(doors or panels or buttons),
+    check(isinstance(doors, dict) and (bool(doors) or may_lack_doors),
           f'doors is {doors!r}; it must map names to devices')
     parts = {name: _by_openings(kind, door) for name, door in doors.items()}, panels, buttons
     checks = connection.check_door, connection.check_panel, connection.check_button
@@ -254,6 +257,16 @@ def _check_plugin_button(button: Json) -> None:
     check(False, 'a plugin cannot have buttons: use MQTT or Modbus, or POST /buttons/NAME/press')
 
 
+def _check_open_rmf(entry: Json) -> None:
+    """Check the form only: `integrations/open_rmf/settings.py` reads the keys."""
+    check(isinstance(entry, dict), f'open_rmf and each of its doors must be a mapping, not '
+          f'{entry!r}; see docs/how_to/open_rmf.md')
+
+
+def _check_not_on_open_rmf(device: Json) -> None:
+    check(False, 'open_rmf has only doors and lifts: connect this with another device node')
+
+
 CONNECTIONS: Dict[str, Connection] = {
     'mqtt': Connection(
         'mqtt_driver:MqttDriver', 'paho-mqtt', partial(_check_server, 'mqtt', _MQTT_KEYS),
@@ -264,5 +277,8 @@ CONNECTIONS: Dict[str, Connection] = {
     'plugin': Connection(
         'plugin_driver:PluginDriver', '', _check_plugin,
         _check_plugin_device, _check_plugin_device, _check_plugin_button),
+    'open_rmf': Connection(
+        '', '', _check_open_rmf, _check_open_rmf, _check_not_on_open_rmf, _check_not_on_open_rmf,
+        needs_devices=False),
 }
 """The connections that a table may have, by their key."""

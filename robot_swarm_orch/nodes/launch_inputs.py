@@ -12,12 +12,14 @@ from robot_swarm_orch.about import default_site_file
 from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.device_table import read_table
 from robot_swarm_orch.errors import ConfigError
+from robot_swarm_orch.integrations.open_rmf.settings import read_settings
 from robot_swarm_orch.integrations.vda5050.roster import read_roster
 from robot_swarm_orch.nodes.robot.plugin_loader import driver_maker
 from robot_swarm_orch.perception.onnx_runtime import model_file
 from robot_swarm_orch.site import load_site, robot_ids
 from robot_swarm_orch.site.description import description_of
 from robot_swarm_orch.util.documents import Json
+from robot_swarm_orch.util.error_messages import located
 
 
 def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = False) -> None:
@@ -39,7 +41,7 @@ def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = Fals
     check(not keys or os.path.exists(os.path.expanduser(keys)),
           f'fleet_keys {keys}: there is no such folder; see docs/how_to/authentication.md')
     if kind == 'device' and (values['doors_file'] or not may_inherit):
-        read_table(_required(values, 'doors_file', 'docs/how_to/devices.md'))
+        _check_device_table(_required(values, 'doors_file', 'docs/how_to/devices.md'))
     elif kind == 'vda5050':
         read_roster(_required(values, 'vehicles_file', 'docs/how_to/vda5050.md'))
     elif kind == 'perception':
@@ -48,6 +50,13 @@ def check_inputs(kind: str, values: Mapping[str, Json], may_inherit: bool = Fals
         _check_gateway(values)
     elif kind == 'sim':
         _check_simulator(values)
+
+
+def _check_device_table(path: str) -> None:
+    table = read_table(path)
+    if table.kind == 'open_rmf':
+        with located(f'the device table {path}'):
+            read_settings(table, '')
 
 
 def _check_simulator(values: Mapping[str, Json]) -> None:

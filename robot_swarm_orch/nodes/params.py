@@ -235,8 +235,8 @@ def check_given(node, site_id: str) -> None:
 def check_names(given, site_id: str, also=()) -> None:
     """Raise ConfigError for names that are no parameters of this package, nor among `also`."""
     known = _OF_ROS | {f'qos_overrides.{topic.shown_name(site_id)}.{direction}.{policy}'
-                       for topic in topics.TOPICS for direction in ('publisher', 'subscription')
-                       for policy in POLICIES}
+                       for topic in (*topics.TOPICS, *topics.OF_OPEN_RMF)
+                       for direction in ('publisher', 'subscription') for policy in POLICIES}
     unknown = {name for name in given
                if known.isdisjoint((name, _OF_A_ROBOT.sub('qos_overrides.', name)))} - set(also)
     if not unknown:

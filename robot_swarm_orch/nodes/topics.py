@@ -485,10 +485,39 @@ FRAME = Topic(
     'All messages of one process and tick, batched into one sample. Best effort, like their '
     'subscriptions. Hidden, so that tools that subscribe to everything get the plain topics.')
 
+RMF_DOOR_REQUESTS = Topic(
+    'rmf_door_requests', '/adapter_door_requests', 'rmf_door_msgs/msg/DoorRequest',
+    'device -> Open-RMF', _reliable(100),
+    'Begins and ends sessions with the door supervisor, which subscribes reliable.')
+RMF_DOOR_HEARTBEAT = Topic(
+    'rmf_door_heartbeat', '/door_supervisor_heartbeat', 'rmf_door_msgs/msg/SupervisorHeartbeat',
+    'Open-RMF -> device', _best_effort(1),
+    'All door sessions, in reply to each request. Best effort, to match any publisher.')
+RMF_DOOR_STATES = Topic(
+    'rmf_door_states', '/door_states', 'rmf_door_msgs/msg/DoorState', 'Open-RMF -> device',
+    _best_effort(256), 'States of all doors of the building. Best effort, to match any adapter.')
+RMF_LIFT_REQUESTS = Topic(
+    'rmf_lift_requests', '/adapter_lift_requests', 'rmf_lift_msgs/msg/LiftRequest',
+    'device -> Open-RMF', _latched(1),
+    'Calls and releases lifts. Latched, as the lift supervisor demands; one publisher per lift, '
+    'so that a restarted supervisor receives only the latest request of each.')
+RMF_LIFT_STATES = Topic(
+    'rmf_lift_states', '/lift_states', 'rmf_lift_msgs/msg/LiftState', 'Open-RMF -> device',
+    _best_effort(256), 'States of all lifts of the building. Best effort, to match any adapter.')
+RMF_FLEET_STATES = Topic(
+    'rmf_fleet_states', '/fleet_states', 'rmf_fleet_msgs/msg/FleetState',
+    'device, Open-RMF -> Open-RMF, device', _reliable(1),
+    'Our robots with their routes, at 1 Hz, and the robots of other fleets. Subscribed best '
+    'effort, to match any fleet adapter.', heard=_best_effort(100))
+
+OF_OPEN_RMF: Tuple[Topic, ...] = (RMF_DOOR_REQUESTS, RMF_DOOR_HEARTBEAT, RMF_DOOR_STATES,
+                                  RMF_LIFT_REQUESTS, RMF_LIFT_STATES, RMF_FLEET_STATES)
+"""Open-RMF's own topics. Their types are optional, and they are never signed."""
 OF_ACTION: Tuple[Topic, ...] = (EXECUTE_ORDER, ACTION_STEPS)
 """The action and the topic between its servers. Neither is ever signed."""
 TOPICS: Tuple[Topic, ...] = tuple(
-    one for one in tuple(globals().values()) if isinstance(one, Topic) and one not in OF_ACTION)
+    one for one in tuple(globals().values())
+    if isinstance(one, Topic) and one not in (*OF_ACTION, *OF_OPEN_RMF))
 """All others, in the order above."""
 
 BY_KEY: Dict[str, Topic] = {topic.key: topic for topic in TOPICS}
@@ -526,7 +555,7 @@ def range_topic(name: str, is_cloud: bool = False) -> Topic:
 def markdown_table() -> str:
     """Return the table of `docs/reference/topics.md`."""
     lines = ['| Topic | Type | From, to | QoS | Why |', '|---|---|---|---|---|']
-    for topic in (*TOPICS, *OF_ACTION):
+    for topic in (*TOPICS, *OF_ACTION, *OF_OPEN_RMF):
         lines.append(f'| `{_shown(topic.template)}` | `{topic.type_name}` | {_shown_flow(topic)} '
                      f'| {_shown_qos(topic)} | {topic.reason} |')
     return '\n'.join(lines) + '\n'

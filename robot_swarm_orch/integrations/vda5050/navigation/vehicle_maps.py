@@ -63,7 +63,7 @@ class VehicleMaps:
         settings = self._settings[level]
         if level == self._sole and not site.levels:
             settings = replace(settings, level='')
-        return replace(_resolved(site, settings, settings.map_id, self.allowed_m + 1e-9),
+        return replace(resolve_map(site, settings, settings.map_id, self.allowed_m + 1e-9),
                        level=level)
 
     def _add(self, site: Site, level: str) -> None:
@@ -96,8 +96,8 @@ class VehicleMaps:
         return self._by_level[level]
 
 
-def _resolved(site: Site, settings: MapSettings, map_id: str, allowed_m: float) -> VehicleMap:
-    """Return a map with its transform."""
+def resolve_map(site: Site, settings: MapSettings, map_id: str, allowed_m: float) -> VehicleMap:
+    """Return a map with its transform; ConfigError if its error exceeds `allowed_m`."""
     level, levels = settings.level, sorted(set(site.levels.values()))
     check(not level or level in levels, f'the site has no level {level!r}' + (
         did_you_mean(level, levels) or (f': it has {", ".join(levels)}' if levels
