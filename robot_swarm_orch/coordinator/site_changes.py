@@ -171,6 +171,8 @@ class SiteChanges:
     def word(self, now_s: float) -> Optional[SiteWord]:
         """Return what robots are to be told now, None if they know."""
         versions = self._state.versions
+        if not self._state.keeper.site_hash:  # a new fleet: the log has no site to name yet
+            return None
         stage = (versions.number, versions.coming is not None, versions.is_told)
         if stage != self._told:
             self._told, self._changed_s = stage, now_s

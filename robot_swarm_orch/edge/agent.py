@@ -60,6 +60,8 @@ class RobotAgent(AgentState):
         super().__init__(robot_id, site, config, boot_id, journal, planner, peers,
                          Random(boot_id) if rng is None else rng, driver, company, avoidance,
                          ObstacleBoard() if board is None else board)
+        if self.guide is not None and self.guide.is_self_guided:
+            self.guide.vehicle.resume(journal.load())
         self.modes = DrivingModes(driver is not None)
         self._publisher = Publisher(self.config)
 

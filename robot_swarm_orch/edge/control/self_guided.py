@@ -4,6 +4,8 @@
 
 from typing import NamedTuple, Optional, Protocol, Tuple
 
+from robot_swarm_orch.edge.journal import JournalState
+
 
 class CorridorLeg(NamedTuple):
     """A straight line [m; map frame], and how far the vehicle's center may leave it [m]."""
@@ -30,6 +32,9 @@ class SelfGuided(Protocol):
     @property
     def vehicle_status(self) -> VehicleStatus:
         """Return the status as of the vehicle's last message."""
+
+    def resume(self, journal: JournalState) -> None:
+        """Take in what the agent had begun before it started: the vehicle may still be at it."""
 
     def recall(self) -> None:
         """Cancel the order. It stays in force until `has_order` is false."""

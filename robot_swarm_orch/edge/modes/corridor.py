@@ -6,8 +6,6 @@ A vehicle drives around an obstacle by itself, within a corridor that is reserve
 The nodes are kept until it has no order and is back on its lane, whatever messages are lost.
 """
 
-from math import dist
-
 from robot_swarm_orch.domain.robot_states import Passing
 from robot_swarm_orch.edge.modes.lane import position
 from robot_swarm_orch.edge.modes.mode import DrivingMode
@@ -34,12 +32,15 @@ class CorridorMode(DrivingMode):
         corridor, plan, vehicle = agent.corridor, _plan(agent), vehicle_of(agent)
         if vehicle.vehicle_status.has_order:
             return
-        has_failed, here = corridor.phase == Passing.RETURNING, point_of(odometry.pose)
-        off_m = dist(plan.leg.start if has_failed else plan.leg.end, (here.real, here.imag))
+        here, has_failed = point_of(odometry.pose), corridor.phase == Passing.RETURNING
+        goal = complex(*(plan.leg.start if has_failed else plan.leg.end))
+        if not vehicle.vehicle_status.takes_corridors:  # it has rejected this one
+            on_lane = plan.lane.point_at(plan.lane.station_of(here))
+            goal, has_failed = on_lane, True
         if not _is_in_corridor(agent, odometry):
             agent.where.is_passing = False
             track = agent.where.find_place(track, odometry, agent.runner.goal)
-        elif off_m <= agent.config.position_error_m:
+        elif abs(here - goal) <= agent.config.position_error_m:
             track = agent.where.begin(track.nodes[plan.lane.index_at(plan.lane.station_of(here)):])
         else:
             return

@@ -7,7 +7,8 @@ Nothing but the vehicle sees the obstacle, so the corridor is as wide as the sit
 neighbors allow. It is one straight leg, which may span several lanes.
 """
 
-from math import ceil, inf
+from itertools import takewhile
+from math import ceil, copysign, inf
 from typing import AbstractSet, NamedTuple, Optional, Tuple
 
 import numpy as np
@@ -23,6 +24,7 @@ _ROOMS_MIN, _ROOMS = 3.0, 6.0  # the least and the wanted length, in radii of th
 _STRAIGHT_M = 0.005            # nodes this near to a line are on it
 _WIDTH_MIN_M = 0.2
 _SAMPLE_M = 0.1
+_SPARE_M = (0.4, 0.2, 0.05)
 
 
 class CorridorPlan(NamedTuple):
@@ -87,6 +89,62 @@ def plan_corridor(track: Track, robot: str, pose: Pose,
     # A vehicle that has to return needs some distance from the obstacle to regain its lane.
     return (_widest(lane, max(0.0, from_m - room_m), to_m, usable, speed_mps)
             or _widest(lane, from_m, to_m, usable, speed_mps))
+
+
+def resumed_corridor(lane: WideLane, pose: Pose, held: Nodes, speed_mps: float) -> CorridorPlan:
+    """
+    Return a corridor for a vehicle that has stopped beside some lanes, inside the nodes `held`.
+
+    Its own corridor was lost in a restart. The new one is as long as those nodes allow at the
+    vehicle's distance from the lane, and keeps all of them.
+    """
+    here, usable = complex(pose.x_m, pose.y_m), frozenset(held)
+    lane = _straight_through(lane, here, usable)
+    here_m, reach_m = lane.station_of(here), max(_LENGTH_M, _ROOMS * lane.room_m)
+    edge = lane.edges[0]
+    left_m = edge.left_m(pose.x_m, pose.y_m)
+
+    def free_until(limit_m: float, width_m: float) -> float:
+        across = np.linspace(0.0, copysign(width_m, left_m), 12) * 1j * complex(edge.ux, edge.uy)
+        stations_m, points = lane.center_line(here_m, min(max(limit_m, 0.0), lane.length_m))
+        free = takewhile(lambda row: _is_free(lane, row[1] + across, usable),
+                         zip(stations_m.tolist(), points))
+        return [here_m, *(station_m for station_m, _ in free)][-1]
+
+    # Room beside the vehicle is worth a little length.
+    longest_m = free_until(here_m + reach_m, abs(left_m))
+    width_m = next((abs(left_m) + spare_m for spare_m in _SPARE_M
+                    if free_until(longest_m, abs(left_m) + spare_m) - here_m
+                    > 0.8 * (longest_m - here_m)), abs(left_m))
+    from_m = free_until(here_m - reach_m, width_m)
+    to_m = max(free_until(longest_m, width_m), from_m + _SAMPLE_M)
+    plan = _widest(lane, from_m, to_m, usable, speed_mps)
+    leg = plan.leg if plan else CorridorLeg(
+        _xy(lane.point_at(from_m)), _xy(lane.point_at(to_m)), 0.0, 0.0, speed_mps)
+    if left_m > 0.0:
+        leg = leg._replace(left_m=max(leg.left_m, width_m))
+    else:
+        leg = leg._replace(right_m=max(leg.right_m, width_m))
+    return CorridorPlan(lane.part(from_m, to_m), leg, held)
+
+
+def _straight_through(lane: WideLane, here: complex, held: AbstractSet[int]) -> WideLane:
+    """Return the lane beside a point, with the held lanes that continue it in a straight line."""
+    roadmap, site = lane.roadmap, lane.roadmap.site
+    edge = lane.edges[lane.index_at(lane.station_of(here))]
+
+    def continues(node: int, end: int, sign: float) -> bool:
+        point = roadmap.points[node]
+        return (node in held and node not in site.guards and site.is_street(node, end)
+                and abs(edge.left_m(*point)) <= _STRAIGHT_M
+                and sign * (edge.along_m(*point) - edge.along_m(*roadmap.points[end])) > 0.0)
+
+    nodes = [edge.a, edge.b]
+    while ahead := [one for one in site.successors[nodes[-1]] if continues(one, nodes[-1], 1.0)]:
+        nodes.append(ahead[0])
+    while behind := [one for one in roadmap.into(nodes[0]) if continues(one, nodes[0], -1.0)]:
+        nodes.insert(0, behind[0])
+    return WideLane(roadmap, lane.robot, tuple(nodes), lane.room_m)
 
 
 def _widest(lane: WideLane, from_m: float, to_m: float, usable: AbstractSet[int],

@@ -34,7 +34,7 @@ def update_operating_mode(agent: AgentState, inputs: Inputs, odometry: Odometry)
             return
         beside = interrupted_pass(agent, book.held, odometry) if where.is_passing else None
         where.find_place(where.track, odometry, agent.runner.goal)
-        resume(agent, beside)
+        resume(agent, beside, odometry)
 
 
 def receive(agent: AgentState, inputs: Inputs) -> Tuple[Ack, ...]:
@@ -115,7 +115,7 @@ def _receive_grant(agent: AgentState, grant: Grant, inputs: Inputs) -> None:
     if result == Heard.JOINED:
         agent.clock.forget()
         where.begin(nodes)
-        resume(agent, beside)
+        resume(agent, beside, inputs.odometry)
         agent.is_fenced = agent.is_outside_grant = False
     elif result == Heard.OUTSIDE:
         agent.is_outside_grant = True

@@ -10,6 +10,7 @@ import numpy as np
 from robot_swarm_orch.config import STILL_MPS
 from robot_swarm_orch.domain.kinematics import wrap_rad
 from robot_swarm_orch.domain.robot_states import Passing
+from robot_swarm_orch.edge.passing.corridor import resumed_corridor
 from robot_swarm_orch.edge.passing.maneuver import (
     FREE_LOOK_S, look_distance_m, LOOK_PERIOD_S, RESTING_LOOK_S, Scene, TOUCH_M)
 from robot_swarm_orch.edge.passing.path_following import point_of, STRAY_M
@@ -211,7 +212,8 @@ def is_lined_up(agent: AgentState, edge: Edge, yaw_rad: float) -> bool:
 
 def interrupted_pass(agent: AgentState, held: Nodes, odometry: Odometry) -> Optional[WideLane]:
     """Return the lanes beside which a robot stands inside its nodes; None if it is on a lane."""
-    if not can_pass(agent) or _is_on_roadmap(agent, held, odometry):
+    may_pass = can_pass(agent) or allows_passing(agent.site) and _takes_corridors(agent)
+    if not may_pass or _is_on_roadmap(agent, held, odometry):
         return None
     here = point_of(odometry.pose)
     # A lane behind the robot counts only if its start is held: another robot could be on it.
@@ -229,6 +231,12 @@ def interrupted_pass(agent: AgentState, held: Nodes, odometry: Odometry) -> Opti
                 cos(edge.yaw_rad - odometry.pose.yaw_rad) > 0.0, round(station_m, 2),
                 -len(lane.nodes))
     return max(lanes, key=rank, default=None)
+
+
+def _takes_corridors(agent: AgentState) -> bool:
+    guide = agent.guide
+    return (guide is not None and guide.is_self_guided
+            and guide.vehicle.vehicle_status.takes_corridors)
 
 
 def _is_on_roadmap(agent: AgentState, held: Nodes, odometry: Odometry) -> bool:
@@ -249,10 +257,16 @@ def _short_routes(agent: AgentState, held: Nodes) -> Iterator[Nodes]:
             yield from ((a, b, c) for c in site.successors[b] if c in held and c != a)
 
 
-def resume(agent: AgentState, lane: Optional[WideLane]) -> None:
+def resume(agent: AgentState, lane: Optional[WideLane], odometry: Optional[Odometry]) -> None:
     """Go on beside some lanes with all reserved nodes, or end the pass if there are none."""
     agent.passing.end()
     agent.where.is_passing = False
-    if lane is not None:
+    if lane is None or odometry is None:
+        return
+    if agent.guide is not None and agent.guide.is_self_guided:
+        plan = resumed_corridor(lane, odometry.pose, agent.book.held, passing_mps(agent, lane))
+        agent.guide.vehicle.set_corridor(None)
+        agent.corridor.plan, agent.corridor.phase, lane = plan, Passing.DRIVING, plan.lane
+    else:
         agent.passing.begin(lane, agent.book.held)
-        agent.where.leave_lane(lane.nodes, len(lane.edges))
+    agent.where.leave_lane(lane.nodes, len(lane.edges))

@@ -26,6 +26,7 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'maximum_rate': ('maxRotationSpeed', 'maxRotationSpeed', 'maximumRotationSpeed'),
     'rotation_allowed': ('rotationAllowed', 'rotationAllowed', ''),
     'corridor': ('', 'corridor', 'corridor'),
+    'description': ('Description', 'Description', 'Descriptor'),  # after node, edge or action
     # instant actions; the schema of 2.0 asks for a name that its text does not know
     'action_name': ('actionName', '', ''),
     # Makers who follow the drafts of 2.0 have another name for the list.
@@ -46,6 +47,7 @@ _TABLE: Dict[str, Tuple[str, str, str]] = {
     'string_limits': ('maxStringLens', 'maxStringLens', 'maximumStringLengths'),
     'message_length': ('msgLen', 'msgLen', 'maximumMessageLength'),
     'id_length': ('idLen', 'idLen', 'maximumIdLength'),
+    'load_id_length': ('loadIdLen', 'loadIdLen', 'maximumLoadIdLength'),
     'array_limits': ('maxArrayLens', 'maxArrayLens', 'maximumArrayLengths'),
     'order_interval': ('minOrderInterval', 'minOrderInterval', 'minimumOrderInterval'),
     'actions': ('agvActions', 'agvActions', 'mobileRobotActions'),

@@ -6,6 +6,7 @@ from dataclasses import dataclass, replace
 from typing import Mapping, Tuple
 
 from robot_swarm_orch.config import check, check_ranges, param, RobotConfig
+from robot_swarm_orch.domain.load_reports import Finding
 from robot_swarm_orch.integrations.vda5050.navigation.map_settings import MapSettings
 from robot_swarm_orch.types import LoadAction
 
@@ -13,6 +14,12 @@ ACTIONS: Mapping[LoadAction, str] = {
     LoadAction.PICK: 'pick', LoadAction.DROP: 'drop', LoadAction.DOCK: 'finePositioning',
     LoadAction.CHARGE: 'startCharging', LoadAction.INSPECT: 'detectObject'}
 """What vehicles call the load actions, unless `VehicleOptions.actions` says otherwise."""
+
+OUTCOMES = tuple(finding.value for finding in Finding if finding is not Finding.LOAD_READ)
+"""What a failed pick or drop can tell about the stock."""
+
+FIELD_PARENTS = ('', 'nodes', 'nodes.nodePosition', 'nodes.actions', 'edges')
+"""The parts of an order to which `VehicleOptions.order_fields` can add."""
 
 
 @dataclass(frozen=True)
@@ -46,7 +53,8 @@ class VehicleOptions:
         (), 'vehicle-specific names of load actions, such as pick=liftLoad; the defaults are '
         + ', '.join(f'{action.name.lower()}={name}' for action, name in ACTIONS.items()))
     parameters: tuple = param(
-        (), 'additional parameters of pick and drop actions, such as lhd=LHD1')
+        (), 'additional parameters of pick and drop actions, such as loadType=EPAL, or of another '
+        'action, such as startCharging.current=20')
     maps: Tuple[MapSettings, ...] = param(
         (), "the vehicle's maps, with their transforms to the site; empty: the site's own frame")
     horizon_edges: int = param(
@@ -63,11 +71,16 @@ class VehicleOptions:
     obstacle_errors: tuple = param(
         (), 'errorType values with which the vehicle reports a blocked path, in addition to '
         'fieldViolation and NODE_UNREACHABLE')
+    outcomes: tuple = param(
+        (), "what the vehicle's error types and texts mean when a pick or drop fails, such as "
+        'no_load=stationEmpty, with * as a wildcard; the outcomes are ' + ', '.join(OUTCOMES))
+    order_fields: tuple = param(
+        (), 'optional fields with a fixed value in every order, such as edges.maxHeight=2.1')
 
     def __post_init__(self) -> None:
         """Check ranges and pairs."""
         check_ranges(self)
-        for name in ('actions', 'parameters'):
+        for name in ('actions', 'parameters', 'outcomes', 'order_fields'):
             pairs = tuple(getattr(self, name))
             object.__setattr__(self, name, pairs)
             for pair in pairs:
@@ -76,6 +89,14 @@ class VehicleOptions:
         for pair in self.actions:
             check(pair.split('=')[0] in known, f'actions: {pair!r} must begin with one of '
                   f'{", ".join(known)}')
+        for pair in self.outcomes:
+            outcome, pattern = pair.split('=', 1)
+            check(outcome in OUTCOMES and bool(pattern.strip()), f'outcomes: {pair!r} must be one '
+                  f"of {', '.join(OUTCOMES)}, then = and the vehicle's error type or text")
+        for pair in self.order_fields:
+            check(pair.split('=')[0].removeprefix('order.').rpartition('.')[0] in FIELD_PARENTS,
+                  f'order_fields: {pair!r} must name a field of the order, or one under '
+                  f'{", ".join(FIELD_PARENTS[1:])}')
 
     def action(self, action: LoadAction) -> str:
         """Return what the vehicle calls a load action."""

@@ -6,8 +6,12 @@ Tracks who paused a vehicle, which decides whether the fleet may resume it.
 The state cannot answer this: vehicles drop finished instant actions from it. The owner of a pause
 is decided when it begins. A pause that a person began at the vehicle is never ended from here.
 The host keeps `is_ours` across restarts. Where it has nothing, the owner of a pause is guessed.
+
+The field `paused` is optional. Without it, a vehicle is paused from a finished `startPause` to a
+finished `stopPause`, and each `startPause` is followed by a `stopPause`, confirmed or not.
 """
 
+from dataclasses import replace
 from enum import Enum
 from math import inf
 from typing import Optional
@@ -37,6 +41,25 @@ class Pause:
         self._state_s: Optional[float] = None
         self._is_requested = False  # a startPause may still take effect
         self._requested_s = self._commanded_s = -inf
+        self._is_reported = False   # a state has had the field `paused`
+        self._seems_paused = self._owes_resume = bool(was_ours)  # used only without that field
+
+    def completed(self, state: State, now_s: float, start: str, stop: str) -> State:
+        """Return a state with `paused`; start, stop: the status of startPause and stopPause."""
+        self._is_reported = self._is_reported or state.reports_pause
+        if self._is_reported:
+            self._owes_resume = False
+            return state
+        is_quiet = now_s - self._requested_s >= QUIET_S
+        if stop == 'FINISHED':
+            self._seems_paused = False
+            # A late copy of startPause is ended by the next stopPause.
+            self._owes_resume = now_s - self._requested_s < 2.0 * QUIET_S
+        elif start == 'FINISHED':
+            self._seems_paused = True
+        elif state.driving and is_quiet:
+            self._seems_paused = False
+        return replace(state, paused=True) if self._seems_paused else state
 
     def observe(self, state: State, now_s: float) -> None:
         """Follow the `paused` field of a state."""
@@ -58,8 +81,9 @@ class Pause:
             self.owner = Owner.FLEET  # the previous process had the same reason to pause it
         if must_stop and self.owner == Owner.NOBODY:
             self._is_requested, self._requested_s, self._commanded_s = True, now_s, now_s
+            self._owes_resume = not self._is_reported
             return 'startPause'
-        if not must_stop and self.owner == Owner.FLEET:
+        if not must_stop and (self.owner == Owner.FLEET or self._owes_resume):
             self._commanded_s = now_s
             return 'stopPause'
         return ''
@@ -69,7 +93,12 @@ class Pause:
         """Return whether the fleet has paused the vehicle, or is pausing it; None: unknown."""
         if self._state_s is None or self.owner == Owner.UNKNOWN:
             return self._was_ours
-        return self.owner == Owner.FLEET or self._is_requested
+        return self.owner == Owner.FLEET or self._is_requested or self._owes_resume
+
+    @property
+    def is_resumed(self) -> bool:
+        """Return whether the vehicle is not paused, as far as is known."""
+        return self.owner == Owner.NOBODY
 
     @property
     def is_foreign(self) -> bool:

@@ -8,6 +8,7 @@ nothing left to drive, and that would free nodes.
 """
 
 from dataclasses import dataclass, field
+from functools import cached_property
 from math import hypot, nan
 from typing import Dict, Iterable, Mapping, Optional, Tuple
 
@@ -20,6 +21,11 @@ from robot_swarm_orch.util.nan_equality import nan_equal
 
 CONTROLLED = frozenset(('AUTOMATIC', 'SEMIAUTOMATIC'))
 """Operating modes in which the fleet drives the vehicle."""
+
+CLEARING = frozenset(('MANUAL', 'SERVICE', 'TEACHIN', 'TEACH_IN'))
+"""Operating modes that a vehicle enters only after it has cleared its order."""
+
+STARTUP, INTERVENED = 'STARTUP', 'INTERVENED'
 
 ENDED = frozenset(('FINISHED', 'FAILED'))
 """What an action says that is over."""
@@ -55,6 +61,16 @@ class Fault:
         return self.kind.replace('_', '').lower()
 
     @property
+    def summary(self) -> str:
+        """Return the type and the description, for people."""
+        return f'{self.kind} {self.text}'.strip()[:200]
+
+    def reference(self, key: str) -> str:
+        """Return what the error refers to by a key in any case, '' if nothing."""
+        return next((value for name, value in self.about.items()
+                     if name.lower() == key.lower()), '')
+
+    @property
     def is_late_cancel(self) -> bool:
         """Return whether it only says that a `cancelOrder` arrived after the order had ended."""
         return self.plain_kind == 'noordertocancel'
@@ -62,12 +78,18 @@ class Fault:
 
 @dataclass(frozen=True)
 class Place:
-    """Where the vehicle is, on which of its maps."""
+    """
+    Where the vehicle is, on which of its maps.
+
+    error_m: what the map's transform adds. range_m: its `deviationRange`, which the standard
+    allows for display only.
+    """
 
     pose: Pose
     map_id: str
     localized: bool
     error_m: float
+    range_m: float = 0.0
 
 
 @nan_equal
@@ -101,28 +123,39 @@ class State:
     wants_base: bool
     errors: Tuple[Fault, ...]
     has_horizon: bool = False
+    reports_pause: bool = True  # `paused` is optional
 
     @property
     def is_idle(self) -> bool:
         """Return whether the vehicle has no order left, and so takes a new one."""
         return self.has_finished_base and not self.has_horizon
 
-    @property
+    @cached_property
     def has_finished_base(self) -> bool:
         """Return whether the vehicle has driven and done all that was released."""
         return not self.ahead and not self.driving and all(
             one.status in ENDED or one.kind in ASIDE for one in self.actions.values())
 
-    @property
+    @cached_property
+    def is_disabled(self) -> bool:
+        """Return whether the vehicle takes no order until a person has seen to it."""
+        return self.emergency_stop != 'NONE' or any(one.level == 'FATAL' for one in self.errors)
+
+    @cached_property
     def is_self_stopped(self) -> bool:
         """Return whether the vehicle reports a reason of its own not to drive."""
-        return (self.emergency_stop != 'NONE' or self.field_violation
-                or any(fault.level in ('CRITICAL', 'FATAL') for fault in self.errors))
+        return (self.is_disabled or self.field_violation
+                or any(fault.level == 'CRITICAL' for fault in self.errors))
 
-    @property
+    @cached_property
     def is_at_rest(self) -> bool:
         """Return whether nothing changes until the vehicle reports an event."""
         return self.has_finished_base or not self.driving and (self.paused or self.is_self_stopped)
+
+
+STARTING = State('', 0, '', 0, (), False, False, STARTUP, None, None, {}, None, nan, '', nan,
+                 False, 'NONE', False, False, ())
+"""What is known of a vehicle in mode STARTUP, whose states may be incomplete or invalid."""
 
 
 def stamp_of(told: Mapping[str, Json]) -> Tuple[str, int]:
@@ -136,6 +169,7 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
     actions = _actions(objects(told, 'actionStates'), words['result'])
     if words['instant_states'] != 'actionStates':
         actions.update(_actions(objects(told, words['instant_states'], ()), words['result']))
+    nodes = objects(told, 'nodeStates')
     loads = member(told, 'loads', list, None)
     first = loads[0] if loads and isinstance(loads[0], dict) else {}
     power, safety = member(told, words['power'], dict, {}), member(told, 'safetyState', dict, {})
@@ -144,7 +178,7 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
         order_id=member(told, 'orderId', str), update_id=member(told, 'orderUpdateId', int),
         last_node=member(told, 'lastNodeId', str),
         last_sequence=member(told, 'lastNodeSequenceId', int),
-        ahead=tuple(member(node, 'sequenceId', int) for node in objects(told, 'nodeStates')
+        ahead=tuple(member(node, 'sequenceId', int) for node in nodes
                     if member(node, 'released', bool)),
         driving=member(told, 'driving', bool), paused=member(told, 'paused', bool, False),
         mode=member(told, 'operatingMode', str), place=place_of(told, address),
@@ -157,7 +191,8 @@ def state_of(told: Mapping[str, Json], address: Address) -> State:
         field_violation=member(safety, 'fieldViolation', bool, False),
         wants_base=member(told, 'newBaseRequest', bool, False),
         errors=tuple(map(_fault, objects(told, 'errors', ()))),
-        has_horizon=any(not node['released'] for node in objects(told, 'nodeStates')))
+        has_horizon=any(not node['released'] for node in nodes),
+        reports_pause=told.get('paused') is not None)
 
 
 def place_of(told: Mapping[str, Json], address: Address) -> Optional[Place]:
@@ -170,13 +205,13 @@ def place_of(told: Mapping[str, Json], address: Address) -> Optional[Place]:
     if max(abs(pose.x_m), abs(pose.y_m), abs(pose.yaw_rad)) > FAR_M:
         raise WireError(f'{words["position"]} is out of range')
     return Place(pose, member(where, 'mapId', str), member(where, words['localized'], bool),
-                 min(FAR_M, abs(number(where, 'deviationRange', 0.0))))
+                 error_m=0.0, range_m=min(FAR_M, abs(number(where, 'deviationRange', 0.0))))
 
 
 def motion_of(told: Mapping[str, Json]) -> Optional[Motion]:
     """Return how fast a state or visualization message says that the vehicle is."""
     velocity = member(told, 'velocity', dict, None)
-    if velocity is None:
+    if not velocity:
         return None
     motion = Motion(hypot(number(velocity, 'vx', 0.0), number(velocity, 'vy', 0.0)),
                     number(velocity, 'omega', 0.0))

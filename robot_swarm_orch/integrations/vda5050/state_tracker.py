@@ -3,7 +3,7 @@
 """Tracks the latest state of one vehicle, and decides whether it is fit to drive."""
 
 from dataclasses import replace
-from math import inf, nan
+from math import hypot, inf, nan
 from typing import Dict, Iterator, Mapping, Optional, Tuple
 
 from robot_swarm_orch.errors import WireError
@@ -13,7 +13,7 @@ from robot_swarm_orch.integrations.vda5050.json_fields import member, opened, sh
 from robot_swarm_orch.integrations.vda5050.navigation.vehicle_maps import VehicleMap
 from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.integrations.vda5050.state import (
-    CONTROLLED, motion_of, Place, place_of, stamp_of, State, state_of)
+    CONTROLLED, motion_of, Place, place_of, stamp_of, STARTING, STARTUP, State, state_of)
 from robot_swarm_orch.types import Motion, STANDSTILL
 from robot_swarm_orch.util.documents import Json
 
@@ -22,6 +22,10 @@ HEARD = ('state', 'connection', 'factsheet', 'visualization')
 
 # How long a refused message is named [s].
 _NAMED_S = 30.0
+# A vehicle that is `driving` and reports no velocity is taken to be this fast at least [m/s].
+_DRIVING_MPS = 0.1
+# Positions that arrive closer together than this give no usable speed [s].
+_SPAN_S = 0.3
 
 
 class StateTracker:
@@ -36,6 +40,7 @@ class StateTracker:
         self.has_sheet = False
         self.state: Optional[State] = None
         self.state_s = -inf
+        self.controlled_s = inf  # since when it has been in a mode in which the fleet drives it
         self.place: Optional[Place] = None
         self.place_s = -inf
         self.motion = STANDSTILL
@@ -44,6 +49,7 @@ class StateTracker:
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
         self._connected: Tuple[object, ...] = ()  # the last connection message
         self._last_refused, self._last_refused_s = '', -inf
+        self._mark: Optional[Tuple[Place, float]] = None  # from where and when speed is measured
 
     def hear(self, topic: str, payload: bytes, now_s: float) -> Optional[State]:
         """Take in a message; return a new state. What can't count is counted, and no more."""
@@ -67,14 +73,22 @@ class StateTracker:
         elif kind == 'visualization':
             place, motion = place_of(told, self._address), motion_of(told)
             self._check_age(kind, told)
-            self._move(place, motion)
+            if self.state is not STARTING:
+                self._move(place, motion)
+        elif told.get('operatingMode') == STARTUP:
+            self._stamps.clear()
+            self._keep(STARTING)
         else:
             state = state_of(told, self._address)
             self._check_age(kind, told)
-            self.state, self.state_s = state, self.now_s
+            self._keep(state)
             self._move(state.place, state.motion if state.driving else STANDSTILL)
             return state
         return None
+
+    def _keep(self, state: State) -> None:
+        self.state, self.state_s = state, self.now_s
+        self.controlled_s = min(self.controlled_s, self.now_s) if state.mode in CONTROLLED else inf
 
     def _connect(self, told: Mapping[str, Json]) -> None:
         """Follow the connection; a vehicle that reconnects may number its messages anew."""
@@ -100,10 +114,23 @@ class StateTracker:
             known = self._maps.get(place.map_id)
             if known is not None:
                 place = replace(place, pose=known.transform.to_site(place.pose),
-                                error_m=place.error_m + known.error_m)
+                                error_m=known.error_m)
             self.place, self.place_s = place, self.now_s
         if motion is not None:
-            self.motion = motion
+            self.motion, self._mark = motion, None if place is None else (place, self.now_s)
+        elif self.state is not None and self.state.driving:
+            self.motion = self._measured_motion(place, self.state)
+
+    def _measured_motion(self, place: Optional[Place], state: State) -> Motion:
+        """Return the speed of a driving vehicle that reports none, from its positions."""
+        speed_mps = self.motion.speed_mps
+        if place is not None:
+            before, before_s = self._mark = self._mark or (place, self.now_s)
+            if self.now_s - before_s >= _SPAN_S:
+                way_m = hypot(place.pose.x_m - before.pose.x_m, place.pose.y_m - before.pose.y_m)
+                speed_mps = min(way_m / (self.now_s - before_s), self.sheet.speed_mps)
+                self._mark = place, self.now_s
+        return Motion(max(speed_mps, 0.0 if state.is_self_stopped else _DRIVING_MPS), 0.0)
 
     @property
     def is_here(self) -> bool:
@@ -122,7 +149,7 @@ class StateTracker:
         if self.state is None or not self.is_online:
             return False
         return self._is_recent(self.state_s) and (
-            self.state.is_at_rest
+            self.state.is_at_rest or self.is_by_hand  # by hand, it may not be asked
             or self.now_s - max(self.state_s, self.place_s) < self._options.state_old_s)
 
     @property
@@ -159,6 +186,8 @@ class StateTracker:
             yield 1, f'has not reported its state for {self.now_s - self.state_s:.0f} s'
         if self.is_by_hand:
             yield 1, f'is in mode {state.mode[:40]}, in which it accepts no orders'
+        if state is STARTING:
+            return
         if place is None or self.is_heard and not self.has_position:
             yield 2, ('does not report its position: the fleet cannot drive it without positions '
                       'in its state')

@@ -56,7 +56,8 @@ def cause_of(picture: Picture, robot: str) -> Cause:
     subject, limit = Subject(picture, report), report.safety
     if has_twin(picture.boots.get(robot, ())):
         return subject.cause(Why.TWINS)
-    if limit in _WOULD_WORK and subject.is_stopped and (why := vehicle_trouble(picture, robot)):
+    is_ready = limit in _WOULD_WORK or limit == Reason.FIRST_ORDER
+    if is_ready and subject.is_stopped and (why := vehicle_trouble(picture, robot)):
         return subject.cause(Why.VEHICLE, why=why, advice=why)
     if robot in picture.rejected and limit in (Reason.LEASE, Reason.JOINING):
         return subject.cause(Why.KEY_REJECTED, why=picture.rejected[robot])

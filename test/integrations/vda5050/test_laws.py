@@ -5,7 +5,7 @@
 from hypothesis import given, settings, strategies as st
 import pytest
 from robot_swarm_orch.integrations.vda5050.released_base import Action, QUIET_S, Released, Stop
-from robot_swarm_orch.integrations.vda5050.state import ActionState, State
+from robot_swarm_orch.integrations.vda5050.state import ActionState, Fault, State
 
 
 class Robot:
@@ -98,7 +98,7 @@ def test_a_refused_update_stays_kept_while_a_copy_of_it_may_be_under_way():
     fleet, robot = Released(), Robot()
     fleet.begin('1', (Stop(0, 0.05), Stop(1, 0.05)))
     fleet.say(0.0)
-    fleet.refusal = 'noRouteError'
+    fleet.reject(Fault('noRouteError', 'WARNING', ''))
     fleet.hear(robot.state(), 1.0)
     assert fleet.way == (0, 1)
     for now_s in (QUIET_S, QUIET_S + 3.0):

@@ -103,7 +103,8 @@ def test_a_pick_is_an_order_of_its_own_and_ends_with_the_load_aboard(kind, actio
     assert rig.vehicle.reading().carrying
     action, = rig.told('order')[-1]['nodes'][0]['actions']
     assert action['actionType'] == kind and action['actionParameters'] == [
-        {'key': 'stationName', 'value': 'rack_1'}]
+        {'key': 'stationName', 'value': 'rack_1'}, {'key': 'stationType', 'value': 'floor'},
+        {'key': 'loadType', 'value': 'EPAL'}]
     rig.send(CommandKind.GO, 2)
     assert rig.run(20.0, lambda: rig.has(Outcome.DONE)) < 20.0
 
@@ -200,7 +201,7 @@ def test_no_order_ends_in_a_doorway():
         'devices': {'gate': {'nodes': ['n2'], 'opens_s': 3.0}}})
     rig, track = joined(site), Track(roadmap_of(site), CONFIG, range(7))
     for held, end in (((0, 1, 2), 1), (range(7), 3)):
-        rig.vehicle.released.is_over = True
+        rig.vehicle.released.abandon()
         rig.vehicle.drive(rig.vehicle.odometry(), track.base(frozenset(held), 0.0, 0.0), 1.0)
         assert rig.vehicle.committed[-1] == end
 

@@ -9,6 +9,7 @@ from edge_rig import line_site
 import pytest
 from robot_swarm_orch.integrations.vda5050.conditions import by_key
 from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
+from robot_swarm_orch.integrations.vda5050.released_base import Stop
 from robot_swarm_orch.integrations.vda5050.virtual import Faults
 from robot_swarm_orch.integrations.vda5050.virtual_body import VirtualForks
 from robot_swarm_orch.operations.insight.cause_table import VehicleTrouble
@@ -166,7 +167,7 @@ def test_a_rejection_that_names_no_order_is_recognized():
 def test_an_order_that_is_ignored_is_repeated_less_and_less_often():
     rig = joined()
     rig.robot_side.faults.is_deaf = True
-    rig.vehicle.released.begin('1', (rig.vehicle._start(rig.vehicle.odometry()),))
+    rig.vehicle.released.begin('1', (Stop(0, 0.05),))
     rig.run(60.0)
     assert 3 <= len(rig.told('order')) <= 10
 

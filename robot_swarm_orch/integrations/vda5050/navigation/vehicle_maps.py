@@ -88,6 +88,10 @@ class VehicleMaps:
         except ConfigError:
             return False
 
+    def covers(self, site: Site, node: int) -> bool:
+        """Return whether `at` finds a map."""
+        return '' in self._by_level or site.levels.get(node, self._sole) in self._by_level
+
     def at(self, site: Site, node: int) -> VehicleMap:
         """Return the map that a node is on; ConfigError if there is none of its level."""
         level = '' if '' in self._by_level else site.levels.get(node, self._sole)
