@@ -48,7 +48,7 @@ class Swerve:
         left_m, right_m = end.corridor_m
         from_m, here_m = edge.along_m(x_m, y_m), edge.left_m(x_m, y_m)
         discs = [(edge.along_m(x, y), edge.left_m(x, y), gap_m) for x, y, gap_m in self.obstacles
-                 if from_m < edge.along_m(x, y) < edge.length_m]
+                 if from_m - gap_m < edge.along_m(x, y) < edge.length_m]
         offsets = [here_m, *(at_m + side * (gap_m + 2.0 * _SPARE_M)
                              for _, at_m, gap_m in discs for side in (1.0, -1.0))]
         free = [one for one in offsets if -right_m <= one <= left_m

@@ -76,6 +76,6 @@ def test_the_first_site_message_of_a_new_fleet_has_the_hash_of_its_site(monkeypa
             hashes.append(message.hash)
         return message
     monkeypatch.setattr(SiteChanges, 'word', recorded)
-    trip = Trip(hall(0), coordinators=3)
+    trip = Trip(hall(0), coordinators=3, step_s=0.01)
     assert trip.until(5, lambda: hashes)
     assert hashes[0] == trip.fleet.robots['r1'].agent.book.site_hash != 0

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from robot_swarm_orch.edge import polygon_safety
-from robot_swarm_orch.integrations.vda5050 import vehicle
+from robot_swarm_orch.integrations.vda5050 import order_dispatch
 from robot_swarm_orch.integrations.vda5050.virtual import VirtualVehicle
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.site.vehicles.footprints import rectangle
@@ -50,7 +50,7 @@ def test_a_vehicle_is_paused_only_outside_its_yaw_envelope():
 
 @pytest.mark.parametrize('module, owner, method, rule, mutant', (
     (polygon_safety, 'PolygonLimiter', '_fits', 'share * self._error_rad for', 'pi for'),
-    (vehicle, 'Vehicle', 'drive', ' or not goes and left > 0', '')))
+    (order_dispatch, 'OrderDispatch', 'drive', ' or not goes and left > 0', '')))
 def test_a_mutant_that_does_not_pause_is_caught(monkeypatch, module, owner, method, rule, mutant):
     assert is_paused_at(0.13)
     source, mutated = Path(module.__file__).read_text(), {'__name__': module.__name__}
