@@ -24,7 +24,7 @@ _PASSING_S = 20.0       # about what a pass costs, with the stop and two changes
 
 
 class CorridorMode(DrivingMode):
-    """Sends the vehicle to the end of its corridor, or back to the start if it is stuck."""
+    """Sends the vehicle to the end of its corridor, or to the other end while it is stuck."""
 
     def localize(self, agent: AgentState, track: Track, odometry: Odometry,
                  estimate: Odometry) -> None:
@@ -64,7 +64,8 @@ class CorridorMode(DrivingMode):
         if not is_in_corridor:
             vehicle.recall()
         elif now_s - corridor.unhindered_s >= agent.config.replan_after_s:
-            corridor.phase = Passing.RETURNING
+            is_returning, corridor.unhindered_s = corridor.phase == Passing.RETURNING, now_s
+            corridor.phase = Passing.DRIVING if is_returning else Passing.RETURNING
         if not status.has_order:
             vehicle.set_corridor(plan.leg_from(odometry.pose, corridor.phase == Passing.RETURNING))
             corridor.sent_for = corridor.phase

@@ -49,10 +49,11 @@ class Swerve:
         from_m, here_m = edge.along_m(x_m, y_m), edge.left_m(x_m, y_m)
         discs = [(edge.along_m(x, y), edge.left_m(x, y), gap_m) for x, y, gap_m in self.obstacles
                  if from_m - gap_m < edge.along_m(x, y) < edge.length_m]
+        ahead = [disc for disc in discs if disc[0] > from_m]  # the others only delay its return
         offsets = [here_m, *(at_m + side * (gap_m + 2.0 * _SPARE_M)
-                             for _, at_m, gap_m in discs for side in (1.0, -1.0))]
+                             for _, at_m, gap_m in ahead for side in (1.0, -1.0))]
         free = [one for one in offsets if -right_m <= one <= left_m
-                and all(abs(one - at_m) >= gap_m for _, at_m, gap_m in discs)]
+                and all(abs(one - at_m) >= gap_m for _, at_m, gap_m in ahead)]
         if not free:
             return []
         offset_m = min(free, key=lambda one: abs(one - here_m))

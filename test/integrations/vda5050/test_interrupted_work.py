@@ -68,6 +68,15 @@ def test_a_vehicle_beside_its_lane_finishes_the_pass(interrupt, x_m):
     assert trip.furthest_y_m > 0.3
 
 
+def test_a_vehicle_that_cannot_return_either_tries_the_way_ahead_again():
+    trip = Trip(hall(0, passing={'free_m': 2.0}), CARTON, corridors=True)
+    assert trip.until(40, lambda: trip.corridor_orders and trip.fleet.world.x[0] >= 7.0)
+    trip.fleet.world.obstacles += (Obstacle(8.8, 0.7, 0.6, 'forklift', 0.0, 36.0),
+                                   Obstacle(5.8, 0.4, 0.6, 'forklift'))
+    trip.arrives_by(90)
+    assert len({one['orderId'] for one in trip.corridor_orders}) >= 3
+
+
 def test_the_first_site_message_of_a_new_fleet_has_the_hash_of_its_site(monkeypatch):
     word, hashes = SiteChanges.word, []
 
