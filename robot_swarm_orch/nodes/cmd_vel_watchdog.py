@@ -8,6 +8,7 @@ would leave the base driving. It repeats its stop a few times and then falls sil
 does not block the other inputs of a multiplexer.
 """
 
+from contextlib import closing
 from math import inf
 import signal
 import sys
@@ -26,6 +27,7 @@ from robot_swarm_orch.domain.node_kinds import WATCHDOG
 from robot_swarm_orch.domain.watchdog_timing import check_timeout, default_timeout_s
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.nodes.process.running import EXIT_CONFIG
+from robot_swarm_orch.util.clock_steps import StepBackWatch
 
 _TIMEOUTS_S = (0.01, 2.0)
 _STOPS = 10
@@ -117,8 +119,9 @@ def main(args: Optional[List[str]] = None) -> None:
     if watchdog is None:
         return
     try:
-        while not signals:
-            watchdog.step(executor)
+        with closing(StepBackWatch(executor.wake)):
+            while not signals:
+                watchdog.step(executor)
     finally:
         watchdog.stop_base()
         time.sleep(_DELIVERY_S)

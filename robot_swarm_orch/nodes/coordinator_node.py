@@ -113,6 +113,10 @@ class CoordinatorNode(Host):
         """Return whether it starts on the log of an earlier process."""
         return holds_log(run_folder(self._options.data_dir, self.run))
 
+    def has_contact(self) -> bool:
+        """Return whether it follows a leader, so that a cluster restarts one member at a time."""
+        return self.active and self._replica.raft.leader_id not in (None, self._config.node_id)
+
     def build(self) -> None:
         """Open the log, make the replica and the endpoints, and start to tick."""
         config, options, rejoins = self._config, self._options, self.rejoins()

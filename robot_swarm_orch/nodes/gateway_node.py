@@ -37,6 +37,7 @@ from robot_swarm_orch.operations.incidents.export import Sources
 from robot_swarm_orch.site.map_store import MapStore
 from robot_swarm_orch.util.editor_files import EditorFiles
 from robot_swarm_orch.util.missing_packages import importing
+from robot_swarm_orch.util.wording import first_few
 
 REPORTS_PERIOD_S = 0.1
 # The period without viewers [s]. Requests and their answers wake the thread at once.
@@ -59,6 +60,12 @@ class GatewayNode(Host):
                 default_data_dir(self.site_id, Path(self._config.default_data_dir)))
             self._config = replace(self._config, data_dir=self.data_dir)
         self._plans = read_floor_plans(self._config.floor_plans, self.site)
+
+    def why_not_restart(self) -> str:
+        """Return which stops only this process may have: their robots may be out of reach."""
+        if self.active and (robots := self._radio.stopped_robots):
+            return f'it keeps an emergency stop for {first_few(sorted(robots), 5)}'
+        return super().why_not_restart()
 
     def build(self) -> None:
         """Open topics and the socket, and serve."""

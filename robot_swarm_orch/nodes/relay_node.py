@@ -73,6 +73,12 @@ class RelayNode(Host):
         """Return whose key it needs."""
         return (self._options.node_id,)
 
+    def why_not_restart(self) -> str:
+        """Return which stops only this process may have: their robots may be out of reach."""
+        if self.active and (robots := self._core.stopped_robots):
+            return f'it keeps an emergency stop for {first_few(robots, 5)}'
+        return super().why_not_restart()
+
     def build(self) -> None:
         """Open the port and the fleet's topics."""
         options, node, guard = self._options, self.open_io(), self.endpoints.guard

@@ -84,6 +84,10 @@ class SimNode(Host):
         ros_ns = CLOCK_START_NS if self._options.publish_clock else time.time_ns()
         return TimeSource(node, endpoints, self.wire, ros_ns, parse_speed(self._options.speed))
 
+    def uses_network(self) -> bool:
+        """Return False: a restart would lose the simulated world."""
+        return False
+
     def build(self) -> None:
         """Make the world and its topics, and let time run."""
         options = self._options

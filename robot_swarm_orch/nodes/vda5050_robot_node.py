@@ -58,6 +58,10 @@ class Vda5050RobotNode(RosBases):
         self._address = self._master.address(namespace)
         self._broker: Optional['MqttClient'] = None
 
+    def uses_network(self) -> bool:
+        """Return False: its master control is reached over MQTT."""
+        return False
+
     def _open(self, io: Node) -> None:
         """Prepare to hear the fleet's emergency stop, and to speak with the broker."""
         self._stop_link = StopLink(io, self.endpoints, self.wire)

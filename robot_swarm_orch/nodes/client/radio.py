@@ -13,7 +13,7 @@ import asyncio
 from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
 from functools import partial
-from typing import Callable, Optional
+from typing import Callable, Optional, Set
 
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.domain.simtime.state import Control
@@ -60,6 +60,7 @@ class Radio:
         self._orders_out = endpoints.outlet(node, topics.ORDER)
         self._batches_out = endpoints.outlet(node, topics.ORDERS)
         self._stop_out = {'': endpoints.outlet(node, topics.EMERGENCY_STOP)}
+        self.stopped_robots: Set[str] = set()  # whose last message from here is their own stop
         self._stop_states = StopStates(node, endpoints, wire)
         self._statuses_in = endpoints.inbox(node, topics.TASK_STATUS)
         self._news_in = endpoints.inbox(node, topics.ORDER_NEWS) if wants_news else None
@@ -249,6 +250,10 @@ class Radio:
             self._stop_out[robot] = self._endpoints.outlet(
                 self._node, topics.ROBOT_STOP.of_a_robot, robot=robot)
         self._stop_out[robot].send(self._wire.write_stop(act))
+        if robot and act.active:
+            self.stopped_robots.add(robot)
+        else:
+            self.stopped_robots.discard(robot)
 
     def _publish_control(self, control: Control) -> None:
         if self._control_out is None:

@@ -38,6 +38,10 @@ class LinkedHost(RobotHost):
             '`relays` is for an edge node with one robot in real time: remove it from the '
             'parameters of a simulated fleet')
 
+    def uses_network(self) -> bool:
+        """Return False with relays: the link follows the network by itself."""
+        return not self._relays and super().uses_network()
+
     def _open_link(self, on_stop: Callable[[], None]) -> None:
         """Put the fleet's topics on the link from now on; a stop calls `on_stop` between ticks."""
         if not self._relays:

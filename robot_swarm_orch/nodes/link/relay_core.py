@@ -54,6 +54,11 @@ class RelayCore:
         """Return whether a robot waits for a result of offloaded inference."""
         return bool(self._asked_s)
 
+    @property
+    def stopped_robots(self) -> List[str]:
+        """Return the robots for which this relay keeps a stop of their own."""
+        return sorted(robot for robot, proxy in self._proxies.items() if proxy.stops.in_force)
+
     def has_leader(self, now_s: float) -> bool:
         """Return whether leases are arriving."""
         return self._feed.has_leader(now_s)

@@ -16,6 +16,8 @@ from rclpy.qos import DurabilityPolicy, QoSProfile
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox, Traffic
 from std_msgs.msg import Bool
 
+_Key = Tuple[int, int]  # publication time [ns], and sequence number
+
 
 def heard_from_all(inbox: Callable[..., Inbox], node: Node, message: type, name: str,
                    qos: QoSProfile, traffic: Traffic) -> Union[Inbox, 'LatchedInbox']:
@@ -30,19 +32,20 @@ class LatchedInbox:
     """Two subscriptions that are read as one; a word that comes by both is given once."""
 
     __slots__ = ('parts', 'handle', 'qos', '_kept', '_live',
-                 '_unpaired', '_newest_ns', '_is_doubtful')
+                 '_unpaired', '_newest_ns', '_is_doubtful', '_passed_over')
 
     def __init__(self, kept: Inbox, live: Inbox):
         """Take two inboxes on one topic: with history, and without."""
         self.parts = self._kept, self._live = kept, live
         self.handle, self.qos = live.handle, live.qos  # of the one that hears every publisher
-        self._unpaired: List[Deque[Tuple[int, int]]] = [
+        self._unpaired: List[Deque[_Key]] = [
             deque(maxlen=4 * kept.qos.depth) for _ in range(2)]
         self._newest_ns, self._is_doubtful = 0, False
+        self._passed_over: Deque[_Key] = deque(maxlen=4 * kept.qos.depth)
 
-    def _take(self, part: Inbox) -> List[Tuple[bool, int, Any]]:
+    def _take(self, part: Inbox) -> List[Tuple[bool, _Key, Any]]:
         """
-        Return (is new, publication time [ns], message) of all that one subscription received.
+        Return (is new, key, message) of all that one subscription received.
 
         A message is a copy if the other subscription has given it and this one has not. Its key
         alone does not show that: a publisher without a clock repeats its keys after a restart.
@@ -56,7 +59,7 @@ class LatchedInbox:
                 own.append(key)
             else:
                 other.remove(key)
-            found.append((is_new, key[0], msg))
+            found.append((is_new, key, msg))
         return found
 
     def all(self) -> list:
@@ -70,19 +73,24 @@ class LatchedInbox:
         Return the newest message, None when nothing new was heard.
 
         History counts if its time is later than that of the last message. A switch that is on
-        (manual mode) counts in any case, since its publisher's clock may be behind.
+        (manual mode) counts in any case, since its publisher's clock may be behind. So does a
+        message that also arrives live: it is no history, and the clock was set back.
         """
         if not (self._kept.has_news or self._live.has_news):
             return None
         news = []
-        for is_new, sent_ns, msg in self._take(self._kept):
-            is_later = is_new and sent_ns > self._newest_ns
+        for is_new, key, msg in self._take(self._kept):
+            is_later = is_new and key[0] > self._newest_ns
             is_on = is_new and isinstance(msg, Bool) and msg.data
             # If that history was old after all, the copy of its successor puts it right.
             if is_later or is_on or self._is_doubtful and not is_new:
-                news.append((sent_ns, msg))
+                news.append((key[0], msg))
                 self._is_doubtful = is_on and not is_later
-        news += [(sent_ns, msg) for is_new, sent_ns, msg in self._take(self._live) if is_new]
+                self._passed_over.clear()
+            elif is_new:
+                self._passed_over.append(key)
+        news += [(key[0], msg) for is_new, key, msg in self._take(self._live)
+                 if is_new or key in self._passed_over]
         if not news:
             return None
         self._newest_ns, msg = news[-1]

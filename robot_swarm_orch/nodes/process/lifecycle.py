@@ -39,7 +39,7 @@ from robot_swarm_orch.nodes.process.roster_topics import RosterTopics
 from robot_swarm_orch.nodes.process.running import (  # noqa: F401 - released as names of it
     EXIT_CONFIG, EXIT_FAILED, EXIT_STORAGE, HOST_PERIOD_S, PARTING_S, run, SECOND_SIGNAL_S,
     step_back)
-from robot_swarm_orch.nodes.process.signed_endpoints import guarded
+from robot_swarm_orch.nodes.process.signed_endpoints import guarded, ROLES
 from robot_swarm_orch.nodes.process.upkeep_watch import samples_of, UpkeepWatch
 from robot_swarm_orch.operations.bringup.type_matching import matching_by_type_name
 from robot_swarm_orch.operations.telemetry.event_log import EventLog
@@ -80,7 +80,7 @@ class Host(LifecycleNode):
         """
         with matching_by_type_name():
             super().__init__(name)
-        self._kind = name
+        self._kind, self.role = name, ROLES.get(name, 'robot')
         take_own(self, name)
         self.shared = declare(self, HostParams)
         self.limits = declare(self, HealthParams)
@@ -106,7 +106,7 @@ class Host(LifecycleNode):
                                   self.shared.log_format)
         self._window = Window()
         self._standing = Standing()
-        self._exporter = self.aftermath = None
+        self._exporter = self.aftermath = self.network_watch = None
         self._health = self._bond = self._upkeep = self._rosters = None
         self._started_s = time.monotonic()
         self.add_on_set_parameters_callback(self._change)
@@ -129,6 +129,20 @@ class Host(LifecycleNode):
     def rejoins(self) -> bool:
         """Return whether the fleet runs without it, so that simulation time does not wait."""
         return False
+
+    def uses_network(self) -> bool:
+        """Return whether its DDS must reach other machines; see `network_watch.py`."""
+        return not self.shared.simulation_time
+
+    def has_contact(self) -> bool:
+        """Return whether it works with the fleet now, even if no robot is online."""
+        return False
+
+    def why_not_restart(self) -> str:
+        """Return what a restart would undo, as a clause after "while"; '' if nothing."""
+        if not self.shared.autostart:
+            return 'a lifecycle manager controls it'
+        return '' if self.active else 'it is deactivated'
 
     def build(self) -> None:
         """Make endpoints, cores and timers; may raise SwarmError."""
@@ -232,6 +246,11 @@ class Host(LifecycleNode):
         if guard is not None:
             self._rosters = RosterTopics(self._clock_node, lasting, guard.files.newest,
                                          'coordinator' in guard.files.ring.roles)
+
+    @property
+    def polled_node(self):
+        """Return the node for polled endpoints that outlive a cleanup, once the clock is open."""
+        return self._clock_node
 
     def restart(self) -> None:
         """Start from empty state, because the simulation was reset."""
@@ -395,6 +414,8 @@ class Host(LifecycleNode):
             found += [(1, text) for text in (files.trouble, files.storage_trouble) if text]
         if self.aftermath is not None and self.aftermath.trouble:
             found.append((1, self.aftermath.trouble))
+        if self.network_watch is not None:
+            found += self.network_watch.troubles
         grave, current, news = self._troubles.look(time.monotonic(), found)
         for text in news:
             self.get_logger().warning(resolve_pages(text))

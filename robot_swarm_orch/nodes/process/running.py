@@ -24,8 +24,15 @@ from robot_swarm_orch.nodes.params import check_files, check_given
 from robot_swarm_orch.nodes.process.clock import FollowerClock
 from robot_swarm_orch.nodes.process.crash_reports import CrashReports
 from robot_swarm_orch.nodes.process.executor_gate import ExecutorGate
+from robot_swarm_orch.nodes.process.network_watch import (
+    Network, NetworkWatch, PERIOD_S, read_network)
+from robot_swarm_orch.nodes.process.restart import restart_at_exit
+from robot_swarm_orch.nodes.process.wait_set import wake_all
+from robot_swarm_orch.operations.bringup.middleware import stays_on_host
 from robot_swarm_orch.util.clock_skew import NO_SIMULATOR
+from robot_swarm_orch.util.clock_steps import StepBackWatch
 from robot_swarm_orch.util.exit_deadline import ExitDeadline
+from robot_swarm_orch.util.network_state import lacks_address
 
 EXIT_CONFIG, EXIT_STORAGE, EXIT_FAILED = 2, 3, 4
 GIVES_WAY = 'SWARM_EXIT_GIVES_WAY'
@@ -41,6 +48,8 @@ PARTING_S = 0.5
 LAST_WORDS_S = 2.0
 # Signals to end that come within this time after the first one are the same wish [s].
 SECOND_SIGNAL_S = 1.0
+# A node that cannot listen on its address tries again when the network changes, or after this [s].
+ADDRESS_RETRY_S = 10.0
 
 
 class _Stop:
@@ -73,6 +82,7 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
 
     Errors that a person can mend are one line on stderr; only a fault of the program shows its
     traceback. The process must then exit with that code: `util/exit_deadline.py` enforces it.
+    If the network came up too late for the node, that exit runs the command again.
     """
     deadline = ExitDeadline()
     code = _run(make, args, deadline)
@@ -83,22 +93,37 @@ def run(make: Callable[[], Any], args: Optional[List[str]] = None) -> int:
 def _run(make: Callable[[], Any], args: Optional[List[str]], deadline: ExitDeadline) -> int:
     stop = _Stop(deadline)
     host = None
+    network = read_network()
 
     def fail(text: str, code: int) -> int:
         deadline.start(code)
         return _complain(host, text, code)
+
+    def restart() -> int:
+        deadline.start(EXIT_FAILED)  # should the process hang, or the exec fail, a supervisor acts
+        restart_at_exit(lambda: stop.asked)
+        return EXIT_FAILED
     try:
         _init(args)
         host = make()
+        network &= read_network(network)  # DDS has looked at some moment between the two
         check_given(host, host.site_id)
         host.aftermath = CrashReports(host)
-        _spin(host, stop)
+        if reason := _spin(host, stop, network):
+            code = restart()
+            host.get_logger().warning(f'restarting: {reason}')
+            _end(host)
+            return code
         deadline.start()
         return _end(host)
     except GivesWay as error:
         return fail(f'configuration: {error}', int(os.environ.get(GIVES_WAY, EXIT_CONFIG)))
     except ConfigError as error:
-        return fail(f'configuration: {error}', EXIT_CONFIG)
+        if not lacks_address(error):
+            return fail(f'configuration: {error}', EXIT_CONFIG)
+        _complain(host, f'waiting for the network: {error}', EXIT_CONFIG)
+        _await_change(network, stop)
+        return 0 if stop.asked else restart()
     except (StorageError, OSError) as error:
         return fail(f'storage: {error}', EXIT_STORAGE)
     except ExternalShutdownException:
@@ -116,6 +141,8 @@ def _run(make: Callable[[], Any], args: Optional[List[str]], deadline: ExitDeadl
     finally:
         if host is not None:
             host.close_telemetry()
+            if host.network_watch is not None:
+                host.network_watch.close()
         rclpy.try_shutdown()
 
 
@@ -161,10 +188,35 @@ def _threads() -> List[int]:
     return [int(thread) for thread in os.listdir('/proc/self/task')]
 
 
-def _spin(host: Any, stop: _Stop) -> None:
-    """Serve callbacks until asked to stop."""
+def _await_change(network: Network, stop: _Stop) -> None:
+    """Wait until the network has something new, or it is time to look a name up again."""
+    until_s = time.monotonic() + ADDRESS_RETRY_S
+    while not stop.asked and time.monotonic() < until_s and read_network(network) <= network:
+        time.sleep(PERIOD_S)
+
+
+def _spin(host: Any, stop: _Stop, network: Network) -> str:
+    """Start the node, and serve it until asked to stop or a restart is due: then return why."""
     executor = _executor(host)
     executor.add_node(host)
+    _start(host, stop)
+    if host.uses_network() and not stays_on_host(os.environ):
+        host.network_watch = NetworkWatch(host, host.polled_node, network)
+
+    def wake() -> None:
+        executor.wake()
+        wake_all()
+    with contextlib.closing(StepBackWatch(wake)):
+        reason = _serve(host, executor, stop)
+        until_s = time.monotonic() + PARTING_S
+        while not host.part() and time.monotonic() < until_s:
+            host.pulse.beat()
+    executor.remove_node(host)
+    return reason
+
+
+def _start(host: Any, stop: _Stop) -> None:
+    """Configure and activate the node, unless a manager does, and set its scheduling."""
     _await_clock(host, stop)
     if host.shared.autostart and not stop.asked:
         for trigger in (host.trigger_configure, host.trigger_activate):
@@ -174,8 +226,14 @@ def _spin(host: Any, stop: _Stop) -> None:
         step_back(host.shared.nice)
     if host.shared.in_batches:
         wait_for_cores()
+
+
+def _serve(host: Any, executor: Executor, stop: _Stop) -> str:
+    """Serve the pulse and the callbacks; return why to restart, '' to end."""
     due_s, gate = 0.0, ExecutorGate(host, executor)
     while not stop.asked and time.monotonic() < host.final_s + LAST_WORDS_S:
+        if host.network_watch is not None and (reason := host.network_watch.why_restart()):
+            return str(reason)
         if host.pulse is None:
             executor.spin_once(timeout_sec=HOST_PERIOD_S)
             continue
@@ -186,10 +244,7 @@ def _spin(host: Any, stop: _Stop) -> None:
         if now_s >= due_s:
             due_s = now_s + HOST_PERIOD_S
             gate.serve()
-    until_s = time.monotonic() + PARTING_S
-    while not host.part() and time.monotonic() < until_s:
-        host.pulse.beat()
-    executor.remove_node(host)
+    return ''
 
 
 def _await_clock(host: Any, stop: _Stop) -> None:

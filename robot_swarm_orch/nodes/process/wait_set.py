@@ -2,12 +2,25 @@
 # SPDX-License-Identifier: Apache-2.0
 """Waits in rcl for a few polled endpoints, without an executor."""
 
+from threading import Lock
 from typing import Iterable, Optional, Sequence
+from weakref import WeakSet
 
 from rclpy.context import Context
 from robot_swarm_orch.nodes.process.polled_endpoints import Inbox
 from robot_swarm_orch.nodes.process.rclpy_internals import Poller, Wakeup
 from robot_swarm_orch.nodes.process.services import Caller, CallInbox
+
+_bells: 'WeakSet[Wakeup]' = WeakSet()  # of all wait sets
+_bells_lock = Lock()
+
+
+def wake_all() -> None:
+    """End the present or the next wait of every wait set of this process."""
+    with _bells_lock:
+        bells = list(_bells)
+    for bell in bells:
+        bell.ring()
 
 
 class WaitSet:
@@ -20,9 +33,12 @@ class WaitSet:
         self._desks, self._callers, self._bell = tuple(desks), tuple(callers), bell
         self._heard: Sequence[int] = ()
         self.is_called = False  # whether the last wait found a call
+        self._wakeup = bell or Wakeup(context)
+        with _bells_lock:
+            _bells.add(self._wakeup)
         self._poller = Poller(
             context, (inbox.handle for inbox in inboxes), (desk.handle for desk in self._desks),
-            (caller.handle for caller in self._callers), () if bell is None else (bell,))
+            (caller.handle for caller in self._callers), (self._wakeup,))
 
     def wait(self, for_s: float, also: Optional[Inbox] = None) -> bool:
         """Wait up to `for_s`; return whether there is a message. One in `also` only wakes."""

@@ -151,6 +151,16 @@ class BodyHost(Host, Generic[Robot]):
             for robot in self._hosted:
                 self._limit(robot.agent)
 
+    def why_not_restart(self) -> str:
+        """Return what holds a robot back and is in memory only."""
+        for robot in self._hosted:
+            latch = robot.agent.latch
+            if latch.stops and (latch.trouble or not self._data_dir):
+                return f'{robot.robot} has an emergency stop that is not saved on disk'
+        if self._limits_now != self._config:
+            return 'safety limits are stricter than in its parameter file'
+        return super().why_not_restart()
+
     def stop_safely(self) -> None:
         """Command standstill to every base."""
         for robot in self._hosted:

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The environment variables that configure DDS, for the middleware in RMW_IMPLEMENTATION."""
 
-from typing import Dict, Mapping, Optional
+import re
+from typing import Dict, FrozenSet, Mapping, Optional
 
 from robot_swarm_orch.about import share_dir
 
@@ -13,6 +14,8 @@ PROFILE_VARIABLES = {
 RANGE = 'ROS_AUTOMATIC_DISCOVERY_RANGE'
 TRANSPORTS = 'FASTDDS_BUILTIN_TRANSPORTS'
 _PEER_VARIABLES = ('ROS_STATIC_PEERS', 'ROS_DISCOVERY_SERVER')
+# As in `server`, `server:11811` or `UDPv4:[server]:11811`.
+_NAMED_PEER = re.compile(r'(\w+:\[)?(?P<name>[\w.-]*[A-Za-z][\w.-]*)]?(:\d+)?')
 
 
 def middleware_of(environment: Mapping[str, str]) -> str:
@@ -75,6 +78,24 @@ def robot_warning(environment: Mapping[str, str]) -> str:
     return ("Cyclone DDS uses this robot's network address, so its sensor topics stop when that "
             'address changes. Set CYCLONEDDS_URI to config/cyclonedds_one_host.xml for all ROS '
             'processes on the robot; see docs/how_to/middleware.md')
+
+
+def stays_on_host(environment: Mapping[str, str]) -> bool:
+    """Return whether DDS is confined to this machine, by its range or a bundled profile."""
+    if any(map(environment.get, _PEER_VARIABLES)):
+        return False
+    profiles = (environment.get(name, '')
+                for name in PROFILE_VARIABLES.get(middleware_of(environment), ()))
+    return (environment.get(RANGE, '').upper() in ('LOCALHOST', 'OFF')
+            or environment.get('ROS_LOCALHOST_ONLY') == '1'
+            or any(profile.endswith('_one_host.xml') for profile in profiles))
+
+
+def peer_names(environment: Mapping[str, str]) -> FrozenSet[str]:
+    """Return the host names, not the addresses, among discovery servers and static peers."""
+    entries = ';'.join(environment.get(name, '') for name in _PEER_VARIABLES).split(';')
+    found = (_NAMED_PEER.fullmatch(entry.strip()) for entry in entries)
+    return frozenset(match['name'] for match in found if match)
 
 
 def _configures_discovery(environment: Mapping[str, str]) -> bool:

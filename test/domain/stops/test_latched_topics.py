@@ -86,6 +86,26 @@ def test_a_late_history_does_not_leave_a_robot_in_manual_mode(topic):
         assert topic.inbox.newest().data == is_on
 
 
+@pytest.mark.parametrize('parts', [('history', 'live'), ('live', 'history'), ('history live',)])
+def test_a_latched_publisher_is_received_after_its_clock_was_set_back(topic, parts):
+    for msg, sent_ns in ((Bool(data=True), NOW_NS), (Bool(data=False), NOW_NS - MINUTE_NS)):
+        received = []
+        for together in parts:
+            for part in together.split():
+                getattr(topic, part).put(msg, sent_ns)
+            received.append(topic.inbox.newest())
+        assert [one for one in received if one is not None] == [msg]
+
+
+def test_the_late_copy_of_an_earlier_message_does_not_end_manual_mode(topic):
+    topic.live.put(Bool(data=False), NOW_NS)
+    topic.inbox.newest()
+    for is_on, sent_ns in ((False, NOW_NS - 2 * MINUTE_NS), (True, NOW_NS - MINUTE_NS)):
+        topic.history.put(Bool(data=is_on), sent_ns)
+    topic.live.put(Bool(data=False), NOW_NS - 2 * MINUTE_NS)
+    assert topic.inbox.newest().data
+
+
 def test_a_publisher_that_repeats_its_time_after_a_restart_is_received(topic):
     for is_on in (False, True):
         for part in topic.inbox.parts:

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 from robot_swarm_orch.operations.bringup import default_site_file, FleetPlan, processes
 from robot_swarm_orch.operations.bringup.middleware import (
-    node_variables, one_host_environment, one_host_variables, RANGE, robot_warning, TRANSPORTS)
+    node_variables, one_host_environment, one_host_variables, peer_names, RANGE, robot_warning,
+    stays_on_host, TRANSPORTS)
 
 CYCLONE = {'RMW_IMPLEMENTATION': 'rmw_cyclonedds_cpp'}
 NON_BLOCKING, LOCAL = {TRANSPORTS: 'DEFAULT?non_blocking=true'}, {RANGE: 'LOCALHOST'}
@@ -55,3 +56,16 @@ def test_an_answer_that_cyclone_dates_at_the_next_tick_is_in_time(sent_ms, knows
                                   reason='ROS is not installed')
     info = {'source_timestamp': sent_ms * 10 ** 6, 'received_timestamp': 1100 * 10 ** 6}
     assert offload.round_trip_s(info, 10 ** 9, knows_arrival) == pytest.approx(1e-3 * took_ms)
+
+
+@pytest.mark.parametrize('environment, stays', [
+    ({}, False), ({RANGE: 'SUBNET'}, False), (LOCAL, True), (one_host_environment({}), True),
+    (one_host_environment(CYCLONE), True), ({**LOCAL, 'ROS_STATIC_PEERS': '10.0.0.11'}, False)])
+def test_only_dds_that_leaves_the_machine_depends_on_its_network(environment, stays):
+    assert stays_on_host(environment) == stays
+
+
+def test_only_peers_with_names_depend_on_dns():
+    assert peer_names({'ROS_DISCOVERY_SERVER': ';fleet1:11811;10.0.0.12;UDPv4:[fleet3]:11811',
+                       'ROS_STATIC_PEERS': 'fleet4.lan;10.0.0.0/24;fe80::1'}) == {
+        'fleet1', 'fleet3', 'fleet4.lan'}
