@@ -36,6 +36,6 @@
     leaderless_warn_s: 1.0  # warning threshold for the time without a known leader [s]; 0.0 to 600.0
     leaderless_error_s: 5.0  # error threshold for the time without a known leader [s]; 0.0 to 600.0
     # Device table and connections of a device node.
-    doors_file: ''  # device table: YAML file with the MQTT topics or Modbus addresses of each door, lift, conveyor and fire panel; see docs/how_to/devices.md
+    doors_file: ''  # device table: YAML file with the MQTT topics or PLC addresses of each door, lift, conveyor and fire panel; see docs/how_to/devices.md
     look_s: 0.1  # interval at which the device node polls its devices [s]; 0.02 to 1.0
-    data_dir: ''  # directory for button presses that no leader has taken yet; empty: memory only
+    data_dir: ''  # directory for button presses that no leader has taken yet, and for the OPC UA certificate; empty: presses stay in memory only

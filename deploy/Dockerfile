@@ -28,7 +28,7 @@ ENV PIP_CONSTRAINT=/pins.txt PIP_BUILD_CONSTRAINT=/pins.txt PIP_DISABLE_PIP_VERS
 RUN --mount=type=cache,target=/root/.cache/pip \
     python -m venv /opt/fleet \
  && SWARM_ROS_DISTRO="${ROS}" /opt/fleet/bin/pip install \
-      ".[ros,bags,brokers,doors,oidc,planner,xacro]" ${MORE}
+      ".[ros,bags,brokers,doors,oidc,opcua,planner,xacro]" ${MORE}
 
 FROM ${PYTHON}
 # The home directory holds logs and data; a volume mounted there inherits its owner.

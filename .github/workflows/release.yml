@@ -30,7 +30,7 @@ jobs:
       - name: What it is made of, as CycloneDX
         run: |
           python -m venv installed
-          installed/bin/pip install "$(ls dist/*.whl)[ros,bags,brokers,doors,oidc,planner,xacro]"
+          installed/bin/pip install "$(ls dist/*.whl)[ros,bags,brokers,doors,oidc,opcua,planner,xacro]"
           pipx run --spec cyclonedx-bom==7.5.0 cyclonedx-py environment \
             --output-reproducible --of JSON -o dist/sbom.cdx.json installed/bin/python
       - uses: actions/upload-artifact@v4

@@ -12,6 +12,10 @@ Reads and validates the device table: the request and state signals of each devi
     doors:
       gate_4: {ask: {coil: 0}, open: {input: 0}, shut: {input: 1}, fault: {input: 2}}
 
+    opcua: {url: 'opc.tcp://10.0.0.9', server_cert_file: plc.der, namespace: 'urn:plc'}
+    doors:
+      gate_5: {ask: {node: s=Gate.Request}, open: {node: s=Gate.State, equals: 2}}
+
 A lift has the names of its levels where a door has `open`, and behind a PLC a place for each:
 
       lift_1: {ask: {topic: hall/lift_1/set, ground: '0', upper: '1', shut: '-'},
@@ -26,7 +30,9 @@ By MQTT a device may have `max_age_s` and `availability` (`freshness.py`), and `
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
+import re
 from typing import Callable, Collection, Dict, List, Mapping, NamedTuple
+from urllib.parse import urlsplit
 
 from robot_swarm_orch.config import check
 from robot_swarm_orch.devices.freshness import UNLIMITED
@@ -86,6 +92,16 @@ _MQTT_KEYS: Document = {
     'tls_cert_file': str, 'tls_key_file': str, 'max_age_s': object}
 _MODBUS_KEYS: Document = {
     'host': str, 'port': int, 'unit': int, 'heartbeat': dict, 'max_age_s': object}
+_OPCUA_KEYS: Document = {
+    'url': str, 'security': str, 'server_cert_file': str, 'cert_file': str, 'key_file': str,
+    'user': str, 'password_file': str, 'namespace': str, 'heartbeat': dict, 'max_age_s': object}
+# OPC 10000-6, 5.3.1.10: a namespace by index or URI, then a number, string, GUID or byte string.
+_NODE_ID = re.compile(r'(ns=\d{1,4};|nsu=[^;]+;)?(i=\d{1,10}|s=.+|b=[\w+/]+=*'
+                      r'|g=[\da-fA-F]{8}(-[\da-fA-F]{4}){3}-[\da-fA-F]{12})', re.ASCII)
+# The keys of a place on a PLC, by which it differs from the levels of a lift.
+_PLACE_KEYS = {'modbus': set(BITS), 'opcua': {'node'}}
+
+_CheckPlace = Callable[[str, Json], None]
 
 
 def read_table(path: str) -> DeviceTable:
@@ -137,7 +153,7 @@ def _by_openings(kind: str, door: Json) -> Json:
     def named(part: str, told: object) -> object:
         if not isinstance(told, dict):
             return told
-        if kind == 'modbus' and part in ('ask', OPEN) and not set(BITS).isdisjoint(told):
+        if part in ('ask', OPEN) and not _PLACE_KEYS.get(kind, set()).isdisjoint(told):
             told = {OPEN: told}
         return {str(name): value for name, value in told.items()}
     return {part: named(part, told) for part, told in door.items()}
@@ -149,13 +165,43 @@ def _has(entry: Json, needs: Collection[str], may: Collection[str] = ()) -> bool
 
 
 def _check_server(kind: str, known: Document, server: Json) -> None:
-    check(isinstance(server, dict) and 'host' in server and all(
+    """Check the keys of a connection; the first of the known ones is required."""
+    address = next(iter(known))
+    check(isinstance(server, dict) and address in server and all(
         isinstance(value, known.get(name, type(None))) for name, value in server.items()),
-        f'{kind} is {server!r}; it needs a host, and may have {", ".join(known)}')
+        f'{kind} is {server!r}; it needs a {address}, and may have {", ".join(known)}')
     with located(kind):
         _check_timing(server)
         if 'heartbeat' in server:
-            _check_place('heartbeat', server['heartbeat'])
+            (_check_node if kind == 'opcua' else _check_address)('heartbeat', server['heartbeat'])
+
+
+def _check_opcua(server: Json) -> None:
+    _check_server('opcua', _OPCUA_KEYS, server)
+    security = server.get('security', 'encrypt')
+    with located('opcua'):
+        check(_is_opcua_url(server['url']),
+              'url must be opc.tcp://HOST or opc.tcp://HOST:PORT, without user and password')
+        check(security in ('encrypt', 'sign', 'none'),
+              f'security is {security!r}; it must be encrypt, sign or none')
+        check(security == 'none' or 'server_cert_file' in server,
+              'it needs server_cert_file, the certificate of the PLC or of its issuer; the file '
+              'need not exist yet, see docs/how_to/devices.md')
+        check(security != 'none' or {'server_cert_file', 'cert_file'}.isdisjoint(server),
+              'certificates are not used with `security: none`: remove one or the other')
+        check(('cert_file' in server) == ('key_file' in server),
+              'cert_file and key_file must be set together')
+        check(('user' in server) == ('password_file' in server),
+              'user and password_file must be set together')
+
+
+def _is_opcua_url(url: str) -> bool:
+    try:
+        parts = urlsplit(url)
+        return (parts.scheme == 'opc.tcp' and bool(parts.hostname) and parts.port != 0
+                and '@' not in parts.netloc)
+    except ValueError:
+        return False
 
 
 def _check_timing(entry: Mapping[str, Json]) -> None:
@@ -178,11 +224,27 @@ def _check_openings(asked: List[str], said: List[str]) -> None:
           f'{requests}: a door needs open, and a lift at least two levels')
 
 
-def _check_place(part: str, place: Json) -> None:
-    """Check where a PLC keeps a bit."""
+def _check_address(part: str, place: Json) -> None:
+    """Check where a Modbus server keeps a bit."""
     check(any(_has(place, keys) for keys in (['coil'], ['input'], ['register', 'bit']))
           and all(type(number) is int and 0 <= number < 65536 for number in place.values()),
           f'{part} is {place!r}; it must be {{coil: N}}, {{input: N}} or {{register: N, bit: B}}')
+    check(not part.startswith('ask') or 'coil' in place,
+          f'ask is {place!r}; only a coil can be written')
+
+
+def _check_node(part: str, place: Json) -> None:
+    """Check where an OPC UA server keeps a bit."""
+    check(any(_has(place, keys) for keys in (['node'], ['node', 'bit'], ['node', 'equals']))
+          and type(place.get('equals', 0)) in (int, bool)
+          and type(place.get('bit', 0)) is int and 0 <= place.get('bit', 0) < 64,
+          f'{part} is {place!r}; it must be {{node: ID}}, {{node: ID, bit: B}} or '
+          '{node: ID, equals: N}')
+    check(isinstance(place['node'], str) and _NODE_ID.fullmatch(place['node']) is not None,
+          f'{part}: {place["node"]!r} is not a node ID such as s=NAME, i=7, ns=3;s=NAME or '
+          'nsu=URI;s=NAME')
+    check(not part.startswith('ask') or len(place) == 1,
+          f'ask is {place!r}; only a whole variable can be written')
 
 
 def _check_mqtt_door(door: Json) -> None:
@@ -197,15 +259,13 @@ def _check_mqtt_door(door: Json) -> None:
     _check_timing(door)
 
 
-def _check_modbus_door(door: Json) -> None:
+def _check_plc_door(check_place: _CheckPlace, door: Json) -> None:
     check(_has(door, ('ask', OPEN), ('shut', 'fault')),
           f'it is {door!r}; it needs ask and open, and may have shut and fault')
     for part, told in door.items():
         has_levels = part in ('ask', OPEN) and isinstance(told, dict) and told
         for name, place in told.items() if has_levels else [(part, told)]:
-            _check_place(part if name in (OPEN, part) else f'{part}: {name}', place)
-            check(part != 'ask' or 'coil' in place,
-                  f'ask is {place!r}; only a coil can be written')
+            check_place(part if name in (OPEN, part) else f'{part}: {name}', place)
     _check_openings(list(door['ask']), list(door[OPEN]))
 
 
@@ -217,11 +277,11 @@ def _check_mqtt_panel(panel: Json) -> None:
     _check_timing(panel)
 
 
-def _check_modbus_panel(panel: Json) -> None:
+def _check_plc_panel(check_place: _CheckPlace, panel: Json) -> None:
     check(_has(panel, (), (ALARM, QUIET, 'fault')) and (ALARM in panel or QUIET in panel),
           f'it is {panel!r}; it needs alarm or quiet, and may have fault')
     for part, place in panel.items():
-        _check_place(part, place)
+        check_place(part, place)
 
 
 def _check_button(button: Json, needs: Collection[str], may: Collection[str]) -> None:
@@ -239,9 +299,9 @@ def _check_mqtt_button(button: Json) -> None:
     check(is_topic_name(str(button['topic'])), 'its topic must not be empty or contain + or #')
 
 
-def _check_modbus_button(button: Json) -> None:
+def _check_plc_button(check_place: _CheckPlace, button: Json) -> None:
     _check_button(button, ['pressed'], ['debounce_s'])
-    _check_place('pressed', button['pressed'])
+    check_place('pressed', button['pressed'])
 
 
 def _check_plugin(server: Json) -> None:
@@ -254,7 +314,7 @@ def _check_plugin_device(device: Json) -> None:
 
 
 def _check_plugin_button(button: Json) -> None:
-    check(False, 'a plugin cannot have buttons: use MQTT or Modbus, or POST /buttons/NAME/press')
+    check(False, 'a plugin cannot have buttons: use MQTT or a PLC, or POST /buttons/NAME/press')
 
 
 def _check_open_rmf(entry: Json) -> None:
@@ -273,7 +333,12 @@ CONNECTIONS: Dict[str, Connection] = {
         _check_mqtt_door, _check_mqtt_panel, _check_mqtt_button),
     'modbus': Connection(
         'modbus_driver:ModbusDriver', 'pymodbus', partial(_check_server, 'modbus', _MODBUS_KEYS),
-        _check_modbus_door, _check_modbus_panel, _check_modbus_button),
+        partial(_check_plc_door, _check_address), partial(_check_plc_panel, _check_address),
+        partial(_check_plc_button, _check_address)),
+    'opcua': Connection(
+        'opcua_driver:OpcUaDriver', 'asyncua', _check_opcua,
+        partial(_check_plc_door, _check_node), partial(_check_plc_panel, _check_node),
+        partial(_check_plc_button, _check_node)),
     'plugin': Connection(
         'plugin_driver:PluginDriver', '', _check_plugin,
         _check_plugin_device, _check_plugin_device, _check_plugin_button),

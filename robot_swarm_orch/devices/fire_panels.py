@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Decodes the MQTT and Modbus signals of fire panels.
+Decodes the MQTT payloads and PLC bits of fire panels.
 
     mqtt: {host: 10.0.0.7}
     panels: {hall_panel: {topic: hall/fire, alarm: 'ON', quiet: 'OFF', fault: error}}

@@ -63,6 +63,7 @@ DEPENDENCIES = (
     Dependency('nats-py', 'nats', '2.9', 'brokers'),
     Dependency('paho-mqtt', 'paho', '2.0', 'brokers doors'),
     Dependency('pymodbus', 'pymodbus', '3.10', 'doors'),
+    Dependency('asyncua', 'asyncua', '2.1', 'opcua'),
     Dependency('authlib', 'authlib', '1.9', 'oidc'),
     Dependency('xacro', 'xacro', '2.0', 'xacro'),
     Dependency('mcap', 'mcap', '1.6', 'bags'),

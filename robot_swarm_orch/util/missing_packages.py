@@ -76,8 +76,8 @@ def _companions(wanted: List[str], has_target: bool) -> List[str]:
     """Return the requirements that keep pip from breaking the packages that are installed."""
     companions = []
     # With --target, pip ignores what is installed, so the extra `crypto` brings a new one too.
-    if any(word.startswith(('authlib', 'cryptography')) or (has_target and '[crypto]' in word)
-           for word in wanted):
+    if any(word.startswith(('asyncua', 'authlib', 'cryptography'))
+           or (has_target and '[crypto]' in word) for word in wanted):
         companions.append(NEWER_PYOPENSSL)
     numpy = installed('numpy', 'numpy')
     if numpy and numpy.version.startswith('1.'):  # NumPy 2 would break what is compiled for it

@@ -51,7 +51,7 @@ def test_the_site_and_the_device_tables_of_a_page_load(page):
     save_files(page)
     load_site('my_site.yaml')
     tables = [path for path in Path().glob('*.yaml')
-              if path.read_text('utf-8').startswith(('mqtt:', 'modbus:'))]
+              if path.read_text('utf-8').startswith(('mqtt:', 'modbus:', 'opcua:'))]
     assert [read_table(str(path)) for path in tables]
 
 

@@ -101,7 +101,7 @@ def test_no_documented_command_lets_pip_replace_the_numpy_of_ubuntu():
 
 def test_a_documented_command_that_replaces_cryptography_also_replaces_pyopenssl():
     for line in documented_commands_for_ubuntu():
-        if re.search(r'authlib|cryptography|--target.*\[crypto]', line):
+        if re.search(r'asyncua|authlib|cryptography|--target.*\[crypto]', line):
             assert f'"{missing_packages.NEWER_PYOPENSSL}"' in line, line
 
 
@@ -113,7 +113,7 @@ def test_no_guide_has_a_pip_command_that_ubuntu_rejects():
 
 @pytest.mark.parametrize('package, folder, replaces_pyopenssl', [
     ('authlib', '', True), ('cryptography', '', True), ('PyJWT[crypto]', '/pip', True),
-    ('PyJWT[crypto]', '', False), ('paho-mqtt', '/pip', False)])
+    ('PyJWT[crypto]', '', False), ('paho-mqtt', '/pip', False), ('asyncua', '', True)])
 def test_advice_that_replaces_cryptography_also_replaces_pyopenssl(
         monkeypatch, package, folder, replaces_pyopenssl):
     monkeypatch.setattr(sys, 'path', [])

@@ -31,8 +31,8 @@ ROSDEP_KEYS = {
 # come from pip, as do paho and pymodbus for doors and bought robots; pypibt and pyrvo run in a
 # Python of their own as peers of a benchmark, the rest only with a robot that uses them.
 # pyvrp is the peer of one benchmark, and only type checkers import typing_extensions.
-OPTIONAL = {'action_msgs', 'aio_pika', 'authlib', 'bond', 'cryptography', 'fastapi', 'httptools',
-            'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnx',
+OPTIONAL = {'action_msgs', 'aio_pika', 'asyncua', 'authlib', 'bond', 'cryptography', 'fastapi',
+            'httptools', 'joserfc', 'jwt', 'mcap', 'mujoco', 'nats', 'nav2_msgs', 'numba', 'onnx',
             'onnxruntime', 'paho', 'pamqp', 'playwright', 'pydantic', 'pymodbus', 'pypibt',
             'pyrvo', 'pyvrp', 'ray', 'rosbags', 'shtab', 'starlette', 'typing_extensions',
             'uvicorn', 'websockets', 'xacro', 'zstandard'}

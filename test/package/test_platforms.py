@@ -38,7 +38,7 @@ def test_the_jobs_that_run_the_suite_have_the_history_and_the_packages_of_the_ma
     assert [jobs[name]['steps'][0]['with']['fetch-depth'] for name in ('ros', 'no_ros')] == [0, 0]
     installed = jobs['ros']['steps'][1]['run'].replace('"', '').split()
     commands = import_module('bootstrap.ubuntu.commands').read_commands(ROOT)
-    assert {word for line in commands.user_pip if 'authlib' not in line
+    assert {word for line in commands.user_pip if 'pyopenssl' not in line
             for word in shlex.split(line)} <= set(installed)
 
 

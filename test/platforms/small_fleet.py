@@ -33,8 +33,9 @@ from fleet_rig import Fleet, PATIENCE_S, running, Watcher  # noqa: E402,I100
 pytestmark = pytest.mark.dds
 
 ROBOTS = ('r001', 'r002')
-# Single sign-on is not among the commands for Ubuntu; the others are no packages of a platform.
-NOT_INSTALLED = {'authlib', 'launch', 'launch_ros', 'mujoco', 'nav2_msgs', 'pypibt', 'pyrvo'}
+# The fleet on Ubuntu runs without the first two; the others are no packages of a platform.
+NOT_INSTALLED = {'asyncua', 'authlib', 'launch', 'launch_ros', 'mujoco', 'nav2_msgs', 'pypibt',
+                 'pyrvo'}
 
 
 class Site:

@@ -20,7 +20,7 @@ from robot_swarm_orch.util.backup_status import BackupStatus, read_status, statu
 from robot_swarm_orch.util.installation import Installation
 
 CERTIFICATE_SETTINGS = {'tls_cert_file': CERTIFICATE, 'tls_ca_file': AUTHORITY,
-                        'tls_client_ca_file': AUTHORITY}
+                        'tls_client_ca_file': AUTHORITY, 'cert_file': CERTIFICATE}
 """The parameters and settings that name certificates, and the kind of each."""
 _UNSYNCHRONIZED_US = 16_000_000  # the kernel's error estimate grows to this without NTP
 _NTP_PORT = ':007B'  # as /proc/net/udp writes 123
@@ -75,13 +75,15 @@ class Probe:
             yield Disk(mount, usage.free, usage.total, trend.add(running_s, usage.free))
 
 
-def expiries_in(pem: bytes, name: str, kind: str) -> List[Expiry]:
+def expiries_in(data: bytes, name: str, kind: str) -> List[Expiry]:
     """Return when a certificate and its chain expire, or a set of authorities; ValueError."""
     from cryptography import x509  # late: most processes have no certificate
+    certificates = (x509.load_pem_x509_certificates(data) if b'-----BEGIN' in data
+                    else [x509.load_der_x509_certificate(data)])  # usual with OPC UA
     # cryptography 41 has the time without a zone only.
     ends_s = [(getattr(one, 'not_valid_after_utc', None)
                or one.not_valid_after.replace(tzinfo=timezone.utc)).timestamp()
-              for one in x509.load_pem_x509_certificates(pem)]
+              for one in certificates]
     if kind == AUTHORITY:  # a bundle often holds an expired one beside its successor
         return [Expiry(AUTHORITY, name, max(ends_s))]
     own_s, *issuers_s = ends_s

@@ -6,6 +6,7 @@ from dataclasses import replace
 from datetime import datetime, timezone
 import json
 import shutil
+import ssl
 
 import pytest
 from robot_swarm_orch.cli.provisioning import tls
@@ -133,6 +134,8 @@ def test_a_server_without_a_gateway_reports_its_backup_disk_and_certificates(tmp
     assert [(one.kind, one.end_s) for one in facts.expiries] == [
         ('certificate', own.expires.timestamp()), ('authority', issuer.expires.timestamp())]
     assert [disk.total_bytes for disk in facts.disks] == [shutil.disk_usage(tmp_path).total]
+    chain.write_bytes(ssl.PEM_cert_to_DER_cert(own.certificate_pem().decode()))
+    assert Probe(server).measure(0.0, {'cert_file': chain}).expiries == facts.expiries[:1]
 
 
 def test_a_machine_that_is_not_installed_needs_no_backup_and_no_time_server(tmp_path):
