@@ -14,6 +14,8 @@ from robot_swarm_orch.network.link import channels
 from robot_swarm_orch.network.link.channels import Message
 from robot_swarm_orch.network.link.datagram import LinkKeys
 from robot_swarm_orch.network.link.dtls import certificates, records
+from robot_swarm_orch.network.link.dtls.association import Credentials
+from robot_swarm_orch.network.link.dtls.connector import Connector
 from robot_swarm_orch.network.link.quality import LinkState, peers_to_json, read_peers
 from robot_swarm_orch.network.link.server import LinkServer
 from robot_swarm_orch.network.security.keyring import Keyring
@@ -192,6 +194,13 @@ def test_a_robot_that_knows_of_its_new_address_is_back_after_five_round_trips():
         air.robots['r1'].note_route(relay, air.now_s)
     assert LinkState.CONNECTED not in states(air)
     assert states(air.run(5 * 0.1 + STEP_S)) == {LinkState.CONNECTED}
+
+
+def test_an_unanswered_flight_is_repeated_with_growing_pauses():
+    robot = Connector(Credentials('hall', LinkKeys(rings()['r1'], 'r1', 'coordinator', float)))
+    ticks_s = [tick / 64 for tick in range(96)]
+    sent_s = [now_s for now_s in ticks_s if robot.encrypt([b'hello'], now_s)]
+    assert sent_s == pytest.approx([0.0, 0.1, 0.2, 0.3, 0.5, 0.9], abs=0.05)
 
 
 def test_one_seed_gives_the_same_sequence_of_datagrams():

@@ -15,8 +15,11 @@ from robot_swarm_orch.network.link.dtls import records
 from robot_swarm_orch.network.link.dtls.association import Association, Credentials
 from robot_swarm_orch.network.link.quality import LinkState
 
-# A flight is repeated this often, until the relay has been silent for that long [s].
+# A flight is repeated after this time, until the relay has been silent for that long [s].
 _REPEAT_S, _PATIENCE_S = 0.1, 1.5
+# Single losses on Wi-Fi are no congestion. After so many repeats, each pause is twice the last
+# (RFC 6347, 4.2.4.1).
+_QUICK_REPEATS = 3
 # The pause after a handshake that has failed [s].
 _BACK_OFF_S = 0.5
 
@@ -30,7 +33,8 @@ class Connector:
         self._credentials = credentials
         self._current: Optional[Association] = None
         self._next: Optional[Association] = None
-        self._sent_s = self._answered_s = self._failed_s = -inf
+        self._due_s = self._answered_s = self._failed_s = -inf
+        self._pause_s, self._sendings = _REPEAT_S, 0
         self._began_s = self._settled_s = -inf
         self._unanswered = 0
 
@@ -51,7 +55,7 @@ class Connector:
     def restart(self, now_s: float) -> None:
         """Forget the keys of a former address, and expect the relay to answer."""
         self._current = self._next = None
-        self._sent_s, self._answered_s = -inf, now_s
+        self._answered_s = now_s
 
     def flights(self, now_s: float) -> List[bytes]:
         """Return what a handshake must send now, as long as the relay answers."""
@@ -76,7 +80,8 @@ class Connector:
             self._fail(pending.identify().fault or LinkState.WRONG_KEY, now_s)
         elif pending is not None:
             if pending.advance(received, now_s):
-                self._sent_s, self._answered_s = -inf, now_s
+                self._answered_s = now_s
+                self._send_anew()
             if pending.is_open:
                 self._current, self._next = pending, None
                 # Records under the former keys are still on their way, and may draw alerts.
@@ -97,11 +102,18 @@ class Connector:
         if not is_running and now_s - self._failed_s >= _BACK_OFF_S:
             self._next, self._began_s = Association(self._credentials, now_s), now_s
             self._next.connect()
+            self._send_anew()
+
+    def _send_anew(self) -> None:
+        self._due_s, self._pause_s, self._sendings = -inf, _REPEAT_S, 0
 
     def _flight(self, now_s: float) -> List[bytes]:
-        if self._next is None or now_s - self._sent_s < _REPEAT_S:
+        if self._next is None or now_s < self._due_s:
             return []
-        self._sent_s = now_s
+        self._sendings += 1
+        if self._sendings > _QUICK_REPEATS:
+            self._pause_s = min(2 * self._pause_s, _PATIENCE_S)
+        self._due_s = now_s + self._pause_s
         self._unanswered += 1
         return [self._next.flight]
 
