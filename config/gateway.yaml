@@ -46,7 +46,7 @@
     session_s: 43200.0  # how long a sign-in lasts; for as long again, the session can only send an emergency stop [s]; 1.0 to 2592000.0
     oidc_issuer: ''  # issuer URL of an OpenID provider, such as https://HOST/realms/REALM (Keycloak) or https://login.microsoftonline.com/TENANT_ID/v2.0 (Entra ID); its API tokens are accepted
     oidc_client_id: ''  # client id at the provider, whose redirect URI is PUBLIC_URL/oidc-callback; empty: no single sign-on in the web UI
-    oidc_client_secret_file: ''  # file with the client secret (mode 0600); empty: a public client
+    oidc_client_secret_file: ''  # file with the client secret (mode 0600, or 0640 and owner root); empty: a public client
     oidc_scopes: ['openid', 'profile']  # scopes to request at sign-in
     oidc_audience: ''  # required aud claim of the provider's API tokens; empty: the same as audience
     jwks_url: ''  # URL of the key set that verifies the tokens of oidc_issuer, or else of issuer; empty: the one that oidc_issuer publishes

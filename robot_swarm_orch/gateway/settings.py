@@ -82,7 +82,8 @@ class GatewayConfig:
         '', 'client id at the provider, whose redirect URI is PUBLIC_URL/oidc-callback; empty: no '
         'single sign-on in the web UI')
     oidc_client_secret_file: str = param(
-        '', 'file with the client secret (mode 0600); empty: a public client')
+        '', 'file with the client secret (mode 0600, or 0640 and owner root); empty: a public '
+        'client')
     oidc_scopes: tuple = param(('openid', 'profile'), 'scopes to request at sign-in')
     oidc_audience: str = param(
         '', "required aud claim of the provider's API tokens; empty: the same as audience")

@@ -12,6 +12,7 @@ from typing import Any, List, Optional, Tuple
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.settings import GatewayConfig
 from robot_swarm_orch.gateway.supervision import LOG
+from robot_swarm_orch.network.security.secret_files import check_readable
 from robot_swarm_orch.operations.upkeep.facts import AUTHORITY, Expiry, HTTPS
 from robot_swarm_orch.operations.upkeep.finding import day_of
 from robot_swarm_orch.operations.upkeep.probe import expiries_in
@@ -76,6 +77,7 @@ class TlsFiles:
 
     def _load(self, contents: _Contents) -> Tuple[ssl.SSLContext, List[Expiry]]:
         config, context = self._config, ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        check_readable(Path(config.tls_key_file), 'tls_key_file')
         try:
             # Without a password, OpenSSL would ask for that of an encrypted key on the terminal.
             context.load_cert_chain(config.tls_cert_file, config.tls_key_file, password='')

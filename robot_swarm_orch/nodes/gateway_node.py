@@ -76,7 +76,8 @@ class GatewayNode(Host):
             from robot_swarm_orch.gateway.served_site import ServedSite
             from robot_swarm_orch.gateway.server import WebServer
         if not self._config.data_dir:
-            self._config = replace(self._config, data_dir=str(default_data_dir(self.site_id)))
+            self.data_dir = str(default_data_dir(self.site_id))
+            self._config = replace(self._config, data_dir=self.data_dir)
         node, clock = self.open_io(), self.clock
         self._radio = Radio(node, self.context, self.endpoints, self.wire, clock.ros_ns,
                             lambda: self.site, True, clock, standby=True)

@@ -180,7 +180,8 @@ def _crashes(data_dir: Path) -> Tuple[Crash, ...]:
     folders = {data_dir / FOLDER, *data_dir.glob(f'*/{FOLDER}')}
     if data_dir != Path.cwd():  # what lies beside the folder in which somebody stands is not ours
         folders.update(data_dir.parent.glob(f'*/{FOLDER}'))
-    return tuple(crash for folder in sorted(folders) for crash in found_in(folder))
+    return tuple(crash for folder in sorted(folders) if os.access(folder, os.R_OK)
+                 for crash in found_in(folder))
 
 
 def _settings(client, picture) -> dict:

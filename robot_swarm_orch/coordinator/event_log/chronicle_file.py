@@ -25,6 +25,7 @@ import sqlite3
 from typing import Iterator, List, TypeVar
 
 from robot_swarm_orch.errors import ConfigError, StorageError
+from robot_swarm_orch.util.private_data import close_to_others
 
 NAME = 'chronicle.sqlite3'
 """Name of the file beside a replica's log."""
@@ -171,6 +172,8 @@ def _opened(path, schema, layout):
     """Return a connection, with the tables made if there are none."""
     connection = sqlite3.connect(path, timeout=_BUSY_S, isolation_level=None)
     try:
+        for suffix in ('', '-wal', '-shm'):  # SQLite gives new ones the mode of the first
+            close_to_others(Path(f'{path}{suffix}'))
         for pragma in ('journal_mode=WAL', 'synchronous=NORMAL', f'cache_size=-{_CACHE_KIB}',
                        f'wal_autocheckpoint={_CHECKPOINT_PAGES}'):
             connection.execute(f'PRAGMA {pragma}').fetchall()

@@ -20,7 +20,8 @@ from robot_swarm_orch.gateway.middleware.keys import pyjwt
 from robot_swarm_orch.gateway.middleware.shield import CALLBACK_PATH
 from robot_swarm_orch.gateway.middleware.tokens import BadToken, UnknownKey, verified_claims
 from robot_swarm_orch.gateway.settings import GatewayConfig
-from robot_swarm_orch.network.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import (
+    check_readable, how_to_protect, is_private)
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
 
@@ -44,9 +45,10 @@ def _derived(secret: str, purpose: str) -> str:
 
 
 def _read_secret(path: str) -> str:
+    check_readable(Path(path), 'oidc_client_secret_file')
     with explained(f'cannot read oidc_client_secret_file {path}', OSError, UnicodeDecodeError):
-        check(is_private(Path(path)), f'other users can read oidc_client_secret_file: chmod 600 '
-              f'{path}')
+        check(is_private(Path(path)), 'other users can read oidc_client_secret_file: '
+              + how_to_protect(Path(path)))
         return Path(path).read_text(encoding='utf-8').strip()
 
 

@@ -18,7 +18,8 @@ from typing import Any, Dict, NamedTuple
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.supervision import LOG
-from robot_swarm_orch.network.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import (
+    check_readable, how_to_protect, is_private)
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.error_messages import explained
 from robot_swarm_orch.util.missing_packages import pip_install
@@ -59,6 +60,7 @@ def pyjwt():
 def load_keys(path: str) -> Dict[str, object]:
     """Return {kid: TrustedKey} of a key set; raise ConfigError for what could not be trusted."""
     file = Path(path)
+    check_readable(file, 'keys_file')
     try:
         content = json.loads(file.read_bytes())
         listed = content['keys']
@@ -80,8 +82,8 @@ def load_keys(path: str) -> Dict[str, object]:
         if entry['kid'] in keys:
             raise ConfigError(f'{where}: duplicate kid {entry["kid"]!r}')
         if entry['kty'] == 'oct' and not is_private(file):
-            raise ConfigError(f'{where} is a shared secret that other users can read: chmod 600 '
-                              f'{path}')
+            raise ConfigError(f'{where} is a shared secret that other users can read: '
+                              + how_to_protect(file))
         keys[entry['kid']] = key
     if not keys:
         raise skipped[0]

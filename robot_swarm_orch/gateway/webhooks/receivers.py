@@ -12,7 +12,8 @@ from urllib.parse import urlsplit
 from robot_swarm_orch.config import check
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.gateway.schemas.told import STATES
-from robot_swarm_orch.network.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import (
+    check_readable, how_to_protect, is_private)
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.error_messages import located
 from robot_swarm_orch.util.spelling import did_you_mean
@@ -61,10 +62,11 @@ class Receiver:
 
 def load_receivers(path: str) -> Tuple[Receiver, ...]:
     """Return the receivers of a file; raise ConfigError that says what is wrong in it."""
+    check_readable(Path(path), 'webhooks_file')
     content = read_yaml(path, 'webhooks_file', _FORM)
     if not is_private(Path(path)):
         raise ConfigError(f'webhooks_file {path} contains secrets that other users can read: '
-                          f'chmod 600 {path}')
+                          + how_to_protect(Path(path)))
     if not isinstance(content, dict) or not 0 < len(content) <= RECEIVERS_MAX:
         raise ConfigError(f'webhooks_file {path} must list 1 to {RECEIVERS_MAX} receivers, each '
                           'as `NAME: {url: https://..., secret: whsec_...}`')

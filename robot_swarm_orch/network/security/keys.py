@@ -16,7 +16,7 @@ from typing import Tuple, TYPE_CHECKING
 
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.security.file_signatures import ed25519_of_cryptography, keys_of
-from robot_swarm_orch.network.security.secret_files import is_private
+from robot_swarm_orch.network.security.secret_files import how_to_protect, is_private
 from robot_swarm_orch.util.atomic_files import write_whole
 from robot_swarm_orch.util.text_files import read_text
 
@@ -110,5 +110,5 @@ def read_secret(path: Path) -> Tuple[Secret, Tuple[bytes, ...]]:
 def check_private(path: Path) -> None:
     """Raise ConfigError for a secret that others on this machine can read."""
     if not is_private(path):
-        raise ConfigError(f'other users of this machine can read the secret in {path}: chmod 600 '
-                          f'{path}')
+        raise ConfigError(f'other users of this machine can read the secret in {path}: '
+                          + how_to_protect(path))

@@ -2,8 +2,12 @@
 # SPDX-License-Identifier: Apache-2.0
 """The permissions that a file with a secret may have."""
 
+import grp
+import os
 from pathlib import Path
 import stat
+
+from robot_swarm_orch.errors import ConfigError
 
 
 def is_private(path: Path) -> bool:
@@ -18,3 +22,20 @@ def is_private(path: Path) -> bool:
     if found.st_uid == 0 and found.st_gid != 0:
         forbidden &= ~stat.S_IRGRP
     return not found.st_mode & forbidden
+
+
+def how_to_protect(path: Path) -> str:
+    """Return the command after which this process can read a secret, and other users cannot."""
+    if os.geteuid() in (0, path.stat().st_uid):
+        return f'chmod 600 {path}'
+    try:
+        group = grp.getgrgid(os.getegid()).gr_name
+    except KeyError:  # as in a container
+        group = str(os.getegid())
+    return f'sudo chown root:{group} {path} && sudo chmod 640 {path}'
+
+
+def check_readable(path: Path, what: str) -> None:
+    """Raise ConfigError for a secret that is closed to this process, as root's 0600 is."""
+    if os.path.exists(path) and not os.access(path, os.R_OK):
+        raise ConfigError(f'this process may not read {what} {path}: {how_to_protect(path)}')

@@ -13,6 +13,7 @@ from dataclasses import replace
 import gc
 from math import inf
 import os
+from pathlib import Path
 import resource
 import time
 from typing import Any, Callable, Optional, Sequence
@@ -50,6 +51,7 @@ from robot_swarm_orch.operations.upkeep.probe import CERTIFICATE_SETTINGS
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.util.clock_skew import NO_CLOCK, NO_SIMULATOR
 from robot_swarm_orch.util.metrics import Metrics
+from robot_swarm_orch.util.private_data import close_data_dir
 
 SUCCESS = TransitionCallbackReturn.SUCCESS
 HEALTH_PERIOD_S = 1.0
@@ -273,6 +275,8 @@ class Host(LifecycleNode):
             self.endpoints.frames = Frames(self.endpoints, self._clock_node, self.wire,
                                            self.shared.frame_groups)
         self.build()
+        if data_dir := data_dir_of(self):
+            close_data_dir(Path(data_dir))
 
     def on_configure(self, state) -> TransitionCallbackReturn:
         """Build; a failure leaves the node unconfigured, with its reason in the log."""
