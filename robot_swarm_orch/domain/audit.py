@@ -53,6 +53,7 @@ class NoteTopic(ReasonTable):
     SET_ROLE = Code(INFO, 'gave {name} the role {role}', 'Gave {name} the role {role}')
     SET_PASSWORD = Code(INFO, 'set the password of {name}', 'Set the password of {name}')
     REMOVE_USER = Code(INFO, 'removed the user {name}', 'Removed the user {name}')
+    EXPORT_INCIDENT = Code(INFO, 'exported the incident {scope}', 'Exported the incident {scope}')
     REASON = Code(INFO, REASON_FOR + '{subject}')
 
 

@@ -141,7 +141,7 @@ class Gateway:
         sights.add_sight_routes(app, self.gate, names)
         add_sensor_routes(app, self.gate.port, names, self._sensors, self._editor_files)
         add_link_routes(app, self.gate.port, self._links)
-        add_incident_export(app, self.gate.port, names, self._incidents, self._site_word)
+        add_incident_export(app, self.gate, names, self._incidents, self._site_word)
         add_obstacle_routes(app, self.gate.port, names, config.answer_s, self._positions)
         audit.add_audit_routes(app, self.gate, names)
         standstills.add_standstill_routes(app, self.gate.port)

@@ -9,8 +9,10 @@ from pathlib import Path
 import sys
 
 from robot_swarm_orch.config import check
+from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.errors import StorageError
-from robot_swarm_orch.nodes.client.fleet_client import FleetClient
+from robot_swarm_orch.network.client.port import NoConsensus
+from robot_swarm_orch.nodes.client.fleet_client import FleetClient, operator
 from robot_swarm_orch.nodes.client.fleet_site import SiteEar
 from robot_swarm_orch.nodes.client.incident_files import IncidentFiles
 from robot_swarm_orch.nodes.messages.wire_checks import is_robot_id
@@ -45,12 +47,24 @@ def export(client: FleetClient, options: argparse.Namespace) -> int:
     for why in dict.fromkeys(archive.missing.values()):
         parts = sorted(what for what, reason in archive.missing.items() if reason == why)
         print(f'Missing: {first_few(parts, 3)}: {why}')
+    _record(client, scope)
     enrolled = client.port.enrolled()
     for robot in scope.robots:
         if enrolled and robot not in enrolled:
             print(f'swarm: no robot {robot!r} is enrolled' + did_you_mean(robot, enrolled),
                   file=sys.stderr)
     return 0
+
+
+def _record(client: FleetClient, scope: Scope) -> None:
+    """Write the export into the audit trail. An export matters most when that is impossible."""
+    try:
+        is_done, why = client.run(client.port.operate(
+            AuditNote(scope.audit_topic, 'done', operator())))
+    except NoConsensus as error:
+        is_done, why = False, str(error)
+    if not is_done:
+        print(f'swarm: the audit trail may lack this export: {why}', file=sys.stderr)
 
 
 def _collect(client: FleetClient, scope: Scope, options: argparse.Namespace) -> Archive:

@@ -8,11 +8,11 @@ from typing import Callable, Optional
 from fastapi import Query, Request
 from fastapi.responses import Response
 from robot_swarm_orch.gateway.middleware.api import Api, in_query
+from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import ROBOT_ID
 from robot_swarm_orch.gateway.schemas.time_ranges import QueryMoment
-from robot_swarm_orch.network.client.port import FleetPort
 from robot_swarm_orch.operations.incidents.archive import Archive, Scope
 from robot_swarm_orch.operations.incidents.export import Export, Sources
 from robot_swarm_orch.site.versions import SiteWord
@@ -23,10 +23,10 @@ _ZIP = 'application/octet-stream'  # client generators do not know application/z
 _BINARY = {'schema': {'type': 'string', 'format': 'binary'}}
 
 
-def add_incident_export(app: Api, port: FleetPort, names: Names, sources: Sources,
+def add_incident_export(app: Api, gate: Gate, names: Names, sources: Sources,
                         site_word: Callable[[], Optional[SiteWord]]) -> None:
     """Add the route to an application."""
-    running = asyncio.Lock()
+    port, running = gate.port, asyncio.Lock()
 
     @app.serve('GET /admin/incident', 'admin', 'admin', response_class=Response,
                responses={200: {'description': 'the archive', 'content': {_ZIP: _BINARY}}})
@@ -41,7 +41,8 @@ def add_incident_export(app: Api, port: FleetPort, names: Names, sources: Source
         Export an incident as a ZIP file without secrets; `at` is its time, by default now.
 
         It holds stops, events, the robots' recordings, the site, parameters, versions and logs.
-        Its manifest.json lists what is missing, and the header X-Missing-Parts counts that.
+        Its manifest.json lists what is missing, and the header X-Missing-Parts counts that. The
+        audit trail records who exported it.
         """
         if request.method == 'HEAD':  # a probe must not download from every robot
             return Response(media_type=_ZIP)
@@ -53,6 +54,7 @@ def add_incident_export(app: Api, port: FleetPort, names: Names, sources: Source
         async with running:
             archive = await Export(scope, port, sources).collect(site_word(), wait_s)
             data = await asyncio.wrap_future(call_in_daemon(lambda: _packed(archive)))
+        gate.keep_note(request.state.caller, scope.audit_topic, 'done')
         return Response(data, media_type=_ZIP, headers={
             'Content-Disposition': f'attachment; filename="{scope.file_name}"',
             'X-Missing-Parts': str(len(archive.missing))})

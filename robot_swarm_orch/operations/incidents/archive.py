@@ -9,10 +9,12 @@ from typing import Dict, Iterator, NamedTuple, Tuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from robot_swarm_orch.about import release
+from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.operations.telemetry.crashes import (
     scrubbed, site_without_secrets, without_secrets)
 from robot_swarm_orch.util.documents import Json
 from robot_swarm_orch.util.precedence import PRECEDENCE
+from robot_swarm_orch.util.wording import first_few
 
 
 class Scope(NamedTuple):
@@ -32,6 +34,13 @@ class Scope(NamedTuple):
     def file_name(self) -> str:
         """Return the usual name of the archive."""
         return f'incident-{self.site_id}-{_utc(self.at_s):%Y%m%dT%H%M%SZ}.zip'
+
+    @property
+    def audit_topic(self) -> str:
+        """Return what the audit trail says of its export."""
+        robots = f' of {first_few(self.robots, 3)}' if self.robots else ''
+        return NoteTopic.EXPORT_INCIDENT(scope=f'at {_utc(self.at_s):%Y-%m-%d %H:%M:%S} UTC'
+                                         f'{robots}, {self.around_s:g} s before and after')
 
 
 def _utc(time_s: float) -> datetime:

@@ -14,6 +14,7 @@ pytest.importorskip('fastapi', reason='fastapi is not installed')
 import gateway_rig  # noqa: E402,I100
 from planted_secrets import files_in, leaks, planted  # noqa: E402
 from recorded_fleets import BLOCKED_LANE, LANE  # noqa: E402
+from robot_swarm_orch.domain.audit import NoteTopic  # noqa: E402
 from robot_swarm_orch.gateway.app import Gateway  # noqa: E402
 from robot_swarm_orch.operations.incidents import transfer  # noqa: E402
 from robot_swarm_orch.operations.incidents.archive import Archive, Scope  # noqa: E402
@@ -185,3 +186,13 @@ def test_the_counter_of_rejected_tokens_is_not_taken_for_a_token():
     archive.files['diagnostics.json'] = [metrics, 'mqtt.token: 1234']
     assert json.loads(files_in(archive.packed())['diagnostics.json']) == [
         metrics, 'mqtt.token: [hidden]']
+
+
+def test_an_export_is_in_the_audit_trail_and_a_probe_is_not(rig):
+    notes = []
+    rig.gateway.gate.keep_note = lambda caller, what, _: notes.append(what)
+    rig.call('HEAD', ROUTE, 'admin')
+    exported(rig, '?robot=r001&around_s=60')
+    what, = notes
+    assert NoteTopic.read(what).code is NoteTopic.EXPORT_INCIDENT
+    assert what.endswith('UTC of r001, 60 s before and after')

@@ -18,6 +18,8 @@ def test_the_command_exports_a_recording_that_replays_exactly(new_fleet, tmp_pat
     fleet = stopped_fleet(new_fleet, tmp_path)
     code, output = fleet.swarm('incident', 'export', '--out', tmp_path / 'out.zip')
     assert code == 0 and 'Missing: gateway' in output, output
+    fleet.until(lambda: 'Exported the incident at' in fleet.http.get('/audit/trail').text,
+                'the export is in the audit trail')
     files = files_in((tmp_path / 'out.zip').read_bytes())
     assert_complete(files, fleet)
     recording = next(data for name, data in files.items() if name.endswith('.mcap'))
