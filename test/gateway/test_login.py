@@ -329,3 +329,24 @@ def test_a_user_signs_in_while_the_disk_hangs(start, monkeypatch):
     finally:
         recovered.set()
     assert role_of(rig, headers) == role_of(start(), headers) == 'operator'
+
+
+def test_a_viewer_changes_the_own_password_by_giving_the_current_one(start, user):
+    user('add', 'bob')
+    rig, notes = start(), []
+    rig.gateway.gate.keep_note = lambda caller, what, _: notes.append((caller.subject, what))
+    bob, elsewhere, ann = sign_in(rig, name='bob'), sign_in(rig, name='bob'), sign_in(rig)
+
+    def change(current, new='another password', headers=bob):
+        return rig.call('POST', '/me/password', headers=headers,
+                        json={'current_password': current, 'password': new})
+    assert problem_of(change('a guess')) == 'forbidden'
+    assert problem_of(change(PASSWORD, 'short')) == 'invalid'
+    assert role_of(rig, bob) == 'viewer' and not notes
+    assert change(PASSWORD).status_code == 204
+    assert [role_of(rig, one) for one in (bob, elsewhere, ann)] == [None, None, 'operator']
+    assert notes == [('bob', 'set the password of bob')]
+    assert problem_of(attempt(rig, 'bob')) == 'wrong-password'
+    assert role_of(rig, sign_in(rig, name='bob', password='another password')) == 'viewer'
+    guesses = [problem_of(change('a guess', headers=ann)) for _ in range(8)]
+    assert 'too-many-requests' in guesses

@@ -20,7 +20,7 @@ PUBLIC = {
 CHANGE_NOTHING = {
     'POST /drafts/building', 'POST /drafts/check', 'POST /drafts/read', 'POST /drafts/write',
     'POST /order-sheets/export'}
-"""Routes other than GET that a viewer may call."""
+"""Routes other than GET that a viewer may call, besides that for the own password."""
 FOR_ADMINS = {'POST /emergency-stop/release', 'POST /robots/{robot}/clear',
               'POST /robots/{robot}/retire'}
 SOCKETS = {'/ws'}
@@ -68,7 +68,8 @@ def test_only_the_listed_routes_are_public_or_let_a_viewer_post(rig):
     routes = http_routes(rig)
     assert {name for name, role in routes.items() if role == ANYBODY} == PUBLIC
     assert {name for name, role in routes.items()
-            if role == 'viewer' and not name.startswith('GET ')} == CHANGE_NOTHING
+            if role == 'viewer' and not name.startswith('GET ')} == {
+                *CHANGE_NOTHING, 'POST /me/password'}
     assert {routes[name] for name in FOR_ADMINS} == {'admin'}
     assert {role for name, role in routes.items() if ' /admin/' in name} == {'admin'}
     assert routes['POST /emergency-stop'] == 'operator'

@@ -52,6 +52,7 @@ class SessionStatus(BaseModel):
     passwords: bool = Field(description='whether there are local users')
     tokens: bool = Field(description='whether API tokens are accepted')
     provider_url: Optional[str] = Field(description='where single sign-on starts')
+    is_local: bool = Field(description='whether a local user, who has a password, is signed in')
 
 
 def add_login_routes(app: Api, gate: Gate, login: Authenticator) -> None:
@@ -63,11 +64,13 @@ def add_login_routes(app: Api, gate: Gate, login: Authenticator) -> None:
         login.check_csrf(request)
         cookie = request.cookies.get(login.cookie_name, '')
         stopper = login.signed_in(cookie, for_stop=True)
+        session = login.sessions.get(cookie)
         return SessionStatus(
             signed_in=login.signed_in(cookie) is not None,
             may_stop=stopper is not None and stopper.may('operator'), passwords=bool(login.users),
             tokens=bool(config.keys_file or login.provider),
-            provider_url=config.public_url + START_PATH if login.openid else None)
+            provider_url=config.public_url + START_PATH if login.openid else None,
+            is_local=session is not None and not session.issuer)
 
     @app.serve(f'POST {SESSION_PATH}', ANYBODY)
     async def sign_in(given: GivenPassword, request: Request) -> Response:

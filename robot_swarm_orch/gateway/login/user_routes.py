@@ -1,12 +1,13 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""The routes with which an administrator manages local users."""
+"""The routes with which an administrator manages local users, and these their own password."""
 
 import asyncio
 from dataclasses import replace
 from typing import Annotated, Callable, Dict, List, Literal, Optional
 
 from fastapi import Request
+from fastapi.responses import Response
 from pydantic import BaseModel, Field
 from robot_swarm_orch.domain.audit import NoteTopic
 from robot_swarm_orch.errors import ConfigError
@@ -15,7 +16,7 @@ from robot_swarm_orch.gateway.login.users import (
     editing, hash_password, PASSWORD_MAX, PASSWORD_MIN, User)
 from robot_swarm_orch.gateway.middleware.api import Api, in_path
 from robot_swarm_orch.gateway.middleware.claims import NAME_PATTERN, NAME_RULE
-from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
+from robot_swarm_orch.gateway.middleware.gate import address_of, Gate, what_of
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.given import examples, Given
 
@@ -42,6 +43,16 @@ class GivenUserChange(Given):
 
     role: Optional[Role] = None
     password: Optional[Password] = None
+
+
+class GivenOwnPassword(Given):
+    """Your present password, and a new one."""
+
+    model_config = examples({'current_password': 'four random words',
+                             'password': 'five other random words'})
+
+    current_password: Annotated[str, Field(max_length=PASSWORD_MAX)]
+    password: Password
 
 
 class ToldUser(BaseModel):
@@ -75,6 +86,25 @@ def add_user_routes(app: Api, gate: Gate, login: Optional[Authenticator]) -> Non
             gate.keep_note(request.state.caller, note, 'done')
         await login.reload()
         return await list_users()
+
+    @app.serve('POST /me/password', 'viewer', 'admin', conflicts=True, status_code=204,
+               response_class=Response)
+    async def change_own_password(request: Request, given: GivenOwnPassword) -> Response:
+        """Change your password, as a local user. This ends all your sessions: sign in again."""
+        name = request.state.caller.subject
+        known = login.users.get(name) if login else None
+        if login is None or known is None:
+            raise Problem('conflict', f'{name} is no local user, and has no password here')
+        is_right = await login.passwords.matches(
+            address_of(request), name, given.current_password, known.password_hash)
+
+        def edit(users: _Users) -> None:
+            # An administrator may have set another one during the check.
+            if not is_right or name not in users or users[name].stamp != known.stamp:
+                raise Problem('forbidden', 'the current password is wrong')
+            users[name] = replace(users[name], password_hash=hash_password(given.password))
+        await change(request, edit, NoteTopic.SET_PASSWORD(name=name))
+        return Response(status_code=204)
 
     @app.serve('GET /admin/users', 'admin', 'admin')
     async def list_users() -> ToldUsers:

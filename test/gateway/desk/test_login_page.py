@@ -15,7 +15,8 @@ from login_servers import CLIENT_SECRET, free_port, nginx, OpenIdProvider
 from looks import assert_usable, expect_leader
 from playwright.sync_api import expect
 import pytest
-from robot_swarm_orch.gateway.login.users import editing, hash_password, User
+from robot_swarm_orch.gateway.login.users import (
+    editing, hash_password, is_password, read_users, User)
 from robot_swarm_orch.gateway.middleware.keys import make_key
 from robot_swarm_orch.types import EmergencyStop
 
@@ -160,6 +161,25 @@ def test_a_local_user_signs_in_outlasts_a_restart_and_signs_out(page, plant):
     expect(page.get_by_label('User name')).to_be_visible()
     page.context.add_cookies([cookie])
     assert page.request.get(f'{plant.root}/me').status == 401
+
+
+@pytest.mark.tier('rotation')
+def test_a_user_changes_the_own_password_and_stays_signed_in(page, plant):
+    with editing(plant.users) as users:
+        users['eve'] = User('viewer', users['ann'].password_hash)
+    while 'eve' not in plant.served.gateway.login.users:
+        page.wait_for_timeout(50)
+    page.goto(f'{plant.root}/desk/')
+    with_password(page, 'eve')
+    for current, said in (('a wrong guess', 'not changed'), (PASSWORD, 'password is changed')):
+        page.get_by_role('button', name='eve: change your password').click()
+        page.get_by_label('Current password').fill(current)
+        page.get_by_label('New password').fill('another password')
+        page.get_by_label('Repeat the password').fill('another password')
+        page.get_by_role('button', name='Change password').click()
+        expect(page.locator('#note')).to_contain_text(said, timeout=120_000)
+    assert page.request.get(f'{plant.root}/me').json()['name'] == 'eve'
+    assert is_password('another password', read_users(plant.users)['eve'].password_hash)
 
 
 @pytest.mark.tier('rotation')

@@ -1,7 +1,7 @@
 // Copyright 2026 robot_swarm_orch contributors
 // SPDX-License-Identifier: Apache-2.0
 
-import { ROLES } from '../account.js';
+import { askPassword, ROLES } from '../account.js';
 import { ask, button, el, field, selectField } from '../dom.js';
 import { item } from './admin_parts.js';
 
@@ -17,19 +17,6 @@ const PATH = '/admin/users';
 /** @param {string} value */
 const roleField = (value) => selectField(
   'Role', Object.entries(ROLES).map(([role, [label]]) => [role, label]), { name: 'role', value });
-
-/** Ask for a new password, twice, and leave none in the page.
- * @param {string} title @param {Node[]} before @param {string} yes */
-async function askPassword(title, before, yes) {
-  const common = { type: 'password', required: true, autocomplete: 'new-password', maxLength: 256 };
-  const [first, second] = [el('input', { ...common, name: 'password', minLength: 10 }), el('input', common)];
-  first.oninput = second.oninput = () => second.setCustomValidity(
-    first.value === second.value ? '' : 'The passwords differ.');
-  const given = await ask(title, [...before, el('label', {}, 'New password, at least 10 characters', first),
-    el('label', {}, 'Repeat the password', second)], yes);
-  first.value = second.value = '';
-  return given;
-}
 
 /** @param {Acts} acts */
 async function add(acts) {
