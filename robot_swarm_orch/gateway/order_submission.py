@@ -16,6 +16,7 @@ from fastapi import Request
 from robot_swarm_orch.domain.error_codes import code_of, Refusal
 from robot_swarm_orch.domain.orders import (
     BATCH_MAX, content_digest, Order, OrderState, OrderStatus)
+from robot_swarm_orch.domain.trace_ids import of_traceparent, Trace
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.problems import of_reason, Problem
 from robot_swarm_orch.gateway.schemas.given import GivenChange
@@ -31,6 +32,12 @@ CLOCKS_DIFFER_S = 60.0
 _PARTS_PER_TURN = 10
 
 
+def trace_of(request: Request) -> Trace:
+    """Return the trace that a request belongs to; two headers are as invalid as a wrong one."""
+    headers = request.headers.getlist('traceparent')
+    return of_traceparent(headers[0]) if len(headers) == 1 else Trace()
+
+
 async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> ToldAnswers:
     """Hand many orders in; return the answer to each."""
     if given.all_or_none and len(given.orders) > BATCH_MAX:
@@ -38,14 +45,15 @@ async def hand_in_many(gate: Gate, request: Request, given: GivenOrders) -> Told
                       f'{len(given.orders)}')
     orders: List[Order] = []
     answers: Dict[str, ToldAnswer] = {}  # by trace
-    trace, turns = request.state.request_id, _Turns()
+    request_id, trace, turns = request.state.request_id, trace_of(request), _Turns()
     for number, one in enumerate(given.orders):
         await turns.spend(1 + len(one.legs) + len(one.places))
         where = f'body/orders/{number}'
         if one.order_id is None:
             raise Problem('no-idempotency-key', f'{where} has no order_id: without one, a retry '
                           'would create a second order')
-        order = one.value(one.order_id, f'{trace}.{number}', request.state.caller.subject)
+        order = one.value(one.order_id, f'{request_id}.{number}', request.state.caller.subject,
+                          trace)
         try:
             await check_order(gate.port, order)
         except Problem as problem:

@@ -66,7 +66,8 @@ class Shield:
         self._door = CORSMiddleware(
             self._serve, allow_origins=list(config.origins), max_age=600,
             allow_methods=['GET', 'POST', 'PATCH', 'DELETE'],
-            allow_headers=['Authorization', 'Content-Type', 'Idempotency-Key', 'Last-Event-ID'],
+            allow_headers=['Authorization', 'Content-Type', 'Idempotency-Key', 'Last-Event-ID',
+                           'traceparent', 'tracestate'],
             expose_headers=['Location', 'Retry-After', 'WWW-Authenticate', 'X-Request-Id']
         ) if config.origins else self._serve
         # Routes that read a file of any media type: `Api.serve(..., file=True)`.

@@ -31,7 +31,8 @@ from robot_swarm_orch.gateway.schemas.told import moment, ToldAct
 
 TemplateName = Annotated[str, in_path(GROUP, 'Empties to dock', 'name of the template')]
 _Schedule = Annotated[str, in_path(ANY_ORDER_ID, 'patrol', 'name from GET /schedules')]
-_ONE_USE = ('order_id', 'deadline', 'created_at', 'after', 'not_before', 'appointment', 'repeat')
+_ONE_USE = ('order_id', 'deadline', 'created_at', 'after', 'not_before', 'appointment', 'repeat',
+            'trace_id')
 _TIMES_SHOWN = 3
 _END_ATTEMPTS = 4
 

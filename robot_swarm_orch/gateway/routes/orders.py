@@ -13,7 +13,7 @@ from robot_swarm_orch.gateway.middleware.api import Api, in_path, in_query
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.names import Names
 from robot_swarm_orch.gateway.order_submission import (
-    check_order, hand_in_many, judge, places_for, what_changes)
+    check_order, hand_in_many, judge, places_for, trace_of, what_changes)
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.routes.commands import (
     operate, OrderId, rejected, route, told_done, who)
@@ -59,7 +59,8 @@ def _add_hand_in(app, gate):
         """
         Submit one order or a batch. Retry with the same Idempotency-Key until you get a response.
 
-        In a batch, each order has its own order_id instead, and gets its own result.
+        In a batch, each order has its own order_id instead, and gets its own result. A W3C
+        `traceparent` header makes the orders part of your trace.
         """
         if isinstance(given, GivenOrders):
             if idempotency_key:
@@ -67,7 +68,7 @@ def _add_hand_in(app, gate):
                               'batch has its own order_id')
             return answer(await hand_in_many(gate, request, given), 207)
         order = given.value(_order_id(given, idempotency_key), request.state.request_id,
-                            request.state.caller.subject)
+                            request.state.caller.subject, trace_of(request))
         await check_order(gate.port, order)
         async with places_for(gate, 1):
             status = await gate.port.submit(order)

@@ -13,6 +13,7 @@ from robot_swarm_orch.domain.action_parameters import (
 from robot_swarm_orch.domain.confirmations import Confirm, PROMPT_MAX, TIMEOUT_MAX_S, TIMEOUT_S
 from robot_swarm_orch.domain.orders import (
     ADDED_FIELDS, AFTER_MAX, BATCH_MAX, Leg, LEGS_MAX, Order, OrderKind)
+from robot_swarm_orch.domain.trace_ids import Trace, TRACE_ID
 from robot_swarm_orch.gateway.error_budget import COUNTED
 from robot_swarm_orch.gateway.schemas.given import (
     ACTION, AnyOrderId, Choices, Given, Group, MANY_MAX, Moment, ORDER_ID, Places, Priority,
@@ -157,11 +158,21 @@ class GivenOrder(_Added, GivenWork):
     repeat: Annotated[Text, Field(
         description='recurring schedule: days, times and a time zone',
         examples=['mon-fri 06:00 Europe/Berlin'])] = ''
+    trace_id: Annotated[Optional[str], Field(
+        pattern=TRACE_ID, description='your trace, for logs, events and OpenTelemetry; default: '
+        'that of the traceparent header, or a new one')] = None
 
-    def value(self, order_id: str, trace_id: str, client: str) -> Order:
-        """Return the order, with what messages do to its numbers done to them here already."""
+    def value(self, order_id: str, trace_id: str, client: str, trace: Trace = Trace()) -> Order:
+        """
+        Return the order, with what messages do to its numbers done to them here already.
+
+        trace_id: unique to this submission. trace: that of the request.
+        """
+        if self.trace_id not in (None, trace.trace_id):
+            trace = Trace(self.trace_id or '')
         return Order(
-            order_id, trace_id, OrderKind[self.kind.upper()], self.pick, self.drop or self.place,
+            order_id, trace.stored(trace_id), OrderKind[self.kind.upper()], self.pick,
+            self.drop or self.place,
             self.load_id, self.priority, self.deadline or 0.0, tuple(self.alternates),
             tuple(self.places), tuple(leg.value() for leg in self.legs), self.robot or '',
             _SINGLE.unpack(_SINGLE.pack(self.load_mass_kg))[0], tuple(self.tools), client,

@@ -11,6 +11,7 @@ from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import (
     ADDED_FIELDS, Leg, Order, OrderFacts, OrderKind, OrderStatus, with_terms)
+from robot_swarm_orch.domain.trace_ids import trace_in
 from robot_swarm_orch.gateway.schemas.told import (
     ENDED, moment, Problem, STATES, ToldReason, ToldStatus)
 from robot_swarm_orch.network.client.http_json import write_order
@@ -153,7 +154,8 @@ class ToldOrders(BaseModel):
 def tell_status(status: OrderStatus) -> ToldStatus:
     """Return where an order stands."""
     return ToldStatus(
-        order_id=status.order_id, trace_id=status.trace_id, state=status.state.name.lower(),
+        order_id=status.order_id, trace_id=trace_in(status.trace_id).trace_id,
+        state=status.state.name.lower(),
         robot=status.robot or None, priority=status.priority, **_tell_reason(status.reason),
         deadline=moment(status.deadline_s), missed_deadline=status.missed_deadline,
         leg=status.leg, legs=status.legs, index=status.seq, wait=wait_in(status.reason))
@@ -199,7 +201,8 @@ def _tell_facts(facts: OrderFacts) -> Document:
 
 def tell_order(order: Order) -> ToldOrder:
     """Return an order."""
-    return ToldOrder(**write_order(order, True, moment))
+    shown = replace(order, trace_id=trace_in(order.trace_id).trace_id)
+    return ToldOrder(**write_order(shown, True, moment))
 
 
 def _facts_of(page: OrderPage) -> Optional[OrderFacts]:

@@ -12,6 +12,7 @@ import re
 from typing import Dict, List, Sequence, Tuple
 
 from robot_swarm_orch.domain.orders import Order, OrderEvent, OrderState
+from robot_swarm_orch.domain.trace_ids import trace_in
 from robot_swarm_orch.util.documents import Document
 
 SCOPE = 'robot_swarm_orch'
@@ -31,15 +32,17 @@ def is_sampled(order: Order, history: Sequence[OrderEvent], share: float) -> boo
 
 def trace_of(order: Order, history: Sequence[OrderEvent]) -> Document:
     """Return the body of an OTLP request about an order that has ended."""
-    trace = order.trace_id if _IS_ID(order.trace_id) else _id_of(order, history, 'trace', 16)
+    given = trace_in(order.trace_id)
+    trace = given.trace_id if _IS_ID(given.trace_id) else _id_of(order, history, 'trace', 16)
     root = _id_of(order, history, 'order', 8)
     last = history[-1]
     is_done = last.state == OrderState.DONE
     spans = [{
         'traceId': trace, 'spanId': root, 'name': f'order {order.kind.name.lower()}',
+        **({'parentSpanId': given.parent_id} if given.parent_id else {}),
         'kind': _INTERNAL, **_times(history[0].time_s, last.time_s),
         'attributes': _attributes(
-            order_id=order.order_id, trace_id=order.trace_id, state=_name_of(last),
+            order_id=order.order_id, trace_id=given.trace_id, state=_name_of(last),
             pick=order.pick, drop=order.drop, load_id=order.load_id, client=order.client,
             group=order.group, priority=order.priority, robot=last.robot),
         'status': {'code': _OK} if is_done else {'code': _ERROR, 'message': last.reason}}]

@@ -4,6 +4,7 @@
 
 import asyncio
 from contextlib import suppress
+from dataclasses import replace
 import json
 import ssl
 from typing import Any, Callable, Dict, List, Optional, Sequence, TypeVar, Union
@@ -13,7 +14,8 @@ import httpx
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.orders import Order, OrderStatus
 from robot_swarm_orch.network.client import http_json
-from robot_swarm_orch.network.client.errors import ClientError, not_found, NotAuthorized, rejection
+from robot_swarm_orch.network.client.errors import (
+    ClientError, not_found, NotAuthorized, Rejected, rejection)
 from robot_swarm_orch.network.client.port import LogPage
 from robot_swarm_orch.network.client.transport import backoff_s, Subscriber, TryAgain
 
@@ -48,7 +50,17 @@ class HttpTransport:
     async def submit(self, order: Order) -> OrderStatus:
         """Return the status of an order once it is committed, now or earlier."""
         try:
-            body = json.dumps(http_json.write_order(order), allow_nan=False)
+            return await self._submit(order)
+        except Rejected as error:
+            # Gateways of earlier releases know no trace_id, which is no reason to lose an order.
+            if not any(fault.where == 'trace_id' for fault in error.faults):
+                raise
+        return await self._submit(replace(order, trace_id=''))
+
+    async def _submit(self, order: Order) -> OrderStatus:
+        try:
+            trace = {'trace_id': order.trace_id} if order.trace_id else {}
+            body = json.dumps({**http_json.write_order(order), **trace}, allow_nan=False)
         except (AttributeError, OverflowError, OSError, TypeError, ValueError) as error:
             raise rejection(coded(Refusal.MALFORMED, f'malformed order: {error}')) from error
         return await self._request('POST', '/orders', http_json.read_status, body)

@@ -19,6 +19,7 @@ from threading import Thread
 import time
 
 from robot_swarm_orch.about import resolve_pages
+from robot_swarm_orch.domain.trace_ids import trace_in
 
 INFO, WARNING, ERROR = 'info', 'warning', 'error'
 FORMATS = ('text', 'json')
@@ -69,6 +70,8 @@ class EventLog:
             self.dropped += 1
             return
         self._left -= 1
+        if fields.get('trace_id'):
+            fields['trace_id'] = trace_in(fields['trace_id']).trace_id
         self._queue.put((now_s, level, event, fields))
         if self._thread is None:
             self._thread = Thread(target=self._write, name='event log', daemon=True)

@@ -20,7 +20,7 @@ LEG_KEYS = ('kind', 'pick', 'drop', 'place', 'alternates', 'places', 'load_id', 
             'repeatable', 'parameters', 'pick_parameters', 'drop_parameters', 'confirm')
 FIELD_KEYS = ('order_id', *LEG_KEYS, 'legs', 'robot', 'load_mass_kg', 'tools', 'priority',
               'deadline', 'created_at', 'group', 'after', 'not_before', 'appointment', 'repeat',
-              *ADDED_FIELDS)
+              'trace_id', *ADDED_FIELDS)
 ORDER_KEYS = ('at_s', 'every_s', *FIELD_KEYS)
 _KINDS = {kind.name.lower(): kind for kind in OrderKind}
 

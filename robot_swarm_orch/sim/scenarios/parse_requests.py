@@ -22,7 +22,7 @@ from robot_swarm_orch.util.sections import parameter_names, Section
 
 REQUESTS = ('submit', 'send', 'ask')
 STATES = {state.name.lower(): state for state in OrderState}
-_ORDER_KEYS = (*FIELD_KEYS, 'client', 'trace_id')  # over HTTP, the gateway sets those two
+_ORDER_KEYS = (*FIELD_KEYS, 'client')  # over HTTP, the gateway sets that
 
 
 @dataclass(frozen=True)
