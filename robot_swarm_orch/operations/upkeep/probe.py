@@ -50,7 +50,7 @@ class Probe:
         return Facts(self.machine, time.time(), running_s,
                      is_synchronized=_is_synchronized() if self._installation else None,
                      expiries=tuple(expiries), disks=tuple(self._disks(running_s, status)),
-                     backup=status and Backup(status.time_s, status.failure or ''))
+                     backup=Backup(status.time_s, status.failure or '') if status else None)
 
     def _backup_status(self) -> Optional[BackupStatus]:
         """Return the result of the last backup, None where none is expected."""
@@ -64,8 +64,8 @@ class Probe:
         return status if is_expected or status != BackupStatus() else None
 
     def _disks(self, running_s: float, status: Optional[BackupStatus]) -> Iterator[Disk]:
-        folders = (self._data_dir, self._installation and self._installation.state_dir,
-                   status and status.archive and Path(status.archive).parent)
+        folders = (self._data_dir, self._installation.state_dir if self._installation else None,
+                   Path(status.archive).parent if status and status.archive else None)
         mounts = {}
         for folder in filter(None, folders):
             with suppress(OSError):
