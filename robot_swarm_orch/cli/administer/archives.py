@@ -20,12 +20,12 @@ from robot_swarm_orch.errors import ConfigError, StorageError, SwarmError
 from robot_swarm_orch.network.security.key_files import default_site_id
 from robot_swarm_orch.operations.backups.archive import Archive, Origin, SUFFIX
 from robot_swarm_orch.operations.backups.create import create, expired, select
-from robot_swarm_orch.operations.backups.folders import Folders, GATEWAY, PARTS
+from robot_swarm_orch.operations.backups.folders import Folders, GATEWAY, PARTS, paths_named_in
 from robot_swarm_orch.operations.backups.restore import (
     CLUSTER_CONFIG, fleet_in, gateway_folder, newest, Outcome, restore, Target, with_more_history)
 from robot_swarm_orch.util.backup_status import (
     BackupStatus, read_status, status_folder, write_status)
-from robot_swarm_orch.util.installation import find_installation
+from robot_swarm_orch.util.installation import CONFIG_DIR, find_installation
 from robot_swarm_orch.util.wording import counted, first_few
 
 DESTINATION = '/var/backups/fleet'
@@ -36,8 +36,9 @@ def add_backup(verbs: Subcommands) -> None:
     """Add `swarm backup`."""
     command = add_command(
         verbs, 'backup', _backup, more=" The archive has the fleet's state and history, the "
-        "gateway's data, the site and the configuration. It contains password hashes, but no "
-        'sessions, and keys only if you ask for them. It is not encrypted.' + _GUIDE)
+        "gateway's data, the site and the configuration. It contains password hashes and the "
+        'secrets that `swarm init` cannot install again, such as those of webhooks, but no '
+        'sessions. It is not encrypted.' + _GUIDE)
     add = command.add_argument
     add('--to', type=_absolute, metavar='DIR',
         help=f'folder for the archives (default: {DESTINATION})')
@@ -46,7 +47,7 @@ def add_backup(verbs: Subcommands) -> None:
     add('--keep-days', type=int, default=7, metavar='N',
         help='also keep the last archive of each of N days (default: %(default)s)')
     add('--with-secrets', action='store_true',
-        help='include private keys, and configuration files that other users may not read')
+        help='also include the fleet keys, the TLS key and any other private keys')
     add('--check', type=_absolute, metavar='ARCHIVE',
         help='only check an existing archive, and describe it')
     _add_folders(command)
@@ -183,8 +184,8 @@ def _describe(archive: Archive) -> None:
           + (f', log up to entry {log.index}' if log else ''))
     print('Files: ' + ', '.join(f'{part} {len(archive.part(part))}'
                                 for part in PARTS if archive.part(part)))
-    has_keys = any(one.is_secret for one in archive.members.values())
-    print(f'Secrets: {"PRIVATE KEYS" if has_keys else "no keys"}; '
+    secrets = [name for name, one in archive.members.items() if one.is_secret]
+    print('Secrets: ' + (f'{_listed(secrets)}; ' if secrets else 'no keys; ')
           + 'password hashes of local users; ' * bool(archive.part(GATEWAY))
           + 'not encrypted, so keep the archive private.')
     if log and log.has_diverged:
@@ -230,10 +231,20 @@ def _restore(options: Namespace) -> int:
         raise _explained(error) from error
     check(bool(outcome.sources), f'the archives have no files of {nodes[0]}: add one that has')
     _report(outcome, folders, options.label)
+    if folders.config and (missing := _missing_files(folders.config)):
+        _warn(f'the parameters name files that are missing here: {_listed(missing)}. Install them '
+              'before you start the services')
     if outcome.fleet and (richer := with_more_history(archives)):
         _warn(f'{richer.path.name} has much more history than was restored, but may have older '
               'orders and stock. To use it, restore that file with --replace on all servers')
     return 0
+
+
+def _missing_files(config: Path) -> List[Path]:
+    """Return what the parameters name below the installed configuration, and is not there."""
+    paths = (config / Path(path).relative_to(CONFIG_DIR) for path in paths_named_in(config)
+             if Path(path).is_relative_to(CONFIG_DIR))
+    return sorted(path for path in paths if not os.path.lexists(path))
 
 
 def _report(outcome: Outcome, folders: Folders, label: str) -> None:

@@ -50,7 +50,7 @@ def select(folders: Folders, destination: Path, with_secrets: bool) -> Selection
             chosen.elsewhere.append(path)
         elif path.is_file():
             is_secret = folders.is_secret(name, path)
-            if is_secret and not with_secrets:
+            if is_secret and not (with_secrets or folders.is_needed(name, path)):
                 chosen.secrets.append(path)
             else:
                 chosen.files.append((name, path, is_secret))

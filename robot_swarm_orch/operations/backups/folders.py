@@ -8,7 +8,7 @@ from fnmatch import fnmatch
 import os
 from pathlib import Path
 import re
-from typing import FrozenSet, Iterator, Optional, Sequence, Tuple
+from typing import FrozenSet, Iterator, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.network.security.secret_files import is_private
 from robot_swarm_orch.operations.backups.live_copy import LOG_FILES
@@ -29,6 +29,8 @@ _LEFT_OUT = {
     DATA: ('coordinator_*', 'robots', 'devices', 'logs', '.*', STATUS_FILE),
     CONFIG: ()}
 _SECRET_PARAMETERS = ('keys_file', 'oidc_client_secret_file', 'tls_key_file', 'webhooks_file')
+ISSUED = ('keys', 'tls')
+"""The folders of the configuration whose secrets `swarm init` keeps, and installs again."""
 _ABSOLUTE_PATH = re.compile(r"""(?<=[\s'"=\[,])(?:/[\w.-]+){2,}""")
 
 
@@ -38,7 +40,7 @@ class Folders:
     Where a server keeps its files; None for what it does not have.
 
     data: the folder above those of its nodes. secrets: files that its parameters name as such.
-    elsewhere: files that its parameters name, and that are in none of these folders.
+    named: all paths in its parameters. elsewhere: those of files in none of these folders.
     """
 
     data: Path
@@ -47,6 +49,7 @@ class Folders:
     config: Optional[Path] = None
     secrets: FrozenSet[Path] = frozenset()
     elsewhere: Tuple[Path, ...] = ()
+    named: FrozenSet[Path] = frozenset()
 
     @classmethod
     def installed(cls, found: Installation) -> 'Folders':
@@ -54,12 +57,10 @@ class Folders:
         roots = found.state_dir, found.coordinator_data, found.gateway_data, found.config_dir
         secrets = frozenset(found.path(value) for name in _SECRET_PARAMETERS
                             if (value := found.parameter('gateway', name)))
-        named = {found.path(path) for file in found.config_dir.glob('*.yaml')
-                 if os.access(file, os.R_OK) for path in _ABSOLUTE_PATH.findall(
-                     re.sub('#.*', '', file.read_text(errors='replace')))}
+        named = frozenset(map(found.path, paths_named_in(found.config_dir)))
         return cls(*roots, secrets, tuple(sorted(
             path for path in named if os.path.exists(path)
-            and not any(root and path.is_relative_to(root) for root in roots))))
+            and not any(root and path.is_relative_to(root) for root in roots))), named)
 
     @classmethod
     def below(cls, data: Path, config: Optional[Path] = None) -> 'Folders':
@@ -67,7 +68,8 @@ class Folders:
         coordinator = max(
             filter(holds_log, (data, *data.glob('coordinator_*'))), default=None,
             key=lambda folder: max(folder.glob('segment-*.log')).stat().st_mtime)
-        return cls(data, coordinator, data / GATEWAY, config)
+        named = frozenset(map(Path, paths_named_in(config) if config else ()))
+        return cls(data, coordinator, data / GATEWAY, config, named=named)
 
     def files(self, destination: Path) -> Iterator[Tuple[str, Path]]:
         """Yield (name in the archive, path) of all but the Raft log and the archives."""
@@ -82,11 +84,15 @@ class Folders:
 
     def is_secret(self, name: str, path: Path) -> bool:
         """Return whether a file is a key, or configuration that other users may not read."""
-        if path.suffix == '.key' or path in self.secrets:
-            return True
-        return name.startswith(f'{CONFIG}/') and (
-            any(map(is_private, (path, *path.parents[:name.count('/') - 1])))
-            or b'PRIVATE KEY-----' in path.read_bytes())
+        return path in self.secrets or _is_private_key(name, path) or (
+            name.startswith(f'{CONFIG}/')
+            and any(map(is_private, (path, *path.parents[:name.count('/') - 1]))))
+
+    def is_needed(self, name: str, path: Path) -> bool:
+        """Return whether the units of a restored server would lack this secret."""
+        if name.startswith(tuple(f'{CONFIG}/{folder}/' for folder in ISSUED)):
+            return False
+        return path in self.named or not _is_private_key(name, path)
 
     def give_to_service(self, path: Path) -> None:
         """Let what root has made belong to the owner of the data, where the file system allows."""
@@ -94,6 +100,18 @@ class Folders:
             owner = self.data.stat()
             with suppress(PermissionError):
                 os.chown(path, owner.st_uid, owner.st_gid, follow_symlinks=False)
+
+
+def paths_named_in(config: Path) -> Set[str]:
+    """Return the absolute paths in the YAML files of a folder."""
+    texts = (file.read_text(errors='replace') for file in config.glob('*.yaml')
+             if os.access(file, os.R_OK))
+    return {path for text in texts for path in _ABSOLUTE_PATH.findall(re.sub('#.*', '', text))}
+
+
+def _is_private_key(name: str, path: Path) -> bool:
+    return path.suffix == '.key' or (name.startswith(f'{CONFIG}/')
+                                     and b'PRIVATE KEY-----' in path.read_bytes())
 
 
 def _walk(folder: Path, others: Sequence[Path], left_out: Sequence[str] = ()) -> Iterator[Path]:

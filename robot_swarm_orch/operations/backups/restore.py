@@ -23,7 +23,8 @@ from robot_swarm_orch.coordinator.standstills.store import NAME as STOP_RECORD
 from robot_swarm_orch.coordinator.standstills.writer import StandstillWriter
 from robot_swarm_orch.errors import ConfigError, StorageError
 from robot_swarm_orch.operations.backups.archive import Archive
-from robot_swarm_orch.operations.backups.folders import CONFIG, COORDINATOR, DATA, Folders, GATEWAY
+from robot_swarm_orch.operations.backups.folders import (
+    CONFIG, COORDINATOR, DATA, Folders, GATEWAY, ISSUED)
 from robot_swarm_orch.operations.backups.live_copy import copy_log, LOG_FILES, log_files
 from robot_swarm_orch.operations.bringup import holds_log
 from robot_swarm_orch.operations.telemetry import black_box, crashes
@@ -33,7 +34,7 @@ from robot_swarm_orch.util.atomic_files import locked
 from robot_swarm_orch.util.installation import Installation, STATE_DIR
 
 _LOCK, _SCRATCH, _PREVIOUS = 'lock', '.swarm-restore-', 'before-restore-'
-_IDENTITY = ('fleet.env', 'keys', 'tls')
+_IDENTITY = ('fleet.env', *ISSUED)
 """Installed configuration that is never replaced: addresses may differ, and keys be revoked."""
 CLUSTER_CONFIG = ('coordinator.yaml', 'site')
 """Configuration that must match the Raft log."""

@@ -31,6 +31,7 @@ KEPT = (f'{GATEWAY}/users.json', f'{GATEWAY}/alerts.json', f'{GATEWAY}/audit_not
         'etc/fleet/keys/roster')
 SECRETS = ('etc/fleet/keys/c1.key', 'etc/fleet/broker_password', f'{GATEWAY}/tokens.json',
            'etc/fleet/private/token', 'etc/fleet/PRIVATE KEY-----')  # a file contains its name
+KEYS = SECRETS[0], SECRETS[4]  # no unit needs them, or `swarm init` installs them again
 NEVER = (f'{GATEWAY}/sessions/1.json', 'var/lib/fleet/robots/r0.journal')
 
 
@@ -115,19 +116,35 @@ def archive(c1, share):
     return path
 
 
-def test_all_but_secrets_sessions_and_journals_of_robots_come_back(c1, archive):
+def test_all_but_keys_sessions_and_journals_of_robots_come_back(c1, archive):
     assert archive.stat().st_mode & 0o777 == 0o600
     assert read_status(c1.root / GATEWAY).archive == str(archive)
-    assert 'no keys; password hashes' in c1.swarm('backup', '--check', archive)
+    assert 'config/private/token; password hashes' in c1.swarm('backup', '--check', archive)
     with zipfile.ZipFile(archive) as opened:
-        assert not set(map(opened.read, opened.namelist())) & set(map(str.encode, SECRETS + NEVER))
+        assert not set(map(opened.read, opened.namelist())) & set(map(str.encode, KEYS + NEVER))
     c1.wipe()
     c1.swarm('restore', archive)
-    assert {name: name.encode() for name in KEPT}.items() <= c1.files().items()
+    back = {*KEPT, *SECRETS}.difference(KEYS)
+    assert {name: name.encode() for name in back}.items() <= c1.files().items()
+
+
+def test_what_the_gateway_needs_comes_back_private_and_what_is_missing_is_named(c1, share):
+    needed = 'etc/fleet/webhooks.yaml', 'etc/fleet/broker.key', 'etc/fleet/gateway.yaml'
+    c1.write(needed[0], 'wms: {secret: whsec_}')
+    c1.write(needed[1], 'PRIVATE KEY-----')
+    c1.write(needed[2], f'webhooks_file: /{needed[0]}\nown_key_file: /{needed[1]}\n'
+             'tls_key_file: /etc/fleet/tls/gateway.key\n')
+    c1.write('etc/fleet/tls/gateway.key', 'PRIVATE KEY-----')
+    for name in needed:
+        (c1.root / name).chmod(0o600)
+    c1.swarm('backup', '--to', share)
+    c1.wipe()
+    assert f'missing here: {c1.root}/etc/fleet/tls/gateway.key. ' in c1.swarm('restore', share)
+    assert {(c1.root / name).stat().st_mode & 0o007 for name in needed} == {0}
 
 
 def test_secrets_are_included_on_request_and_never_replace_installed_keys(c1, share):
-    assert 'PRIVATE KEYS' in c1.swarm('backup', '--to', share, '--with-secrets')
+    assert 'config/keys/c1.key' in c1.swarm('backup', '--to', share, '--with-secrets')
     c1.wipe()
     for name in (SECRETS[0], 'etc/fleet/keys/roster', 'etc/fleet/gateway.yaml'):
         c1.write(name, 'new: 1')
