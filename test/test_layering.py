@@ -39,7 +39,7 @@ LAYERS = (
 # The sub-packages that are units of their own.
 UNITS = {
     'cli': {'provisioning'},
-    'domain': {'simtime', 'standstills', 'stops'},
+    'domain': {'simtime', 'standstills', 'stops', 'work_history'},
     'evaluation': {'benchmarks'},
     'gateway': {'order_sheets', 'site_editor'},
     'integrations': {'open_rmf', 'sheets', 'vda5050'},
@@ -53,7 +53,8 @@ UNITS = {
 
 # Anybody may import these, and each of them those before it.
 BASE = ('errors', 'moved', 'util', 'about', 'config', 'domain', 'types', 'simtime', 'stops',
-        'standstills', 'description', 'site', 'network', 'integrations', 'operations')
+        'standstills', 'work_history', 'description', 'site', 'network',
+        'integrations', 'operations')
 # What each other unit may import, besides those.
 ALLOWED = {
     **dict.fromkeys(('client', 'devices', 'plugins', 'raft', 'routing', 'security', 'sheets',

@@ -40,6 +40,7 @@ from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
 from robot_swarm_orch.coordinator.outputs import Outbox
 from robot_swarm_orch.coordinator.overview import in_zones, view_of
 from robot_swarm_orch.coordinator.questions import Questions
+from robot_swarm_orch.coordinator.recovery.lost_work import LostWork
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.requests import Requests
 from robot_swarm_orch.coordinator.right_of_way.devices import Devices
@@ -61,6 +62,7 @@ from robot_swarm_orch.coordinator.state.order_forms import order_placed
 from robot_swarm_orch.coordinator.tally import Tally
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.order_reasons import OrderReason
+from robot_swarm_orch.domain.restore_points import restore_point
 from robot_swarm_orch.site.node_names import lane_name
 from robot_swarm_orch.types import (
     ButtonPress, content_digest, Grant, GrantStatus, Lease, Mode, NO_PAYLOAD, OrderKind,
@@ -112,6 +114,7 @@ class Leader:
         self._grants = GrantSending(weakly(self._is_lossy))
         self._digest_due = 0
         self._memory = IdRetention(parts.config, state)
+        self._lost_work = LostWork(state)
         self._mileage = Mileage(state.time_ms)
         self._traffic_s = self._allocation_s = self._view_s = now_s
         self._zones_told, self._zones_s = None, -inf
@@ -167,9 +170,13 @@ class Leader:
             self.requests.add(events.SiteLaid(self._site.hash, self._site.node_count))
             for robot, node in parts.placement:
                 self.requests.add(events.Enrolled(robot, node, 'initial placement'))
+        if (lost := state.lost_period) and not lost.is_announced:
+            self.requests.add(events.FleetRestored(
+                lost.backup_index, lost.backup_s, parts.ros_time()))
         self._lay_slots()
         told = [order for order in state.live.values() if order.state != saga.State.WAITING]
-        told += state.ended.newest()
+        told += [order for order in state.ended.newest()
+                 if order.index >= restore_point(state.index)]
         self.outbox.statuses += [state.status_of(order, self.term) for order in told]
 
     def _lay_slots(self):
@@ -217,6 +224,7 @@ class Leader:
 
     def hear_ack(self, now_s, ack):
         """Take in a robot's answer to a command (types.Ack)."""
+        self._lost_work.receive(ack)
         if self.commanding.hear_ack(now_s, ack) and ack.reason == NO_PAYLOAD:
             self.dispatch.fleet.rules.lacks_payload(now_s, ack.robot)
 
@@ -328,6 +336,7 @@ class Leader:
             return proposed
         amended = self.requests.take_destinations(now_s, self._check_destination)
         decided = self.requests.due(now_s)
+        decided += self._lost_work.due()
         missed = self._containment.call('statistics', (), self._tally.missed)
         if missed:
             decided.append(events.DeadlinesMissed(missed))

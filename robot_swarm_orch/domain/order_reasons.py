@@ -180,6 +180,8 @@ class OrderReason(Bar):
     AFTER_FAILED = Code(ERROR, 'order {order:s}, after which it was to come, has failed')
     RESTORED = Code(ERROR, 'the fleet was restored from an older backup: hand it in again under a '
                     'new id, if it was not done since')
+    WORKED_ON_BEFORE = Code(ERROR, '{robot:s} worked on it before the fleet was restored from a '
+                            'backup: check what is left to do, and submit that under a new id')
     CONFIRMED_BY = Code(INFO, 'confirmed by {operator}')
     CONFIRMED = Code(INFO, 'confirmed')
     CONTINUED = Code(WARNING, '{why}, so it continued', why=())

@@ -85,6 +85,8 @@ class RobotAgent(AgentState):
         acks = receive(self, tick.inputs)
         if done := self.runner.step(inputs.now_s, self.steering.ready_at, inputs.load):
             acks += (done,)
+        if page := self.runner.history_page(inputs.now_s):
+            acks += (page,)
         mode = self.modes.select(self, tick)
         mode.plan(self, tick)
         yield None

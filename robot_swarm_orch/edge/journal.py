@@ -13,19 +13,23 @@ tail, which only a record that nobody relied on can have, is cut off at start, a
 the tail is refused. A file that has grown is rewritten with only the records that still count.
 Format 2 adds record 6, the set of stops, and begins with the same line as format 1. Format 3
 adds record 7, the docking state, which is written only on sites with docks.
+
+The records of earlier commands add up to the history of orders (`domain/work_history.py`), which a
+restored cluster needs. A rewritten file keeps them as the same records, so it needs no new format.
 """
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import IntEnum
 import errno
 import fcntl
 import os
 from pathlib import Path
 import struct
-from typing import Optional, Protocol, Tuple, Union
+from typing import Iterator, Optional, Protocol, Tuple, Union
 from zlib import crc32
 
 from robot_swarm_orch.domain.stops.stop_set import Latch, StopRecord
+from robot_swarm_orch.domain.work_history import Step, with_step
 from robot_swarm_orch.errors import StorageError, WireError
 from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Outcome
 from robot_swarm_orch.util.codec import pack, unpack
@@ -99,6 +103,7 @@ class JournalState:
     The newest command and what became of it, and the emergency stop.
 
     `started` and `finished` are about the command; `group_id` numbered it, 0: unknown.
+    `history` has a step of each recent order, oldest first.
     """
 
     accepted: Optional[Accepted] = None
@@ -107,23 +112,48 @@ class JournalState:
     latch: Optional[Latch] = None
     group_id: int = 0
     docking: Optional[Docking] = None
+    history: Tuple[Step, ...] = field(default=(), compare=False)
 
     def after(self, record: Record) -> 'JournalState':
         """Return the state with one more record."""
         if isinstance(record, Accepted):
-            return JournalState(record, latch=self.latch, group_id=self.group_id,
-                                docking=self.docking)
+            history = self.history
+            if record.order_id:
+                history = with_step(history, Step(record.order_id, self.group_id, record.seq,
+                                                  int(record.kind)))
+            return replace(self, accepted=record, started=None, finished=None, history=history)
+        if isinstance(record, Finished):
+            return replace(self, finished=record, history=self._history_after(record))
         if isinstance(record, Group):
             if self.group_id in (0, record.group_id):
                 return replace(self, group_id=record.group_id)
-            return JournalState(latch=self.latch, group_id=record.group_id, docking=self.docking)
+            return replace(self, accepted=None, started=None, finished=None,
+                           group_id=record.group_id)
         return replace(self, **{type(record).__name__.lower(): record})
 
+    def _history_after(self, finished: Finished) -> Tuple[Step, ...]:
+        if not self.history or self.history[-1].seq != finished.seq or (
+                self.accepted is None or self.accepted.order_id != self.history[-1].order_id):
+            return self.history
+        return (*self.history[:-1], self.history[-1]._replace(outcome=int(finished.outcome)))
+
     def records(self) -> Tuple[Record, ...]:
-        """Return the fewest records that add up to this state."""
+        """Return a few records that add up to this state."""
         group = Group(self.group_id) if self.group_id else None
-        return tuple(record for record in (group, self.accepted, self.started, self.finished,
-                                           self.latch, self.docking) if record is not None)
+        newest = group, self.accepted, self.started, self.finished, self.latch, self.docking
+        return (*self._records_of_history(), *(one for one in newest if one is not None))
+
+    def _records_of_history(self) -> Iterator[Record]:
+        group_id, open_seq = 0, None if self.accepted is None else self.accepted.seq
+        for step in self.history:
+            if (step.group_id, step.seq) == (self.group_id, open_seq):
+                return  # the newest command follows in full
+            if step.group_id != group_id:
+                group_id = step.group_id
+                yield Group(group_id)
+            yield Accepted(step.seq, 0, CommandKind(step.kind), step.order_id)
+            if step.outcome != Outcome.ACCEPTED:
+                yield Finished(step.seq, Outcome(step.outcome))
 
 
 class Journal(Protocol):

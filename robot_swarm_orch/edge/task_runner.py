@@ -33,6 +33,8 @@ from typing import Callable, Optional
 
 from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.load_reports import EXPECTED_LOAD, Finding, reason_of_pick
+from robot_swarm_orch.domain.work_history import PAGE
+from robot_swarm_orch.edge.history_report import HistoryReport
 from robot_swarm_orch.edge.journal import Accepted, Finished, Group, Journal, Started
 from robot_swarm_orch.edge.reservation.lease import LeaseClock
 from robot_swarm_orch.errors import InvariantError, StorageError
@@ -106,6 +108,8 @@ _REMEMBERED = 16
 
 class TaskRunner:
     """Carries out one robot's commands, one at a time."""
+
+    _history: Optional[HistoryReport] = None  # from the first change of the group on
 
     def __init__(self, robot: str, config: RobotConfig, journal: Journal, clock: LeaseClock,
                  boot_id: int):
@@ -219,6 +223,19 @@ class TaskRunner:
             elif self.phase == Phase.SETTLING:
                 ended = self._settle(now_s, reading)
         return self._ack(command, *ended) if ended and command is not None else None
+
+    def history_page(self, now_s: float) -> Optional[Ack]:
+        """Return the part of its work for other groups that is to be reported now, if any."""
+        if self._history is None:
+            if not self._counts_anew():
+                return None
+            self._history = HistoryReport()
+        page = self._history.due(now_s, self._state, self.group_id, self._clock.term)
+        if page is None:
+            return None
+        group, steps = page
+        return Ack(self.robot, self.boot_id, PAGE, group, self._clock.term, 0, self.command_seq,
+                   Outcome.DONE, steps)
 
     def load_request(self, now_s: float) -> Optional[LoadRequest]:
         """Return what to ask the payload device for now: repeated until it names the action."""

@@ -5,6 +5,7 @@ What happened, numbered and kept for a while, so that a client that was away can
 
 Each gateway numbers by itself, from its start: an event's id is `<start>-<number>`. A client that
 comes back to another gateway, or too late, is told of the gap, and reads the log (`/audit`).
+A restore is a gap for all clients, and nothing from before it is told afterwards.
 """
 
 import asyncio
@@ -14,6 +15,7 @@ import re
 import secrets
 from typing import FrozenSet, NamedTuple, Optional, Tuple
 
+from robot_swarm_orch.domain.restore_points import restore_point
 from robot_swarm_orch.network.client.port import Listener
 from robot_swarm_orch.types import OrderState
 from robot_swarm_orch.util.bounded_dict import BoundedDict
@@ -48,6 +50,11 @@ class Ring:
         """Add an event."""
         self.last += 1
         self._events.append(Event(self.last, kind, json.dumps(content, separators=(',', ':'))))
+
+    def skip(self) -> None:
+        """Drop all events and leave a number out, so that every reader has missed something."""
+        self._events.clear()
+        self.last += 1
 
     def id_of(self, number: int) -> str:
         """Return the id of an event."""
@@ -89,6 +96,10 @@ class Hub(Listener):
         """Take in an order's state; what was told before, or is no fact of the log, is no news."""
         if status.state in (OrderState.REFUSED, OrderState.UNKNOWN):
             return
+        point = restore_point(status.seq)
+        if point < restore_point(self.index):
+            return
+        self._follow_restore(point)
         known = self._seen.pop(status.order_id, 0)
         self._seen[status.order_id] = max(known, status.seq)
         if status.seq <= known:
@@ -98,6 +109,7 @@ class Hub(Listener):
 
     def hear_view(self, view) -> None:
         """Take in the fleet at a glance; a new leader is an event."""
+        self._follow_restore(restore_point(view.commit_index))
         before, self.view = self.view, view
         self.index = max(self.index, view.commit_index)
         if before is None or (before.leader_id, before.term) != (view.leader_id, view.term):
@@ -108,6 +120,16 @@ class Hub(Listener):
             self.wake()
         for reader in self.readers:
             reader.hear_view(view)
+
+    def _follow_restore(self, point: int) -> None:
+        """Begin anew if the log goes on from another restore, which may have a lower point."""
+        if point == restore_point(self.index):
+            return
+        if self.index:
+            self.ring.skip()
+            self._seen.clear()
+            self.wake()
+        self.index = point
 
     def hear_report(self, report) -> None:
         """Hand a robot's report to who wants it."""
@@ -202,6 +224,10 @@ class Reader:
                 return None, []
             gap = {'text': 'events were missed: read /audit and /orders, then continue from here',
                    'next': ring.id_of(self.at), 'audit_until': hub.index}
+            if point := restore_point(hub.index):
+                gap['restored_at'] = point
+                gap['text'] += ('. The fleet was restored from a backup at the index restored_at: '
+                                'check orders from before that, which it may have forgotten')
             self.missed = False
         events = ring.after(self.at)
         if events:

@@ -24,10 +24,9 @@ from robot_swarm_orch.gateway.schemas.order_requests import GivenOrders
 from robot_swarm_orch.gateway.schemas.order_responses import (
     tell_status, ToldAnswer, ToldAnswers, ToldRefusal)
 from robot_swarm_orch.network.client.port import FleetPort, GetOrder
-from robot_swarm_orch.util.clock_skew import SIMULATED_S
+from robot_swarm_orch.util.clock_skew import CLOCKS_DIFFER_S, SIMULATED_S
 from robot_swarm_orch.util.precedence import POLL_S, PRECEDENCE
 
-CLOCKS_DIFFER_S = 60.0
 # Orders, legs and places in one turn of the event loop, so that a batch does not delay a stop.
 _PARTS_PER_TURN = 10
 

@@ -10,6 +10,9 @@ cannot tell apart: a clock that was never set, or simulated time (`use_sim_time`
 SIMULATED_S = 1e8
 """Stamps further off than this are of another kind of time [s]."""
 
+CLOCKS_DIFFER_S = 60.0
+"""The clock of a client may be so far ahead of the fleet's [s]."""
+
 NO_CLOCK = ('use_sim_time is true, but nothing is published on /clock, so ROS time stays at 0: '
             'start the /clock publisher, or set use_sim_time to false')
 

@@ -34,7 +34,7 @@ def contents(state):
             continue
         if name in _BY_CONTENTS:
             found[name] = value.to_plain()
-        elif isinstance(value, (int, dict, set)):
+        elif value is None or isinstance(value, (int, dict, set)):
             found[name] = value
         else:
             found.update((f'{name}.{member}', getattr(value, member))

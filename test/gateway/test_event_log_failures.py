@@ -4,6 +4,7 @@
 
 import asyncio
 from dataclasses import replace
+from datetime import datetime
 import json
 
 import pytest
@@ -266,3 +267,41 @@ def test_orders_that_a_restore_marks_as_failed_are_listed(fleet, tmp_path):
         assert new.listed(ListOrders()) == ['done', *waiting]
     finally:
         new.close()
+
+
+@pytest.mark.parametrize('position', ['kept', 'from the backup'])
+def test_after_a_restore_a_receiver_gets_the_notice_first_and_no_event_twice(
+        fleet, wms, tmp_path, position):
+    def view(group_id):
+        return lambda: replace(Fleet.view(fleet), group_id=group_id)
+    fleet.view, saved = view(7), tmp_path / 'places' / 'wms.json'
+    post, backed_up = started(fleet, tmp_path, port=wms.port), saved.read_bytes()
+    fleet.carry_out('early')
+    backup = restored(*fleet.stores[fleet.leader].load(), fleet.voters)
+    fleet.carry_out('late')
+    post.until(lambda: len(wms.taken) >= len(fleet.events))
+    post.close()
+    wms.taken.clear()
+    if position != 'kept':
+        saved.write_bytes(backed_up)
+
+    for voter in fleet.voters:
+        fleet.kill(voter)
+        fleet.stores[voter] = MemoryStore()
+        fleet.stores[voter].save(backup.hard_state, (), backup.snapshot)
+    fleet.folder, fleet.view, fleet._mail = tmp_path / 'restored', view(8), []
+    fleet.folder.mkdir()
+    fleet.now_s += 600.0
+    for voter in fleet.voters:
+        fleet.start(voter)
+    fleet.run(until=lambda: fleet.submit(move('new')) or fleet.status('new'))
+    fleet.run(until=lambda: fleet.views[-1].commit_index > backup.snapshot.index)
+    post = Post(fleet, tmp_path, wms={'port': wms.port})
+    post.until(lambda: len(wms.taken) >= 2)
+    post.close()
+    notice, event = wms.letters()
+    assert (notice['type'], notice['data']['restored']) == ('gap', True)
+    lost_from, lost_until = (datetime.fromisoformat(notice['data'][key].replace('Z', '+00:00'))
+                             for key in ('lost_from', 'lost_until'))
+    assert 600.0 < (lost_until - lost_from).total_seconds() < 700.0
+    assert (event['data']['order_id'], event['data']['state']) == ('new', 'accepted')

@@ -6,6 +6,7 @@ import json
 
 from gateway_rig import GatewayRig, raw_problem
 import pytest
+from robot_swarm_orch.domain.restore_points import BLOCK
 from robot_swarm_orch.gateway.events import Hub, Reader, Ring
 from robot_swarm_orch.types import FleetView, Mode, OrderState, OrderStatus, Pose, Report
 
@@ -82,6 +83,15 @@ def test_a_gap_ends_where_the_next_event_begins_so_that_who_goes_on_there_misses
         rig, token=rig.token('viewer'), query=f'topics=orders&after={ring.start}-1'.encode(),
         until=lambda answers: len(said(answers)) >= 2))[:2]
     assert (gap['type'], gap['next'], event['id']) == ('gap', ends, first)
+
+
+def test_a_restore_is_a_gap_for_every_client_and_nothing_older_follows_it(rig):
+    first = listen(rig, until=2, messages=[0.01, lambda: tell(rig, status('a', 901))])
+    tell(rig, status('new', BLOCK + 5), status('old', 900))
+    gap, event = listen(rig, first[-1]['id'], until=3)[1:]
+    assert gap['event'] == 'gap' and json.loads(gap['data'])['restored_at'] == BLOCK
+    assert json.loads(event['data'])['order_id'] == 'new'
+    assert rig.gateway.hub.ring.id_of(rig.gateway.hub.ring.last) == event['id']
 
 
 def test_what_was_told_before_is_no_news_and_a_refusal_is_no_event(rig):

@@ -34,7 +34,7 @@ def restore(backup: str, data_dir: str, site_id: str, cluster_id: str, node_id: 
           f'{target} is not empty and will not be overwritten. Move it away first')
     check(node_id in voters, f'--node {node_id} is not among --voters {",".join(voters)}')
     check(len(set(voters)) == len(voters), f'--voters {",".join(voters)} contains a duplicate')
-    result = _newest(Path(backup), voters)
+    result = _newest(Path(backup), voters, cluster_id)
     store = FileStore(target, f'{site_id}/{cluster_id}/{node_id}')
     try:
         store.save(result.hard_state, (), result.snapshot)
@@ -44,16 +44,17 @@ def restore(backup: str, data_dir: str, site_id: str, cluster_id: str, node_id: 
     return 0
 
 
-def _newest(source: Path, voters: tuple) -> Restored:
+def _newest(source: Path, voters: tuple, cluster_id: str) -> Restored:
     """
     Return the restored memory of a backup.
 
     Of several logs the one that reaches furthest without diverging counts, whoever is to get it:
     all founders start alike.
     """
-    return max((restored(*read_copy(folder)[1], voters) for folder in log_folders(source)),
+    return max((restored(*read_copy(folder)[1], voters, cluster_id)
+                for folder in log_folders(source)),
                key=lambda result: (not result.has_diverged, result.snapshot.term,
-                                   result.snapshot.index))
+                                   result.backup_index))
 
 
 def log_folders(source: Path) -> List[Path]:
@@ -83,7 +84,7 @@ def _lines(result: Restored, target, cluster_id, node_id, voters) -> list:
     """Return what was written and what a person has to do next."""
     return [
         f'{target}: initial state of {node_id}, cluster_id {cluster_id}, voters '
-        f'{",".join(voters)}, up to entry {result.snapshot.index} of the backup',
+        f'{",".join(voters)}, up to entry {result.backup_index} of the backup',
         *follow_up(result)]
 
 
@@ -95,6 +96,8 @@ def follow_up(result: Restored) -> List[str]:
         f'robots to enroll at their current positions (`swarm enrol`): {named(result.robots)}',
         f'orders in doubt, for an operator to settle: {named(result.in_doubt)}',
         'orders marked FAILED because they may already have been executed: '
-        f'{named(result.given_up)}'] + [
+        f'{named(result.given_up)}',
+        f'schedules that have ended, to submit again under new ids: {named(result.schedules)}',
+        'later work that robots remember appears in `swarm recover` once they are online'] + [
         "warning: this backup had diverged from its leader's state: check all orders and loads"
         ] * result.has_diverged

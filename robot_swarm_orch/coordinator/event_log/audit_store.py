@@ -46,7 +46,7 @@ _CATEGORIES: Mapping[type, str] = {
     **{getattr(events, one.event): one.category for one in DESCRIPTORS.values() if one.event},
     events.SiteOpened: 'site', events.OrderPlaced: 'submissions',
     events.RobotLost: 'faults', events.RobotFound: 'faults', events.BootRegistered: 'faults',
-    events.CommandAcked: 'faults'}
+    events.CommandAcked: 'faults', events.FleetRestored: 'other', events.LostWorkChecked: 'other'}
 # Of some events only these fields are kept.
 _FIELDS: Mapping[type, Tuple[str, ...]] = {
     events.SiteProposed: ('note',), events.LoadStranded: ('place',),

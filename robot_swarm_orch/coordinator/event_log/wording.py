@@ -8,6 +8,7 @@ else by its name and fields.
 """
 
 from dataclasses import fields, is_dataclass
+from datetime import datetime, timezone
 import json
 from typing import Dict, NamedTuple
 
@@ -16,6 +17,8 @@ from robot_swarm_orch.coordinator.state.keeper import ABSENT
 from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 from robot_swarm_orch.domain.operator_commands import descriptor_of_event
 from robot_swarm_orch.domain.orders import LogLine, OrderKind, OrderState
+from robot_swarm_orch.domain.restore_points import is_restore_point
+from robot_swarm_orch.domain.work_history import describe
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.raft import CONFIG, NORMAL
 from robot_swarm_orch.raft.members import unpack_members
@@ -82,8 +85,10 @@ def line_of(entry, ros_time_ms: int, position: int, event, why_not: str, changes
 
 def gap_line(first: int, last: int) -> LogLine:
     """Return the line that says that entries are missing."""
-    return LogLine(first, 0, 0.0, 0, 'Gap', f'entries {first} to {last} are missing here: this '
-                   'replica received a snapshot instead, or could not store them',
+    text = (f'entries from {first} on were lost: the fleet was restored from a backup'
+            if is_restore_point(last) else f'entries {first} to {last} are missing here: this '
+            'replica received a snapshot instead, or could not store them')
+    return LogLine(first, 0, 0.0, 0, 'Gap', text,
                    json=json.dumps({'first': first, 'last': last}))
 
 
@@ -208,6 +213,13 @@ def _pause_set(event) -> str:
     return f'{_whom(event)} is {"paused" if event.is_paused else "resumed"}'
 
 
+def _restored(event) -> str:
+    since, until = (
+        f'{datetime.fromtimestamp(time_s, timezone.utc):%Y-%m-%d %H:%M:%S} UTC' if time_s else name
+        for time_s, name in ((event.lost_from_s, 'the backup'), (event.lost_until_s, 'now')))
+    return f'the fleet was restored from a backup: what happened from {since} to {until} is lost'
+
+
 def _acked(event) -> str:
     outcome = _OUTCOMES.get(event.outcome) or f'reports {_name(Outcome, event.outcome)}'
     reason = event.reason
@@ -262,6 +274,10 @@ _WORDS = {
     events.SlotsLaid: lambda e: (
         f'occupancy is tracked for {counted(len(e.places), "place")} (capacity: one load)'),
     events.SlotSet: _slot_set,
+    events.FleetRestored: _restored,
+    events.LostWorkReported: lambda e: (
+        f'{e.robot} {describe(e.kind, e.outcome)} of order {e.order_id} before the restore'),
+    events.LostWorkChecked: lambda e: f'the work of {e.robot} before the restore is checked',
     events.LedgerOpened: lambda e: 'the load ledger is opened',
     events.DifferenceResolved: lambda e: f'{e.difference} of the stock is resolved' + (
         f': its load is at {e.place}' if e.place else ''),

@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.intake import why_no_load_place
 from robot_swarm_orch.coordinator.recovery.answers import check_answers, NoPlan
 from robot_swarm_orch.coordinator.recovery.incidents import (
     DELIVERING, incident_of, PICKING, Situation)
+from robot_swarm_orch.coordinator.recovery.lost_work import work_incident, work_incidents, WorkPlan
 from robot_swarm_orch.coordinator.recovery.stock_differences import stock_incident, StockPlan
 from robot_swarm_orch.coordinator.reports import ReportBook
 from robot_swarm_orch.coordinator.state import saga
@@ -43,11 +44,15 @@ _AT_REST_MPS = 0.02
 def plan_recovery(asked: PlanRecovery, state: FleetState, reports: ReportBook, site: Site,
                   reach: Reachability, now_s: float) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
     """Return the answer to a question, and the commands or events that carry its plan out."""
+    lost_work = work_incidents(state)
     if not asked.robot:
         return RecoveryPlan(tuple(filter(None, (
             incident_of(Situation(robot, state, reports, site, now_s))
             for robot in sorted(state.known_robots())))) + tuple(
-            stock_incident(key, state, site) for key in state.ledger.differences)), ()
+            stock_incident(key, state, site) for key in state.ledger.differences) + tuple(
+            work_incident(key, robot, state) for key, robot in lost_work.items())), ()
+    if asked.robot in lost_work:
+        return _plan_lost_work(asked, lost_work[asked.robot], state)
     if asked.robot in state.ledger.differences:
         return _plan_difference(asked, state, site)
     if asked.robot not in state.known_robots():
@@ -77,7 +82,17 @@ def _plan_difference(asked: PlanRecovery, state: FleetState,
     return _preview(incident, plan, (asked, plan.effects, plan.warnings))
 
 
-def _preview(incident: Incident, plan: Union['_Plan', StockPlan],
+def _plan_lost_work(asked: PlanRecovery, robot: str,
+                    state: FleetState) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
+    incident = work_incident(asked.robot, robot, state)
+    try:
+        plan = WorkPlan(incident, asked, robot, state)
+    except NoPlan as problem:
+        return RecoveryPlan((incident,), problem=str(problem)), ()
+    return _preview(incident, plan, (asked, plan.effects))
+
+
+def _preview(incident: Incident, plan: Union['_Plan', StockPlan, WorkPlan],
              basis: tuple) -> Tuple[RecoveryPlan, Tuple[Any, ...]]:
     return RecoveryPlan((incident,), tuple(plan.steps), tuple(plan.effects), tuple(plan.warnings),
                         '', sha256(ascii(basis).encode()).hexdigest()[:16]), tuple(plan.commands)

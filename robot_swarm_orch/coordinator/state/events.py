@@ -604,3 +604,34 @@ class ButtonPressed:
     button: str
     order_id: str
     operator_id: str = ''
+
+
+@stored(140)
+class FleetRestored:
+    """
+    The first event behind a restore: what was logged after the entry `backup_index` is lost.
+
+    lost_from_s: the time of that entry, lost_until_s: of this one [ROS s], 0 if unknown.
+    """
+
+    backup_index: int
+    lost_from_s: float
+    lost_until_s: float
+
+
+@stored(141)
+class LostWorkReported:
+    """A robot's journal has this last command, and its outcome, for an order of a lost period."""
+
+    robot: str
+    order_id: str
+    kind: int
+    outcome: int
+
+
+@stored(142)
+class LostWorkChecked:
+    """An operator has checked the work that a robot has reported of a lost period."""
+
+    robot: str
+    operator_id: str = ''

@@ -14,8 +14,8 @@ from itertools import islice
 from typing import Iterable
 
 from robot_swarm_orch.coordinator.state import (
-    alarms, commands, destinations, earlier_rules, events, order_acts, recalls, renaming,
-    robot_events, saga, site_versions)
+    alarms, commands, destinations, earlier_rules, events, lost_period, order_acts, recalls,
+    renaming, robot_events, saga, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
@@ -39,7 +39,9 @@ DIGEST_EVERY = 256
 
 _DIGESTS_KEPT = 8
 _DIGEST_WAITING = 1000
-_VERSION, _VERSION_WITHOUT_LEDGER, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 7, 6, 5, 4
+_VERSION = 8
+_VERSION_NOT_RESTORED = 7
+_VERSION_WITHOUT_LEDGER, _VERSION_WITHOUT_HEIRS, _VERSION_WITHOUT_ALARMS = 6, 5, 4
 _VERSION_OF_ONE_SITE, _VERSION_WITHOUT_TIES = 3, 2
 _TAIL_PARTS = 6  # of `plain_tail`, at the most
 
@@ -56,7 +58,8 @@ class FleetState(OrderBook):
     `waiting` (ids of orders nobody carries out, in the order in which they came to wait),
     `engaged` (ids of the other live orders: seldom more than there are robots), `due`
     (robots to which a command is to be sent), `slots`, `pauses`, `alarms`, `ties`, `versions` (of
-    the site), `done`, `failed`, `cancelled` (counts), `index`, `time_ms`.
+    the site), `done`, `failed`, `cancelled` (counts), `index`, `time_ms`, `lost_period` (None
+    unless the fleet was restored).
     """
 
     def __init__(self):
@@ -74,6 +77,7 @@ class FleetState(OrderBook):
         self.ties = Dependencies()
         self.versions = Versions()
         self.energy_hints = recalls.EnergyHints()
+        self.lost_period = None
         self.done = 0
         self.failed = 0
         self.cancelled = 0
@@ -221,7 +225,8 @@ class FleetState(OrderBook):
         """Return the state as plain values; orders: ids of those to have in it, None: all."""
         return (*self.plain_head(),
                 tuple(self.live[key] for key in (sorted(self.live) if orders is None else orders)),
-                tuple(self.waiting), *self.plain_tail())
+                tuple(self.waiting), *self.plain_tail(),
+                *(self.lost_period.summary() if self.lost_period else ()))
 
     def plain_head(self) -> tuple:
         """Return the plain values that come before the orders."""
@@ -240,13 +245,16 @@ class FleetState(OrderBook):
     def snapshot_tail(self) -> tuple:
         """Return the same, followed by what snapshots contain but digests do not cover."""
         tail, hints = self.plain_tail(), self.energy_hints.to_plain()
-        return (*tail, *(None,) * (_TAIL_PARTS - len(tail)), hints) if hints else tail
+        more = (hints, self.lost_period.to_plain()) if self.lost_period else (hints,)
+        return (*tail, *(None,) * (_TAIL_PARTS - len(tail)), *more) if any(more) else tail
 
     @property
     def _version(self) -> int:
         """Return the format to write: the former one while nothing needs the new."""
-        if self.ledger.is_open:
+        if self.lost_period:
             return _VERSION
+        if self.ledger.is_open:
+            return _VERSION_NOT_RESTORED
         if self.keeper.heirs:
             return _VERSION_WITHOUT_LEDGER
         if self.alarms.to_plain() or self.energy_hints.to_plain():
@@ -298,11 +306,12 @@ class FleetState(OrderBook):
         state.digests = dict(digests)
         if len(plain) > 8:
             state.cancelled, slots, pauses, *more = plain[8:]
-            ties, sites, raised, hints = (*more, None, None, None, None)[:4]
+            ties, sites, raised, hints, lost = (*more, *(None,) * 5)[:5]
             state.ties = Dependencies.from_plain(() if ties is None else (ties,))
             state.versions = Versions.from_plain(() if sites is None else (sites,))
             state.alarms = Alarms(*raised or ())
             state.energy_hints = recalls.EnergyHints.from_plain(hints or ())
+            state.lost_period = lost and lost_period.LostPeriod.from_plain(lost)
             state.slots = Slots.from_plain(slots)
             state.pauses = Pauses(*pauses)
         for order in live:
@@ -327,6 +336,7 @@ def _compare(state, event, effects) -> str:
 _APPLY = {
     **robot_events.APPLY,
     **order_acts.APPLY,
+    **lost_period.APPLY,
     events.CommandSent: commands.send,
     events.CommandAcked: commands.answer,
     events.DestinationChanged: destinations.change,

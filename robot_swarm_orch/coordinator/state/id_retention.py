@@ -10,6 +10,10 @@ made before that. An unknown order that is younger is new for certain; an older 
 
 The log's time runs while the fleet is led, the clients' always. So what ended so many seconds of
 log time ago did so at least as long ago for them.
+
+A restore forgets all that was accepted after the backup (`lost_period.py`), so the same holds for
+an order that is older than the restore. It has no lower bound, since an order may be sent long
+after it was made. Its age is compared, not its date, so no later correction of a clock matters.
 """
 
 from typing import List
@@ -19,7 +23,8 @@ from robot_swarm_orch.coordinator.state import events
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.domain.error_codes import coded, Refusal
 from robot_swarm_orch.domain.orders import Order
-from robot_swarm_orch.util.clock_skew import SIMULATED_S
+from robot_swarm_orch.domain.work_history import describe
+from robot_swarm_orch.util.clock_skew import CLOCKS_DIFFER_S, SIMULATED_S
 
 _PERIOD_MS = 60_000
 # Replicas forget so many in one entry, since nothing else is applied meanwhile; more come soon.
@@ -58,6 +63,29 @@ class IdRetention:
 
         now_ms: log time. now_s: ROS time [s].
         """
+        return self._why_lost(order, now_ms, now_s) or self._why_forgotten(order, now_ms, now_s)
+
+    def _why_lost(self, order: Order, now_ms: int, now_s: float) -> str:
+        period = self._state.lost_period
+        if period is None:
+            return ''
+        age_s = now_s - order.created_s
+        if steps := period.work.get(order.order_id):
+            (robot, _), step = next(reversed(steps.items()))
+            cause = f'{robot} {describe(*step)} of this order before that'
+        elif not order.created_s or age_s > SIMULATED_S:
+            return ''
+        elif 1000.0 * age_s >= now_ms - period.restored_ms:
+            cause = 'this order was created before that'
+        elif now_s + CLOCKS_DIFFER_S < min(period.backup_s, order.created_s):
+            cause = "the leader's clock is behind that backup and this order"
+        else:
+            return ''
+        return coded(Refusal.TOO_OLD, (
+            f'the fleet was restored from a backup, and {cause}: it may have been executed. '
+            'Check, and submit what is left with a new id and creation time'))
+
+    def _why_forgotten(self, order: Order, now_ms: int, now_s: float) -> str:
         state = self._state
         ended = state.done + state.failed + state.cancelled
         if not order.created_s or ended == len(state.ended) or not state.ended:

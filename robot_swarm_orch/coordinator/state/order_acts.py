@@ -11,7 +11,8 @@ who may say what, and when.
 from dataclasses import replace
 
 from robot_swarm_orch.coordinator.state import (
-    derived_orders, earlier_rules, events, lane_stock, order_dependencies, saga, stock_commands)
+    derived_orders, earlier_rules, events, lane_stock, lost_period, order_dependencies, saga,
+    stock_commands)
 from robot_swarm_orch.coordinator.state.events import EARLIER_RULES, RULES
 from robot_swarm_orch.coordinator.state.legs import legs_of
 from robot_swarm_orch.coordinator.state.load_places import note_claim, note_word
@@ -40,6 +41,7 @@ def place(state, event, effects) -> str:
         order = record_of(event, state.time_ms)
         state.accept(order, effects)
         note_claim(state, order, effects)
+        lost_period.cancel_repetition(state, order.order_id, effects)  # reported since its intake
     else:
         effects.orders.append(event.order_id)
     return ''
@@ -86,6 +88,8 @@ def settle(state, event, effects) -> str:
 def forget(state, event, effects) -> str:
     """Apply an OrdersForgotten."""
     state.ended.forget(event.before_ms, event.keep)
+    if state.lost_period:
+        state.lost_period.forget(event.before_ms)
     return ''
 
 

@@ -167,6 +167,9 @@ _WORDS: Mapping[str, Callable[[str, _Details], Words]] = {
     'RobotLost': lambda r, d: Words('offline', r, f'{r} went offline'),
     'RobotFound': lambda r, d: Words('online', r, f'{r} came back online'),
     'BootRegistered': lambda r, d: Words('started', r, f'{r} started'),
+    'FleetRestored': lambda _, d: Words('restored', '', 'The fleet was restored from a backup'),
+    'LostWorkChecked': lambda r, d: Words(
+        'checked', r, f'Checked the work that {r} did before the restore'),
     'Reason': lambda _, d: Words('reason', '', 'Gave a reason for an earlier action'),
     'Gap': lambda _, d: Words(
         'gap', '', 'Records may be missing before this time: the computer that now manages the '

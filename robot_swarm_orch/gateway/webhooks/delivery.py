@@ -98,7 +98,7 @@ class Delivery:
         view = await self._log.leader_view()
         if self._group is None:  # a new receiver is told what happens from now on
             self._backlog = Backlog(self._log.start_of(view), self._rng)
-        elif self._group and view.group_id not in (0, self._group):  # another log, from 1 on
+        elif self._group and view.group_id not in (0, self._group):  # another log
             self._backlog = Backlog(0, self._rng)
             self._log.forget()
         self._group = view.group_id or self._group or 0

@@ -78,6 +78,21 @@ def letter_of_gap(first: int, last: int) -> EventMessage:
         'up', 'first': first, 'last': last})._replace(entry=first)
 
 
+def lost_period_in(page: LogPage) -> Document:
+    """Return the fields of the FleetRestored in a page; empty if it has none."""
+    return next((content_of(line.json) for line in page.lines if line.kind == 'FleetRestored'), {})
+
+
+def letter_of_restore(point: int, lost: Document) -> EventMessage:
+    """Return the `gap` that announces a restore; lost: its period, as far as that is known."""
+    return _letter(point, GAP, lost.get('lost_until_s', 0.0), 'restore', {
+        'text': 'the fleet was restored from a backup, and has forgotten later orders and events: '
+        'read /orders, and check each order that it lacks before you submit it again',
+        'first': lost.get('backup_index', 0) + 1, 'last': point, 'restored': True,
+        'lost_from': moment(lost.get('lost_from_s', 0.0)),
+        'lost_until': moment(lost.get('lost_until_s', 0.0))})
+
+
 def _letter(index: int, kind: str, time_s: float, subject: str,
             data: Document) -> EventMessage:
     told = blake2b(f'{kind} {subject} {round(1000.0 * time_s)}'.encode(), digest_size=8)

@@ -8,9 +8,11 @@ from dataclasses import replace
 from typing import Collection, Dict, List, NamedTuple, Optional
 
 from robot_swarm_orch.domain.orders import OrderStatus
+from robot_swarm_orch.domain.restore_points import restore_point
 from robot_swarm_orch.gateway.schemas.order_responses import status_of, with_order_terms
 from robot_swarm_orch.gateway.webhooks.event_messages import (
-    changes_in, EventMessage, letter_of, letter_of_gap, missing_in, statuses_in, type_of)
+    changes_in, EventMessage, letter_of, letter_of_gap, letter_of_restore, lost_period_in,
+    missing_in, statuses_in, type_of)
 from robot_swarm_orch.network.client.port import FleetPort, GetLog, GetOrder, Listener, LogPage
 from robot_swarm_orch.network.client.replica_reads import (
     EventLogUnavailable, from_any_replica, is_pending)
@@ -83,7 +85,10 @@ class LogReader(Listener):
 
     async def read(self, after: int, wanted: Collection[str]) -> Read:
         """Return the letters of some types behind an entry of the log; raise NoConsensus."""
-        newest = max(self._newest, (await self.leader_view()).commit_index)
+        commit_index = (await self.leader_view()).commit_index
+        if after < (point := restore_point(commit_index)):
+            return await self._restore(point)
+        newest = max(self._newest, commit_index)
         page = await self._page(GetLog(after, LINES))
         gaps = missing_in(page, after)
         if gaps and gaps[0][0] == after + 1 and not is_pending(page):
@@ -98,6 +103,19 @@ class LogReader(Listener):
                 line for line in page.lines if line.index < gaps[0][0]))
         return Read(await self._letters(page, wanted), max(after, page.next),
                     not gaps and (page.next >= newest or page.next <= after))
+
+    async def _restore(self, point: int) -> Read:
+        """
+        Return the notice of a restore, and skip the entries before it.
+
+        A position that comes from the backup is older than what its receiver has had.
+        """
+        page = await self._page(GetLog(point, LINES))
+        is_to_come = not (lost_period_in(page) or missing_in(page, point)
+                          or len(page.lines) >= LINES // 2)  # it is the first leader's first event
+        if is_pending(page) or is_to_come:
+            raise EventLogUnavailable('waiting for the first entries behind the restore')
+        return Read([letter_of_restore(point, lost_period_in(page))], point, False)
 
     def _give_up(self, page: LogPage, first: int, last: int) -> None:
         """Return if entries that no replica gave count as lost; else raise EventLogUnavailable."""

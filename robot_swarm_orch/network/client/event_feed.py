@@ -15,6 +15,7 @@ import re
 from typing import AsyncGenerator, Iterator, Optional, Set, Tuple
 
 from robot_swarm_orch.domain.orders import OrderState, OrderStatus
+from robot_swarm_orch.domain.restore_points import is_restore_point, restore_point
 from robot_swarm_orch.network.client.errors import EventsLost
 from robot_swarm_orch.network.client.log_pages import changes_in, missing_in
 from robot_swarm_orch.network.client.port import LogPage
@@ -108,7 +109,7 @@ class EventFeed:
             raise EventsLost(
                 f'the cursor is at log entry {after}, but the log ends at {end}: the fleet was '
                 'reset or restored, or this is another fleet. Query your open orders, then '
-                'follow from `resume`', end)
+                'follow from `resume`', str(restore_point(int(end)) or end))
 
     def receive(self, status: OrderStatus) -> None:
         """Note that the log has grown."""
@@ -135,6 +136,9 @@ def _complete_upto(page: LogPage, after: int) -> int:
     first, last = gaps[0]
     if first > start + 1:
         return first - 1
+    if is_restore_point(last):
+        raise EventsLost('the fleet was restored from a backup, and has forgotten later orders. '
+                         'Check your open orders, then follow from `resume`', str(last))
     raise EventsLost(f'log entries {first} to {last} are no longer stored. Query your open '
                      'orders, then follow from `resume`', str(last))
 

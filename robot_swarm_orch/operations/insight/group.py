@@ -12,7 +12,7 @@ import json
 from typing import Dict, List, Optional, Set, Tuple
 
 _HEAD = ('coordinator', 'part', 'role', 'term', 'commit', 'applied', 'lag', 'last contact')
-_WIDTHS = (13, 13, 15, 7, 10, 10, 7, 0)
+_WIDTHS = (13, 13, 15, 7, 10, 10, 7, 0)  # at least
 _NUMBERS = ('term', 'commit_index', 'applied_index')
 OTHER_GROUP, DISK_FAILED, NO_CONTACT = 'other group', 'disk failed', 'no contact'
 CONTACT_S = 2.0
@@ -124,15 +124,13 @@ def group_lines(words: Dict[str, dict]) -> List[str]:
     head += f'; {heard} of {len(voters)} voters respond, {needed} are needed: '
     head += ('no quorum' if spare < 0 else 'none may fail' if spare == 0
              else f'{spare} may fail')
-    return [head, _cells(_HEAD), *(_cells((
+    table = [_HEAD, *((
         row['coordinator'], row['part'], row['role'], *(_shown(row[key]) for key in _NUMBERS),
-        _shown(row['lag']), '-' if row['contact_s'] is None else f'{row["contact_s"]:.2f} s ago'))
+        _shown(row['lag']), '-' if row['contact_s'] is None else f'{row["contact_s"]:.2f} s ago')
         for row in rows)]
+    widths = [max(least, 2 + max(map(len, column))) for least, column in zip(_WIDTHS, zip(*table))]
+    return [head, *(''.join(map(str.ljust, cells, widths)).rstrip() for cells in table)]
 
 
 def _shown(value) -> str:
     return '-' if value is None else str(value)
-
-
-def _cells(cells) -> str:
-    return ''.join(f'{cell:<{width}}' for cell, width in zip(cells, _WIDTHS)).rstrip()

@@ -18,9 +18,9 @@ from robot_swarm_orch.errors import RecordingError
 from robot_swarm_orch.moved import current_path
 
 CLASS_MODULES = (
-    'config', 'domain.bids', 'domain.stops', 'edge', 'routing', 'site.free_zones', 'site.passing',
-    'site.vehicles.dock', 'site.vehicles.driving_rules', 'site.vehicles.footprints',
-    'site.vehicles.loaded_limits', 'types')
+    'config', 'domain.bids', 'domain.stops', 'domain.work_history', 'edge', 'routing',
+    'site.free_zones', 'site.passing', 'site.vehicles.dock', 'site.vehicles.driving_rules',
+    'site.vehicles.footprints', 'site.vehicles.loaded_limits', 'types')
 FUNCTION_MODULES = ('edge.free_zones.free_ways', 'edge.free_zones.orca')
 DENIED = ('edge.journal:FileJournal', 'edge.site_versions:SiteVersions')
 _ENUM_MODULES = ('domain', 'site')

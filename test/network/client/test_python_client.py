@@ -11,6 +11,7 @@ import pytest
 from robot_swarm_orch.api import (
     Client, EventsLost, Leg, new_order, Order, OrderKind, Rejected, Work)
 from robot_swarm_orch.domain.orders import LogLine
+from robot_swarm_orch.domain.restore_points import BLOCK
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.client import event_feed
 from robot_swarm_orch.network.client.http_json import write_order
@@ -71,6 +72,16 @@ def test_events_resume_inside_an_entry_and_never_skip_a_gap(monkeypatch, cursor,
     with pytest.raises(EventsLost) as error:
         asyncio.run(follow())
     assert (''.join(seen), error.value.resume) == (expected, resume)
+
+
+def test_a_follower_is_told_of_a_restore_and_where_to_resume():
+    class Restored(Log):
+        async def log_page(self, after):
+            gap = LogLine(4, 0, 0.0, 0, 'Gap', '', json=json.dumps({'first': 4, 'last': BLOCK}))
+            return LogPage((gap, line(BLOCK + 1, 'new')), BLOCK + 1, 3)
+    with pytest.raises(EventsLost, match='restored from a backup') as error:
+        asyncio.run(anext(event_feed.EventFeed(Restored(), 0.0).follow('3')))
+    assert error.value.resume == str(BLOCK)
 
 
 @pytest.mark.parametrize('address, more', [
