@@ -23,7 +23,7 @@ from robot_swarm_orch.sim.signed_network import Authentication, SignedNetwork
 from robot_swarm_orch.sim.stop_topics import StopTopics
 from robot_swarm_orch.sim.world import World
 from robot_swarm_orch.site import Site
-from robot_swarm_orch.types import Motion
+from robot_swarm_orch.types import Motion, Order
 
 Placement = Sequence[Tuple[str, int]]
 """Each robot with the node on which it starts."""
@@ -85,6 +85,8 @@ class FleetBase:
         self.robots: Dict[str, Any] = {}        # `sim/processes.py: SimRobot`
         self.seconds: Dict[str, Any] = {}       # second processes with a robot's name and base
         self.client: Optional[Client] = None
+        self.submitted: List[Order] = []        # the scripted orders so far
+        self.names_groups = False               # messages carry a group id, as on the wire
         self.customers: Any = None              # takes the answers to calls, if anybody calls
 
         self.listeners: List[Callable[[str, Outputs], object]] = []

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Puts the outputs of coordinators and robots on the simulated networks, as their nodes do."""
 
+from dataclasses import replace
 from typing import Collection, Optional
 
 from robot_swarm_orch.coordinator.outputs import Outputs
@@ -24,6 +25,8 @@ class CoordinatorPublisher:
         """Show one coordinator's outputs to the checkers, send them, and tell the listeners."""
         fleet = self._fleet
         send, now_s = fleet.network.send, fleet.now_s
+        if fleet.names_groups and name in fleet.replicas:
+            outputs = _of_group(outputs, fleet.replicas[name].raft.group_id)
         fleet.judges.spoke(name, outputs)
         for message in outputs.messages:
             fleet.coordinator_network.send(now_s, name, message.to, message, True)
@@ -64,7 +67,7 @@ class CoordinatorPublisher:
         for heard in lease.heard:
             if heard not in unchanged:
                 part = Lease(lease.term, lease.leader_id, lease.seq, lease.duration_s, (heard,),
-                             lease.report_period_s, open_nodes=lease.open_nodes)
+                             lease.report_period_s, lease.group_id, lease.open_nodes)
                 fleet.network.send(fleet.now_s, name, heard[0], ('leases', part))
 
     def _answer_calls(self, name: str, outputs: Outputs) -> None:
@@ -86,6 +89,14 @@ class CoordinatorPublisher:
             fleet.world.change_walls(site)
             fleet.doors.change_site(site)
         fleet.broadcast(fleet.robots, name, ('site', message))
+
+
+def _of_group(outputs: Outputs, group_id: int) -> Outputs:
+    """Return outputs whose messages to robots say which cluster they are from."""
+    return replace(
+        outputs, lease=outputs.lease and replace(outputs.lease, group_id=group_id),
+        grants=tuple(replace(grant, group_id=group_id) for grant in outputs.grants),
+        commands=tuple(replace(command, group_id=group_id) for command in outputs.commands))
 
 
 def publish_robot_outputs(fleet: FleetBase, robot: SimRobot, outputs: RobotOutputs) -> None:

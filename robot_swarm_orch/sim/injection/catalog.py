@@ -4,14 +4,14 @@
 
 from robot_swarm_orch.sim.injection import (
     coordinator_faults, device_faults, membership_faults, network_faults, operations,
-    process_faults, robot_faults, site_faults, timing_faults, vehicle_faults,
+    process_faults, restore_faults, robot_faults, site_faults, timing_faults, vehicle_faults,
     vehicle_interruptions)
 from robot_swarm_orch.sim.injection.kinds import DrawnFault, TargetedFault
 
 _VALUES = [value for module in (
     coordinator_faults, network_faults, robot_faults, membership_faults, site_faults,
     timing_faults, operations, vehicle_faults, vehicle_interruptions, process_faults,
-    device_faults)
+    device_faults, restore_faults)
     for value in vars(module).values()]
 
 DRAWN = {value.name: value for value in _VALUES if isinstance(value, DrawnFault)}

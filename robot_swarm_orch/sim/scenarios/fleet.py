@@ -52,6 +52,7 @@ class ScenarioFleet(SimFleet):
         super().__init__(scenario.site, len(robots), seed, self.script.options,
                          planner=self.script.planner, judges=checkers, leader=self.script.leader,
                          placement=[(one.name, one.node) for one in robots])
+        self.names_groups = self.script.checks == 'restores'
         self.listeners.append(self._coordinator_published)
         self.robot_listeners.append(self._robot_published)
         for index, robot in enumerate(robots):
@@ -94,6 +95,7 @@ class ScenarioFleet(SimFleet):
     def submit(self, order: Order) -> None:
         """Submit an order as soon as there is a leader."""
         self.history[order.order_id] = []
+        self.submitted.append(order)
         self._open[order.order_id] = order
         self._unsent.append(order)
 

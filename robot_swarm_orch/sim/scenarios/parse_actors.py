@@ -12,11 +12,12 @@ from robot_swarm_orch.sim.actors.cast import ActorSetup, ClientSetup
 from robot_swarm_orch.sim.engine.options import STEP_S
 from robot_swarm_orch.sim.injection.catalog import DRAWN
 from robot_swarm_orch.sim.injection.ranges import FaultRanges
+from robot_swarm_orch.sim.injection.restore_faults import RESTORING
 from robot_swarm_orch.sim.scenarios.model import Script
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.util.sections import parameter_names, Section, shown
 
-CHECKS = ('liveness', 'features', 'breakdowns', 'overshoot')
+CHECKS = ('liveness', 'features', 'breakdowns', 'overshoot', 'restores')
 RANGE_KEYS = ('loss_ratio', 'duplicate_ratio', 'delay_s', 'hold_s', 'jump_s')
 """The ranges from which faults draw while they are injected."""
 
@@ -62,6 +63,11 @@ def _check_needs(top: Section, site: Site, script: Script) -> None:
         if event.fault and DRAWN[event.fault.kind].needs_clients and actors.clients is None:
             raise top.error(f'inject: {event.target} needs random clients: add `actors: '
                             f'{{clients: {{}}}}`, or use the event `{event.target}`')
+    injected = {event.fault.kind for event in script.events if event.fault}
+    if 'back_up' in injected and not injected.isdisjoint(RESTORING) and (
+            script.checks != 'restores' or pallets or script.options.relays):
+        raise top.error('a restore loses the log that other checks follow: add `checks: '
+                        'restores`, and remove any `pallets` and `relays`')
     needs = []
     if actors.clients or actors.stops_from_s is not None:
         needs += [(script.faults_end_s < inf, 'add `faults: {end_s: 30}`')]

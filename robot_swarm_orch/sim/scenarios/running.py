@@ -30,6 +30,7 @@ from robot_swarm_orch.sim.scenarios.liveness_checkers import LivenessCheckers
 from robot_swarm_orch.sim.scenarios.loading import SEED_MAX
 from robot_swarm_orch.sim.scenarios.model import FINAL_STATES, Scenario, TimedOrder
 from robot_swarm_orch.sim.scenarios.recording import Recorder
+from robot_swarm_orch.sim.scenarios.restore_checkers import RestoreCheckers
 from robot_swarm_orch.sim.scenarios.result import OrderResult, PalletResult, Result, RobotResult
 from robot_swarm_orch.sim.scenarios.stall_check import Ending
 from robot_swarm_orch.types import OrderState
@@ -38,7 +39,7 @@ Progress = Callable[[float, int], None]
 
 CHECKERS: Dict[str, Checkers] = {
     '': ScenarioCheckers, 'liveness': LivenessCheckers, 'features': CombinationCheckers,
-    'breakdowns': BreakdownCheckers, 'overshoot': OvershootCheckers}
+    'breakdowns': BreakdownCheckers, 'overshoot': OvershootCheckers, 'restores': RestoreCheckers}
 """The invariant checkers for each value of a scenario's `checks`."""
 
 _CHECK_STEPS = 10

@@ -16,7 +16,9 @@ from robot_swarm_orch.config import check, param
 from robot_swarm_orch.sim.injection.catalog import DRAWN
 from robot_swarm_orch.sim.injection.injector import Fault
 from robot_swarm_orch.sim.injection.ranges import between, FaultRanges
+from robot_swarm_orch.sim.injection.restore_faults import RESTORING
 from robot_swarm_orch.sim.injection.vehicle_interruptions import INTERRUPTIONS
+from robot_swarm_orch.sim.verification import restore_scenarios
 
 KINDS = {name: kind.description for name, kind in DRAWN.items() if name not in INTERRUPTIONS}
 
@@ -51,6 +53,7 @@ PROFILES = {
                  'charge_vehicle'),
     'stops': ('hold_words', 'storm', 'split', 'cut_robots', 'crash_robot', 'crash_robot_at_write',
               'crash_leader', 'crash_majority'),
+    restore_scenarios.PROFILE: ('back_up', *RESTORING, *restore_scenarios.BESIDE),
 }
 """The kinds of fault that a profile is about."""
 
@@ -61,6 +64,9 @@ _EMPHASIS = {'recovery': ('strand', 'clear'), 'late_processes': ('delay_robots',
 
 ASKED_FOR = frozenset(('alarms', 'stops'))
 """Profiles that no seed draws: other seeds have alarms and emergency stops too."""
+
+_DRAWN_PROFILES = sorted(PROFILES.keys() - ASKED_FOR - {restore_scenarios.PROFILE})
+_RESTORES_EVERY, _RESTORES_AT = 20, 17  # by number, so that the other seeds keep their profiles
 
 
 @dataclass(frozen=True)
@@ -104,7 +110,11 @@ class Schedule:
 def draw_schedule(seed: int, options: FaultOptions = FaultOptions()) -> Schedule:
     """Return the faults of a seed; the same seed and options give the same faults."""
     rng = Random(f'faults {seed}')
-    profile = options.profile or rng.choice(sorted(PROFILES.keys() - ASKED_FOR))
+    profile = options.profile or (
+        restore_scenarios.PROFILE if seed % _RESTORES_EVERY == _RESTORES_AT
+        else rng.choice(_DRAWN_PROFILES))
+    if profile == restore_scenarios.PROFILE:
+        return Schedule(profile, *restore_scenarios.draw_restores(rng, options.start_s))
     heal_s = options.start_s + rng.uniform(*options.phase_s)
     if profile == 'none':
         return Schedule(profile, (), heal_s)

@@ -7,10 +7,12 @@ While the faults last, only safety is required. Then the fleet has to recover
 (`sim/actors/recovery_check.py`).
 """
 
+from collections import Counter
 from dataclasses import dataclass, field, fields
 from typing import Any, Tuple
 
-from robot_swarm_orch.sim.actors.recovery_limits import Bounds
+from robot_swarm_orch.sim.actors.recovery_limits import Bounds, bounds_of
+from robot_swarm_orch.sim.injection.restore_faults import Restores
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.verification.features import features_in
@@ -68,6 +70,8 @@ class Outcome:
     scenario_features: Tuple[str, ...] = ()           # see `features.py`
     scenario_yaml: str = ''                           # replays a failure
     shrinking: str = ''                               # how much of the seed's scenario that has
+    resent: int = 0                                   # orders sent again after a restore
+    resent_executed: int = 0                          # ... begun, and not in the backup
 
 
 def start_trial(trial: Trial) -> Tuple[Run, Schedule]:
@@ -82,7 +86,7 @@ def run_trial(trial: Trial) -> Outcome:
     """Run one seed and return what came of it."""
     run, schedule = start_trial(trial)
     result = run.finish()
-    outcome = _outcome(run, result, schedule)
+    outcome = (_outcome if run.cast.clients else _outcome_of_restores)(run, result, schedule)
     if outcome.violations:
         outcome.scenario_yaml, outcome.shrinking = shrink_failure(result, trial.shrink_runs)
     return outcome
@@ -112,6 +116,21 @@ def _outcome(run: Run, result: Result, schedule: Schedule) -> Outcome:
         plugin_faults=run.plugins.faults if run.plugins else 0,
         fault_counts=dict(run.injector.counts), accepted=dict(console.accepted),
         rejected=dict(console.rejected), scenario_features=features_in(result.scenario))
+
+
+def _outcome_of_restores(run: Run, result: Result, schedule: Schedule) -> Outcome:
+    injector, states = run.injector, Counter(order.state for order in result.orders)
+    restores = injector.part(Restores)
+    return Outcome(
+        seed=result.seed, profile=schedule.profile, virtual_s=result.time_s,
+        faults=injector.counts.total(), orders_done=states['DONE'], orders_failed=states['FAILED'],
+        orders_cancelled=states['CANCELLED'], calls=len(result.orders) + restores.resent,
+        bounds=bounds_of(run.fleet, len(result.orders), 0), violations=findings_of(result),
+        log=[f'{event.time_s:7.2f} s  {event.text}' for event in result.events],
+        schedule=str(schedule), fault_counts=dict(injector.counts),
+        accepted=dict(injector.console.accepted), rejected=dict(injector.console.rejected),
+        scenario_features=features_in(result.scenario), resent=restores.resent,
+        resent_executed=restores.resent_executed)
 
 
 def summary_fields() -> Tuple[str, ...]:

@@ -153,6 +153,14 @@ def _features_text(outcomes) -> list:
             *(f'  {names} (see {flag})' for flag, names in features.ELSEWHERE.items())]
 
 
+def _restores_text(outcomes) -> list:
+    """Return how many orders were sent again after a restore, if any was."""
+    resent = [outcome.resent for outcome in outcomes if outcome.resent]
+    executed = [outcome.resent_executed for outcome in outcomes if outcome.resent_executed]
+    return [f'orders resent after a restore: {sum(resent)} in {len(resent)} seeds; begun, and '
+            f'missing in the backup: {sum(executed)} in {len(executed)} seeds'] * bool(resent)
+
+
 def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
     """Return the table of medians."""
     failed = [outcome.seed for outcome in outcomes if outcome.violations]
@@ -172,7 +180,7 @@ def summary_text(outcomes, options: VerifyOptions, wall_s: float) -> str:
             for name, label in FEATURES.items())
             + f', plugin failures {sum(outcome.plugin_faults for outcome in outcomes)}',
             99, subsequent_indent='  '),
-        *_features_text(outcomes), *_counts_text(outcomes),
+        *_restores_text(outcomes), *_features_text(outcomes), *_counts_text(outcomes),
         'profiles: ' + ', '.join(f'{name} {count}' for name, count in sorted(profiles.items())),
         f'{len(outcomes)} seeds from {options.first_seed} with {options.robots} robots in '
         f'{wall_s:.0f} s on {options.workers} '

@@ -14,6 +14,7 @@ from robot_swarm_orch.sim.injection.injector import Fault
 from robot_swarm_orch.sim.injection.ranges import FaultRanges
 from robot_swarm_orch.sim.scenarios.parse_actors import RANGE_KEYS
 from robot_swarm_orch.sim.shelves import with_shelves
+from robot_swarm_orch.sim.verification import restore_scenarios
 from robot_swarm_orch.sim.verification.profiles import FaultOptions, Schedule
 from robot_swarm_orch.sim.world import WorldOptions
 from robot_swarm_orch.site import load_site
@@ -77,6 +78,8 @@ def generate_warehouse(seed: int, robots: int, schedule: Schedule, options: Faul
     if profile == 'vehicles':
         loss = Random(f'vehicles {seed}').choice((0.0, 0.05))
         scenario['broker'] = {'delay_s_mean': 0.02, 'loss_ratio': loss, 'duplicate_ratio': loss}
+    if profile == restore_scenarios.PROFILE:
+        return restore_scenarios.with_restores(scenario)
     return scenario
 
 
