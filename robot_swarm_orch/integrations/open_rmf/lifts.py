@@ -26,6 +26,7 @@ from robot_swarm_orch.types import OPEN, SHUT
 PATIENCE_S = 60.0
 """Waiting for control of a lift is normal. After this time, a fault tells operators why [s]."""
 
+_HANDOVER_S = 5.0  # from the end of another session until the lift shows ours
 _OUT_OF_SERVICE = {LiftMode.FIRE.value: 'in fire mode', LiftMode.OFFLINE.value: 'offline',
                    LiftMode.EMERGENCY.value: 'in emergency mode'}
 _TRAVELING = (LiftMotion.UP, LiftMotion.DOWN)
@@ -42,6 +43,7 @@ class Lift:
         self._is_ending = False
         self._ended_s = inf  # when the end of the session was first requested
         self._waiting_s = inf  # since when we have asked without having control
+        self._holder, self._held_s = '', -inf  # the last session of another fleet, and when
         self._due_s = -inf
 
     def ask(self, opening: str) -> None:
@@ -90,6 +92,8 @@ class Lift:
             self._is_ending = self._is_ending or self._level == SHUT
         elif self.latest.renewed_s > self._ended_s:
             self._is_ending, self._ended_s, self._due_s = False, inf, -inf
+        if state.session not in ('', self._session):
+            self._holder, self._held_s = state.session, now_s
         is_waiting = self._level != SHUT and not self._has_control(state)
         self._waiting_s = min(self._waiting_s, now_s) if is_waiting else inf
 
@@ -118,8 +122,8 @@ class Lift:
     def _wait_fault(self, now_s: float, state: LiftState) -> str:
         if now_s - self._waiting_s < PATIENCE_S:
             return ''
-        if state.session not in ('', self._session):
-            return f'it is held by the session {state.session} of another fleet'
+        if now_s - self._held_s < _HANDOVER_S:
+            return f'it is held by the session {self._holder} of another fleet'
         if state.session and not self._is_ending:
             return 'it does not switch to AGV mode: check its adapter'
         return "it ignores our requests: check Open-RMF's lift_supervisor and the lift's adapter"

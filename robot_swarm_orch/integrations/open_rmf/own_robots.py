@@ -20,8 +20,8 @@ from robot_swarm_orch.site.format import FAR_M
 from robot_swarm_orch.site.model import PlaceKind
 from robot_swarm_orch.types import FleetView, Mode, Pose, Report
 
-OFFLINE_S = 2.0
-"""A robot without a report for this long has lost its lease, and has stopped [s]."""
+OFFLINE_S = 10.0
+"""A robot without a report for this long is offline. A busy leader asks for few reports [s]."""
 
 _SPEED_MPS = RobotConfig().speed_mps  # for the times of a path; the adapter computes its own
 

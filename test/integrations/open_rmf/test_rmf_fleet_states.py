@@ -99,6 +99,13 @@ def test_a_robot_that_follows_no_known_route_has_no_path(where, more, mode):
     assert (state.mode, state.path, state.battery_percent) == (mode, (), 0.0)
 
 
+def test_a_robot_keeps_its_route_between_the_rare_reports_that_a_busy_leader_asks_for():
+    own = own_robots()
+    own.receive_report(0.0, report(SITE, 1.0, 0.0, 'p a', 'd', 'q', speed_mps=1.0))
+    state, = own.states(4.0, 0)
+    assert state.mode == RobotMode.MOVING and len(state.path) == 5
+
+
 def test_an_offline_robot_stays_in_the_way_until_it_is_retired():
     own = own_robots()
     own.receive_report(0.0, report(SITE, 1.0, 0.0, 'p a', 'd', 'q', speed_mps=1.0))

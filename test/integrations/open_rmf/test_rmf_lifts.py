@@ -46,6 +46,15 @@ def test_an_open_cabin_of_another_fleet_is_not_ours_to_enter():
     assert rig.run('lift', 'ground', 5.0)[-1] == DeviceSignal('ground')
 
 
+def test_the_handover_after_a_long_wait_blames_no_supervisor():
+    rig = Rig()
+    rig.other_fleet_asks_lift()
+    rig.run('lift', 'ground', PATIENCE_S + 2.0)
+    rig.lift_says = {'session': ''}
+    assert all('held by' in signal.fault for signal in rig.run('lift', 'ground', 2.0))
+    assert 'ignores our requests' in rig.run('lift', 'ground', 10.0)[-1].fault
+
+
 def test_the_last_state_of_an_ended_session_does_not_open_the_lift(boarded):
     boarded.run('lift', SHUT, 0.1)
     boarded.other_fleet_asks_lift()
