@@ -32,7 +32,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        mode: ['', --operator, --sites, --sites --breakdowns, --combinations]
+        mode: ['', --operator, --sites, --sites --breakdowns, --combinations, --vehicles]
     steps:
       - uses: actions/checkout@v4
       - run: >-

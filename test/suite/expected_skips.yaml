@@ -22,6 +22,9 @@
 - tests: test/integrations/vda5050/test_schemas.py::*
   message: name their folder in VDA5050_SCHEMAS
   why: No pinned package ships the schemas of VDA 5050 2.0 and 3.0. Those of 2.1 are checked.
+- tests: test/integrations/vda5050/test_drawn_vehicles.py::*
+  message: name their folder in VDA5050_SCHEMAS
+  why: As above.
 
 - tests: test/deploy/*
   message: .ci/deploy --slow

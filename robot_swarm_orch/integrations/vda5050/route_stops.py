@@ -24,6 +24,9 @@ from robot_swarm_orch.types import Nodes, Pose
 ROUND_TRIP_S = 1.0
 """From the vehicle's report that it passed a node to the update that extends its base [s]."""
 
+_DEVIATION = 'order.nodes.nodePosition.allowedDeviationXY'
+_ON_NODE_M = 0.02
+
 Stops = Tuple[Stop, ...]
 
 
@@ -51,7 +54,10 @@ class RouteStops:
         conceded = self._session.fallbacks.made
         x_m, y_m = map(float, self.site.xy[node])
         off_m = hypot(pose.x_m - x_m, pose.y_m - y_m)
-        is_between = off_m > self._config.position_error_m
+        # Without an allowed deviation, the vehicle's own tolerance decides whether it is there.
+        is_told = self._session.sheet.takes(_DEVIATION) and (
+            Concession.NO_TOLERANCES not in conceded)
+        is_between = off_m > (self._config.position_error_m if is_told else _ON_NODE_M)
         if is_between and not actions and Concession.KNOWN_START not in conceded:
             stop = Stop(node, self._config.position_error_m, at=(pose.x_m, pose.y_m))
         else:

@@ -85,6 +85,8 @@ class Vehicles:
         if isinstance(vehicle, StrictVehicle):
             vehicle.has_lane = lambda start, end: here.has_lane(world.site, start, end)
             vehicle.abort_transfer = partial(world.interrupt_transfer, index)
+            if world.pallets is not None and vehicle.liberties.failure_report == 'silent':
+                world.pallets.silent.add(name)
         return here
 
     def note_lift_rides(self) -> None:

@@ -10,7 +10,7 @@ any number, and hand a robot the pallet that its order asks for, unless that is 
 from dataclasses import dataclass, field
 from enum import Enum
 from random import Random
-from typing import Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional
+from typing import Callable, Dict, Iterable, List, Mapping, NamedTuple, Optional, Set
 
 from robot_swarm_orch.domain.load_reports import Finding, LoadReport
 
@@ -87,8 +87,8 @@ class Pallets:
     The true place of every pallet.
 
     `listeners` are called after each move, and `on_failure(place)` when a pick or drop fails over
-    a pallet. `ordered(robot)` returns the pallet that the people at a station have ready for a
-    robot; by default a new one.
+    a pallet, unless the robot is among the `silent` ones, which never say why. `ordered(robot)`
+    returns the pallet that the people at a station have ready for a robot; by default a new one.
     """
 
     def __init__(self, slots: Iterable[str], options: PalletOptions = PalletOptions()):
@@ -96,6 +96,7 @@ class Pallets:
         self.slots, self._readers = frozenset(slots), options.readers
         self.listeners: List[Callable[[Move], None]] = []
         self.on_failure: Callable[[str], None] = lambda place: None
+        self.silent: Set[str] = set()
         self.ordered: Callable[[str], Pallet] = lambda robot: Pallet()
         self._inside: Dict[Spot, Pallet] = {}
         self._by_label: Dict[str, Pallet] = {}

@@ -96,7 +96,8 @@ class PayloadDevice:
             report = pallets.why_no_drop(name, request.place)
         if report is None:
             return ''
-        pallets.on_failure(request.place)
+        if name not in pallets.silent:
+            pallets.on_failure(request.place)
         return report.reason
 
     def _why_missed(self, request: LoadRequest) -> Optional[str]:

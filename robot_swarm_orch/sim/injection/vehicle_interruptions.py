@@ -4,12 +4,17 @@
 Faults that wait until a vehicle with `liberties` reaches a point of its order (`order_points.py`).
 
 The first word of a fault's `draw` names that point; with any other, the point is drawn.
+
+A vehicle that reports no loads cannot know what became of a pick or drop that lost power. The
+person who switches it on settles that. Nobody settles any other doubt, so it ends as a stall.
 """
 
 from functools import partial
 from random import Random
 from typing import Callable, Dict, List, NamedTuple, Set
 
+from robot_swarm_orch.coordinator.state import saga
+from robot_swarm_orch.domain.operator_commands import Settlement
 from robot_swarm_orch.integrations.vda5050.liberties.modes import MODES
 from robot_swarm_orch.integrations.vda5050.liberties.strict_vehicle import StrictVehicle
 from robot_swarm_orch.integrations.vda5050.message_writer import MqttMessage
@@ -17,11 +22,13 @@ from robot_swarm_orch.integrations.vda5050.virtual import Faults
 from robot_swarm_orch.sim.injection.injector import Fault, Injector, NoTarget
 from robot_swarm_orch.sim.injection.kinds import drawn
 from robot_swarm_orch.sim.injection.order_points import is_at, point_of, POINTS
+from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
 
 INTERRUPTIONS = ('interrupt_adapter', 'interrupt_power', 'interrupt_mode')
 
 _AUTOMATIC, _STARTUP = 'AUTOMATIC', 'STARTUP'
 _STARTUP_S = 2.0
+_ATTENDS_S = 30.0  # how long the person stays who has switched a vehicle on
 
 _End = Callable[[], None]
 _Begin = Callable[[str, _End], str]
@@ -44,6 +51,7 @@ class _Interruptions:
         self._armed: List[_Armed] = []
         self._sent: Dict[str, str] = {}  # vehicle -> the point of an order of the last step
         self._interrupted: Set[str] = set()
+        self.attended: Dict[str, float] = {}  # vehicle -> until when a person is there [s]
         injector.fleet.vehicles.listeners.append(self._published)
         injector.each_step.append(self._step)
         injector.at_healing.append(self._end_all)
@@ -71,6 +79,21 @@ class _Interruptions:
                 self._injector.record(due.fault.kind, f'{what} at the point {due.point}, for '
                                                       f'{due.fault.lasts_s:.2f} s')
         self._sent.clear()
+        if self.attended:
+            self._settle()
+
+    def _settle(self) -> None:
+        fleet, console = self._injector.fleet, self._injector.console
+        self.attended = {name: end_s for name, end_s in self.attended.items()
+                         if fleet.now_s < end_s}
+        leader = console.leader()
+        for order in leader.state.live.values() if leader else ():
+            if order.state in saga.IN_DOUBT and self.attended.pop(order.robot, None):
+                carries = fleet.world.load(fleet.world.index_of[order.robot]).carrying
+                happened = bool(carries) == (order.state == saga.State.PICK_IN_DOUBT)
+                self._injector.record('settle', f'{order.robot} ' + ('not', 'happened')[happened])
+                console.send(Settlement(order.robot, happened, WORDS_ONLY))
+                return
 
     def _end_all(self) -> None:
         self._armed.clear()
@@ -96,6 +119,9 @@ def interrupt_power(injector: Injector, fault: Fault, rng: Random) -> None:
     def begin(name: str, end: _End) -> str:
         here = injector.fleet.bought[name]
         here.robot.reboot()
+        if isinstance(here.robot, StrictVehicle) and 'loads' in here.robot.liberties.omits:
+            until_s = injector.fleet.now_s + fault.lasts_s + _ATTENDS_S
+            injector.part(_Interruptions).attended[name] = until_s
         here.set_faults(Faults(is_offline=True))
         if _STARTUP in MODES[here.address.version]:
             here.mode = _STARTUP

@@ -101,8 +101,8 @@ def _work(rng: Random, robots: Dict[str, Document], features: Set[str]) -> Docum
     """Return pallets, orders, and what a person does to the racks without telling the fleet."""
     first, second = rng.sample(_RACKS[:2], 2)  # the way there leads past the person
     names, free = list(robots), rng.choice(_RACKS[2:])
-    shift: Document = {'order_id': 'shift', 'load_id': 'P1', 'drop': free, 'robot': names[0]}
-    ship = {'order_id': 'ship', 'load_id': 'P2', 'drop': 'dock', 'robot': names[-1]}
+    shift: Document = {'order_id': 'shift', 'load_id': 'PAL-1', 'drop': free, 'robot': names[0]}
+    ship = {'order_id': 'ship', 'load_id': 'PAL-2', 'drop': 'dock', 'robot': names[-1]}
     events: List[Document] = []
     expect: List[Document] = []
     if EMPTY_RACK in features:
@@ -110,14 +110,19 @@ def _work(rng: Random, robots: Dict[str, Document], features: Set[str]) -> Docum
         expect.append({'order': 'ship', 'state': 'failed'})
     if FULL_RACK in features:
         shift['alternates'] = ['dock']
-        events.append({'at_s': _ORDERS_S, 'move_pallet': {'to': free, 'load_id': 'P3'}})
+        events.append({'at_s': _ORDERS_S, 'move_pallet': {'to': free, 'load_id': 'PAL-3'}})
     orders = rng.sample([shift, ship], 2)
     readers = {name: rng.choice(('none', 'after_pick')) for name, robot in robots.items()
-               if not {'loads', 'loadId'} & set(robot['liberties'].get('omits', ()))}
-    return {'pallets': {'stock': {first: 'P1', second: 'P2'}, 'readers': readers,
+               if _reports_labels(robot['liberties'])}
+    return {'pallets': {'stock': {first: 'PAL-1', second: 'PAL-2'}, 'readers': readers,
                         'recover_every_s': 5},
             'orders': [{'kind': 'move', 'at_s': _ORDERS_S, **order} for order in orders],
             'events': events, 'expect': expect}
+
+
+def _reports_labels(liberties: Document) -> bool:
+    return not ({'loads', 'loadId'} & set(liberties.get('omits', ()))
+                or 0 < liberties.get('load_id_length', 0) < len('PAL-1'))
 
 
 def _interruptions(rng: Random, point: str, kind: str) -> List[Document]:

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A vehicle gets the orders that it accepts, or the fleet names what it lacks."""
 
+from dataclasses import replace
+
 from edge_rig import line_site
 from edited_vehicle import edit, string_limits, without_action_types
 import pytest
@@ -10,7 +12,7 @@ from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.integrations.vda5050.order_life import Event, next_phase, Phase, TABLE
 from robot_swarm_orch.integrations.vda5050.outcomes import finding_of
 from robot_swarm_orch.integrations.vda5050.state import Fault
-from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Mode, Outcome
+from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Mode, Outcome, Pose
 from test_vehicle import driving, words
 from test_vehicle_quirks import cause, finishes, sent
 from vda_rig import OPTIONS, VdaRig
@@ -53,6 +55,19 @@ def test_every_phase_of_an_order_can_be_reached_and_can_end():
     assert {next_phase(phase, Event.LOSE) for phase in reached - {Phase.OVER}} == {Phase.OVER}
     with pytest.raises(InvariantError):
         next_phase(Phase.SENT, Event.EXTEND)
+
+
+def test_a_vehicle_that_takes_no_deviation_starts_from_where_it_is():
+    def without_deviation(sheet):
+        fields = sheet['protocolFeatures']['optionalParameters']
+        fields[:] = [one for one in fields if not one['parameter'].endswith('DeviationXY')]
+    rig = VdaRig(line_site())
+    edit(rig.robot_side, factsheet=without_deviation)
+    rig.body.odometry = replace(rig.body.odometry, pose=Pose(0.08, 0.0, 0.0))
+    rig.run(2.0)
+    rig.send(CommandKind.GO, 1)
+    assert rig.run(30.0, lambda: rig.has(Outcome.DONE)) < 30.0
+    assert rig.told('order')[0]['nodes'][0]['nodePosition']['x'] == 0.08
 
 
 @pytest.mark.parametrize('range_m', [0.12, 2.0])

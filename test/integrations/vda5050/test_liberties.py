@@ -95,6 +95,10 @@ def pick(**parameters):
     ({'version': '3.0'}, 'parameter_value', pick(height='1.5'), pick(height=1.5)),
     ({'unsupported_parameters': ('loadId',)}, 'unsupported_parameters',
      pick(loadId='P', **PALLET), pick(**PALLET)),
+    ({'load_id_length': 4}, 'load_id_length', pick(loadId='PAL-1', **PALLET),
+     pick(loadId='PAL1', **PALLET)),
+    ({'blocking_type': 'SOFT'}, 'blocking_type', pick(**PALLET),
+     order(1, actions=[{**action('pick', **PALLET), 'blockingType': 'SOFT'}])),
     ({'action_parameters': 2}, 'action_parameters', pick(loadId='P', **PALLET), pick(**PALLET)),
     ({'charging_scope': 'instant'}, 'action_scope', order(1, actions=[action('startCharging')]),
      order())])

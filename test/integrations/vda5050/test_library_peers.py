@@ -5,6 +5,9 @@ The vehicles and the master control of `vda-5050-lib`, through a real Mosquitto.
 
 The agent runs in this process in real time. All scenarios run at once, each with a vehicle of its
 own, because they spend their time waiting.
+
+The pinned release has version 2.0 of the standard. To try vehicles of 2.1, set VDA5050_MODULES to
+a `node_modules` folder with release 1.6 or later, and VDA5050_VERSION to 2.1.
 """
 
 from concurrent.futures import ThreadPoolExecutor
@@ -35,6 +38,8 @@ from vda_rig import CONFIG, RobotAgent  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 MODULES = HERE.parents[2] / '.swarm' / 'vda5050' / 'node_modules'
+VEHICLE_MODULES = os.environ.get('VDA5050_MODULES', MODULES)
+VERSION = os.environ.get('VDA5050_VERSION', '2.0')
 OPTIONS = VehicleOptions(parameters=('stationType=floor', 'loadType=EPAL'))
 PATIENCE_S = 90.0
 
@@ -48,12 +53,12 @@ pytestmark = [
 class Script:
     """A program of `bought/` that takes commands."""
 
-    def __init__(self, name, port, *arguments, output=None):
+    def __init__(self, name, port, *arguments, output=None, modules=MODULES):
         self.port = port
         self._process = subprocess.Popen(
             ['node', str(HERE / 'bought' / name), f'mqtt://127.0.0.1:{port}', *arguments],
             stdin=subprocess.PIPE, stdout=output, bufsize=0,
-            env={**os.environ, 'NODE_PATH': str(MODULES)})
+            env={**os.environ, 'NODE_PATH': str(modules)})
 
     def send(self, *command):
         """Send one command."""
@@ -70,7 +75,7 @@ class LibraryRig(Rig):
 
     def __init__(self, script, serial, site=None, options=OPTIONS):
         self.script, self.sent, self.options = script, [], options
-        self.address = Address('uagv', '2.0', 'RobotCompany', serial)
+        self.address = Address('uagv', VERSION, 'RobotCompany', serial)
         super().__init__(site or line_site(), CONFIG, 0)
         self.broker = MqttClient(MasterConfig(broker_port=script.port), [self.vehicle.topics])
 
@@ -105,6 +110,11 @@ class LibraryRig(Rig):
         self.command('start', options)
         self.wait(lambda: self.agent.book.mode == Mode.AUTOMATIC)
 
+    def restart(self):
+        """Start the master control anew, and wait until its agent has joined."""
+        self.boot()
+        self.wait(lambda: self.agent.book.mode == Mode.AUTOMATIC)
+
     def wait(self, holds):
         """Run until something holds."""
         assert self.run(PATIENCE_S, holds) < PATIENCE_S, (self.troubles, self.reported, self.acks)
@@ -113,6 +123,13 @@ class LibraryRig(Rig):
         """Run until the last command has ended like this."""
         self.wait(lambda: any((ack.seq, ack.outcome) == (self.command_count, outcome)
                               for ack in self.acks))
+
+    def repeat(self, command):
+        """Repeat a command until it is done, as the leader does after a restart."""
+        def is_done():
+            self.next_mail['commands'] = [replace(command, boot_id=self.agent.book.boot_id)]
+            return (self.acks[-1].seq, self.acks[-1].outcome) == (command.seq, Outcome.DONE)
+        self.wait(is_done)
 
     @property
     def reported(self):
@@ -155,6 +172,23 @@ def emergency_stop_and_release(rig, restarts=False):
 
 def master_restart_during_an_emergency_stop(rig):
     emergency_stop_and_release(rig, restarts=True)
+
+
+def master_restarts_during_a_transport(rig):
+    rig.join()
+    for kind in (CommandKind.PICK, CommandKind.DROP):
+        sent = rig.send(kind, 0, parameters=(('duration', 3),))
+        rig.wait(lambda: sent.command_id in rig.reported.actions)
+        orders = rig.orders
+        rig.restart()
+        rig.repeat(sent)
+        assert rig.orders == orders and rig.reported.carrying == (kind == CommandKind.PICK)
+    rig.send(CommandKind.GO, 2)
+    rig.wait(lambda: rig.x_m > 0.7)
+    rig.restart()
+    rig.send(CommandKind.GO, 2)
+    rig.finish()
+    assert rig.x_m == pytest.approx(4.0)
 
 
 def reboot(rig, at_m):
@@ -309,8 +343,9 @@ def drive_our_robot(port, folder):
 
 
 SCENARIOS = (emergency_stop_and_release, master_restart_during_an_emergency_stop,
-             reboot_in_mid_order, reboot_between_nodes, reboot_during_a_pick, full_charge,
-             rejection, obstacle_in_its_base, fatal_error, own_emergency_stop)
+             master_restarts_during_a_transport, reboot_in_mid_order, reboot_between_nodes,
+             reboot_during_a_pick, full_charge, rejection, obstacle_in_its_base, fatal_error,
+             own_emergency_stop)
 
 
 def play(scenario, script):
@@ -328,7 +363,7 @@ def running(tmp_path_factory):
     """Start all scenarios; yield their futures."""
     folder = tmp_path_factory.mktemp('library')
     server = Server(folder, 'allow_anonymous true', 'log_type error')
-    script = Script('scripted_vehicles.js', server.port)
+    script = Script('scripted_vehicles.js', server.port, modules=VEHICLE_MODULES)
     try:
         with ThreadPoolExecutor(len(SCENARIOS) + 1) as pool:
             yield {drive_our_robot: pool.submit(drive_our_robot, server.port, folder),

@@ -81,9 +81,14 @@ def check_action(action: Document, scope: str, sheet: Datasheet) -> None:
     rules = sheet.actions.get(kind)
     if rules is None or scope not in rules.scopes:
         raise Breach(error, 'action_scope', f'{kind} is not supported in the scope {scope}')
+    only = sheet.blocking_type(kind, scope)
+    if only not in (None, member(action, 'blockingType', str)):
+        raise Breach(error, 'blocking_type', f'{kind} needs the blockingType {only}')
     given = {member(one, 'key', str): one.get('value')
              for one in objects(action, 'actionParameters', ())}
     check_limit('action_parameters', len(given), sheet.liberties.action_parameters)
+    check_limit('load_id_length', len(str(given.get('loadId', ''))),
+                sheet.liberties.load_id_length)
     for key in rules.required:
         if key not in given:
             raise Breach(error, 'required_parameters', f'{kind} needs the parameter {key}')

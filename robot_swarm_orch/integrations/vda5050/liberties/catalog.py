@@ -46,6 +46,7 @@ class Liberties:
 
     # Limits
     id_length: int = _declared(0, 'Longest id of an order, node, edge or action', 8, 9, 12, 32, 36)
+    load_id_length: int = _declared(0, 'Longest `loadId`; it reports no longer one', 4, 32)
     message_bytes: int = _declared(0, 'Longest message', 1500, 4000)
     order_nodes: int = _declared(0, 'Most nodes in one message', 2, 3, 5)
     node_states: int = _declared(0, 'Most nodes that it can have ahead', 2, 4)
@@ -75,6 +76,8 @@ class Liberties:
         'stationType', 'loadType', 'lhd')
     unsupported_parameters: Tuple[str, ...] = _declared(
         (), 'Parameters of a pick or drop that it rejects', 'loadId', 'stationName')
+    blocking_type: str = _declared(
+        'any', 'The only `blockingType` that it takes; in 3.0, only on nodes', 'HARD', 'SOFT')
     charging_scope: str = _declared('both', 'Where it takes `startCharging`', 'node', 'instant')
     no_state_request: bool = _declared(False, 'It does not support `stateRequest`')
     no_pause: bool = _declared(False, 'It does not support `startPause`, as 2.x allows')
@@ -147,6 +150,8 @@ def _make_coherent(drawn: Dict[str, Any]) -> None:
                            if one not in ('numeric_ids', 'ignores_max_speed')]
     if drawn['version'] == '3.0':
         drawn['no_pause'] = False
+    else:  # 2.0 has no `blockingTypes`, and the schema of 2.1 admits no value for them
+        drawn['blocking_type'] = 'any'
     if drawn['lacks']:
         drawn['lists_no_fields'] = False
     if drawn['lists_no_fields']:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a vehicle with some liberties takes, and how its factsheet says so."""
 
-from typing import Dict, List, NamedTuple, Tuple
+from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from robot_swarm_orch.integrations.vda5050.dialects import Dialect
 from robot_swarm_orch.integrations.vda5050.liberties.catalog import Liberties
@@ -87,6 +87,13 @@ class Datasheet:
                       if key not in liberties.unsupported_parameters}
         return ActionRules(tuple(scopes), parameters, required)
 
+    def blocking_type(self, kind: str, scope: str) -> Optional[str]:
+        """Return the only blocking type that an action may have, None if any will do."""
+        only = self.liberties.blocking_type
+        if self.liberties.version == '3.0' and scope == 'INSTANT':
+            return 'NONE'
+        return None if only == 'any' or kind == 'factsheetRequest' else only
+
     def factsheet(self) -> Document:
         """Return the body of the factsheet."""
         listed = {} if self.liberties.lists_no_fields else self.fields
@@ -110,6 +117,7 @@ class Datasheet:
         return {
             words['string_limits']: {words['message_length']: liberties.message_bytes,
                                      words['id_length']: liberties.id_length,
+                                     words['load_id_length']: liberties.load_id_length,
                                      'idNumericalOnly': self.has_numeric_ids},
             words['array_limits']: {name: most for name, most in arrays.items() if most},
             'timing': {words['order_interval']: liberties.order_interval_s,
@@ -124,6 +132,9 @@ class Datasheet:
             described['actionParameters'] = [
                 {'key': key, 'valueDataType': data_type, 'isOptional': key not in rules.required}
                 for key, data_type in rules.parameters.items()]
+        if self.liberties.blocking_type != 'any' and kind != 'factsheetRequest':
+            described['blockingTypes'] = list(dict.fromkeys(
+                self.blocking_type(kind, scope) for scope in rules.scopes))
         if self.liberties.version == '3.0':
             is_cancellable = self.liberties.aborts_transfers or kind not in TRANSFERS
             described.update(pauseAllowed=False, cancelAllowed=is_cancellable)

@@ -36,6 +36,9 @@ def shape_state(state: Document, liberties: Liberties) -> Document:
     state['errors'] = errors[:liberties.errors or None]
     for name in {'actionStates', words['instant_states'], 'errors', 'loads'} & state.keys():
         state[name] = _without(state[name], *omitted)
+    for load in state.get('loads', ()):
+        if 0 < liberties.load_id_length < len(load.get('loadId', '')):
+            del load['loadId']
     if 'omits_references' in liberties.quirks:
         state['errors'] = _without(state['errors'], 'errorReferences')
     if liberties.coarse_battery:

@@ -8,6 +8,7 @@ const { createInterface } = require('readline');
 const { AgvController, VirtualAgvAdapter } = require('vda-5050-lib');
 
 const brokerUrl = process.argv[2];
+const vdaVersion = `${process.env.VDA5050_VERSION || '2.0'}.0`;
 const vehicles = new Map();
 const FATAL = { errorType: 'driveFault', errorLevel: 'FATAL', errorReferences: [] };
 
@@ -27,7 +28,7 @@ const commands = {
   async start(serial, options) {
     const controller = new Controller(
       { manufacturer: 'RobotCompany', serialNumber: serial },
-      { interfaceName: 'uagv', transport: { brokerUrl }, vdaVersion: '2.0.0' },
+      { interfaceName: 'uagv', transport: { brokerUrl }, vdaVersion },
       { agvAdapterType: VirtualAgvAdapter, publishVisualizationInterval: 200 },
       { initialPosition: { mapId: 'line', x: 0, y: 0, theta: 0, lastNodeId: 'n0' },
         vehicleSpeed: 1.0, tickRate: 10, ...options });
@@ -63,7 +64,8 @@ const commands = {
         if (fieldViolation) adapter.stopDriving(true);
         commands.safety(serial, { fieldViolation });
       }
-      if (!fieldViolation) advance(interval);
+      // On a busy machine, one long step would carry it past the obstacle.
+      if (!fieldViolation) advance(Math.min(interval, 0.2));
     };
   },
   safety: (serial, status) => vehicles.get(serial).updateSafetyStatus(
