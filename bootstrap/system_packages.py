@@ -60,6 +60,7 @@ SYSTEM_PACKAGES = (
     SystemPackage('nginx', ('test/gateway/desk/test_login_page.py',), ('nginx',)),
     SystemPackage('iproute2', ('test/evaluation/benchmarks/test_bench_network.py',
                                'test/evaluation/demo/test_chaos_over_dds.py'), ('ip',)),
+    SystemPackage('gcc', ('test/deploy/test_cold_start.py',), ('cc',)),
     SystemPackage('curl', ('test/tutorials',), ('curl',)),
     SystemPackage('systemd', ('test/deploy',), ('systemd-analyze',)),
 )

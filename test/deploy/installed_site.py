@@ -37,7 +37,7 @@ SITE = (ROOT / 'examples/tutorial_site.yaml').read_text().replace(
 PARKED = {'r001': ('park_1', 0.0, -2.0, 1.5708), 'r002': ('park_2', 2.0, -2.0, 1.5708),
           'r003': ('entrance', -2.0, 2.0, 0.0)}
 _BARE = {'PATH': '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', 'LANG': 'C.UTF-8'}
-_SEARCH_PATHS = ('AMENT_PREFIX_PATH', 'LD_LIBRARY_PATH', 'PATH', 'PYTHONPATH')
+SEARCH_PATHS = ('AMENT_PREFIX_PATH', 'LD_LIBRARY_PATH', 'PATH', 'PYTHONPATH')
 _MOUNTS = """
 mount -t tmpfs -o mode=755 none /run
 mount -t tmpfs none /dev/shm
@@ -64,7 +64,7 @@ class Machine:
         self.wipe()  # the overlay hides what the host has there
         (self.root / 'opt/fleet').mkdir(exist_ok=True)
         (self.root / 'opt/fleet/setup.bash').write_text(''.join(
-            f'export {name}={shlex.quote(os.environ.get(name, ""))}\n' for name in _SEARCH_PATHS))
+            f'export {name}={shlex.quote(os.environ.get(name, ""))}\n' for name in SEARCH_PATHS))
 
     def _inside(self, command, user):
         return ['nsenter', f'--target={self._holder.pid}', '--mount', '--net', 'setpriv',
@@ -132,6 +132,18 @@ class Machine:
             process.kill()
         return {name: process.wait() for name, process in stopped.items()}
 
+    def cut_power(self):
+        """Kill all processes at once."""
+        for process in self.processes.values():
+            with suppress(ProcessLookupError):
+                os.killpg(process.pid, signal.SIGKILL)
+        while self.processes:
+            self.processes.popitem()[1].wait()
+
+    def log(self):
+        """Return what all services have written."""
+        return ''.join(path.read_text() for path in sorted(self.logs.glob('*.log')))
+
     def wipe(self):
         """Stop everything, and lose the fleet's settings and data."""
         self.stop()
@@ -144,6 +156,8 @@ class Machine:
 
 class InstalledSite(ExitStack):
     """SITE with mock Nav2 robots. `options`: more of them for `swarm init`."""
+
+    site_text, machine_type = SITE, Machine
 
     def __init__(self, folder, servers=3, robots=('r001', 'r002'), options=()):
         super().__init__()
@@ -162,7 +176,7 @@ class InstalledSite(ExitStack):
             for name in (*self.servers, *self._robots):
                 self.add_machine(name)
             self.url = f'https://{self.network.addresses["c1"]}:8443'
-            (self.folder / 'plant.yaml').write_text(SITE)
+            (self.folder / 'plant.yaml').write_text(self.site_text)
             self.init('plant.yaml', '--domain', '21', '--servers',
                       *map(self.network.addresses.get, self.servers), '--robots', *self._robots,
                       '--params', f'robots={ROOT}/examples/nav2_robot.yaml',
@@ -177,7 +191,8 @@ class InstalledSite(ExitStack):
         """Connect another machine."""
         self.network.join(name)
         self.network.hosts[name].ip(f'route add default dev {LINK}')
-        self.machines[name] = Machine(self.network.hosts[name], self.folder / 'logs' / name)
+        self.machines[name] = self.machine_type(self.network.hosts[name],
+                                                self.folder / 'logs' / name)
         self.callback(self.machines[name].close)
 
     def init(self, *words):
@@ -190,11 +205,15 @@ class InstalledSite(ExitStack):
         for name in names or self.machines:
             self.machines[name].install(self.fleet / 'machines' / name)
 
-    def start(self, *names):
-        """Start the units of some machines, by default of all, and the drivers of robots."""
+    def skip_unless_readable(self):
+        """Skip the test if the services could not run."""
         if denied := self.machines['c1'].run(
                 f'ls -L "{sys.executable}" "{ROOT}" > /dev/null', None, 'fleet'):
             pytest.skip(f'the service user cannot read this checkout or Python: {denied}')
+
+    def start(self, *names):
+        """Start the units of some machines, by default of all, and the drivers of robots."""
+        self.skip_unless_readable()
         for name in names or self.machines:
             machine = self.machines[name]
             machine.start()
