@@ -141,7 +141,9 @@ def _surroundings(rng: Random, features: Set[str], events: List[Document]) -> Do
     more: Document = {}
     if PERSON in features:
         more['lidar'] = True
-        more['people'] = [{'at': [5, -2.5], 'walks_to': [5, rng.choice((-0.3, 0.0, 0.3))],
+        # People walk back without looking. Short of the lane's middle, they are passed in front.
+        side = rng.choice((-1, 1))
+        more['people'] = [{'at': [5, 2.5 * side], 'walks_to': [5, rng.choice((0.1, 0.3)) * side],
                            'trigger_m': 9.0, 'stay_s': rng.choice((12, 25))}]
     if STOP in features:
         stop = {'at_s': round(rng.uniform(5.0, 30.0), 1), 'for_s': 5, 'stop': 'fleet'}

@@ -17,6 +17,7 @@ from robot_swarm_orch.sim.scenarios.running import Run
 from robot_swarm_orch.sim.verification.generated_verify import SitesOptions, verify_sites
 from robot_swarm_orch.sim.verification.vehicle_scenarios import generate_vehicles, UNFIT
 from robot_swarm_orch.sim.verification.vehicle_trial import run_vehicle_seed
+from robot_swarm_orch.types import LoadStatus
 from test_interrupted_work import STORE
 from test_schemas import schema
 
@@ -101,3 +102,12 @@ def test_a_person_settles_a_pick_that_lost_power_on_a_vehicle_without_a_load_sen
     result = run_scenario(transport({'omits': ['loads']},
                                     {'inject': 'interrupt_power', 'draw': 'picking', 'for_s': 1}))
     assert result.passed and 'settle: agv not' in [event.text for event in result.events]
+
+
+def test_a_pick_that_fails_without_a_reason_does_not_wait_for_the_next_periodic_state():
+    liberties = {'no_state_request': True, 'visualization_s': 1.0, 'failure_report': 'silent'}
+    run = Run(transport(liberties, {'at_s': 2, 'move_pallet': {'from': 'rack'}}))
+    run.advance(2.0)
+    loads = run.fleet.robots['agv'].hardware.vehicle.handling
+    run.advance(20.0, lambda: loads.reading() and loads.reading().status == LoadStatus.FAILED)
+    assert loads.reading().reason == 'device_failed'
