@@ -42,6 +42,7 @@ class Lift:
         self._level: Optional[str] = None  # what the leader asked for last, or SHUT
         self._is_ending = False
         self._ended_s = inf  # when the end of the session was first requested
+        self._redirected_s = -inf  # when a call replaced another; older states do not count
         self._waiting_s = inf  # since when we have asked without having control
         self._holder, self._held_s = '', -inf  # the last session of another fleet, and when
         self._due_s = -inf
@@ -50,6 +51,7 @@ class Lift:
         """Note what the leader asks for: a level or SHUT."""
         if opening == self._level:
             return
+        self._redirected_s = inf if self._level else -inf
         self._level, self._due_s = opening, -inf
         if opening == SHUT:  # also the first time: our previous process may have had a session
             self._is_ending, self._waiting_s = True, inf
@@ -69,7 +71,7 @@ class Lift:
                                DoorMode.CLOSED)
         if not self._may_request(now_s, state):
             return None
-        self._due_s = now_s + REPEAT_S
+        self._due_s, self._redirected_s = now_s + REPEAT_S, min(self._redirected_s, now_s)
         return LiftRequest(self.name, self._session, LiftRequestType.AGV_MODE,
                            self._floor_of(self._level), DoorMode.OPEN)
 
@@ -81,7 +83,8 @@ class Lift:
         fault = _mode_fault(state) or self._level_fault(state) or self._wait_fault(now_s, state)
         if fault:
             return DeviceSignal(fault=fault)
-        if self._level and self._has_control(state) and _is_open_at(
+        is_current = self.latest.renewed_s > self._redirected_s
+        if self._level and is_current and self._has_control(state) and _is_open_at(
                 state, self._floor_of(self._level)):
             return DeviceSignal(self._level)
         return DeviceSignal(SHUT, state.door != DoorMode.CLOSED or state.motion in _TRAVELING)

@@ -62,6 +62,13 @@ def test_the_last_state_of_an_ended_session_does_not_open_the_lift(boarded):
     assert openings(boarded.run('lift', 'ground', 10.0)) == {SHUT}
 
 
+def test_a_state_from_before_a_call_to_another_floor_does_not_open_the_lift(boarded):
+    """The cabin has been sent away, but has not reported that yet."""
+    boarded.run('lift', 'upper', 0.1)
+    assert openings(boarded.run('lift', 'ground', 0.7)) == {SHUT}
+    assert boarded.run('lift', 'ground', 2.0)[-1] == DeviceSignal('ground')
+
+
 def test_a_call_right_after_a_release_gets_a_new_session(boarded):
     boarded.run('lift', SHUT, 0.1)
     assert boarded.run('lift', 'ground', 4.0)[-1] == DeviceSignal('ground')
