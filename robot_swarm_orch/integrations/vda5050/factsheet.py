@@ -110,6 +110,8 @@ class Factsheet:
     def omits(self, kind: str) -> bool:
         """Return whether it lacks a standard instant action; many factsheets list none of them."""
         listed = self.instant_actions or frozenset()
+        if kind == 'stopPause' and 'startPause' in listed:
+            return False  # a pause must be able to end
         return kind not in listed and not listed.isdisjoint(_CONTROL_ACTIONS)
 
     def takes_instantly(self, kind: str) -> bool:

@@ -14,11 +14,14 @@ from math import inf
 from typing import FrozenSet, Sequence, Tuple
 
 from robot_swarm_orch.integrations.vda5050.factsheet import Factsheet
+from robot_swarm_orch.integrations.vda5050.navigation.headings import ORIENTATION, THETA
 from robot_swarm_orch.integrations.vda5050.released_base import Stop
 from robot_swarm_orch.integrations.vda5050.state import Fault
 
 _PAUSE_MAX_S = 60.0  # before the next order
 _KEPT_S = 600.0      # after the last rejection
+# These are sent only where the site needs them, and there a vehicle gets no order without them.
+_HEADINGS = frozenset((THETA.lower(), ORIENTATION.lower()))
 
 
 class Concession(Enum):
@@ -58,7 +61,7 @@ class Fallbacks:
         self.again_s = -inf  # no order is sent before this
         self.is_worth_retrying = False  # the rejected order would now be sent differently
         self._rejections, self._rejected_s = 0, -inf
-        self._listed_only = Factsheet(), Factsheet(parameters=frozenset())
+        self._listed_only = Factsheet(), Factsheet(parameters=_HEADINGS)
 
     def sheet(self, published: Factsheet) -> Factsheet:
         """Return the factsheet to go by."""
@@ -66,7 +69,7 @@ class Fallbacks:
             return published
         if self._listed_only[0] is not published:
             self._listed_only = published, replace(
-                published, parameters=published.parameters or frozenset())
+                published, parameters=published.parameters or _HEADINGS)
         return self._listed_only[1]
 
     def back_off(self, now_s: float) -> None:

@@ -138,6 +138,6 @@ def from_text(text: str) -> object:
     """Return the JSON value that a text spells, else the text."""
     with suppress(ValueError):
         value = json.loads(text)
-        json.dumps(value, allow_nan=False)
+        json.dumps(value, allow_nan=False, ensure_ascii=False).encode()  # as it will be sent
         return value
     return text

@@ -41,6 +41,7 @@ class Pause:
         self._state_s: Optional[float] = None
         self._is_requested = False  # a startPause may still take effect
         self._requested_s = self._commanded_s = -inf
+        self._is_resuming = False   # the last command was stopPause
         self._is_reported = False   # a state has had the field `paused`
         self._seems_paused = self._owes_resume = bool(was_ours)  # used only without that field
 
@@ -79,12 +80,15 @@ class Pause:
         """Return the instant action that the vehicle needs now, '' if none."""
         if must_stop and self.owner == Owner.UNKNOWN:
             self.owner = Owner.FLEET  # the previous process had the same reason to pause it
+        if must_stop and self._is_resuming and not self._is_reported:
+            self.owner, self._seems_paused = Owner.NOBODY, False  # no state would tell in time
+        self._is_resuming = self._is_resuming and not must_stop
         if must_stop and self.owner == Owner.NOBODY:
             self._is_requested, self._requested_s, self._commanded_s = True, now_s, now_s
             self._owes_resume = not self._is_reported
             return 'startPause'
         if not must_stop and (self.owner == Owner.FLEET or self._owes_resume):
-            self._commanded_s = now_s
+            self._commanded_s, self._is_resuming = now_s, True
             return 'stopPause'
         return ''
 

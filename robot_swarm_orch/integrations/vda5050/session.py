@@ -97,7 +97,8 @@ class Session:
                                           or state.mode not in CONTROLLED)
         if order.is_over and phase is not Phase.OVER:  # only now is it certain not to run
             if not self._is_rejection_passing or order.stops[-1].corridor_m is not None:
-                self.fallbacks.concede(order.rejection, order.stops[order.first:], self.sheet)
+                self.fallbacks.concede(order.rejection, order.stops[order.first:],
+                                       self.tracker.sheet)
             self.loads.refuse(order.refusal,
                               self._is_rejection_passing or self.fallbacks.is_worth_retrying)
 

@@ -93,6 +93,7 @@ class Vehicle:
         self._planner_for, self._planned_for = planner_for, (site, self.ears.sheet)
         self._limited = config  # by the factsheet
         self._rested_s = -inf   # when it was last known to rest
+        self._deferred: Optional[LoadRequest] = None  # until the factsheet is known
 
     # Set by the host
 
@@ -223,14 +224,24 @@ class Vehicle:
 
     def request(self, request: LoadRequest) -> None:
         """Start or stop a load action. The agent repeats it, so it can wait for the factsheet."""
-        if request.action == LoadAction.CANCEL or self._session.knows_limits:
-            dock = self._stops.site.docks.get(request.place)
-            moves = dock is not None and dock.distance_m > 0.0
-            self.handling.follow(self.ears.now_s, self.ears.sheet)
-            self.handling.request(request, moves and request.action_id.startswith(ACTION_PREFIXES))
+        if request.action == LoadAction.CANCEL:
+            self.cancel(request.action_id)
+        elif self._session.knows_limits:
+            self._start(request)
+        else:
+            self._deferred = request
+
+    def _start(self, request: LoadRequest) -> None:
+        dock = self._stops.site.docks.get(request.place)
+        moves = dock is not None and dock.distance_m > 0.0
+        self._deferred = None
+        self.handling.follow(self.ears.now_s, self.ears.sheet)
+        self.handling.request(request, moves and request.action_id.startswith(ACTION_PREFIXES))
 
     def cancel(self, action_id: str) -> None:
         """Stop a load action, if the vehicle can."""
+        if self._deferred is not None and self._deferred.action_id == action_id:
+            self._start(self._deferred)  # the agent waits for a reading that names it
         self.handling.cancel(action_id)
 
     def reading(self) -> Optional[LoadReading]:

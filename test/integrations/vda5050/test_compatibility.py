@@ -8,11 +8,14 @@ from edge_rig import line_site
 from edited_vehicle import edit, string_limits, without_action_types
 import pytest
 from robot_swarm_orch.errors import ConfigError, InvariantError
+from robot_swarm_orch.integrations.vda5050.load_parameters import typed
 from robot_swarm_orch.integrations.vda5050.options import VehicleOptions
 from robot_swarm_orch.integrations.vda5050.order_life import Event, next_phase, Phase, TABLE
 from robot_swarm_orch.integrations.vda5050.outcomes import finding_of
 from robot_swarm_orch.integrations.vda5050.state import Fault
+from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import CommandKind, EmergencyStop, LoadAction, Mode, Outcome, Pose
+from test_order_headings import SITE as AISLE
 from test_vehicle import driving, words
 from test_vehicle_quirks import cause, finishes, sent
 from vda_rig import OPTIONS, VdaRig
@@ -133,12 +136,53 @@ def test_a_rejected_pick_is_sent_again_without_the_parameters_that_the_fleet_add
     assert rig.vehicle.reading().carrying
 
 
-def test_a_vehicle_without_optional_state_fields_is_paused_and_resumed():
-    def terse(state):
-        without_action_types(state)
-        for key in ('paused', 'velocity', 'loads', 'newBaseRequest'):
-            del state[key]
-    rig = driving(enrolled(state=terse), goal=5)
+def test_simpler_orders_keep_the_headings_that_the_site_needs():
+    rig = VdaRig(load_site(AISLE))
+    edit(rig.robot_side, rejects=lambda order: 'maxSpeed' in str(order) and 'orderError',
+         factsheet=lambda sheet: sheet['protocolFeatures']['optionalParameters'].clear())
+    rig.run(2.0)
+    rig.send(CommandKind.GO, 2)
+    finishes(rig)
+    assert 'orientation' in rig.told('order')[-1]['edges'][-1]
+
+
+def test_a_pick_that_waits_for_the_factsheet_can_be_canceled():
+    rig = enrolled(factsheet=lambda sheet: sheet.update(serialNumber='another'))
+    pick = rig.send(CommandKind.PICK, 0, place='rack_1')
+    rig.run(1.0)
+    rig.send(CommandKind.CANCEL, target_seq=pick.seq)
+    rig.run(15.0)
+    assert (pick.seq, 'cancelled') in [(ack.seq, ack.reason) for ack in rig.acks]
+    assert not rig.told('order')
+
+
+def test_text_that_spells_invalid_unicode_stays_text():
+    assert typed(r'["\ud800"]', 'ARRAY') == r'["\ud800"]'
+
+
+def terse(state):
+    without_action_types(state)
+    for key in ('paused', 'velocity', 'loads', 'newBaseRequest'):
+        del state[key]
+
+
+def test_a_stop_right_after_a_release_pauses_a_vehicle_that_does_not_report_pauses():
+    rig = driving(enrolled(state=terse), goal=8)
+    rig.tick(stops=(EmergencyStop('panel', 1, True),))
+    rig.run(2.0)
+    rig.tick(stops=(EmergencyStop('panel', 2, False),))
+    assert rig.run(1.0, lambda: sent(rig, 'stopPause')) < 1.0
+    rig.tick(stops=(EmergencyStop('panel', 3, True),))
+    rig.run(0.5)
+    assert rig.robot_side.paused
+    rig.tick(stops=(EmergencyStop('panel', 4, False),))
+    finishes(rig)
+
+
+@pytest.mark.parametrize('edits', [{'state': terse}, {'factsheet': lacks('stopPause')}],
+                         ids=['no_optional_fields', 'stop_pause_unlisted'])
+def test_a_terse_vehicle_is_paused_and_resumed(edits):
+    rig = driving(enrolled(**edits), goal=5)
     rig.tick(stops=(EmergencyStop('panel', 1, True),))
     rig.run(8.0)
     assert rig.robot_side.paused and rig.speed_mps == 0.0
