@@ -20,15 +20,28 @@ COPY requirements requirements
 # Pin the tested versions. pip allows no extras in a constraints file.
 RUN sed -E 's/\[[a-z]+\]//' requirements/python.txt requirements/build.txt \
       "requirements/ros-${ROS}.txt" > /pins.txt
+# Older pip versions read the first variable for build dependencies, newer ones the second.
+ENV PIP_CONSTRAINT=/pins.txt PIP_BUILD_CONSTRAINT=/pins.txt PIP_DISABLE_PIP_VERSION_CHECK=1
+# The image has no C++ nodes, and their messages would double the time to build.
+ENV SWARM_ROS_DISTRO=${ROS} SWARM_CPP_MESSAGES=0
+# The ROS wheels lack tf2_msgs. It is built with the tools that build the package's own messages.
+COPY setup_interfaces.py setup_requirements.py ./
+COPY robot_swarm_orch/util/dependencies.py robot_swarm_orch/util/
+COPY bootstrap/tf_messages.py bootstrap/
+RUN --mount=type=cache,target=/root/.cache/pip \
+    python -m venv /opt/fleet \
+ && python -m venv /tools && . /tools/bin/activate \
+ && pip install setuptools \
+ && python -c 'import setup_requirements as setup; \
+print(*setup.get_requires_for_build_wheel(), sep="\n")' > /tools.txt \
+ && pip install --no-compile --requirement /tools.txt \
+ && python bootstrap/tf_messages.py /tools/tf2_msgs /opt/fleet \
+ && rm -r /tools
 COPY . .
 # Large optional packages, such as "onnxruntime" for robots with cameras.
 ARG MORE=""
-# Older pip versions read the first variable for build dependencies, newer ones the second.
-ENV PIP_CONSTRAINT=/pins.txt PIP_BUILD_CONSTRAINT=/pins.txt PIP_DISABLE_PIP_VERSION_CHECK=1
 RUN --mount=type=cache,target=/root/.cache/pip \
-    python -m venv /opt/fleet \
- && SWARM_ROS_DISTRO="${ROS}" /opt/fleet/bin/pip install \
-      ".[ros,bags,brokers,doors,oidc,opcua,planner,xacro]" ${MORE}
+    /opt/fleet/bin/pip install ".[ros,bags,brokers,doors,oidc,opcua,planner,xacro]" ${MORE}
 
 FROM ${PYTHON}
 # The home directory holds logs and data; a volume mounted there inherits its owner.
