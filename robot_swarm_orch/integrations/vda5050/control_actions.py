@@ -21,6 +21,7 @@ from robot_swarm_orch.types import LoadAction, LoadRequest
 _LAST_CALL_S = 3.0
 # A silent vehicle is asked this often [s]; one that has no factsheet at first this often.
 _SILENT_ASK_S, _FACTSHEET_S = 10.0, 30.0
+_COSTLY_ASK_S = 2.5
 _ANEW_MAX_S = 60.0
 _FEW_ACTIONS = 3  # so many remain after clearing, or arrive during it
 
@@ -57,9 +58,11 @@ class ControlActions:
             self._want(kind, now_s)
         self._level_change.update(now_s)
         actions = instant.due(now_s)
-        if self._must_ask(now_s):
+        # Any instant action changes the state, so the vehicle sends one.
+        probe = 'factsheetRequest' if tracker.sheet.omits('stateRequest') else 'stateRequest'
+        if not tracker.sheet.omits(probe) and self._must_ask(now_s, probe != 'stateRequest'):
             self._asked_s = now_s
-            actions.append(instant.make('stateRequest', now_s))
+            actions.append(instant.make(probe, now_s))
         return actions
 
     def _due_by_hand(self, now_s: float) -> List[Action]:
@@ -108,17 +111,18 @@ class ControlActions:
             session.order.phase in (Phase.CANCELING, Phase.REJECTED) or session.has_strange_order
             or loads.is_cancelled and not loads.is_charging)
 
-    def _must_ask(self, now_s: float) -> bool:
+    def _must_ask(self, now_s: float, is_costly: bool) -> bool:
         """
-        Return whether to send a `stateRequest` now.
+        Return whether to ask for a state now; is_costly: the answer is a factsheet too.
 
         Each one stays in the state of a 2.x vehicle until its next order. So a vehicle at rest is
         asked only when the state that the standard demands every 30 s is overdue.
         """
         options, tracker = self._session.options, self._session.tracker
         silent_s = now_s - tracker.state_s
-        period_s = max(options.state_period_s, tracker.sheet.state_interval_s)
-        if min(silent_s, now_s - self._asked_s) < period_s or tracker.sheet.omits('stateRequest'):
+        period_s = max(options.state_period_s, tracker.sheet.state_interval_s,
+                       _COSTLY_ASK_S if is_costly else 0.0)
+        if min(silent_s, now_s - self._asked_s) < period_s:
             return False
         if options.silent_s < silent_s < inf:
             return now_s - self._asked_s >= _SILENT_ASK_S

@@ -218,11 +218,6 @@ class LoadActions:
     def follow(self, now_s: float, sheet: Factsheet) -> None:
         """Follow the clock and the factsheet."""
         self._now_s, self._sheet = now_s, sheet
-        job = self._running
-        # A vehicle that cannot be asked for its state would have reported an error by now.
-        if job is not None and self._state is not None and sheet.omits('stateRequest') and (
-                now_s - job.failed_s >= SURE_S + sheet.state_interval_s):
-            self.hear(self._state)
 
     def hear(self, state: State, is_accepted: bool = True) -> None:
         """Take in a state; is_accepted: of the newest order, so an equal id is no older action."""

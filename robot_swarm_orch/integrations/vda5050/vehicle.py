@@ -256,8 +256,6 @@ class Vehicle:
         self.ears.now_s = max(self.ears.now_s, now_s)
         session.ids.set_time(utc)
         self._names.follow(self._stops.site, self.ears.sheet)
-        if self.handling.is_running:
-            self.handling.follow(self.ears.now_s, self.ears.sheet)
         orders.step()
         messages = []
         if order.is_due(now_s, self.options.repeat_s) and session.takes_orders:
