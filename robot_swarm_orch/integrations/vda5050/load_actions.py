@@ -56,6 +56,11 @@ class _Job:
     plugged_s: float = inf          # when the action of a charge ended
     has_charged: bool = False
 
+    def has_changed_load(self, state: State) -> bool:
+        """Return whether the measured load has changed as this pick or drop would change it."""
+        return self.carried is not None and (
+            _CARRIES_AFTER.get(self.request.action) == state.carrying == (not self.carried))
+
 
 class LoadActions:
     """One load action at a time."""
@@ -122,6 +127,11 @@ class LoadActions:
         """Return whether only another state can end the action, though nothing may change."""
         job = self._running
         return job is not None and (self.is_missing or self.is_cancelled or job.failed_s < inf)
+
+    def shows_effect(self, state: State) -> bool:
+        """Return whether the measured load says that the action which was sent has been done."""
+        job = self._running
+        return job is not None and not job.waits and job.has_changed_load(state)
 
     def has_left_dock(self, place: str) -> bool:
         """Return whether the newest action is undocking at a place, or docking that failed."""
@@ -250,9 +260,7 @@ class LoadActions:
             return
         job.finding = job.finding or finding_of(action, listed.result, errors, outcomes)
         job.failed_s, job.reason = min(job.failed_s, self._now_s), listed.result
-        has_changed = job.carried is not None and (
-            _CARRIES_AFTER.get(action) == state.carrying == (not job.carried))
-        if has_changed and not (job.is_resumed and job.finding):
+        if job.has_changed_load(state) and not (job.is_resumed and job.finding):
             self._end(job, LoadStatus.DONE, '' if job.finding else listed.result[:TEXT_MAX])
         elif job.finding:
             self._end(job, LoadStatus.FAILED, job.finding[:TEXT_MAX])

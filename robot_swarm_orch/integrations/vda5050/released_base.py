@@ -187,6 +187,10 @@ class Released:
         self._take(Event.REJECT)
         self.rejection = fault
 
+    def confirm(self) -> None:
+        """Note that the vehicle took the newest update, although no state has shown that."""
+        self._take(Event.ACCEPT)
+
     def abandon(self) -> None:
         """End an order that the vehicle no longer has; only a state known to be new proves it."""
         if not self.is_over:

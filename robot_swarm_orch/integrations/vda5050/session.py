@@ -85,6 +85,8 @@ class Session:
     def _follow_order(self, state: State, now_s: float) -> None:
         order, phase = self.order, self.order.phase
         order.hear(state, now_s)
+        if order.phase in UNANSWERED and self.loads.shows_effect(state):
+            order.confirm()  # it has restarted since, and would take a repeat for a new order
         if self._is_ignored(state, now_s):
             order.reject(_IGNORED)
         if order.rejection is None:

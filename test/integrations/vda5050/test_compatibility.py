@@ -156,6 +156,17 @@ def test_a_pick_that_waits_for_the_factsheet_can_be_canceled():
     assert not rig.told('order')
 
 
+def test_an_unconfirmed_pick_is_not_repeated_to_a_vehicle_that_restarts_with_the_load():
+    rig = enrolled()
+    rig.to_fleet.loss = 1.0
+    rig.send(CommandKind.PICK, 0, place='rack_1')
+    assert rig.run(20.0, lambda: rig.robot_side.device.reading().carrying) < 20.0
+    rig.robot_side.reboot()
+    rig.to_fleet.loss, orders = 0.0, len(rig.told('order'))
+    finishes(rig)
+    assert len(rig.told('order')) == orders and rig.acks[-1].reason == 'measured'
+
+
 def test_text_that_spells_invalid_unicode_stays_text():
     assert typed(r'["\ud800"]', 'ARRAY') == r'["\ud800"]'
 
