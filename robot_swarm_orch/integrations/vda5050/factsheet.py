@@ -15,7 +15,8 @@ from robot_swarm_orch.integrations.vda5050.envelopes import body_of, Envelope, O
 from robot_swarm_orch.util.documents import Json
 
 _LIMITS = ('speed_mps', 'acceleration_mps2', 'brake_mps2', 'yaw_rate_radps')
-_CONTROL_ACTIONS = frozenset(('cancelOrder', 'startPause', 'stopPause', 'stateRequest'))
+_CONTROL_ACTIONS = frozenset((
+    'cancelOrder', 'startPause', 'stopPause', 'stateRequest', 'factsheetRequest'))
 
 
 @dataclass(frozen=True)

@@ -81,6 +81,13 @@ def test_an_unfit_vehicle_stays_and_the_fleet_names_what_it_lacks(lack):
     assert outcome.record.features == (UNFIT,) and not outcome.record.failure, outcome.explanation
 
 
+def test_a_factsheet_that_lists_only_its_own_request_lacks_the_actions_to_stop():
+    run = Run(transport({'lacks': ['stop'], 'no_state_request': True}))
+    run.advance(6.0)
+    adapter = run.fleet.robots['agv'].hardware.vehicle
+    assert adapter.is_unavailable and 'cancelOrder' in str(adapter.troubles())
+
+
 def test_an_adapter_that_forgets_a_running_pick_is_found(monkeypatch):
     scenario = transport({'omits': ['loads']},
                          {'inject': 'interrupt_adapter', 'draw': 'picking', 'for_s': 1})

@@ -226,7 +226,9 @@ class StrictVehicle(VirtualVehicle):
             self._triggered_s = self._now_s
         if told['actionStatus'] != 'RUNNING':
             if self._is_held or self._now_s < self._triggered_s + self.liberties.prepares_s:
-                told['actionStatus'] = 'PAUSED' if self._is_held else 'INITIALIZING'
+                # The schema of 2.1 lacks PAUSED, although its text has it.
+                is_paused = self._is_held and self.address.version != '2.1'
+                told['actionStatus'] = 'PAUSED' if is_paused else 'INITIALIZING'
                 return
             told['actionStatus'] = 'WAITING'  # from which the device is started
         super()._work(action, told)
