@@ -3,6 +3,7 @@
 """A restored fleet executes no order again that it may have executed after its backup."""
 
 from dataclasses import replace
+from types import SimpleNamespace
 
 from coordinator_rig import Group, move
 import pytest
@@ -125,6 +126,27 @@ def test_reported_work_is_an_incident_until_an_operator_has_checked_it(group):
     group.run(until=lambda: ('check', True, '') in group.answers, limit_s=2.0)
     group.report('late')  # robots repeat their reports
     assert not group.lost_work() and is_too_old(group.answer_to(move('late')))
+
+
+def test_swarm_recover_settles_reported_work(group, monkeypatch, capsys):
+    pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+    from robot_swarm_orch.cli.verbs.recovery_verbs import recover
+
+    def operate(command):
+        group.operate(command, 'check')
+        group.run(until=lambda: ('check', True, '') in group.answers, limit_s=2.0)
+        return True, ''
+    group.report('late')
+    client = SimpleNamespace(ask=group.replicas[group.leader].plan_recovery, call=operate,
+                             port=SimpleNamespace(operate=lambda command: command))
+    typed = iter(['1', 'y'])
+    monkeypatch.setattr('sys.stdin', SimpleNamespace(isatty=lambda: True))
+    monkeypatch.setattr('builtins.input', lambda prompt: next(typed))
+    assert recover(client, SimpleNamespace(
+        robot='lost_work_r0', load_is='', load_at='', robot_is='', robot_at='', json=False,
+        yes=False, dry_run=False)) == 0
+    assert 'What did you find?' in capsys.readouterr().out
+    assert not group.lost_work()
 
 
 def test_the_record_survives_a_snapshot_a_new_leader_and_another_restore(group):

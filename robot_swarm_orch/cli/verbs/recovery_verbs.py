@@ -10,7 +10,7 @@ from typing import Tuple
 from robot_swarm_orch.cli.common import show
 from robot_swarm_orch.cli.tables import is_agreed
 from robot_swarm_orch.domain.error_codes import words_of
-from robot_swarm_orch.domain.recovery import Choices, MOVED, NEEDS_PLACE, PlanRecovery
+from robot_swarm_orch.domain.recovery import Choices, DONE, MOVED, NEEDS_PLACE, PlanRecovery
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.network.client.port import NoConsensus
 from robot_swarm_orch.nodes.client.fleet_client import FleetClient, NoAnswer, operator
@@ -61,14 +61,16 @@ def _answer(subject: str, choices: Choices, options: argparse.Namespace) -> Tupl
     place = getattr(options, f'{subject}_at')
     answer = getattr(options, f'{subject}_is') or place and MOVED
     may_ask = sys.stdin.isatty() and not options.json
+    is_check = bool(choices) and choices[0][0] == DONE  # its answers name no place
     if choices and not answer and not may_ask:
-        raise ConfigError(f'say where the {subject} is:' + ''.join(
+        wanted = 'what you found' if is_check else f'where the {subject} is'
+        raise ConfigError(f'say {wanted}:' + ''.join(
             f'\n  --{subject}-is {name}{f" --{subject}-at PLACE" * (name in NEEDS_PLACE)}: {label}'
             for name, label in choices))
     numbered = {str(number): choice for number, choice in enumerate(choices, 1)}
     try:
         while choices and not answer:
-            print(f'Where is the {subject}?',
+            print('What did you find?' if is_check else f'Where is the {subject}?',
                   *(f'  {number}. {label}' for number, (_, label) in numbered.items()), sep='\n')
             answer, _ = numbered.get(input('Number: ').strip(), ('', ''))
         while may_ask and answer in NEEDS_PLACE and not place:

@@ -89,6 +89,6 @@ class WorkPlan:
         """Make the plan; raise NoPlan."""
         check_answers(incident, asked)
         self.commands: List[object] = [events.LostWorkChecked(robot)]
-        self.steps: List[str] = []
+        self.steps = ['recover']  # clients do not confirm a plan without steps
         self.effects = [f'Order {step} is recorded as checked.' for step in _steps(robot, state)]
         self.warnings = ['This changes neither the stock nor any order.']
