@@ -34,12 +34,13 @@ import re
 from typing import Callable, Collection, Dict, List, Mapping, NamedTuple
 from urllib.parse import urlsplit
 
-from robot_swarm_orch.config import check
+from robot_swarm_orch.config import check, ConfigError
 from robot_swarm_orch.devices.freshness import UNLIMITED
 from robot_swarm_orch.devices.request_repeats import NEVER
 from robot_swarm_orch.types import ALARM, OPEN, QUIET, SHUT
 from robot_swarm_orch.util.documents import Document, Json
 from robot_swarm_orch.util.error_messages import located
+from robot_swarm_orch.util.sections import suggestion
 from robot_swarm_orch.util.yaml_files import read_yaml
 
 BITS = ('coil', 'input', 'register')
@@ -112,7 +113,9 @@ def read_table(path: str) -> DeviceTable:
 
 
 def _table(drawn: Json) -> DeviceTable:
-    kinds = [kind for kind in CONNECTIONS if _has(drawn, [kind], ('doors', 'panels', 'buttons'))]
+    sections = 'doors', 'panels', 'buttons'
+    _check_known_keys(drawn, (*CONNECTIONS, *sections))
+    kinds = [kind for kind in CONNECTIONS if _has(drawn, [kind], sections)]
     check(bool(kinds) and (len(drawn) > 1 or not CONNECTIONS[kinds[0]].needs_devices),
           'it must contain doors, panels or buttons, and exactly '
           f'one connection out of {", ".join(CONNECTIONS)}; see docs/how_to/devices.md')
@@ -164,8 +167,17 @@ def _has(entry: Json, needs: Collection[str], may: Collection[str] = ()) -> bool
     return isinstance(entry, dict) and set(needs) <= set(entry) <= {*needs, *may}
 
 
+def _check_known_keys(entry: Json, known: Collection[str]) -> None:
+    """Name an unknown key of a mapping, and the key that may be meant."""
+    for key in entry if isinstance(entry, dict) else ():
+        if key not in known:
+            raise ConfigError(f'unknown key {key!r}{suggestion(str(key), known)}')
+
+
 def _check_server(kind: str, known: Document, server: Json) -> None:
     """Check the keys of a connection; the first of the known ones is required."""
+    with located(kind):
+        _check_known_keys(server, known)
     address = next(iter(known))
     check(isinstance(server, dict) and address in server and all(
         isinstance(value, known.get(name, type(None))) for name, value in server.items()),
@@ -260,6 +272,7 @@ def _check_mqtt_door(door: Json) -> None:
 
 
 def _check_plc_door(check_place: _CheckPlace, door: Json) -> None:
+    _check_known_keys(door, ('ask', OPEN, 'shut', 'fault'))
     check(_has(door, ('ask', OPEN), ('shut', 'fault')),
           f'it is {door!r}; it needs ask and open, and may have shut and fault')
     for part, told in door.items():
@@ -271,13 +284,16 @@ def _check_plc_door(check_place: _CheckPlace, door: Json) -> None:
 
 def _check_mqtt_panel(panel: Json) -> None:
     words = ('topic', ALARM, QUIET)
-    check(_has(panel, words, ('fault', 'max_age_s', 'availability'))
+    optional = 'fault', 'max_age_s', 'availability'
+    _check_known_keys(panel, (*words, *optional))
+    check(_has(panel, words, optional)
           and all(isinstance(panel.get(key, ''), _PAYLOAD) for key in (*words, 'fault')),
           f'it is {panel!r}; it must be {{topic: ..., alarm: ..., quiet: ...}}')
     _check_timing(panel)
 
 
 def _check_plc_panel(check_place: _CheckPlace, panel: Json) -> None:
+    _check_known_keys(panel, (ALARM, QUIET, 'fault'))
     check(_has(panel, (), (ALARM, QUIET, 'fault')) and (ALARM in panel or QUIET in panel),
           f'it is {panel!r}; it needs alarm or quiet, and may have fault')
     for part, place in panel.items():
@@ -285,6 +301,7 @@ def _check_plc_panel(check_place: _CheckPlace, panel: Json) -> None:
 
 
 def _check_button(button: Json, needs: Collection[str], may: Collection[str]) -> None:
+    _check_known_keys(button, (*needs, *may))
     check(_has(button, needs, may),
           f'it is {button!r}; it needs {" and ".join(needs)}, and may have {" and ".join(may)}')
     debounce_s = button.get('debounce_s', 0)

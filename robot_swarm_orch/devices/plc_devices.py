@@ -33,7 +33,7 @@ class PlcDevices:
         self._table, self._inputs = table, ButtonInputs(table.buttons, data_dir)
         self._heartbeat, self._max_age_s = table.server.get('heartbeat'), max_age_s(table.server)
         self._beat: Optional[int] = None
-        self._beat_s = -inf
+        self._beat_s = self._first_read_s = -inf
 
     def ask(self, now_s: float, name: str, opening: str) -> None:
         """Keep the request to a door, or pass it to a button's presses."""
@@ -53,9 +53,8 @@ class PlcDevices:
             state = DeviceSignal(moving=bool(read(table.buttons[name]['pressed'])))
         else:
             state = _door_state(table.doors[name], read)
-        return state if self._is_running(now_s, read) else DeviceSignal(
-            fault=f'the heartbeat of the PLC has not changed within {self._max_age_s:g} s: is its '
-                  'program running?')
+        fault = self._heartbeat_fault(now_s, read)
+        return DeviceSignal(fault=fault) if fault else state
 
     def with_presses(self, now_s: float,
                      states: Mapping[str, DeviceSignal]) -> Dict[str, DeviceSignal]:
@@ -71,15 +70,22 @@ class PlcDevices:
         """Wait for a new change: a restart resets the value even if no program runs afterwards."""
         self._beat, self._beat_s = None, -inf
 
-    def _is_running(self, now_s: float, read: Read) -> bool:
-        """Return whether the PLC's program changes its heartbeat, if it has one."""
+    def _heartbeat_fault(self, now_s: float, read: Read) -> str:
+        """Return '' if the PLC's program changes its heartbeat, or if it has none."""
         if self._heartbeat is None:
-            return True
+            return ''
         beat = read(self._heartbeat)
-        if self._beat is not None and beat != self._beat:
+        if self._beat is None:
+            self._first_read_s = now_s
+        elif beat != self._beat:
             self._beat_s = now_s
         self._beat = beat
-        return now_s - self._beat_s <= self._max_age_s
+        if now_s - self._beat_s <= self._max_age_s:
+            return ''
+        if now_s - self._first_read_s <= self._max_age_s:
+            return 'connected, and waiting for the heartbeat of the PLC to change'
+        return (f'the heartbeat of the PLC has not changed within {self._max_age_s:g} s: is its '
+                'program running?')
 
 
 def request_bits(door: Mapping[str, Mapping[str, Json]], opening: str) -> List[Tuple[Place, bool]]:

@@ -178,6 +178,12 @@ def test_a_door_behind_a_plc_does_as_asked_and_is_lost_with_the_plc(tmp_path):
 @pytest.mark.parametrize('text, words', [
     ('doors: {}', 'out of mqtt, modbus'),
     ('mqtt: {port: 1}\ndoors: {gate: {}}', 'it needs a host'),
+    ('mod_bus: {host: a}\ndoors: {gate: {}}', "unknown key 'mod_bus': did you mean 'modbus'"),
+    ('modbus: {hots: a}\ndoors: {gate: {}}', "modbus: unknown key 'hots': did you mean 'host'"),
+    ('modbus: {host: a}\ndoors: {gate: {ask: {coil: 1}, opne: {coil: 2}}}',
+     "gate: unknown key 'opne': did you mean 'open'"),
+    ('modbus: {host: a}\npanels: {fire: {bell: {coil: 1}}}',
+     "fire: unknown key 'bell': use one of alarm, quiet, fault"),
     ('mqtt: {host: a}\ndoors: {gate: {ask: {topic: a}}}', 'gate: ask is'),
     ('modbus: {host: a}\ndoors: {gate: {ask: {coil: 1}, open: {coil: x}}}', 'gate: open is'),
     ('modbus: {host: a}\ndoors: {gate: {ask: {input: 1}, open: {coil: 1}}}', 'only a coil'),

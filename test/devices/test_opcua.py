@@ -202,7 +202,9 @@ def test_a_stopped_program_is_noticed_by_its_counter_and_an_alarm_still_counts(
         plc, connect, clock):
     driver = connect({'heartbeat': at('Cycles')}, doors={'gate': GATE},
                      panels={'fire': {'quiet': at('Quiet')}})
-    fault_with(driver, 'heartbeat')
+    fault_with(driver, 'waiting for the heartbeat')
+    clock.now_s += 5.1
+    fault_with(driver, 'is its program running?')
     plc('put', 'Cycles', 2)
     becomes(driver, DeviceSignal(SHUT))
     plc('enter', 'Shutdown')
@@ -212,7 +214,7 @@ def test_a_stopped_program_is_noticed_by_its_counter_and_an_alarm_still_counts(
     plc('put', 'Cycles', 2)
     becomes(driver, DeviceSignal(SHUT))
     clock.now_s += 5.1
-    fault_with(driver, 'heartbeat')
+    fault_with(driver, 'is its program running?')
     plc('put', 'Quiet', False)
     becomes(driver, DeviceSignal(ALARM), 'fire')
 
