@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 import socket
-from typing import List, NamedTuple
+from typing import List, NamedTuple, Type
 from uuid import uuid4
 
 from cryptography import x509
@@ -105,7 +105,7 @@ def _certificates(data: bytes) -> List[x509.Certificate]:
     return [x509.load_der_x509_certificate(data)]
 
 
-def _names(certificate: x509.Certificate, *kinds: type) -> List[str]:
+def _names(certificate: x509.Certificate, *kinds: Type[x509.GeneralName]) -> List[str]:
     """Return the subject alternative names of some kinds."""
     with suppress(x509.ExtensionNotFound):
         names = certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value

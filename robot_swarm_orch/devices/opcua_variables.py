@@ -52,7 +52,7 @@ class Variables:
                              for one in ids[first:first + _NODES_PER_READ]]))
         state = _content(results[0])
         if state != ua.ServerState.Running:
-            names = {one.value: one.name for one in ua.ServerState}
+            names: Dict[object, str] = {one.value: one.name for one in ua.ServerState}
             raise NotRunning(f'the OPC UA server is in the state {names.get(state, state)}')
         return {**self._unresolved, **{node: self._value(node, result) for node, result
                                        in zip(self._ids, results[1:], strict=True)}}
@@ -105,5 +105,5 @@ def _content(result: ua.DataValue) -> Optional[object]:
 
 
 def _explained(status: ua.StatusCode) -> str:
-    name = ua.StatusCode(status.value & 0xFFFF0000).name  # the rest are flags
+    name = ua.StatusCode(ua.UInt32(status.value & 0xFFFF0000)).name  # the rest are flags
     return f'{name}; {_ADVICE[name]}' if name in _ADVICE else name
