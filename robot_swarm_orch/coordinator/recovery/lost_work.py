@@ -40,7 +40,7 @@ class LostWork:
 
     def _is_news(self, robot: str, step: Step) -> bool:
         state, period = self._state, self._state.lost_period
-        if period.step_of(robot, step.order_id) == (step.kind, step.outcome):
+        if period is None or period.step_of(robot, step.order_id) == (step.kind, step.outcome):
             return False
         order = state.order(step.order_id)
         if order is not None:  # else it had ended before the backup
@@ -51,7 +51,7 @@ class LostWork:
 
     def due(self) -> List[events.LostWorkReported]:
         """Return the events to propose now."""
-        due = []
+        due: List[events.LostWorkReported] = []
         while self._received and len(due) < _AT_ONCE:
             robot, order_id = key = next(iter(self._received))
             step = self._received.pop(key)
@@ -78,6 +78,8 @@ def work_incident(key: str, robot: str, state: FleetState) -> Incident:
 
 def _steps(robot: str, state: FleetState) -> List[str]:
     period = state.lost_period
+    if period is None:
+        return []
     return [f'{order_id} ({describe(*period.step_of(robot, order_id))})'
             for order_id in sorted(period.unchecked[robot])]
 

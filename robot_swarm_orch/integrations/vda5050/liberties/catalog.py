@@ -114,7 +114,7 @@ class Liberties:
         for item in fields(self):
             value, choices = getattr(self, item.name), item.metadata['choices']
             if isinstance(value, str):
-                check_choice(item.name, value, tuple(dict.fromkeys((item.default, *choices))))
+                check_choice(item.name, value, tuple(dict.fromkeys((str(item.default), *choices))))
             for name in value if isinstance(value, tuple) else ():
                 check_choice(item.name, name, choices)
         both = ', '.join(sorted(set(self.required) & set(self.unsupported)))
