@@ -22,6 +22,10 @@ class Served:
     def stop(self):
         """End as a planned stop does; the rig's gateway may be served again."""
         self.server.stop()
+        until_s = time.monotonic() + 60.0  # that waits for 2 s, and a busy machine may need more
+        while self.server.is_alive:
+            assert time.monotonic() < until_s, 'the server does not end'
+            time.sleep(0.01)
         self.rig.gateway.hub.closing = self.rig.gateway.asgi.closing = False
 
     def connect(self):

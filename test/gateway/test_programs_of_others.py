@@ -9,13 +9,14 @@ import time
 from gateway_rig import GatewayRig, problem_of
 import httpx
 import pytest
-from served_gateway import Served
+from served_gateway import read_all, Served
 from virtual_fleet import SITE
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import connect
 
 PAGE = 'https://wms.example'
 EVENTS = {'Accept': 'text/event-stream'}
+PATIENCE_S = 60.0
 
 
 @pytest.fixture(scope='module')
@@ -196,38 +197,45 @@ def test_all_that_should_be_repeated_says_when():
 
 
 def test_a_planned_stop_answers_who_waits_and_closes_streams(tmp_path):
-    rig = GatewayRig(tmp_path, keys=(), answer_s=30.0)
-    served = Served(rig)
+    # No request may time out while a busy machine is still starting the others.
+    rig = GatewayRig(tmp_path, keys=(), answer_s=PATIENCE_S, body_s=PATIENCE_S)
+    served = Served(rig, header_s=PATIENCE_S)
     url = served.server.url
     rig.fleet.call = rig.fleet.send_order = lambda *said: None  # nobody answers
 
     def listen():
-        with httpx.stream('GET', f'{url}/events', timeout=20.0) as stream:
+        with httpx.stream('GET', f'{url}/events', timeout=PATIENCE_S) as stream:
             return stream.status_code, ''.join(stream.iter_text())
 
     def listen_to_socket():
-        with connect(f'{url.replace("http", "ws")}/ws?topics=orders') as socket:
+        with connect(f'{url.replace("http", "ws")}/ws?topics=orders',
+                     open_timeout=PATIENCE_S) as socket:
             try:
                 while True:
-                    socket.recv(20.0)
+                    socket.recv(PATIENCE_S)
             except ConnectionClosed as closed:
                 return closed.rcvd.code
 
     def half_a_body():
-        return served.say(b'POST /fleet/pause HTTP/1.1\r\nHost: localhost\r\n'
-                          b'Content-Length: 2\r\n\r\n{').split(b' ')[1]
+        with served.connect() as one:
+            one.settimeout(PATIENCE_S)
+            one.sendall(b'POST /fleet/pause HTTP/1.1\r\nHost: localhost\r\n'
+                        b'Content-Length: 2\r\n\r\n{')
+            return read_all(one).split(b' ')[1]
     with ThreadPoolExecutor(5) as pool:
         waiting = [
-            pool.submit(httpx.get, f'{url}/orders', timeout=20.0),
-            pool.submit(httpx.post, f'{url}/orders', timeout=20.0, json={
+            pool.submit(httpx.get, f'{url}/orders', timeout=PATIENCE_S),
+            pool.submit(httpx.post, f'{url}/orders', timeout=PATIENCE_S, json={
                 'order_id': 'wms-1', 'kind': 'go', 'drop': SITE.stations[0]})]
         streams = [pool.submit(one) for one in (listen, listen_to_socket, half_a_body)]
-        until_s = time.monotonic() + 20.0
-        while not (len(rig.gateway.hub.readers) == 2 and rig.desk.pending
-                   and len(rig.gateway.asgi._waiting) == 3):
-            assert time.monotonic() < until_s, 'they never all waited'
-            time.sleep(0.01)
-        served.stop()
+        until_s = time.monotonic() + PATIENCE_S
+        try:
+            while not (len(rig.gateway.hub.readers) == 2 and rig.desk.pending
+                       and len(rig.gateway.asgi._waiting) == 3):
+                assert time.monotonic() < until_s, 'they never all waited'
+                time.sleep(0.01)
+        finally:
+            served.stop()  # else the pool waits for the streams for ever
         for one in waiting:
             answer = one.result()
             assert (answer.status_code, problem_of(answer)) == (503, 'closing')
