@@ -62,9 +62,9 @@ class GatewayNode(Host):
         self._plans = read_floor_plans(self._config.floor_plans, self.site)
 
     def why_not_restart(self) -> str:
-        """Return which stops only this process may have: their robots may be out of reach."""
-        if self.active and (robots := self._radio.stopped_robots):
-            return f'it keeps an emergency stop for {first_few(sorted(robots), 5)}'
+        """Return which stops only this process may have."""
+        if self.active and (names := self._radio.sent_stops.kept_for()):
+            return f'it keeps an emergency stop for {first_few(names, 5)}'
         return super().why_not_restart()
 
     def build(self) -> None:

@@ -8,13 +8,17 @@ import pytest
 
 pytest.importorskip('rclpy', reason='ROS is not installed')
 pytest.importorskip('robot_swarm_orch.msg', reason='the messages are not built')
+from input_rig import InputRig  # noqa: E402,I100
 from rclpy.serialization import serialize_message  # noqa: E402
 from robot_swarm_orch.nodes import topics  # noqa: E402
 from robot_swarm_orch.nodes.messages.wire import Wire  # noqa: E402
 from robot_swarm_orch.nodes.process import network_watch  # noqa: E402
 from robot_swarm_orch.nodes.process.network_watch import (  # noqa: E402
     CUT_OFF_S, NetworkWatch, PERIOD_S, SETTLED_S)
+from robot_swarm_orch.nodes.robot.body_host import BodyHost  # noqa: E402
+from robot_swarm_orch.nodes.robot.ros_bases import RosBases  # noqa: E402
 from robot_swarm_orch.util.network_state import Address  # noqa: E402
+from std_msgs.msg import Bool  # noqa: E402
 
 WIRED, DOCKER = Address('10.0.0.11', 'eth0', 2), Address('172.17.0.1', 'docker0', 3)
 
@@ -93,3 +97,13 @@ def test_a_node_warns_while_a_restart_would_undo_something(rig):
     assert '172.17.0.1 on docker0' in warning and 'while it is deactivated' in warning
     rig.obstacle = ''
     assert rig.run(PERIOD_S, [WIRED, DOCKER]) and not rig.watch.troubles
+
+
+def test_a_robot_does_not_restart_while_a_person_drives_it(monkeypatch):
+    monkeypatch.setattr(BodyHost, 'why_not_restart', lambda _: '')
+    robot, host = InputRig(), object.__new__(RosBases)
+    host._hosted = [robot.hosted]
+    for is_on, obstacle in ((True, 'r1 is switched to manual mode'), (False, '')):
+        robot.say('manual', Bool(data=is_on))
+        robot.run(0.5)
+        assert host.why_not_restart() == obstacle

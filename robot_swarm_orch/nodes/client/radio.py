@@ -13,10 +13,11 @@ import asyncio
 from collections import deque
 from concurrent.futures import Future, ThreadPoolExecutor
 from functools import partial
-from typing import Callable, Optional, Set
+from typing import Callable, Optional
 
 from rclpy.serialization import serialize_message
 from robot_swarm_orch.domain.simtime.state import Control
+from robot_swarm_orch.domain.stops.sent_stops import SentStops
 from robot_swarm_orch.network.client.desk import Desk
 from robot_swarm_orch.network.client.simulation import is_paused
 from robot_swarm_orch.nodes import topics
@@ -60,7 +61,7 @@ class Radio:
         self._orders_out = endpoints.outlet(node, topics.ORDER)
         self._batches_out = endpoints.outlet(node, topics.ORDERS)
         self._stop_out = {'': endpoints.outlet(node, topics.EMERGENCY_STOP)}
-        self.stopped_robots: Set[str] = set()  # whose last message from here is their own stop
+        self.sent_stops = SentStops()
         self._stop_states = StopStates(node, endpoints, wire)
         self._statuses_in = endpoints.inbox(node, topics.TASK_STATUS)
         self._news_in = endpoints.inbox(node, topics.ORDER_NEWS) if wants_news else None
@@ -243,17 +244,17 @@ class Radio:
             act, robot = self._stops.popleft()
             if self.active:
                 self._say_stop(act, robot)
-        self._hand('hear_stop_states', self._stop_states.receive())
+        states = self._stop_states.receive()
+        for state in states:
+            self.sent_stops.receive(state)
+        self._hand('hear_stop_states', states)
 
     def _say_stop(self, act, robot):
         if robot not in self._stop_out:
             self._stop_out[robot] = self._endpoints.outlet(
                 self._node, topics.ROBOT_STOP.of_a_robot, robot=robot)
         self._stop_out[robot].send(self._wire.write_stop(act))
-        if robot and act.active:
-            self.stopped_robots.add(robot)
-        else:
-            self.stopped_robots.discard(robot)
+        self.sent_stops.note_sent(act, robot)
 
     def _publish_control(self, control: Control) -> None:
         if self._control_out is None:

@@ -209,6 +209,11 @@ class HostedRobot(FleetRobot):
         self._map_frame.check(msg.header.frame_id)
         return read_pose(msg)
 
+    @property
+    def is_switched_to_manual(self) -> bool:
+        """Return whether the last message on `manual` says that a person drives."""
+        return self._manual
+
     def scan_age_s(self) -> float:
         """Return the age of the scan in the last tick; inf without one."""
         return inf if self._scan is None else self.program.control_s - self._scan.taken_s

@@ -57,6 +57,13 @@ class RosBases(BodyHost[Any]):
         self.resources.callback(setattr, self, '_models', None)
         self.open_timer(PERIOD_S, self._models.step)
 
+    def why_not_restart(self) -> str:
+        """Name a robot that a person drives: a switch that is not latched would be forgotten."""
+        for robot in self._hosted:
+            if robot.is_switched_to_manual:
+                return f'{robot.robot} is switched to manual mode'
+        return super().why_not_restart()
+
     def _body(self, agent: Any, node: Node, fleet: SimpleNamespace,
               stops_in: Inbox) -> HostedRobot:
         """Return a robot with its topics on a node; stops_in: hears the fleet's stops."""
