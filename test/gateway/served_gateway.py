@@ -18,14 +18,13 @@ class Served:
         self.server = WebServer(lambda loop: rig.gateway, GatewayConfig(
             keys_file='none.json', port=0, **options))
         self.server.start()
+        _wait_until(lambda: getattr(self.server._server, 'started', False)
+                    or not self.server.is_alive, 'start')
 
     def stop(self):
         """End as a planned stop does; the rig's gateway may be served again."""
         self.server.stop()
-        until_s = time.monotonic() + 60.0  # that waits for 2 s, and a busy machine may need more
-        while self.server.is_alive:
-            assert time.monotonic() < until_s, 'the server does not end'
-            time.sleep(0.01)
+        _wait_until(lambda: not self.server.is_alive, 'end')
         self.rig.gateway.hub.closing = self.rig.gateway.asgi.closing = False
 
     def connect(self):
@@ -39,6 +38,14 @@ class Served:
                 one.sendall(piece)
                 time.sleep(pause_s)
             return read_all(one)
+
+
+def _wait_until(holds, what):
+    """Wait for longer than the server's `start` and `stop` do, as a busy machine may need."""
+    until_s = time.monotonic() + 120.0
+    while not holds():
+        assert time.monotonic() < until_s, f'the server does not {what}'
+        time.sleep(0.01)
 
 
 def read_all(one):
