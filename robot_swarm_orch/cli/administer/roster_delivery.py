@@ -9,6 +9,7 @@ import shlex
 import time
 from typing import List, NamedTuple, Sequence
 
+from robot_swarm_orch.about import resolve_pages
 from robot_swarm_orch.cli.provisioning.inventory import INVENTORY, read_inventory
 from robot_swarm_orch.network.security.key_authority import KeyAuthority, ROSTER
 from robot_swarm_orch.nodes.link.roster_courier import exchange
@@ -44,6 +45,11 @@ def send_roster(folder: Path, relays: Sequence[str] = ()) -> bool:
     print('\n'.join(_lines(authority, answers)))
     if is_delivered:
         print('Running machines have it within seconds, and the others when they start.')
+    elif any(answer.number >= authority.roster.number for answer in answers):
+        print('The fleet does NOT have this roster, and still accepts revoked keys. Change '
+              f'nothing more in {folder}: a later roster from it would undo the newer changes. '
+              'If the current folder is lost, see '
+              + resolve_pages('docs/how_to/replace.md#the-computer-with-the-keys'))
     else:
         again = shlex.join(('swarm', 'keys', 'send', '--keys', str(folder), *given))
         print(f'The fleet does NOT have this roster, and still accepts revoked keys. Run '

@@ -47,6 +47,14 @@ def test_keys_are_made_listed_changed_and_revoked_by_command(tmp_path, capsys, m
     assert not (tmp_path / 'keys' / 'r2.key').exists()
 
 
+def test_nobody_is_advised_to_spread_the_roster_of_an_old_copy(folder, capsys, monkeypatch):
+    monkeypatch.setattr(roster_delivery, '_over_dds', lambda _: roster_delivery.Answer('DDS', 9))
+    assert main(['keys', 'send', '--keys', str(folder)]) == 1
+    printed = capsys.readouterr().out
+    assert 'is an old copy' in printed and 'replace.md#the-computer-with-the-keys' in printed
+    assert 'over the roster of any running machine' not in printed
+
+
 @pytest.mark.parametrize('act, why', (
     (['issue', 'robot', 'r1'], 'swarm keys rotate r1'),
     (['issue', 'robot', 'r-1'], 'not a valid name'),
