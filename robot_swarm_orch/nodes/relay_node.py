@@ -84,7 +84,7 @@ class RelayNode(Host):
         options, node, guard = self._options, self.open_io(), self.endpoints.guard
         self._server = LinkServer(
             self.site_id, link_keys(guard, options.node_id, 'robot'), SystemRandom(),
-            options.require_encryption, guard and RosterServer(guard.files.newest))
+            options.require_encryption, None if guard is None else RosterServer(guard.files.newest))
         self._sockets = self.resources.enter_context(closing(
             RelaySockets(options.relay_address, options.relay_port)))
         plain = self.resources.enter_context(closing(Endpoints(self, self.site_id, self.traffic)))

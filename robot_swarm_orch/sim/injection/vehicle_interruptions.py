@@ -88,7 +88,8 @@ class _Interruptions:
                          if fleet.now_s < end_s}
         leader = console.leader()
         for order in leader.state.live.values() if leader else ():
-            if order.state in saga.IN_DOUBT and self.attended.pop(order.robot, None):
+            if order.state in saga.IN_DOUBT and order.robot in self.attended:
+                del self.attended[order.robot]
                 carries = fleet.world.load(fleet.world.index_of[order.robot]).carrying
                 happened = bool(carries) == (order.state == saga.State.PICK_IN_DOUBT)
                 self._injector.record('settle', f'{order.robot} ' + ('not', 'happened')[happened])

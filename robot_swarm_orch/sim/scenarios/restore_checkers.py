@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The checkers of `checks: restores`: those that need no unbroken log."""
 
+from typing import Any
+
 from robot_swarm_orch.sim.checkers.checks import LeaderJudge, PrefixJudge
 from robot_swarm_orch.sim.checkers.execution_checks import ExecutionChecker
 from robot_swarm_orch.sim.checkers.panel import Judges
@@ -12,6 +14,7 @@ class RestoreCheckers(Judges):
     """Bodies, reservations and executions over the whole run; terms and logs for each cluster."""
 
     stock = None
+    order: Any  # an ExecutionChecker takes the place of the checker that reads the log
 
     def __init__(self, fleet: ScenarioFleet):
         """Judge a fleet that has not started yet."""

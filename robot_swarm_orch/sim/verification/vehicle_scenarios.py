@@ -57,9 +57,10 @@ def generate_vehicles(seed: int) -> Generated:
                 if rng.random() < share or name == _NEEDS.get(point)}
     robots = {f'agv_{number}': _vehicle(rng, f'park_{number}', features, point == 'passing')
               for number in ((1, 2) if TWO_VEHICLES in features else (1,))}
-    scenario = {'name': f'{FAMILY}_{seed}', 'seed': seed, 'site': _site(), 'robots': robots,
-                'duration_s': _DURATION_S, 'step_s': 0.1, 'robot': _ROBOT, 'coordinator': PERIODS,
-                'world': {'pick_s': 1.5, 'drop_s': 1.5, 'charge_hours': 0.01}}
+    scenario: Document = {
+        'name': f'{FAMILY}_{seed}', 'seed': seed, 'site': _site(), 'robots': robots,
+        'duration_s': _DURATION_S, 'step_s': 0.1, 'robot': _ROBOT, 'coordinator': PERIODS,
+        'world': {'pick_s': 1.5, 'drop_s': 1.5, 'charge_hours': 0.01}}
     for name, robot in robots.items():
         if 'lacks' in robot['liberties']:
             return Generated(seed, FAMILY, (UNFIT,), False, {**scenario, **_refusal(name, robot)})
