@@ -82,9 +82,10 @@ class RelayNode(Host):
     def build(self) -> None:
         """Open the port and the fleet's topics."""
         options, node, guard = self._options, self.open_io(), self.endpoints.guard
+        rosters = None if guard is None else RosterServer(guard.files.newest)
         self._server = LinkServer(
             self.site_id, link_keys(guard, options.node_id, 'robot'), SystemRandom(),
-            options.require_encryption, None if guard is None else RosterServer(guard.files.newest))
+            options.require_encryption, rosters)
         self._sockets = self.resources.enter_context(closing(
             RelaySockets(options.relay_address, options.relay_port)))
         plain = self.resources.enter_context(closing(Endpoints(self, self.site_id, self.traffic)))
