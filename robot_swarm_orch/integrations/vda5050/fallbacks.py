@@ -18,6 +18,8 @@ from robot_swarm_orch.integrations.vda5050.navigation.headings import ORIENTATIO
 from robot_swarm_orch.integrations.vda5050.released_base import Stop
 from robot_swarm_orch.integrations.vda5050.state import Fault
 
+DEVIATION = 'order.nodes.nodePosition.allowedDeviationXY'
+
 _PAUSE_MAX_S = 60.0  # before the next order
 _KEPT_S = 600.0      # after the last rejection
 # These are sent only where the site needs them, and there a vehicle gets no order without them.
@@ -29,6 +31,7 @@ class Concession(Enum):
 
     NO_CORRIDOR = 'without corridors'
     KNOWN_START = 'without temporary nodes'
+    APPROACH = 'with a drive onto the node before an action'
     BARE_ACTIONS = 'without unlisted action parameters'
     SHORT = 'with one edge at a time'
     NO_TOLERANCES = 'without allowed deviations'
@@ -36,10 +39,11 @@ class Concession(Enum):
     NO_POSITIONS = 'without node positions'
 
 
-_ROUTE = (Concession.KNOWN_START, Concession.SHORT)
+_ROUTE = (Concession.KNOWN_START, Concession.APPROACH, Concession.SHORT)
 _FIELDS = (Concession.BARE_ACTIONS, Concession.NO_TOLERANCES, Concession.LISTED_ONLY,
            Concession.NO_POSITIONS)
-_ANY = (Concession.KNOWN_START, Concession.BARE_ACTIONS, Concession.SHORT, *_FIELDS[1:])
+_ANY = (Concession.KNOWN_START, Concession.BARE_ACTIONS, Concession.APPROACH, Concession.SHORT,
+        *_FIELDS[1:])
 # By `Fault.plain_kind`. Other types, such as the `orderError` of 2.x, can mean anything.
 _REMEDIES = {
     **dict.fromkeys(('norouteerror', 'noroutetotarget', 'startnodeoutofrange'), _ROUTE),
@@ -104,6 +108,8 @@ def _changes(concession: Concession, fault: Fault, stops: Sequence[Stop],
     """Return whether a concession would change a message, and the factsheet allows it."""
     if concession is Concession.KNOWN_START:
         return stops[0].at is not None
+    if concession is Concession.APPROACH:
+        return bool(stops[0].actions) and not sheet.lists(DEVIATION)
     if concession is Concession.BARE_ACTIONS:
         return any(action.parameters and sheet.spec_of(action.kind).parameters is None
                    for action in stops[0].actions)

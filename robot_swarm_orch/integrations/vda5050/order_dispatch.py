@@ -166,8 +166,17 @@ class OrderDispatch:
         is_wanted = session.loads.waits or self._needs_charge or self._needs_clearing
         if (is_wanted and place is not None and self._node >= 0 and not session.must_stop
                 and self._takes_new_order and self._may_send):
-            start = self._stops.start(self._node, place.pose, self._actions())
-            order.begin(session.new_id(), (start,))
+            if self._must_approach(place.pose):
+                stops = self._stops.turn(self._node, place.pose)
+            else:
+                stops = (self._stops.start(self._node, place.pose, self._actions()),)
+            order.begin(session.new_id(), stops)
+
+    def _must_approach(self, pose: Pose) -> bool:
+        """Return whether it has just rejected an action, and may count itself off the node."""
+        order = self._session.order
+        return (Concession.APPROACH in self._session.fallbacks.made and order.rejection is not None
+                and bool(order.stops[0].actions) and not self._stops.is_on(self._node, pose))
 
     def _actions(self) -> Tuple[Action, ...]:
         session = self._session

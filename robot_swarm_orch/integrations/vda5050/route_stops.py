@@ -10,7 +10,7 @@ from robot_swarm_orch.config import RobotConfig
 from robot_swarm_orch.domain.kinematics import stop_distance_m
 from robot_swarm_orch.edge.control.self_guided import CorridorLeg
 from robot_swarm_orch.edge.track.track_geometry import Base
-from robot_swarm_orch.integrations.vda5050.fallbacks import Concession
+from robot_swarm_orch.integrations.vda5050.fallbacks import Concession, DEVIATION
 from robot_swarm_orch.integrations.vda5050.message_writer import MessageWriter
 from robot_swarm_orch.integrations.vda5050.navigation.headings import (
     ORIENTATION, oriented, THETA, with_heading)
@@ -24,7 +24,6 @@ from robot_swarm_orch.types import Nodes, Pose
 ROUND_TRIP_S = 1.0
 """From the vehicle's report that it passed a node to the update that extends its base [s]."""
 
-_DEVIATION = 'order.nodes.nodePosition.allowedDeviationXY'
 _ON_NODE_M = 0.02
 
 Stops = Tuple[Stop, ...]
@@ -52,10 +51,9 @@ class RouteStops:
         deviation. Not every vehicle takes both, so a rejection switches to the other.
         """
         conceded = self._session.fallbacks.made
-        x_m, y_m = map(float, self.site.xy[node])
-        off_m = hypot(pose.x_m - x_m, pose.y_m - y_m)
+        off_m = self._distance_m(node, pose)
         # Without an allowed deviation, the vehicle's own tolerance decides whether it is there.
-        is_told = self._session.sheet.takes(_DEVIATION) and (
+        is_told = self._session.sheet.takes(DEVIATION) and (
             Concession.NO_TOLERANCES not in conceded)
         is_between = off_m > (self._config.position_error_m if is_told else _ON_NODE_M)
         if is_between and not actions and Concession.KNOWN_START not in conceded:
@@ -63,6 +61,14 @@ class RouteStops:
         else:
             stop = Stop(node, off_m + self._options.deviation_m, actions=actions)
         return self._facing(stop, pose)
+
+    def is_on(self, node: int, pose: Pose) -> bool:
+        """Return whether any vehicle would count itself as being on a node."""
+        return self._distance_m(node, pose) <= _ON_NODE_M
+
+    def _distance_m(self, node: int, pose: Pose) -> float:
+        x_m, y_m = map(float, self.site.xy[node])
+        return hypot(pose.x_m - x_m, pose.y_m - y_m)
 
     def _facing(self, stop: Stop, pose: Pose) -> Stop:
         """Return a first stop with the heading that the vehicle has, if it needs one."""
@@ -76,11 +82,12 @@ class RouteStops:
     # Whole orders
 
     def turn(self, node: int, pose: Pose) -> Stops:
-        """Return an edge of no length, by which a vehicle on its goal takes the heading there."""
+        """Return a tiny edge, by which a vehicle at its goal takes the exact pose there."""
         start = replace(self.start(node, pose), at=(pose.x_m, pose.y_m))
         end = Stop(node, self._options.deviation_m, self.top_speed_mps,
                    orientation_rad=0.0 if self._needs_orientation else None)
-        return start, with_heading(end, self.site.driving_of(self._robot))
+        end = with_heading(end, self.site.driving_of(self._robot))
+        return start, self._facing(end, pose) if end.yaw_rad is None else end
 
     def corridor(self, leg: CorridorLeg, node: int, pose: Pose) -> Stops:
         """
