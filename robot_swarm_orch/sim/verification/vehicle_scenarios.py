@@ -66,7 +66,7 @@ def generate_vehicles(seed: int) -> Generated:
             return Generated(seed, FAMILY, (UNFIT,), False, {**scenario, **_refusal(name, robot)})
     scenario.update(_work(rng, robots, features))
     scenario['events'] += _interruptions(rng, point, interruption)
-    scenario.update(_surroundings(rng, features, scenario['events']))
+    scenario.update(_surroundings(rng, features, scenario['events'], point == 'passing'))
     return Generated(seed, FAMILY, tuple(sorted(features)), False, scenario)
 
 
@@ -81,7 +81,7 @@ def _refusal(name: str, robot: Document) -> Document:
 
 def _site() -> Document:
     loop = list(_NODES)
-    return {'name': 'store', 'passing': {'free_m': 2.0},
+    return {'name': 'store', 'passing': {'free_m': 2.6},
             'nodes': {**_NODES, **{f'at_{name}': xy for name, (_, _, xy) in _SPURS.items()}},
             'edges': [*map(list, zip(loop, [*loop[1:], loop[0]])),
                       *([node, f'at_{name}'] for name, (_, node, _) in _SPURS.items())],
@@ -90,12 +90,18 @@ def _site() -> Document:
 
 def _vehicle(rng: Random, place: str, features: Set[str], must_pass: bool) -> Document:
     liberties = draw_liberties(rng)
-    while must_pass and not Dialect(liberties['version'])['corridor']:
+    while must_pass and not _can_pass(liberties):
         liberties = draw_liberties(rng)
     has_corridors = bool(Dialect(liberties['version'])['corridor']) and (
         must_pass or rng.random() < 0.7)
     return {'at': place, 'vda5050': True, 'corridors': has_corridors, 'liberties': liberties,
             'battery': 0.15 if LOW_BATTERY in features else 0.95}
+
+
+def _can_pass(liberties: Document) -> bool:
+    """Return whether the vehicle tells the fleet of its corridors, and accepts their nodes."""
+    return (bool(Dialect(liberties['version'])['corridor']) and not liberties.get('knows_layout')
+            and liberties.get('factsheet') != 'none' and not liberties.get('lists_no_fields'))
 
 
 def _work(rng: Random, robots: Dict[str, Document], features: Set[str]) -> Document:
@@ -137,7 +143,8 @@ def _interruptions(rng: Random, point: str, kind: str) -> List[Document]:
              'for_s': rng.choice((0.2, 1.0, 3.0, 8.0))} for at_s, name, where in drawn]
 
 
-def _surroundings(rng: Random, features: Set[str], events: List[Document]) -> Document:
+def _surroundings(rng: Random, features: Set[str], events: List[Document],
+                  must_pass: bool) -> Document:
     """Return the keys for a person in the south aisle, an emergency stop and a lossy broker."""
     more: Document = {}
     if PERSON in features:
@@ -145,7 +152,7 @@ def _surroundings(rng: Random, features: Set[str], events: List[Document]) -> Do
         # People walk back without looking. Short of the lane's middle, they are passed in front.
         side = rng.choice((-1, 1))
         more['people'] = [{'at': [5, 2.5 * side], 'walks_to': [5, rng.choice((0.1, 0.3)) * side],
-                           'trigger_m': 9.0, 'stay_s': rng.choice((12, 25))}]
+                           'trigger_m': 9.0, 'stay_s': 25 if must_pass else rng.choice((12, 25))}]
     if STOP in features:
         stop = {'at_s': round(rng.uniform(5.0, 30.0), 1), 'for_s': 5, 'stop': 'fleet'}
         more['events'] = [*events, stop]

@@ -118,3 +118,15 @@ def test_a_pick_that_fails_without_a_reason_does_not_wait_for_the_next_periodic_
     loads = run.fleet.robots['agv'].hardware.vehicle.handling
     run.advance(20.0, lambda: loads.reading() and loads.reading().status == LoadStatus.FAILED)
     assert loads.reading().reason == 'device_failed'
+
+
+def test_a_vehicle_that_rejects_a_pick_just_beside_its_node_is_driven_onto_it():
+    """It takes no allowed deviation, and a canceled order has left it 6 cm short of the rack."""
+    record = run_vehicle_seed(8103).record
+    assert not record.failure and 'start_node_out_of_range' in str(record.vehicles)
+
+
+def test_a_seed_interrupts_a_vehicle_beside_its_lane():
+    run = Run(load_scenario(generate_vehicles(8042).scenario))
+    result = run.finish()
+    assert result.passed and any('at the point passing' in event.text for event in result.events)
