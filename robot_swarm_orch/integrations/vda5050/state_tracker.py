@@ -26,6 +26,8 @@ _NAMED_S = 30.0
 _DRIVING_MPS = 0.1
 # Positions that arrive closer together than this give no usable speed [s].
 _SPAN_S = 0.3
+# A message that comes this long after a last will was not merely under way [s].
+_OUTLIVED_S = 5.0
 
 
 class StateTracker:
@@ -48,6 +50,7 @@ class StateTracker:
         self._address, self._options, self._maps = address, options, maps
         self._stamps: Dict[str, Tuple[str, int, float]] = {}  # and when the message came
         self._connected: Tuple[object, ...] = ()  # the last connection message
+        self._connected_s = -inf                  # and when it came
         self._last_refused, self._last_refused_s = '', -inf
         self._mark: Optional[Tuple[Place, float]] = None  # from where and when speed is measured
 
@@ -88,11 +91,15 @@ class StateTracker:
 
     def _keep(self, state: State) -> None:
         self.state, self.state_s = state, self.now_s
+        # A broker can publish the will of a dead connection after the vehicle has reconnected.
+        if (self.connection == self._address.dialect['broken']
+                and self.now_s - self._connected_s >= _OUTLIVED_S):
+            self.connection = 'ONLINE'
         self.controlled_s = min(self.controlled_s, self.now_s) if state.mode in CONTROLLED else inf
 
     def _connect(self, told: Mapping[str, Json]) -> None:
         """Follow the connection; a vehicle that reconnects may number its messages anew."""
-        self.connection = member(told, 'connectionState', str)
+        self.connection, self._connected_s = member(told, 'connectionState', str), self.now_s
         message = self.connection, told.get('timestamp'), told.get('headerId')
         if message != self._connected:
             self._connected = message

@@ -3,6 +3,7 @@
 """A vehicle gets the orders that it accepts, or the fleet names what it lacks."""
 
 from dataclasses import replace
+import json
 
 from edge_rig import line_site
 from edited_vehicle import edit, string_limits, without_action_types
@@ -253,3 +254,19 @@ def test_a_pick_that_fails_with_a_mapped_error_reports_an_empty_place():
 def test_a_wrong_mapping_is_rejected(key, pair):
     with pytest.raises(ConfigError, match=key):
         VehicleOptions(**{key: (pair,)})
+
+
+@pytest.mark.parametrize('version, will', [('2.1', 'CONNECTIONBROKEN'),
+                                           ('3.0', 'CONNECTION_BROKEN')])
+def test_a_vehicle_that_outlives_its_last_will_is_online_again(version, will):
+    rig = enrolled(version)
+    tracker = rig.vehicle.ears
+    topic, = (topic for topic, kind in tracker.topics.items() if kind == 'connection')
+    tracker.hear(topic, json.dumps({
+        'headerId': 0, 'timestamp': '2026-01-01T00:00:00Z', 'version': f'{version}.0',
+        'manufacturer': topic.split('/')[-3], 'serialNumber': topic.split('/')[-2],
+        'connectionState': will}).encode(), tracker.now_s)
+    rig.run(4.0)
+    assert not tracker.is_online
+    rig.run(35.0)
+    assert tracker.is_online
