@@ -36,7 +36,8 @@ class StockChecker(Checker):
         self._unreported: Counter[str] = Counter()
         self._excused_deliveries: List[str] = []
         pallets.listeners.append(self._moved)
-        pallets.on_failure = self._failed
+        self._last_failed = ''
+        pallets.on_failure, pallets.on_lost_report = self._failed, self._report_lost
 
     def pallet_of(self, job: Job) -> Optional[Pallet]:
         """Return the pallet that was picked for a transport, also before it was interrupted."""
@@ -64,7 +65,12 @@ class StockChecker(Checker):
         if target is not None and target.is_robot and target.name in self.records.jobs:
             self._picked(target.name, self.records.jobs[target.name], move)
 
+    def _report_lost(self) -> None:
+        if self._unreported[self._last_failed] > 0:
+            self._unreported[self._last_failed] -= 1
+
     def _failed(self, place: str) -> None:
+        self._last_failed = place
         self._unreported[place] += place in self._floor.slots
         if self._unreported[place] > _UNREPORTED_MAX:
             self._find(f'robots keep failing at {place}, but the fleet reports no difference')

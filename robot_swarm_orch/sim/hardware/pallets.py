@@ -96,6 +96,7 @@ class Pallets:
         self.slots, self._readers = frozenset(slots), options.readers
         self.listeners: List[Callable[[Move], None]] = []
         self.on_failure: Callable[[str], None] = lambda place: None
+        self.on_lost_report: Callable[[], None] = lambda: None  # of the last such failure
         self.silent: Set[str] = set()
         self.ordered: Callable[[str], Pallet] = lambda robot: Pallet()
         self._inside: Dict[Spot, Pallet] = {}

@@ -23,6 +23,7 @@ from robot_swarm_orch.sim.injection.injector import Fault, Injector, NoTarget
 from robot_swarm_orch.sim.injection.kinds import drawn
 from robot_swarm_orch.sim.injection.order_points import is_at, point_of, POINTS
 from robot_swarm_orch.sim.pallet_work import WORDS_ONLY
+from robot_swarm_orch.types import LoadStatus
 
 INTERRUPTIONS = ('interrupt_adapter', 'interrupt_power', 'interrupt_mode')
 
@@ -114,11 +115,21 @@ def interrupt_adapter(injector: Injector, fault: Fault, rng: Random) -> None:
     injector.part(_Interruptions).arm(fault, rng, begin)
 
 
+def _lose_pending_report(injector: Injector, name: str) -> None:
+    """Tell the checker if a transfer has just failed, and the vehicle has not noticed yet."""
+    world, vehicle = injector.fleet.world, injector.fleet.bought[name].robot
+    if (world.pallets is not None and isinstance(vehicle, StrictVehicle)
+            and (is_at('picking', vehicle) or is_at('dropping', vehicle))
+            and world.load(world.index_of[name]).status == LoadStatus.FAILED):
+        world.pallets.on_lost_report()
+
+
 @drawn(is_mixed=False)
 def interrupt_power(injector: Injector, fault: Fault, rng: Random) -> None:
     """Switch a vehicle off at a point of its order. One of 3.0 returns in the mode STARTUP."""
     def begin(name: str, end: _End) -> str:
         here = injector.fleet.bought[name]
+        _lose_pending_report(injector, name)
         here.robot.reboot()
         if isinstance(here.robot, StrictVehicle) and 'loads' in here.robot.liberties.omits:
             until_s = injector.fleet.now_s + fault.lasts_s + _ATTENDS_S

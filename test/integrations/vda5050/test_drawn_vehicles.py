@@ -130,3 +130,7 @@ def test_a_seed_interrupts_a_vehicle_beside_its_lane():
     run = Run(load_scenario(generate_vehicles(8042).scenario))
     result = run.finish()
     assert result.passed and any('at the point passing' in event.text for event in result.events)
+
+
+def test_failed_drops_whose_reports_are_lost_with_the_power_are_no_stock_error():
+    assert not run_vehicle_seed(9027).record.failure
