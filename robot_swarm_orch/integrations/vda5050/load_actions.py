@@ -163,6 +163,8 @@ class LoadActions:
         elif before is None or not (self.is_running
                                     or before.request.action_id == request.action_id):
             self._job = _Job(request, load_action_id(request.action_id, self._sheet))
+            if request.action == LoadAction.DROP and self._carrying is None:
+                self._carrying = True  # the pick was before a restart, or a person has settled it
             self._start(self._job, must_undock)
 
     def _start(self, job: _Job, must_undock: bool) -> None:

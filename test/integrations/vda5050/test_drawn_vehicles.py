@@ -134,3 +134,7 @@ def test_a_seed_interrupts_a_vehicle_beside_its_lane():
 
 def test_failed_drops_whose_reports_are_lost_with_the_power_are_no_stock_error():
     assert not run_vehicle_seed(9027).record.failure
+
+
+def test_a_failed_drop_after_a_restart_leaves_the_load_on_a_vehicle_without_a_load_sensor():
+    assert not run_vehicle_seed(10061).record.failure
