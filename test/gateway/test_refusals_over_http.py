@@ -197,6 +197,8 @@ def test_every_route_that_changes_something_needs_more_than_a_viewer(rig):
         for method, operation in methods.items():
             if path.startswith('/admin/'):
                 assert operation['x-role'] == 'admin', path
+            elif path == '/me/password':  # changes only the caller's own password
+                assert operation['x-role'] == 'viewer'
             else:
                 assert (operation['x-role'] in ('operator', 'admin')) == (method != 'get'), path
 

@@ -153,7 +153,7 @@ def test_promtool_finds_nothing_to_complain_of(serve):
     promtool = shutil.which('promtool')
     if promtool is None:
         pytest.skip('promtool is not installed: apt install prometheus')
-    metrics, labels = Metrics(), {1: ('a',), 2: ('a', 'b'), 3: ('a', 'b', 'c')}
+    metrics, labels = Metrics(), {count: tuple('abcd'[:count]) for count in range(1, 5)}
     more = []
     for family in exporter.BY_NAME.values():
         for source in family.sources:
