@@ -7,7 +7,7 @@ from typing import Iterator, Type
 
 from docs.generate.markdown import table
 from robot_swarm_orch.domain.order_reasons import OrderReason
-from robot_swarm_orch.domain.reasons import ReasonTable
+from robot_swarm_orch.domain.reasons import Need, ReasonTable
 
 
 def shown(template: str) -> str:
@@ -17,8 +17,12 @@ def shown(template: str) -> str:
 
 def codes_of(reasons: Type[ReasonTable]) -> str:
     """Return the rows of a table of reasons."""
-    return table(('Code', 'Severity', 'Sentence'), (
-        (f'`{code.name}`', code.severity.value, shown(code.text)) for code in reasons.codes()))
+    if not any(isinstance(code, Need) for code in reasons.codes()):
+        return table(('Code', 'Severity', 'Sentence'), (
+            (f'`{code.name}`', code.severity.value, shown(code.text)) for code in reasons.codes()))
+    return table(('Code', 'Severity', 'Needs a person', 'Sentence'), (
+        (f'`{code.name}`', code.severity.value, code.who.value, shown(code.text))
+        for code in reasons.codes()))
 
 
 def blocks() -> Iterator[str]:

@@ -21,8 +21,8 @@ def blocks() -> Iterator[str]:
            '`code` with `arguments`. The web UI shows `operator_text` and `operator_remedy`.\n'
            'For `own_state` the kind is the reason of the safety limiter, and for `under_way`\n'
            'the state of the order.')
-    yield table(('Code', 'Kind', 'Severity', 'Sentence'), (
-        (f'`{row.name}`', f'`{row.kind}`', row.severity.value, shown(row.text))
+    yield table(('Code', 'Kind', 'Severity', 'Needs a person', 'Sentence'), (
+        (f'`{row.name}`', f'`{row.kind}`', row.severity.value, row.who.value, shown(row.text))
         for row in Why.codes() if isinstance(row, CauseCode)))
     yield '## Link faults'
     yield 'These are the argument `why` of `link_down`.'

@@ -34,6 +34,17 @@ class Severity(Enum):
 INFO, WARNING, ERROR = Severity.INFO, Severity.WARNING, Severity.ERROR
 
 
+class Who(Enum):
+    """Whether a reason needs a person. The values are those of the reference pages."""
+
+    PERSON = 'yes'             # it lasts until somebody acts
+    NOBODY = 'no'              # it passes by itself, or only informs
+    AS_CAUSE = 'as its cause'  # a nested reason decides; of a list, all must need one
+
+
+PERSON, NOBODY, AS_CAUSE = Who.PERSON, Who.NOBODY, Who.AS_CAUSE
+
+
 class Code:
     """
     One row of a table. Its name in lower case is the code that HTTP and ROS give.
@@ -48,6 +59,7 @@ class Code:
     """
 
     name = ''
+    who = NOBODY
 
     def __init__(self, severity: Severity, text: str, operator: str = '', remedy: str = '',
                  operator_remedy: str = '', *, one: str = '', operator_one: str = '',
@@ -94,6 +106,17 @@ class Code:
         return expression
 
 
+class Need(Code):
+    """A row about an order or a robot. `who` decides whether it is on the operator's list."""
+
+    def __init__(self, who: Who, severity: Severity, *texts: str, **more: Any) -> None:
+        if not isinstance(who, Who):
+            raise TypeError(f'the first argument of a reason must be PERSON, NOBODY or AS_CAUSE, '
+                            f'got {who!r}')
+        super().__init__(severity, *texts, **more)
+        self.who = who
+
+
 class Reason(str):
     """A code with its arguments. As a `str` it is the engineer's sentence."""
 
@@ -121,6 +144,17 @@ class Reason(str):
     def part(self, *codes: Code) -> Optional['Reason']:
         """Return the first of `parts` that has one of the codes."""
         return next((part for part in self.parts() if part.code in codes), None)
+
+    def needing_person(self) -> Optional['Reason']:
+        """Return the part for which a person is needed, None if this passes by itself."""
+        if self.code.who is not AS_CAUSE:
+            return self if self.code.who is PERSON else None
+        for value in self.args.values():
+            if isinstance(value, _Several) and all(part.needing_person() for part in value):
+                return self
+            if isinstance(value, Reason) and (part := value.needing_person()):
+                return part
+        return None
 
     @property
     def operator_text(self) -> str:
@@ -165,7 +199,7 @@ class ReasonTable:
     """The base of the tables of reasons."""
 
     NONE = Code(INFO, '')
-    OTHER = Code(WARNING, '{text}')  # free text: from a person, a device or a later release
+    OTHER = Need(PERSON, WARNING, '{text}')  # free text: of a person, a device or a later release
 
     @classmethod
     def codes(cls) -> Tuple[Code, ...]:

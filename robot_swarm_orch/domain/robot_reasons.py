@@ -6,31 +6,32 @@ The tables of the reasons that robots, devices and the leader send about a robot
 Messages carry the sentences, so keep the old one in `earlier` when you reword a row.
 """
 
-from robot_swarm_orch.domain.reasons import Code, ERROR, INFO, ReasonTable, WARNING
+from robot_swarm_orch.domain.reasons import (
+    Code, ERROR, INFO, Need, NOBODY, PERSON, ReasonTable, WARNING)
 from robot_swarm_orch.domain.robot_states import Reason
 
 
 class SafetyDetail(ReasonTable):
     """What a robot adds to the reason of its safety limiter."""
 
-    REJECTED = Code(ERROR, 'rejected: {fault}', earlier=['refused: {fault}'])
-    FROZEN = Code(ERROR, 'frozen: {symptom}')
-    NONE_YET = Code(WARNING, 'none yet')
-    TOO_OLD = Code(WARNING, '{age_s:.1f} s old, {allowed_s:g} s allowed')
-    CAMERA_BLIND = Code(WARNING, 'camera is blind: {fault}')
-    SCAN_SHORT_RANGE = Code(WARNING, 'blind from range_max, {range_m:.2f} m')
-    SCAN_BLIND = Code(WARNING, 'blind from {distance_m:.2f} m')
-    SCAN_REMEMBERED = Code(WARNING, 'out of view at {distance_m:.2f} m')
-    SCAN_TOO_NARROW = Code(WARNING, '{free_m:.2f} m free, {needed_m:.2f} m needed')
-    SCAN_UNCHECKED = Code(INFO, 'floor not seen for {distance_m:.1f} m')
-    SCAN_OBSTACLE = Code(INFO, '{distance_m:.2f} m')
-    OBJECT_AHEAD = Code(INFO, '{what} ahead ({confidence:.2f})')
-    POSE_ERROR = Code(ERROR, 'pose error {error_m:.3f} m > {allowed_m:.3f} m')
-    POSE_OUTSIDE = Code(ERROR, 'at ({x_m:.2f}, {y_m:.2f})')
-    LAST_LEADER = Code(WARNING, 'last leader {leader:s}, term {term:d}')
-    CANNOT_UNDOCK = Code(ERROR, 'cannot undock at {place}: {fault}')
-    ACTION = Code(INFO, '{action:s} at {place}')
-    NO_WATCHDOG = Code(ERROR, 'cmd_vel_watchdog is set, but {fault}')
+    REJECTED = Need(PERSON, ERROR, 'rejected: {fault}', earlier=['refused: {fault}'])
+    FROZEN = Need(PERSON, ERROR, 'frozen: {symptom}')
+    NONE_YET = Need(PERSON, WARNING, 'none yet')
+    TOO_OLD = Need(PERSON, WARNING, '{age_s:.1f} s old, {allowed_s:g} s allowed')
+    CAMERA_BLIND = Need(PERSON, WARNING, 'camera is blind: {fault}')
+    SCAN_SHORT_RANGE = Need(PERSON, WARNING, 'blind from range_max, {range_m:.2f} m')
+    SCAN_BLIND = Need(PERSON, WARNING, 'blind from {distance_m:.2f} m')
+    SCAN_REMEMBERED = Need(PERSON, WARNING, 'out of view at {distance_m:.2f} m')
+    SCAN_TOO_NARROW = Need(PERSON, WARNING, '{free_m:.2f} m free, {needed_m:.2f} m needed')
+    SCAN_UNCHECKED = Need(NOBODY, INFO, 'floor not seen for {distance_m:.1f} m')
+    SCAN_OBSTACLE = Need(NOBODY, INFO, '{distance_m:.2f} m')
+    OBJECT_AHEAD = Need(NOBODY, INFO, '{what} ahead ({confidence:.2f})')
+    POSE_ERROR = Need(PERSON, ERROR, 'pose error {error_m:.3f} m > {allowed_m:.3f} m')
+    POSE_OUTSIDE = Need(PERSON, ERROR, 'at ({x_m:.2f}, {y_m:.2f})')
+    LAST_LEADER = Need(PERSON, WARNING, 'last leader {leader:s}, term {term:d}')
+    CANNOT_UNDOCK = Need(PERSON, ERROR, 'cannot undock at {place}: {fault}')
+    ACTION = Need(NOBODY, INFO, '{action:s} at {place}')
+    NO_WATCHDOG = Need(PERSON, ERROR, 'cmd_vel_watchdog is set, but {fault}')
 
 
 BLIND = (SafetyDetail.CAMERA_BLIND, SafetyDetail.SCAN_SHORT_RANGE, SafetyDetail.SCAN_BLIND,
@@ -102,30 +103,35 @@ class JoinCondition(ReasonTable):
 class DeviceTrouble(ReasonTable):
     """The states of a door, lift, conveyor or dispenser that need a person."""
 
-    NEVER_CONNECTED = Code(ERROR, 'never connected', earlier=['was never heard'])
-    OFFLINE = Code(ERROR, 'offline for {for_s:.0f} s', earlier=['silent for {for_s} s'])
-    FAULT = Code(ERROR, 'fault: {fault}')
-    TIMED_OUT = Code(ERROR, 'timed out getting ready', earlier=['did not get ready'])
-    NO_STATUS = Code(ERROR, 'no status received here')
-    KEPT_FOR_ROBOT = Code(ERROR, 'kept where it is for a robot that is offline or in manual mode')
+    NEVER_CONNECTED = Need(PERSON, ERROR, 'never connected', earlier=['was never heard'])
+    OFFLINE = Need(PERSON, ERROR, 'offline for {for_s:.0f} s', earlier=['silent for {for_s} s'])
+    FAULT = Need(PERSON, ERROR, 'fault: {fault}')
+    TIMED_OUT = Need(PERSON, ERROR, 'timed out getting ready', earlier=['did not get ready'])
+    NO_STATUS = Need(PERSON, ERROR, 'no status received here')
+    KEPT_FOR_ROBOT = Need(PERSON, ERROR,
+                          'kept where it is for a robot that is offline or in manual mode')
 
 
 class StallCause(ReasonTable):
     """Why robots make no progress. The most specific come first."""
 
-    DEVICE = Code(ERROR, '{culprit} is out of order', '', 'check {culprit} and its controller')
-    FAILED_ROBOT = Code(ERROR, '{culprit} has failed or is offline, and is in the way', '',
+    DEVICE = Need(PERSON, ERROR, '{culprit} is out of order', '',
+                  'check {culprit} and its controller')
+    FAILED_ROBOT = Need(PERSON, ERROR, '{culprit} has failed or is offline, and is in the way', '',
                         'repair {culprit}, or remove and clear it',
                         'repair {culprit}, or recover it and any load on it')
-    STOPPED_ROBOT = Code(ERROR, '{culprit} was paused or stopped by an operator, and is in the '
-                         'way', '', 'let {culprit} continue, or move it aside')
-    FAULT = Code(ERROR, '{culprit} cannot drive', '', 'check {culprit}')
-    CLOSED = Code(ERROR, 'the route to {culprit} is closed or paused',
+    STOPPED_ROBOT = Need(PERSON, ERROR,
+                         '{culprit} was paused or stopped by an operator, and is in the way', '',
+                         'let {culprit} continue, or move it aside')
+    FAULT = Need(PERSON, ERROR, '{culprit} cannot drive', '', 'check {culprit}')
+    CLOSED = Need(PERSON, ERROR, 'the route to {culprit} is closed or paused',
                   'the route ahead is closed or paused', 'reopen the route when it is safe')
-    OBSTRUCTED = Code(ERROR, 'an obstacle blocks lane {culprit}', '', 'remove the obstacle')
-    OBSTACLE = Code(ERROR, 'an obstacle is in front of {culprit}', '', 'remove the obstacle')
-    NO_ROOM = Code(ERROR, 'there is no room to pass', '',
+    OBSTRUCTED = Need(PERSON, ERROR, 'an obstacle blocks lane {culprit}', '',
+                      'remove the obstacle')
+    OBSTACLE = Need(PERSON, ERROR, 'an obstacle is in front of {culprit}', '',
+                    'remove the obstacle')
+    NO_ROOM = Need(PERSON, ERROR, 'there is no room to pass', '',
                    'the fleet resolves this itself if `swarm map check FILE --robots N` accepts '
                    'the site; otherwise drive one robot aside manually, and add a passing bay',
                    'if it lasts, drive one robot aside manually')
-    UNKNOWN = Code(ERROR, 'the cause is unknown', '', 'check the robots on site')
+    UNKNOWN = Need(PERSON, ERROR, 'the cause is unknown', '', 'check the robots on site')

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from string import Formatter
 from typing import Any, NamedTuple, Optional
 
-from robot_swarm_orch.domain.reasons import Code, Reason, ReasonTable, Severity
+from robot_swarm_orch.domain.reasons import Code, Need, Reason, ReasonTable, Severity, Who
 from robot_swarm_orch.moved import old_names
 from robot_swarm_orch.operations.insight.picture import Picture
 from robot_swarm_orch.util.documents import Document
@@ -60,10 +60,11 @@ class CauseCode(Code):
         return self._base.name
 
     def variant(self, text: str, operator: str = '', remedy: Optional[str] = None,
-                operator_remedy: str = '', *, link: str = '') -> 'CauseCode':
+                operator_remedy: str = '', *, link: str = '',
+                who: Optional[Who] = None) -> 'CauseCode':
         """Return another row of this kind, which inherits the sentences that are left out."""
         given = self._given
-        row = CauseCode(self.severity, text, operator or given[0],
+        row = CauseNeed(who or self.who, self.severity, text, operator or given[0],
                         given[1] if remedy is None else remedy, operator_remedy or given[2],
                         link=link)
         row._base = self._base
@@ -84,6 +85,10 @@ class CauseCode(Code):
         link = (self.link or self.text).format_map({**reason.args, 'waiting': 'is waiting'})
         return Cause(self.kind, who, reason, link, remedy, node, holder,
                      remedy and source.remedy(True, who=who, **args))
+
+
+class CauseNeed(Need, CauseCode):
+    """A row that says first whether it needs a person, as each row of `Why` must."""
 
 
 class _Commands(NamedTuple):

@@ -7,8 +7,9 @@ A sentence follows the name of its robot or order. `Subject` in `subject.py` sup
 that describe a robot, such as `{gait}`. docs/how_to/troubleshoot.md lists every kind.
 """
 
-from robot_swarm_orch.domain.reasons import Code, ERROR, INFO, ReasonTable, WARNING
-from robot_swarm_orch.operations.insight.cause import CauseCode as Row
+from robot_swarm_orch.domain.reasons import (
+    AS_CAUSE, Code, ERROR, INFO, NOBODY, PERSON, ReasonTable, WARNING)
+from robot_swarm_orch.operations.insight.cause import CauseNeed as Row
 
 CLEAR_AWAY = 'remove the obstacle; robots continue as soon as they detect that the lane is clear'
 
@@ -125,30 +126,31 @@ class Why(ReasonTable):
     """The causes. `swarm top` lists robots in this order, and from PAYLOAD on they can work."""
 
     # It needs a person
-    UNKNOWN = Row(ERROR, 'is unknown on site {site}: it is not enrolled, and no report from it '
-                  'was received within {listened_s:.0f} s', 'is not known to the fleet',
+    UNKNOWN = Row(PERSON, ERROR, 'is unknown on site {site}: it is not enrolled, and no report '
+                  'from it was received within {listened_s:.0f} s', 'is not known to the fleet',
                   'check its name (known: {robots}), site id and ROS domain, or enrol it '
                   '({swarm:enrol {who} NODE})', 'check the name')
-    CONFIRMATION = Row(WARNING, '{why}', 'waits for confirmation at {place}{prompt}')
-    OWN_STATE = Row(WARNING, '{gait}: {label}', '', '{action}')  # a row of `robot_states.STATES`
-    HALTED = Row(ERROR, 'is stopped: its agent failed ({detail})',
+    CONFIRMATION = Row(PERSON, WARNING, '{why}', 'waits for confirmation at {place}{prompt}')
+    OWN_STATE = Row(PERSON, WARNING, '{gait}: {label}', '', '{action}')  # of `robot_states`
+    HALTED = Row(PERSON, ERROR, 'is stopped: its agent failed ({detail})',
                  'is stopped: its software failed',
                  'restart its edge node, and report the fault with its log', _MAINTENANCE)
-    RIVAL = Row(ERROR, 'is stopped: {why}', 'is stopped: a second controller commands its drive',
-                'stop the other publisher, such as the Nav2 controller; if two sites share a '
-                'network, give each its own ROS domain', _MAINTENANCE)
-    NO_WATCHDOG = Row(ERROR, 'is stopped: {why}',
+    RIVAL = Row(PERSON, ERROR, 'is stopped: {why}',
+                'is stopped: a second controller commands its drive', 'stop the other publisher, '
+                'such as the Nav2 controller; if two sites share a network, give each its own ROS '
+                'domain', _MAINTENANCE)
+    NO_WATCHDOG = Row(PERSON, ERROR, 'is stopped: {why}',
                       'is stopped: the watchdog of its drive is not running',
                       'robot.launch.py and the unit swarm-robot start it: read their log, and '
                       'restart them', _MAINTENANCE)
-    IN_DOUBT = Row(ERROR, 'is stopped: it is unknown whether {what} took place', '',
+    IN_DOUBT = Row(PERSON, ERROR, 'is stopped: it is unknown whether {what} took place', '',
                    'check where the load is and settle it ({swarm:settle {robot} happened}, or '
                    '`not` instead of `happened`)', 'check where the load is, and confirm it')
-    TWINS = Row(ERROR, 'is stopped: two processes report under this name',
+    TWINS = Row(PERSON, ERROR, 'is stopped: two processes report under this name',
                 'is stopped: two robots use this name',
                 'rename one of the two robots and restart it', _MAINTENANCE)
-    SILENT = Row(ERROR, 'has been offline for {duration}{last}', '', 'check its power, its '
-                 'network and its edge node' + _RECOVER,
+    SILENT = Row(PERSON, ERROR, 'has been offline for {duration}{last}', '',
+                 'check its power, its network and its edge node' + _RECOVER,
                  'check its power and Wi-Fi; if it stays offline, recover it and any load on it')
     LOST = SILENT.variant(
         'has been offline for {duration}{last}{comma} and is marked as lost; its nodes stay '
@@ -156,7 +158,7 @@ class Why(ReasonTable):
         'blocks its lane')
     LINK_DOWN = SILENT.variant('has been offline for {duration}{last}: {why}')
     POSE_OUTSIDE = Row(
-        ERROR, 'is stopped: at {position} it is outside its reserved nodes ({nodes})',
+        PERSON, ERROR, 'is stopped: at {position} it is outside its reserved nodes ({nodes})',
         'is stopped: it is not where the fleet expects it',
         'move it back onto its node, or switch it off and recover it ({swarm:recover {who}})',
         'move it back onto its lane, or recover it where it is')
@@ -164,11 +166,11 @@ class Why(ReasonTable):
         'is stopped: it cannot join at {position}, outside the nodes reserved for it ({nodes})',
         remedy='drive it there by hand ({swarm:manual {who}}); if it stands on another node, '
                'recover it there ({swarm:recover {who}})')
-    POSE_ERROR = Row(ERROR, 'is stopped: {why}', 'is stopped: it is unsure of its position',
-                     'relocalize it (set an initial pose, or drive it manually past landmarks); '
-                     'it then continues automatically',
+    POSE_ERROR = Row(PERSON, ERROR, 'is stopped: {why}',
+                     'is stopped: it is unsure of its position', 'relocalize it (set an initial '
+                     'pose, or drive it manually past landmarks); it then continues automatically',
                      'drive it manually until it finds its position')
-    STALE_ODOM = Row(ERROR, 'is stopped: no fresh odometry{since}',
+    STALE_ODOM = Row(PERSON, ERROR, 'is stopped: no fresh odometry{since}',
                      'is stopped: it gets no usable wheel data',
                      'check its base driver, the topic `odom` and its pose source', _MAINTENANCE)
     ODOM_REJECTED = STALE_ODOM.variant('is stopped: its odometry is {detail}')
@@ -176,126 +178,133 @@ class Why(ReasonTable):
                                  'so it has no position to report')
     POSITION_MISSING = STALE_ODOM.variant('is stopped: {why}', remedy=_WIRING)
     NO_POSITION = STALE_ODOM.variant('cannot report its position: {why}', remedy=_WIRING)
-    SCAN_FROZEN = Row(ERROR, 'is stopped: its lidar is frozen, repeating the same scan{since}',
+    SCAN_FROZEN = Row(PERSON, ERROR,
+                      'is stopped: its lidar is frozen, repeating the same scan{since}',
                       'is stopped: its laser scanner is frozen',
                       'restart the lidar and its driver', _MAINTENANCE)
-    SCAN_BLIND = Row(
-        ERROR, '{gait}: where it must drive or turn, its lidar sees neither free space nor an '
-        'obstacle ({detail})', 'cannot see its way: its laser scanner may be dirty',
-        'clean the lidar, and check that it faces the driving direction, and that nothing is '
-        'within its minimum range; a polygon robot must see all around to turn',
-        'clean the scanner')
+    SCAN_BLIND = Row(PERSON, ERROR, '{gait}: where it must drive or turn, its lidar sees neither '
+                     'free space nor an obstacle ({detail})',
+                     'cannot see its way: its laser scanner may be dirty', 'clean the lidar, and '
+                     'check that it faces the driving direction, and that nothing is within its '
+                     'minimum range; a polygon robot must see all around to turn',
+                     'clean the scanner')
     SCAN_SHORT_RANGE = SCAN_BLIND.variant(
         '{gait}: it must be able to stop within what its lidar sees ({detail})',
         remedy='check range_max in its lidar driver, or lower speed_mps')
-    SCAN_REMEMBERED = Row(
-        WARNING, '{gait}: it remembers an obstacle that it cannot see from there ({detail})',
-        'waits before an obstacle that it can no longer see', _FORGET.format('its'),
-        'remove the obstacle; then drive the robot back 6 m by hand, or call maintenance')
+    SCAN_REMEMBERED = Row(PERSON, WARNING, '{gait}: it remembers an obstacle that it cannot see '
+                          'from there ({detail})',
+                          'waits before an obstacle that it can no longer see',
+                          _FORGET.format('its'), 'remove the obstacle; then drive the robot back '
+                          '6 m by hand, or call maintenance')
     WAY_REMEMBERED = SCAN_REMEMBERED.variant(
         'is waiting: the only route to {goal} has an obstacle that a robot remembers, but could '
         'not see any more{obstacles}', remedy=_FORGET.format("that robot's"))
-    SCAN_UNCHECKED = Row(
-        INFO, 'is driving slowly: its edge node has just started, and a low obstacle could lie in '
-        'the blind zone of its point cloud ({detail})', 'drives slowly after a start')
-    SCAN_TOO_NARROW = Row(
-        WARNING, '{gait}: its lidar shows less room on this narrow lane than the map ({detail})',
-        'does not fit through the passage ahead',
-        'open the door fully, or remove what stands there; if the passage is free, the map or the '
-        "robot's localization is wrong there", 'open the door fully, or clear the passage')
+    SCAN_UNCHECKED = Row(NOBODY, INFO, 'is driving slowly: its edge node has just started, and a '
+                         'low obstacle could lie in the blind zone of its point cloud ({detail})',
+                         'drives slowly after a start')
+    SCAN_TOO_NARROW = Row(PERSON, WARNING, '{gait}: its lidar shows less room on this narrow lane '
+                          'than the map ({detail})', 'does not fit through the passage ahead',
+                          'open the door fully, or remove what stands there; if the passage is '
+                          "free, the map or the robot's localization is wrong there",
+                          'open the door fully, or clear the passage')
     WAY_TOO_NARROW = SCAN_TOO_NARROW.variant(
         'is waiting: the only route to {goal} has less room than the map shows{obstacles}')
     ODOM_FROZEN = Row(
-        ERROR, 'is stopped: its odometry is frozen, or its base does not respond{since}',
+        PERSON, ERROR, 'is stopped: its odometry is frozen, or its base does not respond{since}',
         'is stopped: its drive does not respond', 'check that the base is on and its stop button '
         'is released, then restart its driver; the robot retries automatically',
         'check that its stop button is released; if it is, call maintenance')
-    BASE_DEAF = Row(ERROR, 'is stopped: {why}', ODOM_FROZEN.operator, _WIRING, _MAINTENANCE)
-    PAYLOAD_SILENT = Row(ERROR, 'is {doing}{at}: {why}',
+    BASE_DEAF = Row(PERSON, ERROR, 'is stopped: {why}', ODOM_FROZEN.operator, _WIRING,
+                    _MAINTENANCE)
+    PAYLOAD_SILENT = Row(PERSON, ERROR, 'is {doing}{at}: {why}',
                          'is stopped: its load handler or dock does not respond',
                          'check its payload node', _MAINTENANCE)
     CANNOT_UNDOCK = PAYLOAD_SILENT.variant(
         '{detail}', remedy='take it over, drive it off the dock and hand it back')
-    STRAY_LOAD = Row(
-        ERROR, 'is stopped{at}: it carries a load that belongs to no order, so it gets no orders',
-        '', 'if it is empty, check its load sensor; only if a load is really on board, remove it '
-        'by hand or deliver it with {swarm:unload {who} PLACE}',
-        'if it is empty, check its load sensor; otherwise unload it, or remove the load by hand',
-        link='is stopped{at} with a load that belongs to no order')
+    STRAY_LOAD = Row(PERSON, ERROR, 'is stopped{at}: it carries a load that belongs to no order, '
+                     'so it gets no orders', '', 'if it is empty, check its load sensor; only if '
+                     'a load is really on board, remove it by hand or deliver it with '
+                     '{swarm:unload {who} PLACE}', 'if it is empty, check its load sensor; '
+                     'otherwise unload it, or remove the load by hand',
+                     link='is stopped{at} with a load that belongs to no order')
     LOAD_KEPT = STRAY_LOAD.variant('is stopped{at}: its load was recorded at {recorded}, yet it '
                                    'still reports one, so it gets no orders', link=STRAY_LOAD.link)
     SIMULATED_LOAD_KEPT = STRAY_LOAD.variant(
         LOAD_KEPT.text, remedy='a simulated robot keeps its load: deliver this copy to a free '
         'place with {swarm:unload {who} PLACE}, then delete it with {swarm:vacate PLACE}',
         link=STRAY_LOAD.link)
-    STALE_SCAN = Row(ERROR, 'is stopped: no fresh laser scan{since}',
+    STALE_SCAN = Row(PERSON, ERROR, 'is stopped: no fresh laser scan{since}',
                      'is stopped: it gets no usable laser scanner data',
                      'check its lidar and the topic `scan`', _MAINTENANCE)
     SCAN_REJECTED = STALE_SCAN.variant(
         'is stopped: its laser scan is {detail}',
         remedy='fix its lidar driver, its TF or the parameters of its edge node')
     SCAN_MISSING = STALE_SCAN.variant('is stopped: {why}', remedy=_WIRING)
-    CAMERA_FROZEN = Row(ERROR, 'is stopped: its camera is frozen, repeating the same image{since}',
+    CAMERA_FROZEN = Row(PERSON, ERROR,
+                        'is stopped: its camera is frozen, repeating the same image{since}',
                         'is stopped: its camera is frozen', 'restart the camera driver',
                         _MAINTENANCE)
-    STALE_CAMERA = Row(ERROR, 'is stopped: no fresh camera image{since}{brackets}',
+    STALE_CAMERA = Row(PERSON, ERROR, 'is stopped: no fresh camera image{since}{brackets}',
                        'is stopped: it gets no camera image',
                        'check its camera and the topic `camera/image_raw`', _MAINTENANCE)
-    JOINING_REFUSED = Row(ERROR, 'is stopped: its request to join was rejected, {why}',
+    JOINING_REFUSED = Row(PERSON, ERROR, 'is stopped: its request to join was rejected, {why}',
                           'is stopped: the fleet did not let it join',
                           'if this persists, give it the site file of the fleet', _MAINTENANCE)
-    UNENROLLED = Row(ERROR, 'is stopped: joining, but it is not enrolled',
+    UNENROLLED = Row(PERSON, ERROR, 'is stopped: joining, but it is not enrolled',
                      'is stopped: it is not part of the fleet',
                      'enrol it at its current node ({swarm:enrol {who} NODE})',
                      'add it to the fleet where it stands')
-    FENCED = Row(ERROR, 'is stopped: another process took over its name, or an operator cleared '
-                 'it; it rejoins automatically', 'is stopped: it must rejoin the fleet',
+    FENCED = Row(PERSON, ERROR, 'is stopped: another process took over its name, or an operator '
+                 'cleared it; it rejoins automatically', 'is stopped: it must rejoin the fleet',
                  'if it does not, look for a second robot with this name, or enrol it at its '
                  'current node ({swarm:enrol {who} NODE})',
                  'if it does not rejoin by itself, add it to the fleet again')
-    CAMERA_BLIND = Row(WARNING, '{gait}: its speed is limited because its {detail}',
+    CAMERA_BLIND = Row(PERSON, WARNING, '{gait}: its speed is limited because its {detail}',
                        'is slowed down: its camera sees nothing',
                        'check its lens, the lighting and the topic `camera/image_raw`',
                        'clean the lens; if that does not help, call maintenance')
-    KEY_REJECTED = Row(ERROR, 'is stopped: {why}',
+    KEY_REJECTED = Row(PERSON, ERROR, 'is stopped: {why}',
                        'is stopped: the fleet does not accept its security key',
                        'give it a valid key and every machine the current roster (`swarm keys '
                        'list`, docs/how_to/authentication.md)', _MAINTENANCE)
-    JOURNAL = Row(ERROR, 'cannot write its journal, so it starts and completes no command',
+    JOURNAL = Row(PERSON, ERROR, 'cannot write its journal, so it starts and completes no command',
                   'cannot work: its storage is full or broken',
                   "free or repair the robot's disk; it then continues by itself", _MAINTENANCE)
-    VEHICLE = Row(ERROR, 'is stopped: {why}')
-    STALLED = Row(
-        ERROR, 'is stalled{together} at {places}: no progress for {for_s:.0f} s, because {why}',
-        'is stuck{together} at {places}: no progress for {for_s:.0f} s, because {why}')
-    LANE_OBSTRUCTED = Row(WARNING, 'has held up traffic for {for_s:.0f} s, because {why}')
-    CHARGER_FAILED = Row(ERROR, '{why}, so robots avoid it', '',
+    VEHICLE = Row(PERSON, ERROR, 'is stopped: {why}')
+    STALLED = Row(PERSON, ERROR,
+                  'is stalled{together} at {places}: no progress for {for_s:.0f} s, because {why}',
+                  'is stuck{together} at {places}: no progress for {for_s:.0f} s, because {why}')
+    LANE_OBSTRUCTED = Row(PERSON, WARNING, 'has held up traffic for {for_s:.0f} s, because {why}')
+    CHARGER_FAILED = Row(PERSON, ERROR, '{why}, so robots avoid it', '',
                          'check its power and contacts; a robot tries it again later')
-    TWO_FLEETS = Row(ERROR, 'is the site id of two fleets, which are both active here',
+    TWO_FLEETS = Row(PERSON, ERROR, 'is the site id of two fleets, which are both active here',
                      'is the name of two fleets that are both running here',
                      'give one of them another site id or domain',
                      'call IT: one of them needs another name')
 
     # Something keeps it from its work
-    NO_LEADER = Row(ERROR, _NO_LEASE + ', {why}{last}', 'is waiting: fleet control is down')
+    NO_LEADER = Row(PERSON, ERROR, _NO_LEASE + ', {why}{last}',
+                    'is waiting: fleet control is down')
     FLEET_LEADERLESS = NO_LEADER.variant('is stopped: {why}')
-    LEADER_DEAF = Row(WARNING, _NO_LEASE + ': {leader} is the leader (term {term:d}) but does not '
-                      'receive its reports', 'is stopped: its reports do not reach fleet control',
-                      *_LINK)
-    ROBOT_DEAF = Row(WARNING, _NO_LEASE + ': {leader} is the leader (term {term:d}) and receives '
-                     'its reports, but the lease does not reach the robot in time',
+    LEADER_DEAF = Row(PERSON, WARNING,
+                      _NO_LEASE + ': {leader} is the leader (term {term:d}) but does not receive '
+                      'its reports',
+                      'is stopped: its reports do not reach fleet control', *_LINK)
+    ROBOT_DEAF = Row(PERSON, WARNING,
+                     _NO_LEASE + ': {leader} is the leader (term {term:d}) and receives its '
+                     'reports, but the lease does not reach the robot in time',
                      'is stopped: it has lost contact with fleet control', *_LINK)
-    EMERGENCY = Row(ERROR, 'is stopped: emergency stop {scope}{by}', '',
+    EMERGENCY = Row(PERSON, ERROR, 'is stopped: emergency stop {scope}{by}', '',
                     'when all is safe, release it with {command}', 'when all is safe, release it')
     FLEET_STOPPED = EMERGENCY.variant(
         'is under an emergency stop',
         remedy='when all is safe, release it with {swarm:estop --release}')
-    ALARM = Row(ERROR, 'is stopped at {place}: there is an alarm ({alarm})', '',
+    ALARM = Row(PERSON, ERROR, 'is stopped at {place}: there is an alarm ({alarm})', '',
                 'when all is safe, end it with {command}', 'when all is safe, end it',
                 link='is stopped at {place} because of the alarm')
     EVACUATING = ALARM.variant('is driving to its refuge, {goal}: there is an alarm ({alarm})',
                                link='is driving to its refuge, {goal} because of the alarm')
-    NO_WAY = Row(ERROR, 'is stopped: no route leads to {goal}{blocked}{obstacles}', '',
+    NO_WAY = Row(PERSON, ERROR, 'is stopped: no route leads to {goal}{blocked}{obstacles}', '',
                  'unblock the nodes, remove the obstacles, or check the lane directions',
                  'reopen the lanes, remove the obstacles, or check the lane directions')
     WAY_OBSTRUCTED = NO_WAY.variant(
@@ -303,101 +312,111 @@ class Why(ReasonTable):
         _CLEAR_LANE, _CLEAR_LANE)
     GOAL_CLOSED = NO_WAY.variant(
         'is stopped: no route leads to {goal} in {area}, which an operator closed', '', *_REOPEN)
-    NODE_BLOCKED = Row(ERROR, '{waiting} for {target}, which is blocked{by}', '',
+    NODE_BLOCKED = Row(PERSON, ERROR, '{waiting} for {target}, which is blocked{by}', '',
                        'remove {blocker} and enrol it again, which unblocks the node',
                        'move the robot there away, then add it to the fleet again')
-    WAY_BLOCKED = Row(WARNING, '{waiting} for {target}, but an operator blocked it or the lane to '
-                      'it', '', _REOPEN[0], 'reopen the lane when it is clear')
+    WAY_BLOCKED = Row(PERSON, WARNING,
+                      '{waiting} for {target}, but an operator blocked it or the lane to it', '',
+                      _REOPEN[0], 'reopen the lane when it is clear')
     AREA_CLOSED = WAY_BLOCKED.variant('{waiting} for {target}, in {area}, which an operator '
                                       'closed')
-    DOOR_SHUT = Row(WARNING, '{waiting} for the {device} {name} ({state})', '', *_CHECK_DEVICE)
-    NOT_READY = Row(WARNING, 'is waiting until {name} is ready ({state})', '', *_CHECK_DEVICE)
-    INACTIVE = Row(ERROR, 'is stopped: its edge node is not active',
+    DOOR_SHUT = Row(AS_CAUSE, WARNING, '{waiting} for the {device} {name} ({state})', '',
+                    *_CHECK_DEVICE)
+    NOT_READY = Row(AS_CAUSE, WARNING, 'is waiting until {name} is ready ({state})', '',
+                    *_CHECK_DEVICE)
+    INACTIVE = Row(PERSON, ERROR, 'is stopped: its edge node is not active',
                    'is stopped: its software is not active', 'activate it with {command}',
                    _MAINTENANCE)
-    MANUAL = Row(WARNING, 'is in manual mode: an operator drives it', '', 'stop it on a node, '
-                 'then end manual mode at its panel or with {swarm:manual {who} --off}',
+    MANUAL = Row(PERSON, WARNING, 'is in manual mode: an operator drives it', '', 'stop it on a '
+                 'node, then end manual mode at its panel or with {swarm:manual {who} --off}',
                  'stop it on its lane, then switch it to automatic mode')
-    SCAN = Row(WARNING, '{gait}: the lidar detects an obstacle{distance} ahead',
+    SCAN = Row(NOBODY, WARNING, '{gait}: the lidar detects an obstacle{distance} ahead',
                '{gait}: it detects an obstacle{distance} ahead', 'remove the obstacle')
-    DETECTION = Row(WARNING, '{gait}: the camera detects an obstacle ahead{brackets}', '',
+    DETECTION = Row(NOBODY, WARNING, '{gait}: the camera detects an obstacle ahead{brackets}', '',
                     'clear the lane')
-    JOINING = Row(INFO, 'is stopped: joining, and no leader has answered yet{why}',
+    JOINING = Row(NOBODY, INFO, 'is stopped: joining, and no leader has answered yet{why}',
                   'is joining the fleet')
-    UNHEARD = Row(INFO, 'reports to the leader ({mode}), but no report arrived here within '
-                  '{listened_s:.0f} s: try again', 'has not reported to this server yet')
-    PEER = Row(INFO, '{slowly}: {other} is near')
-    NODE_HELD = Row(INFO, '{waiting} for {holder} to clear {target}')
-    NODE_PROMISED = Row(INFO, '{waiting} for {holder} to pass {target} first')
-    AREA_FULL = Row(INFO, '{waiting} for {target}, in an area that is at its robot limit')
-    BARRED = Row(ERROR, '{waiting} for {target}, where robots of its kind are not allowed', '',
-                 'if it is in that area, drive it out manually')
-    LOAD_IN_LANE = Row(ERROR, '{waiting} for {target}, but a load in that deep lane is in the way',
-                       '', 'move the load away, and mark its place as empty')
-    BATTERY = Row(ERROR, 'is stopped{at}: its battery is at {percent:.0f} %, and it gets no '
-                  'orders', '', 'check that a charger is free and reachable, or move the robot to '
-                  'one', link='is stopped{at} with an empty battery')
+    UNHEARD = Row(NOBODY, INFO, 'reports to the leader ({mode}), but no report arrived here '
+                  'within {listened_s:.0f} s: try again', 'has not reported to this server yet')
+    PEER = Row(NOBODY, INFO, '{slowly}: {other} is near')
+    NODE_HELD = Row(NOBODY, INFO, '{waiting} for {holder} to clear {target}')
+    NODE_PROMISED = Row(NOBODY, INFO, '{waiting} for {holder} to pass {target} first')
+    AREA_FULL = Row(NOBODY, INFO, '{waiting} for {target}, in an area that is at its robot limit')
+    BARRED = Row(PERSON, ERROR, '{waiting} for {target}, where robots of its kind are not allowed',
+                 '', 'if it is in that area, drive it out manually')
+    LOAD_IN_LANE = Row(PERSON, ERROR,
+                       '{waiting} for {target}, but a load in that deep lane is in the way', '',
+                       'move the load away, and mark its place as empty')
+    BATTERY = Row(PERSON, ERROR,
+                  'is stopped{at}: its battery is at {percent:.0f} %, and it gets no orders', '',
+                  'check that a charger is free and reachable, or move the robot to one',
+                  link='is stopped{at} with an empty battery')
     NEARLY_EMPTY = BATTERY.variant('is nearly empty: its battery is at {percent:.0f} %')
-    PAUSED = Row(WARNING, 'is idle{at}: an operator paused it or its area, so it gets no orders',
-                 '', *_RESUME, link='is paused{at}')
+    PAUSED = Row(PERSON, WARNING,
+                 'is idle{at}: an operator paused it or its area, so it gets no orders', '',
+                 *_RESUME, link='is paused{at}')
     PAUSING = PAUSED.variant('is paused, or its area is: it will stop at the end of its reserved '
                              'route')
     WAY_PAUSED = PAUSED.variant('{waiting} for {target}, but an operator paused the robot or the '
                                 'area')
     FLEET_PAUSED = PAUSED.variant('was paused by an operator',
                                   remedy='run {swarm:resume} when it may continue')
-    DRAINED = Row(WARNING, 'is idle{at}: it is drained, so it gets no orders until {command}',
+    DRAINED = Row(PERSON, WARNING,
+                  'is idle{at}: it is drained, so it gets no orders until {command}',
                   'is idle{at}: it is out of service, so it gets no orders',
                   link='is idle{at} and drained')
     DRAINING = DRAINED.variant('is drained: it gets no further orders until {command}',
                                'is out of service: it gets no further orders')
-    ONCOMING = Row(INFO, '{waiting} for {holder} to leave the single lane at {target}')
-    SCHEDULED_LATER = Row(INFO, '{waiting} for {holder}, which is scheduled to pass {target} '
-                          'first')
-    AWAITS_ROUTE = Row(INFO, '{waiting} for {target}, or another route from the traffic planner')
-    NODE_KEPT_FREE = Row(INFO, '{waiting} for {target} (free, but entering it would cause a '
-                         'deadlock)')
-    MAKING_WAY = Row(INFO, '{waiting} for {target}, which it may enter after other robots have '
-                     'moved aside')
-    JUNCTION = Row(INFO, '{waiting} for {target}, a junction where waiting is not allowed, and it '
-                   'has requested no node beyond it',
+    ONCOMING = Row(NOBODY, INFO, '{waiting} for {holder} to leave the single lane at {target}')
+    SCHEDULED_LATER = Row(NOBODY, INFO,
+                          '{waiting} for {holder}, which is scheduled to pass {target} first')
+    AWAITS_ROUTE = Row(NOBODY, INFO,
+                       '{waiting} for {target}, or another route from the traffic planner')
+    NODE_KEPT_FREE = Row(NOBODY, INFO,
+                         '{waiting} for {target} (free, but entering it would cause a deadlock)')
+    MAKING_WAY = Row(NOBODY, INFO, '{waiting} for {target}, which it may enter after other robots '
+                     'have moved aside')
+    JUNCTION = Row(NOBODY, INFO, '{waiting} for {target}, a junction where waiting is not '
+                   'allowed, and it has requested no node beyond it',
                    '{waiting} for {target}, a junction where waiting is not allowed')
-    GRANT = Row(INFO, 'is waiting for its next node, which is free',
+    GRANT = Row(NOBODY, INFO, 'is waiting for its next node, which is free',
                 'is waiting for the lane ahead, which is free')
 
     # It works, or could
-    PAYLOAD = Row(INFO, 'is {doing}{at}')
-    DRIVING = Row(INFO, 'is driving to {goal}{order} at {speed_mps:.1f} m/s',
+    PAYLOAD = Row(NOBODY, INFO, 'is {doing}{at}')
+    DRIVING = Row(NOBODY, INFO, 'is driving to {goal}{order} at {speed_mps:.1f} m/s',
                   link='is driving to {goal}')
     UNLIMITED = DRIVING.variant(DRIVING.text + ', and nothing limits it', DRIVING.text,
                                 link=DRIVING.link)
     SLOWING = DRIVING.variant(DRIVING.text + ', slowing toward the end of its reserved route',
                               link=DRIVING.link)
-    PASSING = Row(INFO, 'is passing an obstacle')
-    WAITING_TO_PASS = Row(INFO, 'is waiting for room to pass an obstacle{at}')
-    PASS_ABANDONED = Row(INFO, 'could not get past an obstacle, and is returning to its lane')
-    RIDING = Row(INFO, 'is in the lift {name} ({state})', '', *_CHECK_DEVICE)
-    STARTING = Row(INFO, 'is turning, or about to start, on its route to {goal}',
+    PASSING = Row(NOBODY, INFO, 'is passing an obstacle')
+    WAITING_TO_PASS = Row(NOBODY, INFO, 'is waiting for room to pass an obstacle{at}')
+    PASS_ABANDONED = Row(NOBODY, INFO,
+                         'could not get past an obstacle, and is returning to its lane')
+    RIDING = Row(AS_CAUSE, INFO, 'is in the lift {name} ({state})', '', *_CHECK_DEVICE)
+    STARTING = Row(NOBODY, INFO, 'is turning, or about to start, on its route to {goal}',
                    link='is about to drive to {goal}')
-    BETWEEN_STEPS = Row(INFO, 'is between two steps of order {order}')
-    DETAINED = Row(WARNING, 'is parked with its load: {why}')
-    CHARGER_QUEUE = Row(WARNING, 'is waiting for a working charger: its battery is at '
+    BETWEEN_STEPS = Row(NOBODY, INFO, 'is between two steps of order {order}')
+    DETAINED = Row(AS_CAUSE, WARNING, 'is parked with its load: {why}')
+    CHARGER_QUEUE = Row(NOBODY, WARNING, 'is waiting for a working charger: its battery is at '
                         '{percent:.0f} %', '',
                         'check that a charger is free and reachable if this lasts')
-    CHARGING = Row(INFO, 'is charging at {charger}: its battery is at {percent:.0f} %')
+    CHARGING = Row(NOBODY, INFO, 'is charging at {charger}: its battery is at {percent:.0f} %')
     RETURNING = CHARGING.variant('is about to return to {charger}: its battery is at '
                                  '{percent:.0f} %')
-    NEWCOMER = Row(INFO, 'is stopped: it was enrolled and is waiting for its first order, or for '
-                   '`swarm resume --robot {robot}`',
+    NEWCOMER = Row(NOBODY, INFO, 'is stopped: it was enrolled and is waiting for its first order, '
+                   'or for `swarm resume --robot {robot}`',
                    'was just added, and is waiting for its first order', link='was enrolled there '
                    'and is waiting for its first order, or for `swarm resume --robot {robot}`')
-    IDLE = Row(INFO, 'is idle{at}: it has no order', link='is idle{at}')
-    SIMULATION_PAUSED = Row(WARNING, 'is waiting: the simulation is paused', '',
+    IDLE = Row(NOBODY, INFO, 'is idle{at}: it has no order', link='is idle{at}')
+    SIMULATION_PAUSED = Row(PERSON, WARNING, 'is waiting: the simulation is paused', '',
                             'resume it with {swarm:sim resume}', 'resume it')
 
     # Orders, and questions without an answer
-    NO_ANSWER = Row(WARNING, 'was queried, but the leader did not answer within {listened_s:.0f} '
-                    's', 'could not be checked just now', 'try again', 'try again')
+    NO_ANSWER = Row(NOBODY, WARNING,
+                    'was queried, but the leader did not answer within {listened_s:.0f} s',
+                    'could not be checked just now', 'try again', 'try again')
     NO_DIAGNOSTICS = NO_ANSWER.variant(
         'cannot be checked for stalls: no diagnostics of a leader were received',
         remedy='check that there is a leader, and that its parameter `diagnostics` is on')
@@ -408,35 +427,36 @@ class Why(ReasonTable):
         'be enrolled first ({swarm:enrol ROBOT NODE})')
     UNKNOWN_ORDER = UNKNOWN.variant('is unknown: it was never accepted here, or ended long ago',
                                     remedy='check the id; submitting it again is safe')
-    UNDER_WAY = Row(INFO, '{step} {holder}{why}')  # its kind is the order's state
-    DONE = Row(INFO, 'is done, carried out by {robot}{why}')
-    CANCELLED = Row(INFO, 'was cancelled{why}')
-    REFUSED = Row(ERROR, 'was rejected{why}', '', 'fix it and submit it again')
-    SPLIT = Row(INFO, 'is split into {parts:d} parts, of which {ended:d} have ended; query them '
-                'with {command} to `.p{parts:d}`',
+    UNDER_WAY = Row(NOBODY, INFO, '{step} {holder}{why}')  # its kind is the order's state
+    DONE = Row(NOBODY, INFO, 'is done, carried out by {robot}{why}')
+    CANCELLED = Row(NOBODY, INFO, 'was cancelled{why}')
+    REFUSED = Row(NOBODY, ERROR, 'was rejected{why}', '', 'fix it and submit it again')
+    SPLIT = Row(NOBODY, INFO, 'is split into {parts:d} parts, of which {ended:d} have ended; '
+                'query them with {command} to `.p{parts:d}`',
                 'is split into {parts:d} parts, of which {ended:d} have ended')
     ORDER_IN_DOUBT = IN_DOUBT.variant('is in doubt: it is unknown whether the pick or drop'
                                       '{of_robot} took place{why}')
-    FAILED = Row(ERROR, 'has failed{why}', '', 'fix the cause and submit it again with a new id')
+    FAILED = Row(PERSON, ERROR, 'has failed{why}', '',
+                 'fix the cause and submit it again with a new id')
     RESCUED = FAILED.variant('has failed: {why}; that order is done, so nothing is left to do',
-                             remedy='')
+                             remedy='', who=NOBODY)
     RESOLVING = FAILED.variant('has failed: {why}; {hint}', 'has failed: {why}; {operator_hint}',
-                               '')
-    COMES_AFTER = Row(INFO, 'is waiting: it {why}; see {command}', 'is waiting: it {why}')
-    NOT_YET = Row(INFO, 'is waiting: it {why}')
+                               '', who=NOBODY)
+    COMES_AFTER = Row(NOBODY, INFO, 'is waiting: it {why}; see {command}', 'is waiting: it {why}')
+    NOT_YET = Row(AS_CAUSE, INFO, 'is waiting: it {why}')
     SCHEDULE_PAUSED = NOT_YET.variant('{why}', '', 'resume it with {command}', 'resume it')
-    WAITS = Row(INFO, 'is waiting{again} for a robot{queue}')
+    WAITS = Row(NOBODY, INFO, 'is waiting{again} for a robot{queue}')
     HELD_BACK = WAITS.variant('{why}')
     ORDER_LEADERLESS = NO_LEADER.variant('is waiting{again}: {why}')
     ORDER_STOPPED = FLEET_STOPPED.variant('is waiting{again}: the whole fleet is under an '
                                           'emergency stop')
     ORDER_IN_ALARM = ALARM.variant('is waiting{again}: there is an alarm ({alarm})')
-    SOON = Row(INFO, 'is waiting{again}: {why}{queue}{behind}; orders are assigned by urgency and '
-               'distance within a second')
-    NO_ROBOT = Row(WARNING, 'is waiting{again}: {why}{queue}{behind}')
+    SOON = Row(NOBODY, INFO, 'is waiting{again}: {why}{queue}{behind}; orders are assigned by '
+               'urgency and distance within a second')
+    NO_ROBOT = Row(AS_CAUSE, WARNING, 'is waiting{again}: {why}{queue}{behind}')
     NO_ROBOT_YET = NO_ROBOT.variant(NO_ROBOT.text + '; {hint}', NO_ROBOT.text)
-    INTERNAL_ERROR = Row(ERROR, '{why}')
-    NO_PLACE = Row(WARNING, '{why}')
+    INTERNAL_ERROR = Row(PERSON, ERROR, '{why}')
+    NO_PLACE = Row(AS_CAUSE, WARNING, '{why}')
     PLACE_BEHIND_OBSTACLE = NO_PLACE.variant('{why}', '', '{obstacles}: ' + CLEAR_AWAY,
                                              '{operator_obstacle}: ' + CLEAR_AWAY)
     PLACE_BEHIND_BLOCK = NO_PLACE.variant(
