@@ -53,9 +53,9 @@ their operating mode are interrupted at each point of an order in turn. A seed
 fails on a stall, a stock error or another violated invariant.
 
 Runs are deterministic. In every mode, a failing seed is shrunk to a short
-scenario for `swarm simulate`, and the exit status is 1. A known failure is
-named, and leaves the status 0. See docs/concepts/verification.md for what is
-simulated and checked, and the limits of the method."""
+scenario for `swarm simulate`, and the exit status is 1. See
+docs/concepts/verification.md for what is simulated and checked, and the limits
+of the method."""
 _RANGES = """\
 faults that a profile selects from:
   coordinators       kills, freezes, delays, restarts from snapshots, power loss

@@ -11,24 +11,10 @@ from typing import Dict, Sequence
 
 from robot_swarm_orch.sim.checkers.checker import Checker
 
-KNOWN_FAILURES = {
-    'low_robot_shuttles':
-        'traffic sends a robot with a low battery away from its charger, and dispatch sends it '
-        'back',
-    'drained_beside_charger':
-        'a robot with a low battery has to leave a working charger for other robots, and loses '
-        'more than it charges'}
-"""Faults of the product that are not fixed yet; see docs/limitations.md."""
-
 _VISITS_PER_TRIP = 2  # a robot that makes way passes a node on its way out, and back
 _EXTRA_TRIPS = 4      # the order's robot to a charger and to its goal, and the same for this one
 _USEFUL_CHARGE = 0.1
 _KEPT_SHARE = 0.5
-
-
-def known_failure_in(finding: str) -> str:
-    """Return the name of the known failure that a finding is, '' for any other."""
-    return next((name for name in KNOWN_FAILURES if f' {name}: ' in finding), '')
 
 
 class MotionChecker(Checker):
@@ -39,14 +25,9 @@ class MotionChecker(Checker):
     goals. A robot may have to make way for each of these. Feed it only while no fault lasts.
     """
 
-    def __init__(self, robots: Sequence[str], low: float, has_known_causes: bool = False):
-        """
-        Take the state of charge below which a robot is due to charge.
-
-        has_known_causes: robots have to leave chargers on this site to make way, so that what
-        happens to a low one is a known failure.
-        """
-        self._robots, self._low, self._has_known_causes = robots, low, has_known_causes
+    def __init__(self, robots: Sequence[str], low: float):
+        """Take the state of charge below which a robot is due to charge."""
+        self._robots, self._low = robots, low
         self._visits_max = _VISITS_PER_TRIP * (len(robots) + _EXTRA_TRIPS)
         self._visits: Dict[str, Counter[str]] = {name: Counter() for name in robots}
         self._charge_at_progress: Dict[str, float] = {}
@@ -77,10 +58,8 @@ class MotionChecker(Checker):
             return
         visits[node] += 1
         if visits[node] > self._visits_max:
-            is_known = self._has_known_causes and charge < self._low
-            name = 'low_robot_shuttles' if is_known else 'shuttling'
-            self.report(time_s, f'{name}: {robot} has come to {node} {visits[node]} times, while '
-                        'no order has advanced', once=('visits', robot))
+            self.report(time_s, f'shuttling: {robot} has come to {node} {visits[node]} times, '
+                        'while no order has advanced', once=('visits', robot))
 
     def _check_charge(self, time_s: float, robot: str, charge: float, on_charger: bool) -> None:
         if charge >= self._low:
@@ -88,7 +67,6 @@ class MotionChecker(Checker):
         elif on_charger:
             self._charged_to[robot] = max(charge, self._charged_to.get(robot, 0.0))
         elif charge < _KEPT_SHARE * self._charged_to.get(robot, 0.0):
-            name = 'drained_beside_charger' if self._has_known_causes else 'battery_falls'
-            self.report(time_s, f'{name}: {robot} was on a working charger with '
+            self.report(time_s, f'battery_falls: {robot} was on a working charger with '
                         f'{self._charged_to[robot]:.0%}, and has only {charge:.0%} left',
                         once=('charge', robot))

@@ -30,14 +30,6 @@ def calm_s_of(fleet: ScenarioFleet) -> float:
                 *(event.until_s or event.at_s for event in script.events)])
 
 
-def _must_leave_chargers(fleet: ScenarioFleet) -> bool:
-    """Return whether some robots have no place to rest, or a charger is in a limited area."""
-    site = fleet.site
-    chargers = {site.places[name].node for name in site.chargers}
-    return len(site.parking) + len(chargers) < len(fleet.world.robots) or any(
-        area.robots_max and chargers & area.nodes for area in site.areas)
-
-
 class LivenessCheckers(ScenarioCheckers):
     """Also checks progress. `leader_step_s` is the most CPU time of the leader in one step."""
 
@@ -47,8 +39,7 @@ class LivenessCheckers(ScenarioCheckers):
         self._calm_s = calm_s_of(fleet)
         self.liveness = LivenessChecker(
             fleet.world.robots, limits_of(fleet, len(fleet.site.chargers)), self._calm_s)
-        self.motion = MotionChecker(fleet.world.robots, fleet.options.coordinator.charge_below,
-                                    _must_leave_chargers(fleet))
+        self.motion = MotionChecker(fleet.world.robots, fleet.options.coordinator.charge_below)
         fleet.decision_clock = thread_time
         self.leader_step_s = self._decided_s = 0.0
 

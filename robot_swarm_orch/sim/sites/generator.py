@@ -15,7 +15,7 @@ from robot_swarm_orch.sim.sites.faults import draw_faults, LOSS_RATIO
 from robot_swarm_orch.sim.sites.features import add_features, add_places, CHARGER, PARKING, STATION
 from robot_swarm_orch.sim.sites.geometry import add_close_station, draw_spacing_m, site_document
 from robot_swarm_orch.sim.sites.workload import (
-    battery_s, draw_orders, draw_robots, draw_speed_mps, with_pallets)
+    battery_s, calm_s_of, draw_orders, draw_robots, draw_speed_mps, with_pallets)
 from robot_swarm_orch.site import load_site, Site
 from robot_swarm_orch.util.documents import Document
 
@@ -137,7 +137,7 @@ def _draw_work(rng: Random, site: Site, robots: Document, speed_mps: float,
 def draw_settings(rng: Random, site: Site, robots: int, speed_mps: float, trip_s: float,
                   orders: List[Document], events: List[Document]) -> Document:
     """Return orders and events with the time limit, batteries and network that go with them."""
-    calm_s = max(item.get('at_s', 0) + item.get('for_s', 0) for item in (*orders, *events))
+    calm_s = calm_s_of([*orders, *events])
     step_s, charge_h = rng.randint(1, 3), rng.choice((0.01, 0.0125, 0.015))
     sizes = (robots, len(site.chargers), trip_s, 2.0 * step_s, 3600.0 * charge_h)
     work: Document = {

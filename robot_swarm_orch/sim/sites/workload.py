@@ -59,6 +59,17 @@ def _starts(rng: Random, site: Site) -> List[int]:
     return nodes if rng.random() < 0.15 else sorted(nodes, key=lambda node: node not in resting)
 
 
+def calm_s_of(items: Sequence[Document]) -> float:
+    """Return when the last of some orders is submitted, or the last of some events ends."""
+    return max(item.get('at_s', 0) + item.get('for_s', 0) for item in items)
+
+
+def order_battery_s(trip_s: float, handling_s: float) -> float:
+    """Return the driving time of a battery on which any order fits, from a charger and back."""
+    policy = CoordinatorConfig()
+    return (3.0 * trip_s + handling_s) / (policy.charge_enough - policy.battery_reserve)
+
+
 def battery_s(robots: int, chargers: int, trip_s: float, handling_s: float, charge_s: float,
               faults_s: float) -> float:
     """
@@ -68,14 +79,12 @@ def battery_s(robots: int, chargers: int, trip_s: float, handling_s: float, char
     charge. faults_s: when the last fault ends.
     """
     policy = CoordinatorConfig()
-    # Any order, from a charger and back, fits between `charge_enough` and the reserve.
-    order_s = (3.0 * trip_s + handling_s) / (policy.charge_enough - policy.battery_reserve)
     # The emptiest robot outlasts the faults and the queue, and then reaches a charger.
     queue_s = ceil(robots / chargers) * (trip_s + policy.charge_enough * charge_s)
     waiting_s = (REST_SHARE * (faults_s + queue_s) + trip_s) / _BATTERY_MIN
     # The chargers supply what all robots use while driving.
     supply_s = robots / chargers * charge_s
-    return _MARGIN * max(order_s, waiting_s, supply_s)
+    return _MARGIN * max(order_battery_s(trip_s, handling_s), waiting_s, supply_s)
 
 
 def with_pallets(scenario: Document) -> Document:

@@ -7,9 +7,9 @@ import gc
 from time import process_time
 from typing import Callable, Dict, NamedTuple, Optional
 
-from robot_swarm_orch.sim.checkers.motion_checks import known_failure_in
 from robot_swarm_orch.sim.scenarios import load_scenario, Result
 from robot_swarm_orch.sim.scenarios.running import Run
+from robot_swarm_orch.sim.sites.energy import with_energy_conflicts
 from robot_swarm_orch.sim.sites.generator import generate, Generated
 from robot_swarm_orch.sim.sites.ordinary_day import FEATURE as DAY, with_ordinary_day
 from robot_swarm_orch.sim.verification.seed_records import SeedRecord
@@ -44,9 +44,17 @@ class _Solo(NamedTuple):
 
 
 def run_seed(seed: int, family: str = '', full_solo: bool = False,
-             ordinary_day: Optional[float] = 0.0, shrink_runs: int = 0) -> SeedOutcome:
-    """Generate and run the scenario of a seed; see `run_generated` and `with_ordinary_day`."""
-    return run_generated(with_ordinary_day(generate(seed, family), ordinary_day), full_solo,
+             ordinary_day: Optional[float] = 0.0, shrink_runs: int = 0,
+             energy_conflicts: bool = False) -> SeedOutcome:
+    """
+    Generate and run the scenario of a seed.
+
+    See `run_generated`, `with_ordinary_day` and `with_energy_conflicts` for the arguments.
+    """
+    generated = generate(seed, family)
+    if energy_conflicts:
+        generated = with_energy_conflicts(generated)
+    return run_generated(with_ordinary_day(generated, ordinary_day), full_solo,
                          shrink_runs=shrink_runs)
 
 
@@ -75,11 +83,10 @@ def run_generated(generated: Generated, full_solo: bool = False, checks: str = '
         solo.ratio, solo.is_bound, round(checkers.liveness.longest_share, 3),
         round(min(robot.battery_min for robot in result.robots), 3),
         round(1e3 * checkers.leader_step_s, 1), round(process_time() - started_s, 2),
-        covered=checkers.covered() if checks == 'features' else None, storage=storage.result(),
-        known_failure=known_failure_in(finding))
+        covered=checkers.covered() if checks == 'features' else None, storage=storage.result())
     if failure is None:
         return SeedOutcome(record)
-    shrunk = shrink_failure(failure.result, 0 if record.known_failure else shrink_runs)
+    shrunk = shrink_failure(failure.result, shrink_runs)
     return SeedOutcome(record, f'{failure.explanation}\n{shrunk.summary}', shrunk.yaml)
 
 

@@ -89,8 +89,7 @@ def verify_sites(options: SitesOptions, out: Optional[TextIO] = None) -> int:
         show(line)
     show(f'{len(seeds)} seeds from {seeds[0]},{at_limit} in '
          f'{perf_counter() - started_s:.0f} s: '
-         + (f'{len(failed)} FAILED: {failed}' if failed else
-            'no new failure' if any(one.known_failure for one in records) else 'all passed'))
+         + (f'{len(failed)} FAILED: {failed}' if failed else 'all passed'))
     return 1 if failed else 0
 
 
@@ -114,7 +113,7 @@ def _mode(options: SitesOptions) -> Callable[[int], SeedOutcome]:
     if options.breakdowns:
         return partial(run_breakdown_seed, family=options.family, shrink_runs=runs)
     return partial(run_seed, family=options.family, full_solo=options.full_solo, ordinary_day=day,
-                   shrink_runs=runs)
+                   shrink_runs=runs, energy_conflicts=True)
 
 
 def _earlier_records(options: SitesOptions, seeds: range) -> List[SeedRecord]:
@@ -149,7 +148,7 @@ def _is_of(record: SeedRecord, options: SitesOptions) -> bool:
 
 
 def _failed(records: List[SeedRecord]) -> List[int]:
-    return sorted(record.seed for record in records if record.has_failed)
+    return sorted(record.seed for record in records if record.failure)
 
 
 def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
@@ -164,8 +163,6 @@ def _report_failure(outcome: SeedOutcome, options: SitesOptions) -> str:
     if options.breakdowns:
         files[f'{path.stem}.txt'] = f'{outcome.explanation}\n{record.failure}\n'.encode()
     replay = save_scenario(path, outcome.scenario_yaml, files)
-    if record.known_failure:
-        return f'seed {record.seed} has a known failure at {record.failure} ({replay})'
     if options.breakdowns:
         return f'seed {record.seed} FAILED at {record.failure} ({replay})'
     features = ([one for one in record.features if one in (*SURROUNDINGS, STORAGE)]

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Dict, Iterable, List, Optional, Sequence, Tuple
 
 from robot_swarm_orch.errors import ConfigError
-from robot_swarm_orch.sim.checkers.motion_checks import KNOWN_FAILURES
+from robot_swarm_orch.sim.sites.energy import FEATURES as ENERGY_FEATURES
 from robot_swarm_orch.util.text_files import read_text
 
 
@@ -25,7 +25,6 @@ class SeedRecord:
     covered: the pairs of features that a run with combinations has used; else None.
     requests: what happened how often in a run of the random operator; else None.
     storage: what robots did in racks and deep lanes; None if the site has none.
-    known_failure: the name of the failure, if it is one of `KNOWN_FAILURES`.
     vehicles: what happened how often in a run with drawn vehicles; else None.
     """
 
@@ -48,13 +47,7 @@ class SeedRecord:
     covered: Optional[List[str]] = field(default=None, hash=False)
     requests: Optional[Dict[str, int]] = field(default=None, hash=False)
     storage: Optional[Dict[str, int]] = field(default=None, hash=False)
-    known_failure: str = ''
     vehicles: Optional[Dict[str, int]] = field(default=None, hash=False)
-
-    @property
-    def has_failed(self) -> bool:
-        """Return whether the seed has found a fault that is not known yet."""
-        return bool(self.failure) and not self.known_failure
 
 
 def read_records(path: Path) -> List[SeedRecord]:
@@ -98,16 +91,16 @@ def summary_table(records: Sequence[SeedRecord]) -> List[str]:
 
 
 def figure_lines(records: Sequence[SeedRecord]) -> List[str]:
-    """Return what fails no seed: fleets that were slower than one robot, and known failures."""
+    """Return how many fleets were slower than one robot, and how many competed for energy."""
     ratios = [one.solo_ratio for one in records if one.solo_ratio is not None]
     slower = [ratio for ratio in ratios if ratio > 1.0]
     lines = []
     if ratios:
         lines.append(f'slower than one robot alone: {len(slower)} of {len(ratios)} fleets'
                      + (f', by up to {max(slower) - 1.0:.0%}' if slower else ''))
-    for name, text in KNOWN_FAILURES.items():
-        if seeds := sorted(one.seed for one in records if one.known_failure == name):
-            lines.append(f'known failure {name} in seeds {seeds}: {text}')
+    for name, text in ENERGY_FEATURES.items():
+        if count := sum(name in one.features for one in records):
+            lines.append(f'with {text}: {count} of {len(records)} seeds')
     return lines
 
 
@@ -126,7 +119,7 @@ def _row(name: str, records: Sequence[SeedRecord]) -> str:
     ratios = [(one.solo_ratio, one.solo_is_bound) for one in records if one.solo_ratio is not None]
     ratio = f'{"< " * max(ratios)[1]}{max(ratios)[0]:.2f}' if ratios else '-'
     return (f'{name:14}{len(records):6}{sum(one.has_faults for one in records):7}'
-            f'{sum(one.has_failed for one in records):7}{robots:>8}'
+            f'{sum(bool(one.failure) for one in records):7}{robots:>8}'
             f'{max(one.time_s for one in records):11.0f} s'
             f'{100.0 * min(one.battery_min for one in records):11.0f} %{ratio:>12}'
             f'{max(one.leader_step_ms for one in records):10.1f} ms')
