@@ -106,6 +106,7 @@ SIBLINGS = {
     'cli.sites': {'verbs'},
     'coordinator.assignment': {'state'},
     'coordinator.event_log': {'state'},
+    'coordinator.leadership': {'assignment', 'right_of_way', 'state'},
     'coordinator.recovery': {'state'},
     'coordinator.replication': {'state'},
     'coordinator.right_of_way': {'state'},

@@ -177,13 +177,13 @@ class Replica:
         """Take in a robot's report; followers need not be given any (see `leads`)."""
         self._wake(now_s)
         if self._leader is not None:
-            self._leader.hear_report(now_s, report)
+            self._leader.receive_report(now_s, report)
 
     def hear_ack(self, now_s, ack):
         """Take in a robot's answer to a command; the robot repeats it if nobody leads now."""
         self._wake(now_s)
         if self._leader is not None:
-            self._leader.hear_ack(now_s, ack)
+            self._leader.receive_ack(now_s, ack)
 
     def hear_device(self, now_s, state):
         """Take in what a door or conveyor says of itself (types.DeviceState)."""
@@ -514,9 +514,9 @@ class Replica:
             self._answers += self._group.settle(self.raft)
         lease = None
         if leader is not None:
-            leader.speak(now_s)
-            if leader.is_lease_due(now_s):
-                lease = leader.lease(now_s, self._contact_age_s(now_s))
+            leader.publish(now_s)
+            if leader.leases.is_due(now_s):
+                lease = leader.leases.renew(now_s, self._contact_age_s(now_s))
         outputs = gathered(self._messages, self._answers, leader, lease)
         self._messages = []
         self._answers = []

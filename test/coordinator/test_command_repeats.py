@@ -26,8 +26,8 @@ def test_a_robot_that_drives_to_its_goal_is_not_reminded():
 
 
 def test_a_lost_result_is_asked_for_again(monkeypatch):
-    lost_s, hear = [], Leader.hear_ack
-    monkeypatch.setattr(Leader, 'hear_ack', lambda leader, now_s, ack: (
+    lost_s, hear = [], Leader.receive_ack
+    monkeypatch.setattr(Leader, 'receive_ack', lambda leader, now_s, ack: (
         lost_s.append(now_s) if len(lost_s) < 2 else hear(leader, now_s, ack)))
     _, again_s = times_sent()
     assert lost_s[1] <= again_s < lost_s[1] + 3.3

@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.assignment.phases.hand_over import HandOver
 from robot_swarm_orch.coordinator.assignment.phases.places import Places
 from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
 from robot_swarm_orch.coordinator.containment import Containment, Kernel, WorkingOn
+from robot_swarm_orch.coordinator.leadership import order_intake
 from robot_swarm_orch.coordinator.right_of_way.advice import Advisor
 from robot_swarm_orch.coordinator.right_of_way.scheduling import Scheduling
 from robot_swarm_orch.coordinator.stalls.monitor import StallMonitor
@@ -146,7 +147,7 @@ def test_low_robots_take_turns_to_charge_while_the_energy_phase_fails(monkeypatc
 @pytest.mark.parametrize('name', ['why_refused', 'order_placed'])
 def test_an_order_whose_check_raises_is_rejected(monkeypatch, name):
     trial = Trial()
-    plant(monkeypatch, leader, name, 'bad')
+    plant(monkeypatch, order_intake, name, 'bad')
     trial.until_done('one')
     assert trial.state('bad') == 'REFUSED'
     assert 'internal error in order intake' in trial.fleet.statuses['bad'].reason

@@ -134,7 +134,7 @@ def test_a_leader_that_is_cut_off_does_not_say_that_an_order_is_unknown():
     old = group.replicas[group.leader]
     leader = old._leader
     leader.operate(group.now_s, Cancellation('x'), 'a request')
-    leader.speak(group.now_s)
+    leader.publish(group.now_s)
     assert leader.outbox.answers == [], 'it has not asked a majority yet'
     assert [number for number, _, _ in leader.abandoned()] == ['a request']
 

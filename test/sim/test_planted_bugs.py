@@ -83,7 +83,7 @@ def ack_before_commit(monkeypatch):
 
     def hasty(self, now_s, order):
         reason = submit(self, now_s, order)
-        if order.order_id in self._orders_in:
+        if order.order_id in self.intake.pending.admitted:
             self.outbox.statuses.append(OrderStatus(
                 order.order_id, order.trace_id, self.term, self.state.index + 1,
                 OrderState.ACCEPTED))
@@ -162,7 +162,7 @@ def order_applied_twice(monkeypatch):
 
     def submit_again(self, now_s, order):
         if order.drop and order.order_id in self.state.ended:
-            self._orders_in[order.order_id] = order
+            self.intake.pending.admitted[order.order_id] = order
             return ''
         return submit(self, now_s, order)
     # The leader does not propose an order that it knows: it must forget, too.

@@ -146,7 +146,7 @@ class Lookout:
         if self._orders_out is None:
             self._orders_out = self._endpoints.outlet(self._node, topics.ORDER)
         self.wire.set_time(self._clock.ros_ns())
-        # An order without a place is a question: see coordinator/leader.py.
+        # An order without a place is a question: see coordinator/questions.py.
         self._orders_out.send(self.wire.write_order(
             Order(order_id, '', OrderKind.GO, '', '')))
 

@@ -41,7 +41,7 @@ class _SparingLeader(Leader):
     def decide(self, now_s: float, propose: Any) -> bool:
         """Decide, with an allocation round if something has just changed."""
         if now_s <= self._attentive_until_s:
-            self._allocation_s = now_s
+            self._allocation_round.due_s = now_s
         return super().decide(now_s, propose)
 
 
