@@ -294,7 +294,9 @@ class Leader:
         self._containment.call('battery monitoring', None, self.batteries.receive, now_s, report)
         if report.mode == Mode.AUTOMATIC:
             order = self.state.live.get(self.state.robots[report.robot].order_id)
-            priority = 0 if order is None else order.priority
+            inherited = self.dispatch.fleet.queue.urgencies.inherited
+            priority = 0 if order is None else max(
+                order.priority, inherited.get(order.order_id, order).priority)
             awaits_work = (order is not None and report.goal < 0
                            and self.commanding.awaits_work(now_s, order, report.held))
             self.traffic.hear(now_s, number, report, priority, awaits_work)

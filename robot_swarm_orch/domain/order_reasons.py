@@ -257,6 +257,9 @@ class OrderReason(Bar):
 
     # Why it cannot use a place group
     BESIDES = Need(AS_CAUSE, WARNING, '{why}; besides, {other}', why=(), other=())
+    CIRCULAR_WAIT = Need(PERSON, WARNING, '{why}; orders {orders} wait for each other', '',
+                         'order one of their loads to a free place, or cancel one of the orders',
+                         why=())
     ORDER_IS_STUCK = Need(PERSON, ERROR, '{why}, and its robot {robot:s} cannot move', '',
                           *_RECOVER_IT, why=())
     ORDER_IN_REFUGE = Need(PERSON, WARNING, '{why}, and an alarm holds its robot {robot:s}',
@@ -292,6 +295,7 @@ class OrderReason(Bar):
     PLACE_BUSY = Need(NOBODY, INFO, 'another robot waits for a person at {place}')
     PLACE_HOLDS_LOAD = Need(PERSON, WARNING, '{place} holds the load {load}', '', *_EMPTY_IT)
     PLACE_OCCUPIED = Need(PERSON, WARNING, '{place} holds a load', '', *_EMPTY_IT)
+    FULL_UNTIL = Need(NOBODY, INFO, '{place} is full until order {order:s} has taken its load')
     PLACE_EMPTY = Need(PERSON, WARNING, '{place} holds no load')
     PLACE_AWAITS_LOAD = Need(NOBODY, INFO,
                              '{place} is where order {order:s} sets its load down first')
@@ -387,8 +391,12 @@ BY_ALARM = OrderReason.PLACE_IN_ALARM, OrderReason.ALARM_IN_THE_WAY
 BY_DEEP_LANE = OrderReason.BURIED_UNTIL, OrderReason.LANE_AWAITED
 """The codes of an order that waits for its turn in a deep lane."""
 
+LOAD_IN_THE_WAY = OrderReason.BURIED, OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
+"""The codes of an order that is held up by a load which no order removes."""
+
 WILL_PASS = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
-             OrderReason.LOAD_AWAITED, *NEEDS_RECOVERY, *BY_ALARM, *BY_DEEP_LANE)
+             OrderReason.LOAD_AWAITED, OrderReason.FULL_UNTIL, *NEEDS_RECOVERY, *BY_ALARM,
+             *BY_DEEP_LANE)
 """The codes of a held order that waits without a time limit."""
 
 

@@ -8,6 +8,8 @@ from coordinator_rig import ring_site
 from order_rig import Floor
 import pytest
 from robot_swarm_orch.config import RobotConfig
+from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
+from robot_swarm_orch.coordinator.assignment.order_urgency import Urgencies
 from robot_swarm_orch.coordinator.assignment.route_costs import RouteCosts
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.state import events as ev
@@ -91,11 +93,18 @@ def test_what_an_appointment_comes_after_must_begin_so_much_earlier(clock):
     for order_id, after in (('a', ()), ('b', ('a',)), ('c', ('b',)), ('x', ())):
         floor.place(order_id, after=after, appointment_s=2000.0 * (order_id == 'c'))
     orders = later(floor, clock, (SITE.places['shelf_0'].node,))
-    assert orders.press(floor.order('c')) == ['b', 'a'] and orders.press(floor.order('c')) == []
-    c_s, b_s, a_s, x_s = (orders.must_begin_s(floor.order(name)) for name in 'cbax')
+    urgencies = Urgencies(floor.state, OrderGraph(floor.state, SITE), orders)
+
+    def must_begin_s(*changed):
+        for order_id in changed:
+            urgencies.note(order_id)
+        while urgencies.has_unchecked:
+            urgencies.check(*urgencies.take_unchecked(1))
+        return [urgencies.of(floor.order(name)).must_begin_s for name in 'cbax']
+    c_s, b_s, a_s, x_s = must_begin_s(*'abcx')
     assert 2000.0 - c_s == pytest.approx(c_s - b_s) == pytest.approx(b_s - a_s) and x_s == inf
-    orders.forget('a')
-    assert orders.must_begin_s(floor.order('a')) == inf
+    floor.apply(ev.OrderCancelled('c'))
+    assert must_begin_s('c')[1:] == [inf] * 3
 
 
 def test_a_repeated_order_begins_once_its_next_one_waits_with_the_same_terms_but_later(clock):

@@ -9,6 +9,7 @@ from types import SimpleNamespace
 import pytest
 from reason_checks import has_reason
 from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
+from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.confirmation_timeouts import ConfirmationTimeouts
 from robot_swarm_orch.coordinator.state import commands, events as ev, ledger as ledger_module
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
@@ -75,7 +76,8 @@ class Log:
 
     def why_not(self, order_id):
         order = self.state.live[order_id]
-        return LoadSequence(self.state, SITE).why_not(order, {}) or self.state.why_not_ready(order)
+        return (OrderGraph(self.state, SITE).why_load_waits(order, {})
+                or self.state.why_not_ready(order))
 
     def restart(self):
         self.state = FleetState.restore(self.state.snapshot())
@@ -446,8 +448,8 @@ def check_law(state, before):
             assert ledger.loads[named][:3] == (drop, None, state.time_ms)
         if named and (was, order.state) == (State.AT_PICK, State.PICKING):
             assert not ledger.is_in_stock(named) or ledger.slot_of(named) == order.place('pick')
-    sequence = LoadSequence(state, SITE)
-    reasons = [sequence.why_not(order, {}) for order in state.live.values()]
+    graph = OrderGraph(state, SITE)
+    reasons = [graph.why_load_waits(order, {}) for order in state.live.values()]
     assert state.engaged or not reasons or not all(
         reason and has_reason(reason, OrderReason.LOAD_AWAITED) for reason in reasons)
 

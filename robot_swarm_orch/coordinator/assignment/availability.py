@@ -20,6 +20,7 @@ from weakref import proxy
 import numpy as np
 from robot_swarm_orch.coordinator.assignment.allocation import Candidate
 from robot_swarm_orch.coordinator.assignment.deep_lanes import DeepLanes
+from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, RouteCosts
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
@@ -113,7 +114,8 @@ class Availability(RobotFacts):
         """Take the arguments of RobotFacts, and start with nothing closed."""
         super().__init__(*facts)
         self.stays = Stays(self.state, self.site)
-        self.deep_lanes = DeepLanes(proxy(self))  # a cycle would outlive the leader
+        self.graph = OrderGraph(self.state, self.site, self.parts.ros_time)
+        self.deep_lanes = DeepLanes(proxy(self), self.graph)  # a cycle would outlive the leader
         self.out_of_order: Mapping[str, str] = {}
         self.may_interrupt = False
         self.waits: Optional[Waits] = None

@@ -124,12 +124,13 @@ class Backlog:
         """Return whether an order is among them."""
         return order_id in self._rows
 
-    def put(self, order, since_ms=None, must_begin_s=np.inf) -> None:
+    def put(self, order, since_ms=None, must_begin_s=np.inf, inherited=None) -> None:
         """
         Take in an order (OrderRecord), or what was changed about it.
 
         since_ms: log time since which it waits, if not since it was placed. must_begin_s: ROS time
-        from which on an appointment hangs on it.
+        from which on an appointment hangs on it. inherited: has the priority and deadline that
+        count instead of the order's.
         """
         self.version += 1
         row = self._rows.get(order.order_id)
@@ -138,8 +139,9 @@ class Backlog:
             self._ids.append(order.order_id)
             if row == len(self._lane):
                 self._terms, self._lane = np.tile(self._terms, 2), np.tile(self._lane, 2)
-        self._terms[:, row] = (order.placed_ms if since_ms is None else since_ms, order.priority,
-                               order.deadline_s, must_begin_s)
+        terms = inherited or order
+        self._terms[:, row] = (order.placed_ms if since_ms is None else since_ms, terms.priority,
+                               terms.deadline_s, must_begin_s)
         self._lane[row] = self._number(self._lane_of(order))
 
     def drop(self, order_id) -> None:

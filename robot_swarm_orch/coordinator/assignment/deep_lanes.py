@@ -7,33 +7,33 @@ A pick waits only for the loads in front of it. A drop also waits for the orders
 place behind it. Drops that have chosen from a place group do not wait for each other: the first
 robot to enter the lane takes the deepest place (`phases/places.py`).
 
-A wait for another order has no time limit, so it counts only if that order can run. Otherwise a
-drop goes ahead, and a pick is given up like any other held order.
+A wait for another order counts only if that order can run (`order_graph.py`). Otherwise a drop
+goes ahead, and a pick is given up like any other held order.
 """
 
-from itertools import chain, islice, pairwise, takewhile
-from typing import Callable, Dict, Iterable, Iterator, List, Optional, Sequence, Set
+from itertools import chain, pairwise, takewhile
+from typing import Callable, Dict, Iterator, List, Optional, Sequence, Set
 
+from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
 from robot_swarm_orch.coordinator.state import saga
 from robot_swarm_orch.coordinator.state.lane_stock import dropping_at, occupied, robot_in
-from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason, WILL_PASS
+from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason
 from robot_swarm_orch.site.model import DeepLane
 from robot_swarm_orch.util.wording import first_few
 
 _LOADS_NAMED = 2  # so that a reason fits into a status
-_ORDERS_TRIED = 16
 
 
 class DeepLanes:
     """Answers by the state as it is now. Places outside deep lanes are never objected to."""
 
-    def __init__(self, view: RobotFacts):
+    def __init__(self, view: RobotFacts, graph: OrderGraph):
         """Find the place groups that reach into lanes."""
         self._view, self._site, self._state = view, view.site, view.state
+        self._graph = graph
         self._removers: Dict[tuple, Optional[str]] = {}
         groups = self._site.place_groups if self._site.deep_lanes else {}
         self.groups = {name: members for name, places in groups.items()
@@ -102,9 +102,10 @@ class DeepLanes:
         others = {one for behind in self._free_behind(place)
                   for one in slots.planned_at(behind, 'drop')}
         for behind in () if lane.is_fifo else _behind(lane, place):
-            others.update(self._picks_of(behind))
-        return self._why_later(lane, (
-            one.order_id for one in self._able(others, order) if self._is_due(one)))
+            others.update(self._graph.picks_of(behind))
+        first = self._graph.first_able(
+            list(filter(self._is_due, self._graph.best_of(others))), order)
+        return OrderReason.LANE_AWAITED(lane=lane.name, order=first.order_id) if first else None
 
     def _free_behind(self, place: str) -> List[str]:
         """Return the empty places from behind one up to the next load, the deepest first."""
@@ -171,23 +172,21 @@ class DeepLanes:
             return False
         others = (self._state.live[one] for behind in _behind(lane, place)
                   if behind in self._state.ledger.stock and not self.is_buried(behind, 'pick')
-                  for one in self._picks_of(behind))
+                  for one in self._graph.picks_of(behind))
         return any(not one.robot and self._is_due(one) and not self._state.comes_after(one)
                    for one in others)
 
     def _is_due(self, order: OrderRecord) -> bool:
-        return (max(order.not_before_s, order.appointment_s) <= self._view.parts.ros_time()
-                and order.only_robot not in self._view.out_of_service)
+        return self._graph.is_due(order) and order.only_robot not in self._view.out_of_service
 
     def is_deadlocked(self, order: OrderRecord) -> bool:
         """Return whether loaded robots wait for each other's lanes, and this one is to yield."""
         if not (self._site.deep_lanes and order.held_ms):
             return False
-        cycle = [order.order_id]
-        while (other := self._awaited(self._state.live[cycle[-1]])) and other not in cycle:
-            cycle.append(other)
-        return other == order.order_id == max(cycle) and any(
-            OrderReason.read(self._state.live[one].reason).part(*BY_DEEP_LANE) for one in cycle)
+        circle = self._graph.circle(order)
+        last = max((one.order_id for one in circle if one.robot), default=None)
+        return order.order_id == last and any(
+            OrderReason.read(one.reason).part(*BY_DEEP_LANE) for one in circle)
 
     def _running_behind(self, order: OrderRecord, lane: DeepLane, place: str) -> Iterator[str]:
         """Yield the running orders that need a place behind one, if only to put a load back."""
@@ -224,57 +223,10 @@ class DeepLanes:
 
     def _remover(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return an order that will take the load at a place, which nothing is in front of."""
-        state = self._state
-        others = [*state.slots.picks_at(place), *self._picks_of(place)]
-        planned = state.slots.planned_picks
-        for group in planned.keys() & self.groups.keys():
-            if place in self.groups[group]:
-                others += (one for one in planned[group] if not state.live[one].named_load)
-        others += (one for one in state.engaged if not state.live[one].place('pick')
-                   and place in self.groups.get(state.live[one].place_group('pick'), ()))
-        others = [one for one in others if not self._needs_it_gone(state.live[one], place)]
         # A loaded robot cannot count on an order that may need this very robot.
-        return dropping_at(state, place) or next((
-            one.order_id for one in self._able(others, order)
-            if one.robot or order.state not in saga.CARRYING), None)
-
-    def _needs_it_gone(self, order: OrderRecord, place: str) -> bool:
-        """Return whether an order picks another load at a place, or first drops behind it."""
-        lane, pick = self._site.deep_lane_of(place), order.place('pick')
-        if pick == place:
-            return not order.robot and bool(why_absent(self._state.ledger, order, place))
-        return bool(lane and order.legs and pick and order.place('drop') in _behind(lane, place))
-
-    def _picks_of(self, place: str) -> Sequence[str]:
-        """Return the open orders that name the load at a place, or that place as their pick."""
-        ledger = self._state.ledger
-        return (*self._state.slots.planned_at(place, 'pick'),
-                *ledger.named_by.get(ledger.stock.get(place, ''), ()))
-
-    def _able(self, order_ids: Iterable[str], waiter: OrderRecord) -> Iterator[OrderRecord]:
-        """Yield those of some orders that can run while `waiter` waits."""
-        orders = sorted(map(self._state.live.__getitem__, set(order_ids)), key=lambda one: (
-            one.state == State.WAITING, one.placed_ms, one.order_id))
-        return (one for one in islice(orders, _ORDERS_TRIED) if self._can_run(one, waiter))
-
-    def _can_run(self, order: OrderRecord, waiter: OrderRecord) -> bool:
-        live, found = self._state.live, [order.order_id]
-        for one in map(live.__getitem__, found):
-            if one.order_id == waiter.order_id or one.is_paused:
-                return False
-            awaited = self._awaited(one)
-            if one.held_ms and not any(part.code in WILL_PASS or 'order' in part.args
-                                       for part in OrderReason.read(one.reason).parts()):
-                return False
-            found += (other for other in (*one.after, awaited)
-                      if other and other in live and other not in found)
-        return True
-
-    def _awaited(self, order: OrderRecord) -> Optional[str]:
-        """Return the open order for which one is held."""
-        parts = OrderReason.read(order.reason).parts() if order.held_ms else ()
-        return next((part.args['order'] for part in parts
-                     if part.args.get('order') in self._state.live), None)
+        able = self._graph.first_able([one for one in self._graph.removers(place)
+                                       if one.robot or order.state not in saga.CARRYING], order)
+        return dropping_at(self._state, place) or (able.order_id if able else None)
 
 
 def _behind(lane: DeepLane, place: str) -> Sequence[str]:

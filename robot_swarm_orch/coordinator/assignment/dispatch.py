@@ -22,6 +22,7 @@ from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, P
 from robot_swarm_orch.coordinator.assignment.phases.places import Places
 from robot_swarm_orch.coordinator.assignment.phases.reassign import Improve, Reassign
 from robot_swarm_orch.coordinator.assignment.phases.rest import Rest
+from robot_swarm_orch.coordinator.assignment.phases.urgency import Inherit
 from robot_swarm_orch.coordinator.state import bars, saga
 from robot_swarm_orch.coordinator.state.records import Effects, OrderRecord
 from robot_swarm_orch.domain.order_reasons import OrderReason
@@ -30,6 +31,7 @@ from robot_swarm_orch.types import OrderStatus
 PHASES: Dict[str, Type[Phase]] = {
     'places': Places,       # choose and check the places of running orders
     'hand-over': HandOver,  # set down loads that their robots cannot deliver
+    'urgency': Inherit,     # pass urgency to the orders that others wait for
     'energy': Charge,       # decide which robots charge
     'reassign': Reassign,   # take orders from robots that cannot go on
     'match': Match,         # give waiting orders to robots
@@ -75,7 +77,7 @@ class Dispatch:
         """Take in the orders whose time has come; return whether a round is worth making."""
         view, queue = self._view, self.fleet.queue
         queue.release_due()
-        if queue.outdated or self.round.claims.early:
+        if queue.outdated or queue.urgencies.has_unchecked or self.round.claims.early:
             self._pacing.wake()
         robots = self._containment.each(self._state.keeper.names, lambda name: [
             self.fleet.rules.why_not_idle(name) or view.has_idled(name)])

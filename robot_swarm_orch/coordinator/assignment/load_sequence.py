@@ -5,22 +5,18 @@ Runs the orders for one load in a possible sequence.
 
 The ledger says whether an order may pick now (`state/load_rules.py`). This adds which other order
 it waits for: the one that brings its load, or a round trip that would be impossible afterwards.
-Such a wait has no time limit, so it counts only if it leads to an order that can run. Orders
-therefore never wait for each other in a cycle.
+These are edges of the dependency graph (`order_graph.py`), which decides whether they count.
 """
 
-from collections import Counter, deque
+from collections import Counter
 from itertools import islice
 from typing import Callable, Dict, FrozenSet, Iterator, List, Mapping, Optional, Set, Tuple
 
 from robot_swarm_orch.coordinator.state.fleet_state import FleetState
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.ledger_opening import derived_ledger, LOADED
-from robot_swarm_orch.coordinator.state.load_rules import (
-    claimed_by, why_absent, why_claimed, why_not_follow)
+from robot_swarm_orch.coordinator.state.load_rules import claimant, claimed_by, why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.coordinator.state.saga import State
-from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import OrderKind
 
@@ -30,9 +26,8 @@ Claim = Tuple[str, str]
 Moves = Dict[Tuple[str, str], List[OrderRecord]]
 """The open orders for one load by (pick, drop), oldest first; a place may be a group."""
 
-_BRANCHES = 16  # orders that the search follows from each order
+_BRANCHES = 16  # orders that one order may wait for
 _PLANNED = 32  # orders for one load, beyond which each only waits for those that fill its slot
-_UNNAMED_SEARCHED = 16  # orders that it visits for one without a load id, in a large backlog
 
 
 class LoadSequence:
@@ -74,40 +69,19 @@ class LoadSequence:
         claims = {('load', load_id)} if load_id else set()
         return claims | {('slot', pick)} if pick in self.ledger.stock else claims
 
-    def why_not(self, order: OrderRecord, beginning: Mapping[Claim, str]) -> Optional[str]:
-        """Return why a transport must not begin now; beginning: the claims of this round."""
-        pick = order.place('pick')
+    def why_claimed(self, order: OrderRecord, beginning: Mapping[Claim, str]) -> Optional[str]:
+        """Return which other order has a transport's load; beginning: the claims of this round."""
         for claim in sorted(self.claims_of(order)) if beginning else ():
             if beginning.get(claim, order.order_id) != order.order_id:
                 return claimed_by(self._state.live[beginning[claim]])
-        if claimed := why_claimed(self._state, self.ledger, order):
-            return claimed
-        if first := self._runs_first(order):
-            return OrderReason.LOAD_AWAITED(order=first)
-        return why_not_follow(order) or (why_absent(self.ledger, order, pick) if pick else None)
+        other = self.claimant(order)
+        return claimed_by(other) if other else None
 
-    def _runs_first(self, order: OrderRecord) -> Optional[str]:
-        """Return an order that this one waits for and that does not wait in vain itself."""
-        live, seen = self._state.live, {order.order_id}
-        queue = deque((other.order_id, other) for other in self._awaited(order))
-        while queue and (order.named_load or len(seen) <= _UNNAMED_SEARCHED):
-            first, other = queue.popleft()
-            if other.order_id in seen or other.is_paused:
-                continue
-            seen.add(other.order_id)
-            if other.state not in (State.WAITING, State.SPLIT):
-                return first
-            awaited = [live[one] for one in other.after if one in live][:1]
-            if not awaited and (other.leg_kind != OrderKind.MOVE
-                                or why_claimed(self._state, self.ledger, other)):
-                return first
-            awaited = awaited or self._awaited(other)
-            if not awaited and self._can_pick(other):
-                return first
-            queue.extend((first, one) for one in awaited)
-        return None
+    def claimant(self, order: OrderRecord) -> Optional[OrderRecord]:
+        """Return the other order that is fetching or carrying the load of a transport."""
+        return claimant(self._state, self.ledger, order)
 
-    def _can_pick(self, order: OrderRecord) -> bool:
+    def can_pick(self, order: OrderRecord) -> bool:
         """Return whether an order's load may be at its pick."""
         ledger, pick = self.ledger, order.place('pick')
         if pick:
@@ -117,7 +91,7 @@ class LoadSequence:
         slot = ledger.slot_of(order.named_load) if order.named_load else None
         return slot is None or self._meet(slot, _pick(order))
 
-    def _awaited(self, order: OrderRecord) -> List[OrderRecord]:
+    def awaited(self, order: OrderRecord) -> List[OrderRecord]:
         """Return orders of which one should run before a transport."""
         load_id, found = order.named_load, []
         rivals = self.ledger.named_by.get(load_id, set()) if load_id else set()
@@ -125,10 +99,10 @@ class LoadSequence:
             return self._earlier(order, rivals)
         if len(rivals) > _PLANNED:
             fillers = rivals.intersection(self._state.slots.planned_at(_pick(order), 'drop'))
-            if fillers and not self._can_pick(order):
+            if fillers and not self.can_pick(order):
                 found = _some(map(self._state.live.__getitem__, sorted(fillers)), order)
         elif load_id and len(rivals) > 1:
-            found = _some(self._preferred(order, load_id) if self._can_pick(order)
+            found = _some(self._preferred(order, load_id) if self.can_pick(order)
                           else self._bringers(order, load_id), order)
         return found or _some(self._fillers(order), order)
 
@@ -141,7 +115,7 @@ class LoadSequence:
         earlier = sorted((other for other in map(live.__getitem__, {*rivals, *unnamed})
                           if _turn(other) < _turn(order) and _start_s(other) <= start_s),
                          key=_turn)
-        return _some((other for other in earlier if other.turn or self._can_pick(other)), order)
+        return _some((other for other in earlier if other.turn or self.can_pick(other)), order)
 
     def _bringers(self, order: OrderRecord, load_id: str) -> Iterator[OrderRecord]:
         """Yield the orders that bring a load to a pick; it may pass from station to station."""
@@ -156,7 +130,7 @@ class LoadSequence:
         fillers = self._state.slots.planned_at(pick, 'drop')
         if pick in ledger.stock or not 0 < len(fillers) <= _BRANCHES:
             return
-        is_empty = not self._can_pick(order)
+        is_empty = not self.can_pick(order)
         for other in map(self._state.live.__getitem__, sorted(fillers)):
             if not (order.named_load and other.named_load or order.meant_load) and (
                     is_empty or _start_s(other) <= _start_s(order)

@@ -19,9 +19,12 @@ from robot_swarm_orch.coordinator.assignment.stays import places_left
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
-from robot_swarm_orch.domain.order_reasons import OrderReason, WILL_PASS
+from robot_swarm_orch.domain.order_reasons import LOAD_IN_THE_WAY, OrderReason, WILL_PASS
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.types import OrderKind
+from robot_swarm_orch.util.wording import first_few
+
+_ORDERS_NAMED = 3
 
 
 class Destination(NamedTuple):
@@ -56,8 +59,15 @@ class OrderPlaces:
                         return Destination(place)
                     reasons.append(why_not)
             is_any_charger = order.leg_kind == OrderKind.CHARGE and not order.place('drop')
-            return Destination(
-                None, OrderReason.NO_CHARGER() if is_any_charger else why_none(reasons))
+            return Destination(None, OrderReason.NO_CHARGER() if is_any_charger
+                               else self._with_circle(order, why_none(reasons)))
+
+    def _with_circle(self, order: OrderRecord, why_not: str) -> str:
+        """Return why a load is in the way, with the orders that wait for each other."""
+        is_in_the_way = OrderReason.read(why_not).part(*LOAD_IN_THE_WAY)
+        circle = self._view.graph.circle(order) if is_in_the_way else []
+        return OrderReason.CIRCULAR_WAIT(why=why_not, orders=first_few(
+            sorted(one.order_id for one in circle), _ORDERS_NAMED)) if circle else why_not
 
     def claim(self, order: OrderRecord, place: Optional[str], claims: Claims) -> None:
         """Claim the destination, load and place groups of an order that begins."""
@@ -117,8 +127,9 @@ class OrderPlaces:
             return [events.OrderGivenUp(order.order_id, OrderReason.CHARGERS_REMOVED())]
         if not order.held_ms:
             return [held]
-        if not reason.part(*WILL_PASS) and order.leg_kind != OrderKind.CHARGE:
-            if OrderReason.read(order.reason).part(*WILL_PASS):  # the time-out begins now
+        passing = WILL_PASS if order.robot else (*WILL_PASS, OrderReason.PLACE_KEPT)
+        if not reason.part(*passing) and order.leg_kind != OrderKind.CHARGE:
+            if OrderReason.read(order.reason).part(*passing):  # the time-out begins now
                 return [events.OrderHeld(order.order_id, ''), held]
             if view.now_ms - order.held_ms >= int(1000.0 * view.config.drop_wait_s):
                 return [events.OrderGivenUp(order.order_id, why_not)]
@@ -131,10 +142,10 @@ class OrderPlaces:
         if order.leg_kind == OrderKind.MOVE:
             return (
                 pick and view.why_closed(robot, pick)
-                or self._loads.why_not(order, claims.loads)
+                or view.graph.why_load_waits(order, claims.loads)
                 or view.deep_lanes.why_no_pick(order, pick)
                 or order.place_groups and self._groups.why_not_begin(order, robot, claims.groups)
-                or self._state.why_not_ready(order, drop or '')
+                or self._why_not_ready(order, drop or '')
                 or drop and view.why_closed(robot, drop, pick)
                 or drop and view.deep_lanes.why_no_drop(order, drop)
                 or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places
@@ -144,6 +155,14 @@ class OrderPlaces:
         return view.why_unreachable(robot, drop) or view.deep_lanes.why_no_visit(order, drop) or (
             self._charging.why_no_charging(order, drop, claims.places)
             if order.leg_kind == OrderKind.CHARGE else None)
+
+    def _why_not_ready(self, order: OrderRecord, drop: str) -> str:
+        """Return what the fleet state objects to, or which order will empty the drop place."""
+        why_not, graph = self._state.why_not_ready(order, drop), self._view.graph
+        if drop in self._state.ledger.stock and why_not == self._state.slots.why_taken(drop):
+            if first := graph.first_able(list(filter(graph.is_due, graph.removers(drop))), order):
+                return OrderReason.FULL_UNTIL(place=drop, order=first.order_id)
+        return why_not
 
     def _with_cause(self, why_not: str) -> str:
         """Return a reason, with the robot to recover if it is about that robot's order."""

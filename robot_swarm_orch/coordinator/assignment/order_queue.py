@@ -11,6 +11,7 @@ from typing import Collection, Dict, Iterable, List, Optional, Set
 from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.backlog import Backlog, bonus_s
 from robot_swarm_orch.coordinator.assignment.order_starts import OrderStarts
+from robot_swarm_orch.coordinator.assignment.order_urgency import Urgencies
 from robot_swarm_orch.coordinator.assignment.place_groups import PlaceGroups
 from robot_swarm_orch.coordinator.assignment.scheduled_orders import ScheduledOrders
 from robot_swarm_orch.coordinator.containment import WorkingOn
@@ -36,18 +37,22 @@ class OrderQueue:
         self.later = ScheduledOrders(view.state, view.parts.travel.routes,
                                      view.batteries.slowest_pace, view.parts.ros_time,
                                      starts.nodes_of)
+        self.urgencies = Urgencies(view.state, view.graph, self.later)
         self.held: Set[str] = set()
         self.held_to_charge: Set[str] = set()
         self.outdated: Dict[str, None] = {}
         self._set_aside: Dict[str, None] = {}
         self._ranked: List[str] = []
         self._next = 0
+        for order in view.running():
+            self.urgencies.note(order.order_id)
         for order_id in view.state.waiting:
             self.update(order_id)
             view.parts.show_life()
 
     def update(self, order_id: str) -> None:
         """Take in an order that is new or has changed."""
+        self.urgencies.note(order_id)
         if order_id in self._state.waiting:
             order = self._state.live[order_id]
             if not self._containment.set_aside(order) and self._containment.call(
@@ -76,8 +81,6 @@ class OrderQueue:
 
     def _put(self, order: OrderRecord) -> bool:
         with WorkingOn(order):
-            for order_id in filter(self.backlog.__contains__, self.later.press(order)):
-                self.estimate(self._state.live[order_id])
             if self.later.holds(order):
                 self.backlog.drop(order.order_id)
                 return True
@@ -89,8 +92,8 @@ class OrderQueue:
 
     def estimate(self, order: OrderRecord) -> None:
         """Put an order into the backlog with its present cost and urgency."""
-        rough = self._starts.energy.rough
-        self.backlog.put(order, self.later.since_ms(order), self.later.must_begin_s(order))
+        rough, urgency = self._starts.energy.rough, self.urgencies.of(order)
+        self.backlog.put(order, self.later.since_ms(order), urgency.must_begin_s, urgency)
         if self._starts.energy.rough != rough:
             self.outdated[order.order_id] = None
 
@@ -98,7 +101,7 @@ class OrderQueue:
         """Return the urgency bonus of an order, whether it waits or has a robot."""
         return float(bonus_s(
             self._view.now_ms, self._view.parts.ros_time(), self.later.since_ms(order),
-            order.priority, order.deadline_s, self.later.must_begin_s(order)))
+            *self.urgencies.of(order)))
 
     def why_crowded(self, order: OrderRecord) -> Optional[str]:
         """Return for which dead end a waiting order is held back."""
@@ -121,6 +124,6 @@ class OrderQueue:
         if self._next >= len(self._ranked):
             live, self._next = self._state.live, _HELD_AT_ONCE
             self._ranked = sorted(self.held, key=lambda order_id: (
-                -live[order_id].priority, live[order_id].placed_ms, order_id))
+                -self.urgencies.priority(live[order_id]), live[order_id].placed_ms, order_id))
         return self.oldest_first(self.held.intersection(
             self._ranked[:_HELD_AT_ONCE] + self._ranked[self._next:self._next + _HELD_AT_ONCE]))

@@ -8,7 +8,7 @@ with an appointment begins as late as is safe: so long before it as a robot take
 comes from the far end of the site, by detours (`energy.py`), and that has to end another order
 first; of many robots one is through sooner. What the order waited until then does not
 make it more urgent than others, but from then on it goes before them (`backlog.py`). An order
-that it comes after has to begin so much earlier, and is as urgent from that moment on.
+that it waits for has to begin so much earlier (`order_urgency.py`).
 
 A repeated order begins once its next one is in the log, with the same terms but later. So a series
 goes on whoever leads, and it ends with the one that waits. What fell into a time without a leader
@@ -49,7 +49,6 @@ class ScheduledOrders:
         self._wake_s: Dict[str, float] = {}  # order -> its newest entry there
         self._to_repeat: Dict[str, None] = {}  # ids of orders whose next ones are to be placed
         self._paused_s: Dict[str, float] = {}  # order of a paused series -> its moment
-        self._for_others_s: Dict[str, float] = {}  # order -> when those after it need its begin
 
     def holds(self, order: OrderRecord) -> bool:
         """Return whether a waiting order can't begin yet; `due` names it when its moment comes."""
@@ -84,30 +83,15 @@ class ScheduledOrders:
         return due
 
     def must_begin_s(self, order: OrderRecord) -> float:
-        """Return from which ROS time on an appointment hangs on an order [s], inf: none does."""
-        own_s = inf if not order.appointment_s else order.appointment_s - self._lead_s(order)
-        return min(own_s, self._for_others_s.get(order.order_id, inf))
+        """Return from which ROS time on the appointment of an order hangs on it [s], or inf."""
+        return order.appointment_s - self.lead_s(order) if order.appointment_s else inf
 
-    def press(self, order: OrderRecord) -> List[str]:
-        """Return the ids of live orders that must begin earlier, since this one is after them."""
-        pressed, after = [], [order]
-        while after:
-            last = after.pop()
-            must_s = self.must_begin_s(last)
-            if must_s == inf:
-                continue
-            for other in filter(None, map(self._state.live.get, last.after)):
-                for one in self._state.parts_of(other) or (other,):
-                    begin_s = must_s - self._lead_s(one)
-                    if begin_s < self._for_others_s.get(one.order_id, inf):
-                        self._for_others_s[one.order_id] = begin_s
-                        pressed.append(one.order_id)
-                        after.append(one)
-        return pressed
+    def has_started(self, order: OrderRecord) -> bool:
+        """Return whether the time has come from which an order may begin."""
+        return self._begin_s(order) <= self._ros_time()
 
     def forget(self, order_id: str) -> None:
         """Forget an order that has ended."""
-        self._for_others_s.pop(order_id, None)
         self._paused_s.pop(order_id, None)
         self._wake_s.pop(order_id, None)
         self._drop_stale()
@@ -168,9 +152,9 @@ class ScheduledOrders:
         """Return the ROS time from which on an order may begin [s], 0: any."""
         if not order.appointment_s:
             return order.not_before_s
-        return max(order.not_before_s, order.appointment_s - self._lead_s(order))
+        return max(order.not_before_s, order.appointment_s - self.lead_s(order))
 
-    def _lead_s(self, order: OrderRecord) -> float:
+    def lead_s(self, order: OrderRecord) -> float:
         """Return how long an order takes at the most, and until a robot is free for it [s]."""
         nodes, routes = self._nodes_of(order), self._routes
         if not nodes:

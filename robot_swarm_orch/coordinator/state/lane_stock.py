@@ -27,6 +27,13 @@ def occupied(state: BaseFleet, lane: DeepLane) -> List[int]:
             if place in stock or dropping_at(state, place)]
 
 
+def loads_in_front(state: BaseFleet, lane: DeepLane, place: str, from_exit: bool) -> List[str]:
+    """Return the places with loads between one end of a lane and a place, from that end on."""
+    index, loads = lane.places.index(place), occupied(state, lane)
+    return [lane.places[one] for one in (loads[::-1] if from_exit else loads)
+            if (one > index if from_exit else one < index)]
+
+
 def is_enclosed(lane: DeepLane, node: int, loads: List[int]) -> bool:
     """Return whether loads at some positions, in ascending order, cut a node off from each end."""
     return bool(loads) and loads[0] < lane.nodes.index(node) < (

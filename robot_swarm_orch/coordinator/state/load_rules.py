@@ -36,6 +36,12 @@ def why_not_follow(order: OrderRecord) -> Optional[str]:
 
 def why_claimed(state: BaseFleet, ledger: Ledger, order: OrderRecord) -> Optional[str]:
     """Return which other order is fetching or carrying the load that an order means."""
+    other = claimant(state, ledger, order)
+    return claimed_by(other) if other else None
+
+
+def claimant(state: BaseFleet, ledger: Ledger, order: OrderRecord) -> Optional[OrderRecord]:
+    """Return that order."""
     pick, load_id = order.place('pick'), order.named_load
     others = set(state.slots.picks_at(pick))
     if pick not in ledger.stock:
@@ -45,7 +51,7 @@ def why_claimed(state: BaseFleet, ledger: Ledger, order: OrderRecord) -> Optiona
         if robot := ledger.robot_of(load_id):
             others.add(state.robots[robot].order_id)
     others.discard(order.order_id)
-    return claimed_by(state.live[min(others)]) if others else None
+    return state.live[min(others)] if others else None
 
 
 def claimed_by(other: OrderRecord) -> str:

@@ -63,6 +63,11 @@ class Slots:
         """Return by place or place group the orders with a pick there that has not begun."""
         return self._named['pick']
 
+    @property
+    def planned_drops(self) -> dict:
+        """Return the same for drops."""
+        return self._named['drop']
+
     def lay(self, places) -> None:
         """Fix which places are slots."""
         self.ledger.set_slots(frozenset(places))

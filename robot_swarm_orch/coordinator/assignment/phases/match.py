@@ -20,7 +20,7 @@ from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.matching import Matching
 from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.assignment.place_groups import open_choices
-from robot_swarm_orch.coordinator.assignment.preemption import takeovers
+from robot_swarm_orch.coordinator.assignment.preemption import own_priority, takeovers
 from robot_swarm_orch.coordinator.containment import WorkingOn
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -57,7 +57,8 @@ class _Offers:
         if orders and not view.is_uniform and not view.regions():
             return []  # nothing is known of what robots can reach
         # Only as many are let go as a place group has places, so the most urgent come first.
-        orders.sort(key=lambda order: -order.priority * bool(order.place_groups))
+        priority = self._queue.urgencies.priority
+        orders.sort(key=lambda order: -priority(order) * bool(order.place_groups))
         proposals = []
         for order in self._fleet.time.in_rotation(orders):
             if why_not := self._places.destination(order, trial).why_not:
@@ -182,17 +183,22 @@ class _Offers:
                 is_able = (robot not in unable(order.order_id)
                            and view.state.robots[robot].order_id not in self._claims.orders)
                 return self._fleet.rules.way_s(robot, order) if is_able else None
-        gap = view.config.preempt_priority_gap
-        least = gap + min((order.priority for order in (*view.running(), *self.given.values())),
-                          default=inf)
+        gap, priority = view.config.preempt_priority_gap, self._queue.urgencies.priority
+        if not view.may_interrupt:  # the log knows only the orders' own priorities
+            priority = own_priority
+        least = gap + min(map(priority, (*view.running(), *self.given.values())), default=inf)
         takers = [order for order in self._queue.top(_URGENT, self.asked)
-                  if order.priority >= least and all(way_s(name, order) is None for name in idle)]
+                  if priority(order) >= least and all(way_s(one, order) is None for one in idle)]
         proposals: Proposals = []
         for robot, loser, order in takeovers(view.state, takers, gap, way_s, self.given,
-                                             self.claim_places, self._queue.urgency_s):
+                                             self.claim_places, self._queue.urgency_s, priority):
             code = OrderReason.AHEAD_OF if robot in self.given else OrderReason.TAKEN_FROM
             if robot not in self.given:
-                proposals.append(events.TaskPreempted(loser.order_id, robot, order.order_id))
+                proposals.append(
+                    events.TaskPreempted(loser.order_id, robot, order.order_id)
+                    if order.priority > loser.priority else events.OrderReleased(
+                        loser.order_id, robot,
+                        OrderReason.PREEMPTED(robot=robot, order=order.order_id)))
             self.given[robot], self.whys[order.order_id] = order, code(order=loser.order_id)
         return proposals
 
@@ -287,7 +293,8 @@ class MatchNearest(Phase):
         contained = self.view.parts.containment.call
         proposals: Proposals = contained(_ONE_ORDER, [], offers.check_held)
         orders = fleet.queue.top(_FALLBACK_ORDERS if idle else 0, offers.asked)
-        for order in fleet.time.within(sorted(orders, key=lambda order: -order.priority)):
+        orders.sort(key=lambda order: -fleet.queue.urgencies.priority(order))
+        for order in fleet.time.within(orders):
             contained(_ONE_ORDER, None, offers.offer_to_nearest, order, idle)
         return proposals + _outcome(self, round_, offers)
 

@@ -15,7 +15,6 @@ from robot_swarm_orch.coordinator.assignment.bid_book import BidBook
 from robot_swarm_orch.coordinator.assignment.claims import Claims
 from robot_swarm_orch.coordinator.assignment.decision_time import DecisionTime
 from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
 from robot_swarm_orch.coordinator.assignment.order_places import OrderPlaces
 from robot_swarm_orch.coordinator.assignment.order_queue import OrderQueue
 from robot_swarm_orch.coordinator.assignment.order_starts import Command, OrderStarts
@@ -40,7 +39,7 @@ class Fleet:
         self.bids = BidBook(term, view.config.bid_period_s)
         self.forecast, self.plugins = Forecast(view), PluginCalls(view)
         self.charging = EnergyManager(self.forecast, self.plugins)
-        self.loads = LoadSequence(view.state, view.site, view.parts.ros_time)
+        self.loads = view.graph.loads
         self.groups, self.starts = PlaceGroups(view, self.loads), OrderStarts(view, command)
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,

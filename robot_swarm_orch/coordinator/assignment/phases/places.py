@@ -78,7 +78,7 @@ class Places(Phase):
         """Give an empty robot a place of a group, or release its order."""
         place, choice = order.place(step), None
         if not order.place_group(step):  # a later leg begins without the match phase
-            why_not = order.leg and self.view.may_interrupt and self.fleet.loads.why_not(
+            why_not = order.leg and self.view.may_interrupt and self.view.graph.why_load_waits(
                 order, {}) or self.view.deep_lanes.why_no_pick(order, place)
         else:
             why_not = place and self.fleet.groups.why_unusable(order, order.robot, step, place)
