@@ -39,6 +39,7 @@ from robot_swarm_orch.coordinator.leadership.order_intake import (
 from robot_swarm_orch.coordinator.leadership.order_statuses import OrderStatuses
 from robot_swarm_orch.coordinator.leadership.periodic import Periodic
 from robot_swarm_orch.coordinator.leadership.status_timer import StatusTimer
+from robot_swarm_orch.coordinator.needs.survey import NeedsSurvey
 from robot_swarm_orch.coordinator.obstacle_clearing import ObstacleClearing
 from robot_swarm_orch.coordinator.order_group_commands import Answer
 from robot_swarm_orch.coordinator.outputs import Outbox
@@ -131,6 +132,7 @@ class Leader:
         self._statuses = OrderStatuses(state, term, parts.containment)
         self._status_timer = StatusTimer(config.status_period_s, state.keeper, now_s)
         self._clearing = ObstacleClearing(parts.floor, term)
+        self.survey = NeedsSurvey(proxy(self))
         self._take_over()
 
     # The step

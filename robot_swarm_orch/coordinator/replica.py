@@ -600,6 +600,12 @@ class Replica:
         return (self.containment.call('an explanation', [], waits, self._leader, self._awake_s),
                 silent(self._leader, self._awake_s))
 
+    def needs(self):
+        """Return what needs a person (`domain.needs.Needs`); None unless it leads and knows."""
+        return self._leader and self.containment.call(
+            'an explanation', None, lambda: self._leader.survey.needs(
+                self._leader.log_time_ms(self._awake_s), self.doors()[0]))
+
     def last_report(self, robot: str):
         """Return the last report that this leader has accepted from an enrolled robot, if any."""
         return self._leader and self._leader.reports.report_of(self.state.keeper.numbers[robot])

@@ -54,6 +54,8 @@ class NoteTopic(ReasonTable):
     SET_PASSWORD = Code(INFO, 'set the password of {name}', 'Set the password of {name}')
     REMOVE_USER = Code(INFO, 'removed the user {name}', 'Removed the user {name}')
     EXPORT_INCIDENT = Code(INFO, 'exported the incident {scope}', 'Exported the incident {scope}')
+    DISMISS = Code(INFO, 'dismissed the failed order {order:s}',
+                   'Dismissed the failed order {order}')
     REASON = Code(INFO, REASON_FOR + '{subject}')
 
 

@@ -126,7 +126,8 @@ class StallCause(ReasonTable):
     FAULT = Need(PERSON, ERROR, '{culprit} cannot drive', '', 'check {culprit}')
     CLOSED = Need(PERSON, ERROR, 'the route to {culprit} is closed or paused',
                   'the route ahead is closed or paused', 'reopen the route when it is safe')
-    OBSTRUCTED = Need(PERSON, ERROR, 'an obstacle blocks lane {culprit}', '',
+    OBSTRUCTED = Need(PERSON, ERROR, 'an obstacle blocks lane {culprit}',
+                      'an obstacle blocks the lane',
                       'remove the obstacle')
     OBSTACLE = Need(PERSON, ERROR, 'an obstacle is in front of {culprit}', '',
                     'remove the obstacle')

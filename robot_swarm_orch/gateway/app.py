@@ -19,7 +19,8 @@ from typing import Callable, Optional
 from fastapi import FastAPI
 from fastapi.exceptions import RequestValidationError
 from fastapi.responses import Response
-from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor, UpkeepSource
+from robot_swarm_orch.gateway.alerts.fleet_watch import UpkeepSource
+from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.events import Hub
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.login.authenticator import Authenticator
@@ -36,6 +37,7 @@ from robot_swarm_orch.gateway.routes import (
 from robot_swarm_orch.gateway.routes.admin import add_admin_routes, VersionSource
 from robot_swarm_orch.gateway.routes.alerts import add_alert_routes
 from robot_swarm_orch.gateway.routes.commands import notes_of
+from robot_swarm_orch.gateway.routes.failed_orders import add_failed_order_routes
 from robot_swarm_orch.gateway.routes.incident_export import add_incident_export
 from robot_swarm_orch.gateway.routes.links import add_link_routes, LinkSource, no_links
 from robot_swarm_orch.gateway.routes.obstacles import add_obstacle_routes, PositionSink
@@ -101,7 +103,7 @@ class Gateway:
         self.gate: Gate = Gate(config, self.login, port, count=count,
                                secret=shared_secret(config), **clocks)
         self.alerts = AlertMonitor(self.gate, notes_of(self.gate), lambda: self.film.is_rolling,
-                                   count, upkeep)
+                                   count, upkeep, lambda: self.names.site)
         self.couriers = Deliveries(port, config.webhooks_file, config.webhooks_dir,
                                    self.gate.wall_clock, count)
         self.studio = SiteWorkers(config.worker_memory_mb, config.worker_s)
@@ -130,6 +132,7 @@ class Gateway:
         app = Api(self.gate, life)
         orders.add_order_routes(app, self.gate, names)
         order_groups.add_group_routes(app, self.gate)
+        add_failed_order_routes(app, self.gate)
         loads.add_load_routes(app, self.gate, names, time.monotonic)
         acts.add_act_routes(app, self.gate, names)
         add_recovery_routes(app, self.gate, names)

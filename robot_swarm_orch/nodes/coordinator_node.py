@@ -28,6 +28,7 @@ from robot_swarm_orch.coordinator.replication.group import why_foreign
 from robot_swarm_orch.coordinator.replication.presence import marked_boot_id, Presence, RANDOM_BITS
 from robot_swarm_orch.coordinator.standstills.writer import Retention
 from robot_swarm_orch.coordinator.tally import initial_counts
+from robot_swarm_orch.domain.needs import needs_to_json
 from robot_swarm_orch.domain.simtime.state import run_folder
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.msg import RaftMessage
@@ -567,7 +568,8 @@ class CoordinatorNode(Host):
             waits, silent = self._replica.words()
             words.update(waits=waits_to_json(waits), silent=json.dumps(silent),
                          leading_s=f'{self._replica.leading_s():.1f}',
-                         doors=json.dumps(self._replica.doors()[0]))
+                         doors=json.dumps(self._replica.doors()[0]),
+                         needs=needs_to_json(self._replica.needs()))
             if errors := self._errors.texts():
                 words['internal_errors'] = json.dumps(errors)
         return words

@@ -8,15 +8,17 @@ reused by a later version of the site, so any version that has the node names it
 number is shown only if the site is unknown or lacks the node.
 """
 
-from math import dist
 import re
-from typing import Iterable, Optional, Tuple
+from typing import Dict, Iterable, Optional, Tuple
+from weakref import WeakKeyDictionary
 
+import numpy as np
 from robot_swarm_orch.errors import ConfigError
 from robot_swarm_orch.site.model import Site
 from robot_swarm_orch.util.spelling import did_you_mean
 
 _NUMBERED = re.compile(r'\bnode (\d+)\b')
+_NEAREST: 'WeakKeyDictionary[Site, Tuple[np.ndarray, Dict[int, str]]]' = WeakKeyDictionary()
 
 
 def node_name(site: Optional[Site], node: int) -> str:
@@ -49,8 +51,20 @@ def describe_node(site: Site, node: Optional[int]) -> str:
         return 'a crossing'
     if site.place_at(node) or not site.places:
         return node_label(site, node)
-    near = min(site.nodes_of(site.places), key=lambda other: dist(site.xy[other], site.xy[node]))
-    return f'the lane near {node_name(site, near)}'
+    return f'the lane near {nearest_place(site, node)}'
+
+
+def nearest_place(site: Site, node: int) -> str:
+    """Return the place at a node or nearest to it; '' without places, or for a crossing."""
+    if not (site.places and site.is_point(node)):
+        return ''
+    if site not in _NEAREST:
+        _NEAREST[site] = np.array(site.nodes_of(site.places)), {}
+    nodes, known = _NEAREST[site]
+    if node not in known:
+        away_m = np.hypot(*(site.xy[nodes] - site.xy[node]).T)
+        known[node] = node_name(site, int(nodes[away_m.argmin()]))
+    return known[node]
 
 
 def node_labels(site: Optional[Site], nodes: Iterable[int]) -> str:

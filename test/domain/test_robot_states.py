@@ -8,8 +8,8 @@ import re
 from insight_values import picture, report
 import pytest
 from robot_swarm_orch.domain.robot_states import GROUPS, OF_REASON, Reason, State, STATES
-from robot_swarm_orch.gateway.alerts.conditions import of_report
 from robot_swarm_orch.gateway.frames import facts_of
+from robot_swarm_orch.operations.attention.robot_rows import of_report
 from robot_swarm_orch.operations.insight.causes import cause_of
 from robot_swarm_orch.operations.viz.alarms import alarm_of
 

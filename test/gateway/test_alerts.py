@@ -12,12 +12,13 @@ from insight_values import picture, report
 import pytest
 from robot_swarm_orch.domain.operator_commands import AuditNote
 from robot_swarm_orch.gateway.alerts.book import AlertBook, Condition, ENDED_KEPT
-from robot_swarm_orch.gateway.alerts.conditions import of_report, stored_reason_code
+from robot_swarm_orch.gateway.alerts.conditions import condition_of, stored_reason_code
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
 from robot_swarm_orch.gateway.alerts.store import read_alerts, write_alerts
 from robot_swarm_orch.gateway.routes.alerts import tell_alerts
 from robot_swarm_orch.gateway.routes.commands import notes_of
 from robot_swarm_orch.network.client.port import GetLog, LogPage
+from robot_swarm_orch.operations.attention.robot_rows import of_report
 from robot_swarm_orch.operations.upkeep.finding import Finding
 from robot_swarm_orch.types import LogLine, Reason
 import virtual_fleet
@@ -83,7 +84,7 @@ def test_a_stop_gets_its_reason_afterwards_and_another_gateway_learns_it(rig, lo
                  json={'alerts': [alert['alert_id']]})
     assert [(one['reason'], one['acknowledged_by'], one['ended']) for one in alerts(rig)] == [
         ('oil: aisle 3', 'lee', None)]
-    rig.run(other.ask())
+    rig.run(other.read_notes())
     assert [(one.reason, one.acknowledged_by) for one in other.book.alerts()] == [
         ('oil: aisle 3', 'lee')]
 
@@ -120,7 +121,7 @@ def test_a_dead_coordinator_and_then_the_lost_quorum_are_alerts(rig):
 
 def test_a_robot_that_reports_but_gets_no_lease_is_an_alert_unless_nobody_gets_one():
     deaf, view = report('r1', Reason.LEASE), picture().view
-    found = of_report(deaf, view)
+    found = condition_of(of_report(deaf, view))
     assert found.title == 'r1 gets no answers from fleet control'
     assert found.reason_code == stored_reason_code(found) == 'lease'
     assert not of_report(deaf, None) and not of_report(deaf, replace(view, emergency_stop=True))

@@ -7,6 +7,8 @@ It is the radio of a `client.desk.Desk`. Time stands still between calls: a call
 it pass as its answer takes, and no more than a second.
 """
 
+from dataclasses import astuple
+
 from robot_swarm_orch.config import CoordinatorConfig
 from robot_swarm_orch.coordinator.event_log.log_clock import LogClock
 from robot_swarm_orch.coordinator.event_log.order_search import filter_of, page_of, with_facts
@@ -15,6 +17,7 @@ from robot_swarm_orch.coordinator.state.order_dependencies import how_many
 from robot_swarm_orch.coordinator.state.order_forms import order_asked
 from robot_swarm_orch.domain.audit import AuditPage, AuditQuery, QUERY_MARK
 from robot_swarm_orch.domain.loads import LoadSearch
+from robot_swarm_orch.domain.needs import needs_to_json
 from robot_swarm_orch.domain.obstacle_list import GetObstacles
 from robot_swarm_orch.domain.orders import OrderSearch
 from robot_swarm_orch.domain.recovery import PlanRecovery
@@ -25,6 +28,7 @@ from robot_swarm_orch.network.client.port import (
     OrdersPage)
 from robot_swarm_orch.operations.insight.group import offline_voters
 from robot_swarm_orch.operations.insight.orders import explain_order
+from robot_swarm_orch.operations.insight.picture import waits_to_json
 from robot_swarm_orch.operations.insight.why import explain, explain_stalls
 from robot_swarm_orch.site import load_site
 from robot_swarm_orch.types import Mode, Reason
@@ -129,8 +133,10 @@ class VirtualFleet:
         """Answer by what a listener knows."""
         picture, leader = self.cluster.picture(), self.cluster.leader()
         offline = offline_voters(self.cluster.replicas[leader].group_word()) if leader else ()
-        answer = (explain_order(picture, order_id) if order_id else
-                  explain(picture, robot) if robot else explain_stalls(picture.waits, offline))
+        words = {'waits': waits_to_json(map(astuple, picture.waits.values())),
+                 'needs': needs_to_json(picture.needs)}
+        answer = (explain_order(picture, order_id) if order_id else explain(picture, robot)
+                  if robot else explain_stalls(picture.waits, offline, (), words))
         self.desk.hear_answer(number, answer.to_plain())
 
     def want_reports(self, wanted) -> None:

@@ -25,6 +25,7 @@ from robot_swarm_orch.nodes.client.fleet_site import known_site
 from robot_swarm_orch.nodes.client.lookout import Lookout
 from robot_swarm_orch.nodes.messages.wire_checks import is_id, is_robot_id
 from robot_swarm_orch.nodes.process.upkeep_watch import key_expiries
+from robot_swarm_orch.operations.attention.listing import rows_heard
 from robot_swarm_orch.operations.insight import doctor, top
 from robot_swarm_orch.operations.insight.link_checks import link_rows, link_table
 from robot_swarm_orch.operations.insight.machine import DOMAINS, read_machine
@@ -241,12 +242,15 @@ def show_top(client: FleetClient, options) -> int:
     if options.json or options.once or not sys.stdout.isatty():
         width = shutil.get_terminal_size((120, 0)).columns if sys.stdout.isatty() else 1000
         picture = lookout.picture()
-        return show(options, top.to_plain(picture), top.page(picture, width))
+        rows = rows_heard(picture)
+        return show(options,
+                    {**top.to_plain(picture), 'attention': [row.to_plain() for row in rows]},
+                    top.page(picture, width, 0, rows))
     with _screen():
         ended = False
         while not ended:
-            size = shutil.get_terminal_size()
-            lines = top.page(lookout.picture(), size.columns, size.lines)
+            size, picture = shutil.get_terminal_size(), lookout.picture()
+            lines = top.page(picture, size.columns, size.lines, rows_heard(picture))
             body = ''.join(f'{line}{_CLEAR_LINE}\r\n' for line in lines[1:-1])
             sys.stdout.write(f'{_HOME}{_BOLD}{lines[0]}{_PLAIN}{_CLEAR_LINE}\r\n{body}'
                              f'{lines[-1]}{_CLEAR_LINE}{_CLEAR_BELOW}')

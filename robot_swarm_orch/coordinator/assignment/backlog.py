@@ -159,6 +159,10 @@ class Backlog:
             self.lanes = [self.lanes[number] for number in used.tolist()]
             self._numbers = {lane: number for number, lane in enumerate(self.lanes)}
 
+    def lane(self, order_id):
+        """Return the Lane of an order."""
+        return self.lanes[self._lane[self._rows[order_id]]]
+
     def order_ids(self) -> list:
         """Return the ids of all orders."""
         return list(self._ids)

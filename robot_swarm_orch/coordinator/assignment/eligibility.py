@@ -78,7 +78,7 @@ class Eligibility:
         names = [lane.robot] if lane.robot else [
             name for name, is_enrolled in zip(keeper.names, keeper.enrolled) if is_enrolled]
         if now:
-            return bars.who_could([self._why_not(name, lane) for name in names], lane)
+            return bars.who_could([self.why_not(name, lane) for name in names], lane)
         for name in names:
             bar = self._why_never(name, lane._replace(unable=frozenset()))
             # Robots that are waited for when a fleet starts are no news.
@@ -95,7 +95,8 @@ class Eligibility:
                             kind=self._view.kind(name)).why_not(lane)
         return bar
 
-    def _why_not(self, name: str, lane: Lane) -> Optional[Code]:
+    def why_not(self, name: str, lane: Lane) -> Optional[Code]:
+        """Return what keeps a robot from a lane's orders now."""
         bar = (self._why_never(name, lane) or self.why_not_idle(name)
                or self.why_no_order(name))
         if bar is Bar.NO_ROUTE and self._lacks_only_reach(name):

@@ -18,6 +18,7 @@ from robot_swarm_orch.coordinator.state import (
     renaming, robot_events, saga, site_versions)
 from robot_swarm_orch.coordinator.state.alarms import Alarms
 from robot_swarm_orch.coordinator.state.ended_orders import EndedOrders
+from robot_swarm_orch.coordinator.state.failures import Failures, take_note
 from robot_swarm_orch.coordinator.state.frozen import Frozen, LiveOrders
 from robot_swarm_orch.coordinator.state.keeper import Keeper, NOBODY
 from robot_swarm_orch.coordinator.state.ledger_opening import open_ledger
@@ -58,8 +59,8 @@ class FleetState(OrderBook):
     `waiting` (ids of orders nobody carries out, in the order in which they came to wait),
     `engaged` (ids of the other live orders: seldom more than there are robots), `due`
     (robots to which a command is to be sent), `slots`, `pauses`, `alarms`, `ties`, `versions` (of
-    the site), `done`, `failed`, `cancelled` (counts), `index`, `time_ms`, `lost_period` (None
-    unless the fleet was restored).
+    the site), `done`, `failed`, `cancelled` (counts), `failures`, `index`, `time_ms`,
+    `lost_period` (None unless the fleet was restored).
     """
 
     def __init__(self):
@@ -77,6 +78,7 @@ class FleetState(OrderBook):
         self.ties = Dependencies()
         self.versions = Versions()
         self.energy_hints = recalls.EnergyHints()
+        self.failures = Failures()
         self.lost_period = None
         self.done = 0
         self.failed = 0
@@ -245,7 +247,8 @@ class FleetState(OrderBook):
     def snapshot_tail(self) -> tuple:
         """Return the same, followed by what snapshots contain but digests do not cover."""
         tail, hints = self.plain_tail(), self.energy_hints.to_plain()
-        more = (hints, self.lost_period.to_plain()) if self.lost_period else (hints,)
+        lost, failures = self.lost_period and self.lost_period.to_plain(), self.failures.to_plain()
+        more = (hints, lost, failures) if failures else (hints, lost) if lost else (hints,)
         return (*tail, *(None,) * (_TAIL_PARTS - len(tail)), *more) if any(more) else tail
 
     @property
@@ -306,7 +309,8 @@ class FleetState(OrderBook):
         state.digests = dict(digests)
         if len(plain) > 8:
             state.cancelled, slots, pauses, *more = plain[8:]
-            ties, sites, raised, hints, lost = (*more, *(None,) * 5)[:5]
+            ties, sites, raised, hints, lost, failures = (*more, *(None,) * 6)[:6]
+            state.failures = Failures(failures or ())
             state.ties = Dependencies.from_plain(() if ties is None else (ties,))
             state.versions = Versions.from_plain(() if sites is None else (sites,))
             state.alarms = Alarms(*raised or ())
@@ -351,7 +355,7 @@ _APPLY = {
     events.AlarmEnded: alarms.end,
     events.AlarmCovered: alarms.cover,
     events.PanelsHeard: alarms.hear,
-    events.Noted: lambda state, event, effects: '',
+    events.Noted: take_note,
     events.RobotsDrove: lambda state, event, effects: '',
     events.PlacesRenamed: renaming.rename,
     events.SiteProposed: site_versions.propose,

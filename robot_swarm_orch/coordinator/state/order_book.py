@@ -95,6 +95,7 @@ class OrderBook:
     def accept(self, order: OrderRecord, effects: Effects) -> None:
         """Let a new order wait for a robot."""
         self.live[order.order_id] = order
+        self.failures.accepted(order)
         if followed_loads(order.spec):
             order.turn = len(self.live) + self.done + self.failed + self.cancelled
             locate(self.ledger, order)
@@ -317,6 +318,8 @@ class OrderBook:
             self.cancelled += 1
         else:
             self.failed += 1
+            if self.ledger.is_open:  # earlier formats of the snapshot have no room for it
+                self.failures.failed(order, self.reason_of(order))
         effects.marks.append(('ended', order.order_id))
         self.ties.end(order)
         if order.parent in self.live:

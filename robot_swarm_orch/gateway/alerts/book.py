@@ -9,9 +9,10 @@ an alert its id and its acknowledgement, and an alert stays active while any gat
 
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-import hashlib
 from math import inf
 from typing import Collection, Dict, FrozenSet, Iterable, List, Mapping, Optional, Tuple
+
+from robot_swarm_orch.operations.attention.row import row_id
 
 ID_PATTERN = '[0-9a-f]{12}-[0-9]{1,16}'
 ENDED_KEPT = 1000
@@ -49,13 +50,12 @@ class Condition:
     @cached_property
     def key(self) -> str:
         """Return a short name for kind and identity."""
-        text = f'{self.kind} {self.identity}'
-        return hashlib.sha256(text.encode('utf-8', 'replace')).hexdigest()[:12]
+        return row_id(self.kind, self.identity)
 
     @property
-    def details(self) -> Tuple[str, str]:
+    def details(self) -> Tuple[str, str, str]:
         """Return the texts that may change while its alert is active."""
-        return self.cause, self.action
+        return self.title, self.cause, self.action
 
 
 @dataclass

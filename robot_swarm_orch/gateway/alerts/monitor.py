@@ -1,7 +1,7 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Keeps a gateway's alerts up to date, stores them, and shares what operators add to them.
+Keeps a gateway's list and alerts up to date, stores the alerts, and shares what is added to them.
 
 Each gateway finds the alerts itself, so they need no leader. Gateways that share a data_dir merge
 them there. For other gateways, an acknowledgement or a reason is also an audit note, which they
@@ -9,17 +9,17 @@ read from the log while they wait for one.
 """
 
 import asyncio
-from dataclasses import replace
+from contextlib import suppress
 from math import inf
 from pathlib import Path
 import re
-from typing import Callable, List, Optional, Sequence
+from typing import Callable, Dict, List, NamedTuple, Optional, Sequence, Set
 
 from robot_swarm_orch.domain.audit import NoteTopic, stop_subject
-from robot_swarm_orch.gateway.alerts import conditions as found
-from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, Condition, ID_PATTERN
+from robot_swarm_orch.gateway.alerts.book import Alert, AlertBook, ID_PATTERN
+from robot_swarm_orch.gateway.alerts.conditions import condition_of, row_of
+from robot_swarm_orch.gateway.alerts.fleet_watch import DISCOVERY_S, FleetWatch, UpkeepSource
 from robot_swarm_orch.gateway.alerts.store import AlertFiles, read_alerts
-from robot_swarm_orch.gateway.frames import SILENT_S
 from robot_swarm_orch.gateway.middleware.gate import Gate
 from robot_swarm_orch.gateway.middleware.tokens import Caller
 from robot_swarm_orch.gateway.notes import Notes
@@ -27,43 +27,56 @@ from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.told import object_in
 from robot_swarm_orch.gateway.supervision import Supervised, Trouble
 from robot_swarm_orch.network.client.port import FleetPort, GetLog, NoConsensus
-from robot_swarm_orch.network.client.simulation import age_scale, is_paused
-from robot_swarm_orch.operations.upkeep.finding import Finding, KINDS as UPKEEP_KINDS
+from robot_swarm_orch.network.client.simulation import is_paused
+from robot_swarm_orch.operations.attention.row import (
+    CONFIRMATION, CRITICAL, ROBOT_FAULT, Row, STOP)
+from robot_swarm_orch.site import Site
 from robot_swarm_orch.types import LogLine
 
-UpkeepSource = Callable[[], Optional[Sequence[Finding]]]
-"""Returns the findings of the upkeep check, None while they are unknown."""
-
-_CHECK_S, _ASK_S, _SAVE_S = 0.5, 3.0, 1.0
+_CHECK_S, _ASK_S, _SAVE_S, _NOTES_S = 0.5, 1.0, 1.0, 3.0
 _CATCH_UP_S = 2.0  # a request for the alerts waits this long for the disk at most
-# A gateway that has just started needs this long to discover the fleet [s].
-_DISCOVERY_S = 15.0
-# And this long to sample the diagnostics of a large one; until then, no upkeep alert ends [s].
-_SURVEY_S = 120.0
+_READER_S = 60.0  # the robots' reports are received for this long after a request for the list
 _BELIEVED_S = 30 * 86400.0
 _IDS_PER_NOTE = 8
 _LINES, _PAGES_MAX = 500, 4
 
 
+class Listed(NamedTuple):
+    """A row of the list, since when it is there [s], and the id of its alert if it has one."""
+
+    row: Row
+    since_s: float
+    alert_id: str = ''
+
+
 class AlertMonitor:
-    """Runs in the gateway's event loop. `book` is for reading."""
+    """
+    Runs in the gateway's event loop.
+
+    For reading: `book`; `listed`, the list of what needs a person; and `list_version`, which
+    counts its changes. Each row has an alert, except for confirmations, which are routine.
+    """
 
     def __init__(self, gate: Gate, notes: Notes, is_watched: Callable[[], bool],
-                 count: Callable[[str], None], upkeep: UpkeepSource = lambda: None):
-        """Read the history. is_watched(): whether the gateway receives the robots' reports."""
+                 count: Callable[[str], None], upkeep: UpkeepSource = lambda: None,
+                 site: Callable[[], Optional[Site]] = lambda: None):
+        """Read the history. is_watched(): whether the gateway has a viewer."""
         self._gate, self._notes, self._is_watched = gate, notes, is_watched
-        self._upkeep = upkeep
         self._port: FleetPort = gate.port
+        self._watch = FleetWatch(gate.port, site, upkeep)
+        self.listed: List[Listed] = []
+        self.is_complete, self.list_version = False, 0
+        self._read_s = -inf
         self._files = AlertFiles(Path(gate.config.data_dir))
         self._started_s = self._no_view_s = gate.wall_clock()
         self.book = AlertBook(read_alerts(self._files.path), self._started_s)
         self.storage = Trouble('alert history')
-        self._explained: Optional[List[Condition]] = None
         self._read_index: Optional[int] = None
         self._saved, self._saving = 0, asyncio.Lock()
         self._catching_up: Optional['asyncio.Future[None]'] = None
         self._tasks = (Supervised('the alert monitor', self._check_forever, count),
                        Supervised('the alert queries', self._ask_forever, count),
+                       Supervised('the alert notes', self._read_notes_forever, count),
                        Supervised('the alert history', self._save_forever, count))
 
     @property
@@ -80,42 +93,55 @@ class AlertMonitor:
         """Stop, store what is new, and leave the active alerts to other gateways."""
         for task in self._tasks:
             await task.stop()
+        self._watch.hear_robots(False)
         self.book.update((), (), self._gate.wall_clock())
         await self.save()
 
     def check(self) -> None:
-        """Update the book from what is known now; nothing is asked of the fleet."""
-        port, now_s = self._port, self._gate.wall_clock()
-        view, simulation = port.view(), port.simulation()
+        """Update the book and the list from what is known now; nothing is asked of the fleet."""
+        view, now_s = self._port.view(), self._gate.wall_clock()
         if view is None:
             self._no_view_s = now_s
+        elif self._read_index is None or not self._awaits_notes():
+            self._read_index = view.commit_index
+        rows, checked = self._watch.rows(now_s - self._started_s)
+        self.book.update((condition_of(row, self._since_s(row, now_s)) for row in rows
+                          if row.kind != CONFIRMATION), checked, now_s)
+        listed = self._list({row.row_id: row for row in rows}, checked, now_s)
+        if (listed, self._watch.is_complete) != (self.listed, self.is_complete):
+            self.listed, self.is_complete = listed, self._watch.is_complete
+            self.list_version += 1
+        self._watch.hear_robots(
+            now_s < self._read_s + _READER_S or self._watch.suspects_robots or any(
+                one.condition.kind == ROBOT_FAULT for one in self.book.active.values()))
+
+    def _since_s(self, row: Row, now_s: float) -> float:
+        """Return when a row began, 0 if that is unknown."""
+        if row.for_s:
+            return now_s - min(row.for_s, _BELIEVED_S)
         # Senders' clocks may be wrong: they date only a stop that may have been missed here.
-        earliest_s = now_s - _BELIEVED_S if now_s < self._no_view_s + _DISCOVERY_S else inf
-        present = [one if earliest_s <= one.since_s <= now_s else replace(one, since_s=0.0)
-                   for one in found.of_stops(port.last_stops())]
-        reports = [report for report, age_s in map(port.last_report, port.enrolled() or ())
-                   if report is not None and age_s <= SILENT_S * age_scale(simulation)]
-        # A gateway that is cut off from everybody cannot know that a stop has ended.
-        checked = {found.STOP} if view or present or reports else set()
-        if view is not None:
-            present += found.of_view(view)
-            checked |= {found.ALARM, found.NO_QUORUM, found.ROBOT_OFFLINE, found.QUEUE_FULL}
-            if self._read_index is None or not self._awaits_notes():
-                self._read_index = view.commit_index
-        elif not is_paused(simulation) and (
-                port.last_view() is not None or now_s > self._started_s + _DISCOVERY_S):
-            present.append(found.QUORUM_LOST)
-        if reports:
-            present += filter(None, (found.of_report(report, view) for report in reports))
-            checked.add(found.ROBOT_FAULT)
-        if self._explained is not None:
-            present += self._explained
-            checked |= {found.STALL, found.COORDINATOR_OFFLINE, found.INTERNAL_ERROR}
-        if (findings := self._upkeep()) is not None:
-            present += map(found.of_upkeep, findings)
-            if now_s > self._started_s + _SURVEY_S:
-                checked.update(UPKEEP_KINDS)
-        self.book.update(present, checked, now_s)
+        is_new_here = now_s < self._no_view_s + DISCOVERY_S
+        return row.since_s if is_new_here and now_s - _BELIEVED_S <= row.since_s <= now_s else 0.0
+
+    def _list(self, rows: Dict[str, Row], checked: Set[str], now_s: float) -> List[Listed]:
+        """Return the rows that have lasted long enough. What cannot be checked now stays."""
+        before = {one.row.row_id: one for one in self.listed}
+        listed = [Listed(rows.get(key) or (before[key].row if key in before
+                                           else row_of(alert.condition)),
+                         alert.raised_s, alert.alert_id)
+                  for key, alert in self.book.active.items()
+                  if key in rows or alert.condition.kind not in checked]
+        if CONFIRMATION in checked:
+            listed += [Listed(row, before[key].since_s if key in before else now_s - row.for_s)
+                       for key, row in rows.items() if row.kind == CONFIRMATION]
+        else:
+            listed += [one for one in self.listed if one.row.kind == CONFIRMATION]
+        return sorted(listed, key=lambda one: (one.row.severity != CRITICAL, one.since_s,
+                                               one.row.row_id))
+
+    def note_reader(self) -> None:
+        """Have the robots' reports received for a while, so that the list has all their faults."""
+        self._read_s = self._gate.wall_clock()
 
     async def catch_up(self) -> None:
         """Update the book from the fleet and from other gateways, unless the disk hangs."""
@@ -164,14 +190,15 @@ class AlertMonitor:
                 self.storage.set('')
 
     async def ask(self) -> None:
-        """Ask the fleet for stalls, offline coordinators and the notes of other gateways."""
+        """Fetch the leader's part of the list; that of a paused simulation stays as it was."""
+        if not is_paused(self._port.simulation()):
+            await self._watch.ask()
+
+    async def read_notes(self) -> None:
+        """Read from the log what operators have added to alerts at other gateways."""
         if self._port.view() is None or is_paused(self._port.simulation()):
-            self._explained = None
             return
-        try:
-            why = await self._port.explain()
-            is_known = all(cause['kind'] in found.STALL_TITLES for cause in why['causes'])
-            self._explained = list(found.of_explanation(why)) if is_known else None
+        with suppress(NoConsensus):
             for _ in range(_PAGES_MAX):
                 if self._read_index is None or not self._awaits_notes():
                     break
@@ -182,11 +209,9 @@ class AlertMonitor:
                         self._take_note(line)
                 if len(page.lines) < _LINES // 2:
                     break
-        except NoConsensus:
-            self._explained = None
 
     def _awaits_notes(self) -> bool:
-        return any(not one.acknowledged_s or one.condition.kind == found.STOP
+        return any(not one.acknowledged_s or one.condition.kind == STOP
                    for one in self.book.active.values())
 
     def _take_note(self, line: LogLine) -> None:
@@ -214,7 +239,10 @@ class AlertMonitor:
     async def _ask_forever(self) -> None:
         while True:
             await asyncio.sleep(_ASK_S)
+            await self.ask()
+
+    async def _read_notes_forever(self) -> None:
+        while True:
+            await asyncio.sleep(_NOTES_S)
             if self._is_watched():
-                await self.ask()
-            else:
-                self._explained = None
+                await self.read_notes()

@@ -1,19 +1,21 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
-"""Alert routes: list alerts, acknowledge them, and add the reason for a stop."""
+"""Routes of what needs a person: the list, its alerts, and what operators add to those."""
 
 from typing import Annotated, Iterable, List, Sequence
 
 from fastapi import Path, Query, Request
 from robot_swarm_orch.domain.robot_reasons import StallCause
 from robot_swarm_orch.gateway.alerts.book import Alert
-from robot_swarm_orch.gateway.alerts.conditions import STALL, STOP
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.alerts.presentation import tell_attention
 from robot_swarm_orch.gateway.middleware.api import Api
 from robot_swarm_orch.gateway.problems import Problem
 from robot_swarm_orch.gateway.schemas.alerts import (
     ALERT_ID, EXAMPLE_ID, GivenAlerts, GivenStopReason, ToldAlert, ToldAlerts)
+from robot_swarm_orch.gateway.schemas.attention import ToldAttention
 from robot_swarm_orch.gateway.schemas.told import moment
+from robot_swarm_orch.operations.attention.row import STALL, STOP
 
 
 def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
@@ -26,6 +28,18 @@ def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
                           'current list from /alerts')
         return [one for one in alerts if one is not None]
 
+    @app.serve('GET /attention', 'viewer', 'sights')
+    async def list_attention() -> ToldAttention:
+        """
+        List all that needs a person now, with remedies. Needs no leader.
+
+        One cause is one row, however many orders it holds up. The topic `attention` of /ws sends
+        the list whenever it changes.
+        """
+        monitor.note_reader()
+        await monitor.catch_up()
+        return tell_attention(monitor)
+
     @app.serve('GET /alerts', 'viewer', 'sights')
     async def list_alerts(ended: Annotated[bool, Query(
             description='whether to include the last 1000 alerts that ended')] = False
@@ -33,10 +47,9 @@ def add_alert_routes(app: Api, monitor: AlertMonitor) -> None:
         """
         List the active alerts, or the history too. Needs no leader.
 
-        Each gateway records what it sees while it runs; those that share a `data_dir` have the
-        same alerts. Robot faults, stalls and offline coordinators are checked while a gateway has
-        a viewer, or always with `record_always`. The topic `alerts` of /ws sends the active alerts
-        whenever they change.
+        Each row of /attention raises an alert, except for confirmations. A gateway records what it
+        sees while it runs; those that share a `data_dir` have the same alerts. The topic `alerts`
+        of /ws sends the active alerts whenever they change.
         """
         await monitor.catch_up()
         book = monitor.book

@@ -15,6 +15,7 @@ from robot_swarm_orch.gateway.middleware.gate import Gate, what_of
 from robot_swarm_orch.gateway.names import invalid, Names
 from robot_swarm_orch.gateway.order_submission import what_changes
 from robot_swarm_orch.gateway.routes.commands import rejected, who, WithReason
+from robot_swarm_orch.gateway.routes.failed_orders import retry
 from robot_swarm_orch.gateway.schemas.given import (
     AnyOrderId, examples, Given, GivenAct, GivenChange)
 from robot_swarm_orch.network.client.bulk_commands import carry_out, Misnamed, parts_now
@@ -54,13 +55,15 @@ class ToldPlaceGroups(BaseModel):
 
 
 class GivenOrderCommand(Given):
-    """One command for several orders: either `cancel` or `change`."""
+    """One command for several orders: `cancel`, `change` or `retry`."""
 
     model_config = examples({'order_ids': ['wms-1', 'wms-2'], 'change': {'priority': 200}})
 
     order_ids: Annotated[List[AnyOrderId], Field(min_length=1, max_length=ORDERS_MAX)]
     cancel: bool = False
     change: Optional[GivenChange] = None
+    retry: bool = Field(False, description='submit a copy of each failed order, with `-again` '
+                        'appended to its id, and without times that have passed')
 
 
 class ToldOrderCommand(BaseModel):
@@ -86,18 +89,19 @@ def add_at_once_routes(app: Api, gate: Gate, names: Names) -> None:
 
     @app.serve('POST /order-commands', 'operator', 'orders')
     async def command_orders(request: Request, given: GivenOrderCommand) -> ToldOrderCommand:
-        """Cancel or change several orders. Each has its own result, and a retry is safe."""
-        if given.cancel == (given.change is not None):
-            raise invalid('give either cancel or change', 'body')
+        """Cancel, change or retry several orders. Each has its own result; repeating is safe."""
+        if given.cancel + (given.change is not None) + given.retry != 1:
+            raise invalid('give either cancel or change or retry', 'body')
         ids = list(dict.fromkeys(given.order_ids))
         change = what_changes(gate.port, given.change) if given.change else None
         drop = given.change.drop if given.change else None
         told = ToldOrderCommand(done=[], refused={})
         for start in range(0, len(ids), _ORDERS_AT_ONCE):
             some = ids[start:start + _ORDERS_AT_ONCE]
-            results = await asyncio.gather(*(gate.port.operate(
-                Amendment(one, *change, who(request), drop) if change
-                else Cancellation(one, who(request)))
+            results = await asyncio.gather(*(
+                retry(gate, request, one) if given.retry else gate.port.operate(
+                    Amendment(one, *change, who(request), drop) if change
+                    else Cancellation(one, who(request)))
                 for one in some))
             for order_id, (done, reason) in zip(some, results):
                 if done:

@@ -15,6 +15,7 @@ from typing import Annotated, Optional
 from fastapi import Header, Request, WebSocket
 from fastapi.responses import StreamingResponse
 from robot_swarm_orch.gateway.alerts.monitor import AlertMonitor
+from robot_swarm_orch.gateway.alerts.presentation import tell_attention
 from robot_swarm_orch.gateway.events import Hub, Reader
 from robot_swarm_orch.gateway.frame_producer import FrameProducer
 from robot_swarm_orch.gateway.middleware.api import Api
@@ -105,7 +106,7 @@ async def _server_sent(hub, after, until_s, done):
         done()
 
 
-TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation', 'alerts', 'site')
+TOPICS = ('orders', 'robots', 'fleet', 'frames', 'simulation', 'alerts', 'site', 'attention')
 USUAL_TOPICS = TOPICS[:3]
 
 
@@ -131,6 +132,7 @@ class _Socket:
         self._told_s = {}  # robot -> when it was told last [s]
         self._simulation = None  # (paused, speed, real-time factor) that was sent last
         self._alerts, self._alerts_version = alerts, -1  # the version that was sent last
+        self._list_version = -1
         self._site_revision = None  # that was sent last
         self._ended = False
 
@@ -201,7 +203,7 @@ class _Socket:
         """Wait for news; robots whose turn is not yet are told later."""
         reader = self._reader
         period_s = self._gate.config.telemetry_period_s
-        polls = not self._topics.isdisjoint(('simulation', 'alerts'))
+        polls = not self._topics.isdisjoint(('simulation', 'alerts', 'attention'))
         await reader.wait(period_s if reader.telemetry or polls else KEEP_ALIVE_S)
         if reader.telemetry and not reader.behind:
             await asyncio.sleep(min(period_s, 0.05))  # reports come one by one; tell many at once
@@ -228,6 +230,7 @@ class _Socket:
             reader.at = ring.last
         await self._send_simulation()
         await self._send_alerts()
+        await self._send_attention()
         return await self._send_frame() or await self._send_telemetry() or sent
 
     async def _send_site(self) -> None:
@@ -255,6 +258,16 @@ class _Socket:
             self._alerts_version = book.version
             data = tell_alerts(self._alerts, book.active.values()).model_dump_json()
             await self._socket.send_text(f'{{"type":"alerts","data":{data}}}')
+
+    async def _send_attention(self) -> None:
+        """Send the list of what needs a person if it has changed."""
+        monitor = self._alerts
+        if 'attention' in self._topics:
+            monitor.note_reader()
+            if monitor.list_version != self._list_version:
+                self._list_version = monitor.list_version
+                data = tell_attention(monitor).model_dump_json()
+                await self._socket.send_text(f'{{"type":"attention","data":{data}}}')
 
     async def _send_frame(self) -> bool:
         """Send what has changed since the last frame; all, if it is not the one after that."""

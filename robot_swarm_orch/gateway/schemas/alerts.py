@@ -33,11 +33,12 @@ class ToldAlert(BaseModel):
 
     alert_id: str
     kind: str = Field(description='stop, alarm, no_quorum, coordinator_offline, robot_offline, '
-                      'robot_fault, stall, queue_full, internal_error; or of upkeep: certificate, '
-                      'key, roster, backup, disk or clock')
+                      'robot_fault, stall, queue_full, internal_error, order_blocked, '
+                      'order_failed, recovery, stock_difference, device; or of upkeep: '
+                      'certificate, key, roster, backup, disk or clock')
     reason_code: Optional[str] = Field(
-        None, description='of a robot fault: `battery`, or what limits the robot; of a stall: its '
-        'cause')
+        None, description='of a robot fault: `battery`, or what limits the robot; of a stall, an '
+        'order or a device: its cause')
     severity: str = Field(description='critical or warning')
     title: str
     cause: str = Field(description='empty: unknown, or not given')

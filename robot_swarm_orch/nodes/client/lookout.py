@@ -15,6 +15,7 @@ import time
 from types import SimpleNamespace
 from typing import Any, Callable, Dict, Iterable, Iterator, Optional, Tuple
 
+from robot_swarm_orch.domain.needs import needs_from_json
 from robot_swarm_orch.domain.stops.overview import StopOverview
 from robot_swarm_orch.errors import WireError
 from robot_swarm_orch.network.client.current_leader import CurrentLeader
@@ -35,7 +36,8 @@ from robot_swarm_orch.nodes.process.stop_topics import received_states
 from robot_swarm_orch.operations.insight.group import read_word
 from robot_swarm_orch.operations.insight.links import LinkBook
 from robot_swarm_orch.operations.insight.picture import (
-    doors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json, waits_from_json)
+    doors_from_json, errors_from_json, LACKS, lacks_from_json, Picture, Process, silent_from_json,
+    waits_from_json)
 from robot_swarm_orch.operations.upkeep.survey import Surveyor
 from robot_swarm_orch.site.versions import site_of
 from robot_swarm_orch.types import Order, OrderKind
@@ -48,7 +50,7 @@ _DELAY_S = 0.5
 _CHANGES_MAX = 16
 _PROCESS_GONE_S = 5.0
 # What the leader's process says of waiting and silent robots on /diagnostics.
-WAITS, SILENT = 'waits', 'silent'
+WAITS, SILENT, NEEDS = 'waits', 'silent', 'needs'
 
 
 def site_statuses(msg: Any, site_id: str) -> Iterator[Tuple[Any, Dict[str, str]]]:
@@ -105,6 +107,7 @@ class Lookout:
         self._reign, self._stops = CurrentLeader(), StopOverview()
         self._lease_s, self._lease_bytes = 0.0, b''
         self._words = ({}, {}, {}, 0.0)
+        self._needs, self._errors = None, ()
         self._links, self._terms, self._leading_s = LinkBook(), {}, inf
         self._orders_out, self._surveyor = None, Surveyor()
 
@@ -257,6 +260,8 @@ class Lookout:
                 self._words = (waits_from_json(values[WAITS]),
                                silent_from_json(values.get(SILENT, '{}')),
                                doors_from_json(values.get('doors', '{}')), now_s)
+                self._needs = needs_from_json(values.get(NEEDS, ''))
+                self._errors = errors_from_json(values.get('internal_errors', '{}'))
                 with suppress(ValueError):
                     self._leading_s = float(values.get('leading_s', inf))
             self._links.receive(status.name, values, now_s)
@@ -319,7 +324,8 @@ class Lookout:
             {name: word for name, (word, heard_s) in self._members.items()
              if now_s - heard_s < _PROCESS_GONE_S}, self._rejected(),
             tuple(self._stops.held(fleet_s)), self._links.links(now_s), self._leading_s,
-            running_clocks=frozenset(self._running_clocks), upkeep=self._surveyor.survey(now_s))
+            running_clocks=frozenset(self._running_clocks), upkeep=self._surveyor.survey(now_s),
+            needs=self._needs if fresh else None, internal_errors=self._errors if fresh else ())
 
     def _rejected(self) -> dict:
         """Return why robots and the leader reject each other, by robot."""

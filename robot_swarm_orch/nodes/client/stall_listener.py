@@ -1,24 +1,23 @@
 # Copyright 2026 robot_swarm_orch contributors
 # SPDX-License-Identifier: Apache-2.0
 """
-Receives the leader's stalls, internal errors and offline coordinators from /diagnostics.
+Receives the leader's stalls, needs, internal errors and offline coordinators from /diagnostics.
 
-Every open web UI asks for them continually. A `Lookout` would read the reports of all robots for
+A gateway asks for them continually. A `Lookout` would read the reports of all robots for
 that, on the thread that also publishes emergency stops.
 """
 
-import json
 from math import inf
 import time
 from typing import Mapping, Optional, Tuple
 
 from rclpy.node import Node
 from robot_swarm_orch.nodes import topics
-from robot_swarm_orch.nodes.client.lookout import statuses_with, WAITS
+from robot_swarm_orch.nodes.client.lookout import NEEDS, statuses_with, WAITS
 from robot_swarm_orch.nodes.process.endpoints import Endpoints
 from robot_swarm_orch.nodes.process.polled_endpoints import Traffic
 from robot_swarm_orch.operations.insight.group import offline_voters, read_word
-from robot_swarm_orch.operations.insight.picture import Wait, waits_from_json
+from robot_swarm_orch.operations.insight.picture import errors_from_json, Wait, waits_from_json
 
 _FRESH_S = 3.0
 
@@ -31,7 +30,7 @@ class StallListener:
         self._node, self._site_id = node, site_id
         self._inbox = Endpoints(node, site_id, Traffic()).tap(node, topics.DIAGNOSTICS)
         self._text, self._group, self._received_s = '', '', -inf
-        self._errors = '{}'
+        self._errors, self._needs = '{}', ''
 
     def look(self) -> None:
         """Take in all that has arrived."""
@@ -39,6 +38,7 @@ class StallListener:
             if WAITS in values:
                 self._text, self._group = values[WAITS], values.get('group', '')
                 self._errors = values.get('internal_errors', '{}')
+                self._needs = values.get(NEEDS, '')
                 self._received_s = time.monotonic()  # diagnostics come in real time
 
     def waits(self) -> Optional[Mapping[str, Wait]]:
@@ -53,10 +53,11 @@ class StallListener:
 
     def internal_errors(self) -> Tuple[Tuple[str, str], ...]:
         """Return (part, description) of the exceptions that the leader has contained lately."""
-        try:
-            return tuple((part, str(text)) for part, text in json.loads(self._errors).items())
-        except (ValueError, AttributeError, RecursionError):  # anybody can publish diagnostics
-            return ()
+        return errors_from_json(self._errors)
+
+    def words(self) -> Mapping[str, str]:
+        """Return the leader's waits and needs as it has sent them."""
+        return {WAITS: self._text, NEEDS: self._needs}
 
     def close(self) -> None:
         """Unsubscribe."""

@@ -80,7 +80,8 @@ class StallExplainer(OnDemand):
         waits = listener.waits()
         if waits is None and now_s <= self._opened_s + LISTEN_S:
             return []
-        answer = explain_stalls(waits, listener.offline_coordinators(), listener.internal_errors())
+        answer = explain_stalls(waits, listener.offline_coordinators(), listener.internal_errors(),
+                                listener.words())
         return [(number, answer) for number in self._questions]
 
 

@@ -9,6 +9,7 @@ import shlex
 from typing import Dict, FrozenSet, Mapping, Optional, Tuple
 
 from robot_swarm_orch.config import DEFAULT_SITE
+from robot_swarm_orch.domain.needs import Needs
 from robot_swarm_orch.domain.obstacle_list import ReportedObstacle
 from robot_swarm_orch.domain.reasons import Reason
 from robot_swarm_orch.domain.robot_reasons import Diagnosis, ObstacleReport
@@ -82,7 +83,8 @@ class Picture:
     stops: the emergency stops in force. leading_s: for how long the leader has led, if known.
     all_obstacles: also people and new obstacles, if the leader was asked for them.
     running_clocks: the senders whose stamps were seen to advance. upkeep: what the nodes report
-    of their machines.
+    of their machines. needs: the leader's part of the operator's list, None if it sent none.
+    internal_errors: (part, description) of the exceptions that it has contained lately.
     """
 
     site_id: str
@@ -118,6 +120,8 @@ class Picture:
     all_obstacles: Tuple[ReportedObstacle, ...] = ()
     running_clocks: FrozenSet[str] = frozenset()
     upkeep: Survey = field(default_factory=Survey)
+    needs: Optional[Needs] = None
+    internal_errors: Tuple[Tuple[str, str], ...] = ()
 
     @property
     def is_paused(self) -> bool:
@@ -238,6 +242,14 @@ def silent_from_json(text: str) -> Dict[str, float]:
 def doors_from_json(text: str) -> Dict[str, str]:
     """Return what doors say, by name; {} when the text is none of ours."""
     return _table_from_json(text, str)
+
+
+def errors_from_json(text: str) -> Tuple[Tuple[str, str], ...]:
+    """Return (part, description) of a leader's internal errors; () for any other text."""
+    try:
+        return tuple(_table_from_json(text, str).items())
+    except RecursionError:  # anybody can publish diagnostics
+        return ()
 
 
 def some(names) -> str:

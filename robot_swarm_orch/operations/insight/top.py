@@ -4,7 +4,7 @@
 
 from dataclasses import dataclass
 from math import isnan
-from typing import List, Tuple
+from typing import List, Sequence, Tuple
 
 from robot_swarm_orch.domain.alarm_text import areas_of, NO_ESCAPE_ROUTES
 from robot_swarm_orch.operations.insight.cause_table import Why
@@ -111,14 +111,28 @@ def headline(picture: Picture) -> str:
     return '  |  '.join(parts)
 
 
-def page(picture: Picture, width: int = 120, height: int = 0) -> Tuple[str, ...]:
-    """Return the whole page as lines of at most `width`; `height` 0: as many as there are."""
+def _attention(needed: Sequence[object], height: int) -> List[str]:
+    """Return the lines of what needs a person; they take half of a screen at most."""
+    room = max(1, height // 2 - 4) if height else len(needed)
+    more = [f'  ... and {len(needed) - room} more'] * (len(needed) > room)
+    return [f'Needs a person ({len(needed)}):', *(f'  {row}' for row in needed[:room]), *more,
+            ''] if needed else []
+
+
+def page(picture: Picture, width: int = 120, height: int = 0,
+         needed: Sequence[object] = ()) -> Tuple[str, ...]:
+    """
+    Return the whole page as lines of at most `width`; `height` 0: as many as there are.
+
+    needed: the rows of what needs a person (`operations/attention`).
+    """
     table = rows(picture)
     count = sum(row.is_trouble for row in table)
     name = max([6, *(len(row.robot) for row in table)]) + 2
     place = max([5, *(len(row.place) for row in table)]) + 2
     order = min(18, max([5, *(len(row.order) for row in table)])) + 2
     out = [headline(picture), f'{len(table)} robots, {count} unable to work', '',
+           *_attention(needed, height),
            f'{"robot":{name}}{"mode":11}{"place":{place}}{"order":{order}}{"battery":9}why']
     out += [f'{row.robot:{name}}{row.mode:11}{row.place:{place}}'
             f'{row.order[:order - 2]:{order}}{row.battery:9}{row.says}' for row in table]

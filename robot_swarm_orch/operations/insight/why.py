@@ -32,7 +32,11 @@ FLEET = 'fleet'
 
 @dataclass(frozen=True)
 class Answer:
-    """A sentence for people and its causes for programs; `unheard` names robots to listen to."""
+    """
+    A sentence for people and its causes for programs; `unheard` names robots to listen to.
+
+    leader_words: the leader's `waits` and `needs` as it published them, for a gateway's list.
+    """
 
     subject: str
     text: str
@@ -40,6 +44,7 @@ class Answer:
     unheard: Tuple[str, ...] = ()
     offline_coordinators: Tuple[str, ...] = ()
     internal_errors: Tuple[Tuple[str, str], ...] = ()
+    leader_words: Optional[Mapping[str, str]] = None
 
     def to_plain(self) -> dict:
         """Return the answer as values for JSON."""
@@ -47,6 +52,7 @@ class Answer:
         return {'subject': self.subject, 'text': self.text,
                 **({'offline_coordinators': offline} if offline else {}),
                 **({'internal_errors': errors} if errors else {}),
+                **({'leader_words': dict(self.leader_words)} if self.leader_words else {}),
                 'person_needed': any(cause.remedy for cause in self.causes),
                 'causes': [cause.to_plain() for cause in self.causes]}
 
@@ -80,14 +86,16 @@ def account(picture: Picture, robot: str, subject: str = '') -> Tuple[Tuple[Caus
 
 def explain_stalls(waits: Optional[Mapping[str, Wait]],
                    offline_coordinators: Tuple[str, ...] = (),
-                   internal_errors: Tuple[Tuple[str, str], ...] = ()) -> Answer:
+                   internal_errors: Tuple[Tuple[str, str], ...] = (),
+                   leader_words: Optional[Mapping[str, str]] = None) -> Answer:
     """Return a line for each stall among the leader's waits; None: those were not received."""
     picture = Picture('', 0.0)  # no remedy of a stall has a command for this fleet
     if waits is None:
         return _about_fleet(Why.NO_DIAGNOSTICS.of(picture, FLEET))
     causes = tuple(stall_cause(picture, stall) for stall in stalls_in(waits))
     return Answer(FLEET, '\n'.join(sentence((cause,)) for cause in causes)
-                  or 'no robot is stalled', causes, (), offline_coordinators, internal_errors)
+                  or 'no robot is stalled', causes, (), offline_coordinators, internal_errors,
+                  leader_words)
 
 
 def explain_fleet(picture: Picture, has_diagnostics: bool = True) -> Answer:

@@ -12,6 +12,7 @@ from robot_swarm_orch.coordinator.outputs import Outputs
 from robot_swarm_orch.coordinator.replica import Replica
 from robot_swarm_orch.domain.confirmations import wait_in
 from robot_swarm_orch.domain.error_codes import words_of
+from robot_swarm_orch.domain.needs import needs_from_json, needs_to_json
 from robot_swarm_orch.domain.operator_commands import Confirmation, Enrolment, GroupAct, Stranding
 from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.edge.ports import Outputs as RobotOutputs
@@ -240,6 +241,8 @@ class ScenarioFleet(SimFleet):
             lacks={name: by_key(self.robots[name].hardware.vehicle.conditions())
                    for name in self.bought if self.robots[name].agent is not None},
             all_obstacles=() if leader is None else self.replicas[leader].obstacles().reports,
+            needs=None if leader is None else needs_from_json(
+                needs_to_json(self.replicas[leader].needs())),
             doors={} if leader is None else self.replicas[leader].doors()[0])
 
 

@@ -70,7 +70,8 @@ class Staged(SimFleet):
             frozenset(name for name, at in self.speakers.items() if now - at < 3.0),
             frozenset(self.hosts), site=self.site,
             doors=self.replicas[leader].doors()[0] if leader else {},
-            stops=tuple(self.overview.held(now)))
+            stops=tuple(self.overview.held(now)),
+            needs=self.replicas[leader].needs() if leader else None)
 
     def why(self, robot: str) -> str:
         """Return the sentence about a robot."""

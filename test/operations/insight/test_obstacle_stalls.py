@@ -8,9 +8,8 @@ import pytest
 from robot_swarm_orch.coordinator.stalls.monitor import FLOOR_S
 from robot_swarm_orch.coordinator.stalls.obstructed_lanes import CONFIRM_S, ObstructedLanes
 from robot_swarm_orch.coordinator.stalls.trips import Trip
-from robot_swarm_orch.gateway.alerts.conditions import of_explanation
-from robot_swarm_orch.operations.insight.picture import Wait
-from robot_swarm_orch.operations.insight.why import explain_stalls
+from robot_swarm_orch.operations.attention.robot_rows import of_stalls
+from robot_swarm_orch.operations.insight.picture import Picture, Wait
 from robot_swarm_orch.routing.obstacle_reports import CLEAR, news_of, ObstacleBoard, SOMETHING
 from robot_swarm_orch.sim.hardware.obstacles import Obstacle
 from robot_swarm_orch.sim.scenarios import load_scenario
@@ -95,10 +94,11 @@ def test_an_obstacle_that_only_keeps_an_order_waiting_raises_an_alert_until_it_i
             run.director.act()
             fleet.step()
         rows = [stall.as_wait() for stall in fleet.replicas[fleet.leader()].stalls()]
-        why = explain_stalls({row[0]: Wait(*row) for row in rows}).to_plain()
-        return [(one.title, one.action, one.robot) for one in of_explanation(why)]
+        seen = Picture('', 0.0, waits={row[0]: Wait(*row) for row in rows}, site=fleet.site)
+        return [(one.title, one.action, one.robots) for one in of_stalls(seen)]
     assert not alerts_at(CONFIRM_S)
-    assert alerts_at(CONFIRM_S + 20.0) == [('Lane n1-n2 is obstructed', 'remove the obstacle', '')]
+    assert alerts_at(CONFIRM_S + 20.0) == [
+        ('A lane is obstructed near P2', 'Remove the obstacle.', ())]
     fleet.world.obstacles = ()
     assert not alerts_at(CONFIRM_S + 24.0)
 

@@ -1,0 +1,178 @@
+# Copyright 2026 robot_swarm_orch contributors
+# SPDX-License-Identifier: Apache-2.0
+"""
+Finds the open orders that wait for a person, by the reasons that `swarm why` gives.
+
+An order that waits for another order, or for a robot that has one, shares the cause of that order.
+"""
+
+from typing import Collection, Dict, Iterator, List, Optional, Union
+
+from robot_swarm_orch.coordinator.assignment.availability import Availability
+from robot_swarm_orch.coordinator.assignment.backlog import Lane
+from robot_swarm_orch.coordinator.assignment.dispatch import Dispatch
+from robot_swarm_orch.coordinator.needs.grouping import Entry, Grouping
+from robot_swarm_orch.coordinator.state import bars, saga
+from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.needs import cause_key, place_in
+from robot_swarm_orch.domain.order_reasons import Bar, NEEDS_RECOVERY, OrderReason
+from robot_swarm_orch.domain.reasons import Code, PERSON, Reason
+from robot_swarm_orch.types import OrderKind
+
+PATIENCE_MS = 10_000
+"""An order counts as blocked when nothing has happened to it for this long."""
+
+_BY_OPERATOR = Bar.PAUSED, Bar.MANUAL, Bar.STOPPED, Bar.ALARM
+_OCCUPIED = OrderReason.PLACE_HOLDS_LOAD, OrderReason.PLACE_OCCUPIED
+_CIRCLE = 'circular_wait'
+
+
+class BlockedOrders:
+    """One pass over the open orders. The state may change between its steps."""
+
+    def __init__(self, view: Availability, dispatch: Dispatch, stuck_robots: Collection[str]):
+        """Prepare the pass. stuck_robots: those with an incident or in a stall."""
+        self._view, self._state, self._dispatch = view, view.state, dispatch
+        self._rules, self._stuck_robots = dispatch.fleet.rules, stuck_robots
+        self._entries: Dict[str, Optional[Entry]] = {}
+        self._awaited: Dict[str, Entry] = {}  # `key` is the awaited order
+        self._able: List[str] = []
+        self._lanes: Dict[Optional[Lane], Union[None, Reason, OrderRecord]] = {}
+        self._is_complete = False
+        self.grouping = Grouping()
+
+    def steps(self) -> Iterator[int]:
+        """Fill `grouping`; yield the number of orders and robots that each step has looked at."""
+        state, backlog = self._state, self._dispatch.fleet.queue.backlog
+        for order in filter(None, map(state.live.get, state.busy())):
+            self._look_at_running(order)
+            yield 1
+        for name in state.keeper.enrolled_names():
+            if not self._is_out(name):
+                self._able.append(name)
+            yield 1
+        for order in filter(None, map(state.live.get, tuple(state.waiting))):
+            if order.held_ms or order.order_id not in backlog:
+                self._look_at(order, self._dispatch.status_of(order).reason)
+            elif self._has_waited(order):
+                lane: Optional[Lane] = backlog.lane(order.order_id)
+                if lane and not (self._able or lane.is_selective):
+                    lane = None  # the answer is the same for all of these
+                if lane not in self._lanes:
+                    yield from self._look_at_lane(lane, backlog.lane(order.order_id))
+                self._take_verdict(order, self._lanes[lane])
+            yield 1
+        self._is_complete = True
+        for order_id in {**self._entries, **self._awaited}:
+            if (entry := self._entry_of(order_id)) and order_id in state.live:
+                self.grouping.add(entry)
+            yield 1
+
+    def _has_waited(self, order: OrderRecord) -> bool:
+        return self._view.now_ms - (order.held_ms or order.changed_ms) >= PATIENCE_MS
+
+    def _look_at_running(self, order: OrderRecord) -> None:
+        name, robot, state = order.order_id, order.robot, self._state
+        if not robot:
+            parts = state.parts_of(order) if order.state == saga.State.SPLIT else ()
+            if parts:
+                self._awaited[name] = Entry(name, parts[0].order_id, '')
+            return
+        bar = Bar.ALARM if state.alarms.holds(robot) else self._view.why_not_begin(robot)
+        if bar in _BY_OPERATOR and robot not in self._stuck_robots:
+            if self._has_waited(order):
+                self._entries[name] = Entry(name, bar.name, bar(who=robot, count=1), robot=robot)
+        elif order.wait_ms or robot in self._stuck_robots or _needs_person(bar):
+            self._entries[name] = Entry(name, f'robot {robot}', '', robot=robot)
+        elif order.held_ms or self._view.parts.containment.set_aside(order):
+            self._look_at(order, self._dispatch.status_of(order).reason)
+        elif detained := self._dispatch.round.claims.detained.get(robot):
+            self._look_at(order, detained)
+
+    def _look_at(self, order: OrderRecord, text: str) -> None:
+        """Note what the reason of an order says: that it needs a person, or awaits an order."""
+        name, reason = order.order_id, OrderReason.read(text)
+        cause = reason.needing_person()
+        other = self._remover(order, cause) if cause else next(
+            (part.args['order'] for part in reason.parts() if 'order' in part.args), '')
+        if other:
+            self._awaited[name] = Entry(name, other, reason if self._has_waited(order) else '')
+        elif cause and cause.code is not OrderReason.SCHEDULE_PAUSED and self._has_waited(order):
+            place = place_in(cause)
+            named = {place, cause.args.get('group', '')} - {''}
+            is_drop = order.leg_kind == OrderKind.MOVE and not named.isdisjoint(
+                (order.place('drop'), order.place_group('drop')))
+            self._entries[name] = Entry(
+                name, cause_key(cause), cause, order.held_ms, place,
+                cause.args['robot'] if cause.code in NEEDS_RECOVERY else '', is_drop,
+                in_front=self._in_front_of(place) if cause.code is OrderReason.BURIED else '')
+
+    def _in_front_of(self, place: str) -> str:
+        """Return the place of the load that can leave the deep lane of a place next."""
+        lane, stock = self._view.site.deep_lane_of(place), self._state.ledger.stock
+        places = () if lane is None else lane.places[::-1] if lane.is_fifo else lane.places
+        return next((one for one in places if one in stock), '')
+
+    def _remover(self, order: OrderRecord, cause: Reason) -> str:
+        """Return another order that will take away the load that is in an order's way."""
+        if cause.code not in _OCCUPIED:
+            return ''
+        slots, place = self._state.slots, cause.args['place']
+        return next((other for others in (slots.picks_at(place), slots.planned_at(place, 'pick'))
+                     for other in sorted(others) if other != order.order_id), '')
+
+    def _is_out(self, robot: str) -> bool:
+        """Return whether a robot will take no further order until a person acts."""
+        bar = self._rules.why_not_idle(robot) or self._rules.why_no_order(robot)
+        return (_needs_person(bar) or robot in self._state.pauses.drained
+                or self._blocked_order_of(robot) is not None)
+
+    def _blocked_order_of(self, robot: str) -> Optional[OrderRecord]:
+        order = self._state.live.get(self._state.robots[robot].order_id)
+        return order if order and self._entry_of(order.order_id) else None
+
+    def _look_at_lane(self, key: Optional[Lane], lane: Lane) -> Iterator[int]:
+        """Find why no robot will take the orders of a lane: a reason, or a blocked order."""
+        self._lanes[key] = None
+        for name in self._able:
+            if lane.robot in ('', name):
+                if not _needs_person(self._rules.why_not(name, lane)):
+                    return
+                yield 1
+        found: List[Optional[Code]] = []
+        for name in [lane.robot] if lane.robot else self._state.keeper.enrolled_names():
+            found.append(self._rules.why_not(name, lane))
+            if found[-1] is Bar.BUSY and (order := self._blocked_order_of(name)):
+                self._lanes[key] = order
+                return
+            if found[-1] is Bar.BUSY and name in self._state.pauses.drained:
+                found[-1] = Bar.DRAINED
+            yield 1
+        self._lanes[key] = bars.who_could(found, lane).needing_person()
+
+    def _take_verdict(self, order: OrderRecord, verdict: Union[None, Reason, OrderRecord]) -> None:
+        name = order.order_id
+        if isinstance(verdict, OrderRecord):
+            self._awaited[name] = Entry(name, verdict.order_id, '')
+        elif verdict:
+            self._entries[name] = Entry(name, cause_key(verdict), verdict, robot=order.only_robot)
+
+    def _entry_of(self, order_id: str) -> Optional[Entry]:
+        """Return the entry of an order, by the chain of orders that it waits for."""
+        chain: Dict[str, Entry] = {}
+        last = order_id
+        while last in self._awaited and last not in self._entries and last not in chain:
+            chain[last] = self._awaited[last]
+            last = chain[last].key
+        found = self._entries.get(last)
+        if last in chain and chain[last].reason:
+            found = Entry(last, _CIRCLE, chain[last].reason)
+        if found or self._is_complete:  # so that no chain is followed twice
+            for name in chain:
+                self._entries[name] = found and found._replace(
+                    order_id=name, is_movable=False, is_direct=found.key == _CIRCLE)
+        return self._entries.get(order_id)
+
+
+def _needs_person(bar: Optional[Code]) -> bool:
+    return bar is not None and bar.who is PERSON
