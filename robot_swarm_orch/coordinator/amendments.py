@@ -17,6 +17,7 @@ from robot_swarm_orch.coordinator.state.events import DestinationChanged
 from robot_swarm_orch.coordinator.state.ledger import Ledger
 from robot_swarm_orch.coordinator.state.load_rules import means_next_load
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.domain.order_reasons import OrderReason
 from robot_swarm_orch.domain.orders import OrderKind
 from robot_swarm_orch.site.workflow.place_groups import places_for
 from robot_swarm_orch.util.spelling import composed
@@ -38,6 +39,21 @@ def checked(event: DestinationChanged, view: Availability,
             place, order.order_id):
         return replace(event, kept_place=place)
     return replace(event, unusable=str(_why_unusable(order, event, view, groups)) or None)
+
+
+def warning(order_id: str, view: Availability) -> Optional[str]:
+    """Return the answer to an accepted change, if the new destination has no room now."""
+    order = view.state.live.get(order_id)
+    if order is None or destinations.why_fixed(order):
+        return None
+    drop, slots, lanes = destinations.destination_of(order), view.state.slots, view.deep_lanes
+    places = places_for(view.site, drop, OrderKind.MOVE)
+    if not all(place in slots.loads or lanes.is_buried(place, 'drop')
+               or slots.why_taken(place, order_id) for place in places or (drop,)):
+        return None
+    why = (OrderReason.GROUP_FULL(group=drop) if places
+           else slots.why_taken(drop, order_id) or lanes.why_no_drop(order, drop))
+    return OrderReason.GOES_TO_FULL(order=order_id, place=drop, why=why) if why else None
 
 
 def _why_invalid(order: OrderRecord, drop: str, view: Availability) -> Optional[str]:
@@ -76,4 +92,5 @@ def _why_unusable(order: OrderRecord, event: DestinationChanged, view: Availabil
     if event.is_group:
         return groups.why_not_begin(amended, robot, {})
     pick = None if order.state in saga.CARRYING else order.place('pick')
-    return view.why_no_drop(amended, drop) or view.why_closed(robot, drop, pick)
+    return (view.why_no_drop(amended, drop) or view.why_closed(robot, drop, pick)
+            or groups.choice.why_needed(order.order_id, drop) or '')

@@ -352,6 +352,7 @@ class Leader:
         if effects.alarm:
             self._traffic_tick.due_s = now_s
         self._clear_obstacles(now_s, effects)
+        self._warn_of_full_destinations(effects)
         self.requests.applied(effects)
         self._housekeeping.applied()
 
@@ -363,6 +364,14 @@ class Leader:
             if lanes := self._clearing.clear(now_s, event.nodes, event.edges):
                 names = first_few([lane_name(self._parts.site, *lane) for lane in lanes], 4)
                 effects.notes.setdefault(position, f'unblocked; obstacle report cleared: {names}')
+
+    def _warn_of_full_destinations(self, effects: Effects) -> None:
+        for position, event in self.requests.just_applied():
+            if not isinstance(event, events.DestinationChanged):
+                continue
+            if warning := self._containment.call('an explanation', None, amendments.warning,
+                                                 event.order_id, self.availability):
+                effects.notes[position] = warning
 
     def publish(self, now_s: float) -> None:
         """Fill the outbox with the messages that are due."""

@@ -127,6 +127,8 @@ class OrderReason(Bar):
     # Answers to a change of destination
     DESTINATION_KEPT = Need(NOBODY, WARNING, 'order {order:s} still goes to {place}: {why}',
                             why=())
+    GOES_TO_FULL = Need(NOBODY, WARNING, 'order {order:s} now goes to {place}, but cannot deliver '
+                        'until there is room: {why}', why=())
     GOES_TO = Need(NOBODY, INFO, 'order {order:s} now goes to {place}')
     DROP_BEGUN = Need(NOBODY, INFO, 'order {order:s} is already setting its load down at {place}')
     DROP_UNSETTLED = Need(PERSON, WARNING, 'order {order:s} may have set its load down at '
@@ -256,6 +258,7 @@ class OrderReason(Bar):
     COULD_NOT_DELIVER = Need(PERSON, WARNING, '{robot:s} could not bring the load to {place}')
 
     # Why it cannot use a place group
+    LANE_OBSTRUCTED = Need(NOBODY, INFO, 'a drop in front of {place} would seal it: {why}', why=())
     BESIDES = Need(AS_CAUSE, WARNING, '{why}; besides, {other}', why=(), other=())
     CIRCULAR_WAIT = Need(PERSON, WARNING, '{why}; orders {orders} wait for each other', '',
                          'order one of their loads to a free place, or cancel one of the orders',
@@ -319,6 +322,8 @@ class OrderReason(Bar):
     BURIED = Need(PERSON, WARNING, '{place} is behind {loads}, which no order can remove now', '',
                   'order the loads in front to another place')
     LANE_AWAITED = Need(NOBODY, INFO, 'order {order:s} needs a deeper place of {lane} first')
+    STORAGE_FULL = Need(PERSON, WARNING, 'no storage place is free to put the load {load} back',
+                        '', 'empty a storage place, or record where one is free')
     LANE_YIELDED = Need(NOBODY, INFO, 'another load has to leave {place} first')
     SAME_LANE = Need(PERSON, WARNING, 'the load would go back into its own lane {lane}')
     LOAD_ELSEWHERE = Need(PERSON, ERROR, 'the load {load} is recorded at {other}, not at {place}',
@@ -341,7 +346,7 @@ class OrderReason(Bar):
     LOAD_NEEDS_MORE = Need(PERSON, ERROR,
                            '{place} holds a {kind}: give the order its load_mass_kg and tools')
     LOAD_UNSUITABLE = Need(PERSON, ERROR, '{place} holds a {kind}, which {drop} does not accept')
-    NEAREST_FREE = Need(NOBODY, INFO, 'the nearest free place')
+    NEAREST_FREE = Need(NOBODY, INFO, 'the best free place', earlier=['the nearest free place'])
     NO_CHARGER = Need(NOBODY, INFO, 'no charger is free')
     CHARGERS_REMOVED = Need(PERSON, ERROR, 'the last charger was removed from the site')
     CHARGER_IN_USE = Need(NOBODY, INFO, '{place} is in use')
@@ -395,8 +400,8 @@ LOAD_IN_THE_WAY = OrderReason.BURIED, OrderReason.PLACE_HOLDS_LOAD, OrderReason.
 """The codes of an order that is held up by a load which no order removes."""
 
 WILL_PASS = (OrderReason.GROUP_RESERVED, OrderReason.LOAD_CLAIMED, OrderReason.ORDER_IN_REFUGE,
-             OrderReason.LOAD_AWAITED, OrderReason.FULL_UNTIL, *NEEDS_RECOVERY, *BY_ALARM,
-             *BY_DEEP_LANE)
+             OrderReason.LOAD_AWAITED, OrderReason.FULL_UNTIL, OrderReason.LANE_OBSTRUCTED,
+             *NEEDS_RECOVERY, *BY_ALARM, *BY_DEEP_LANE)
 """The codes of a held order that waits without a time limit."""
 
 

@@ -57,6 +57,19 @@ def test_a_robot_inside_a_deep_lane_is_sent_to_another_lane_but_not_behind_a_loa
     assert store.amend('F')[0] and store.finish() == ['F1']
 
 
+@pytest.mark.parametrize('drop, why', [
+    ('A2', 'A2 holds the load Q'), ('A3', 'A3 is behind R at A1'), ('A', 'no place of A is free'),
+    ('block', None)])
+def test_a_full_destination_of_a_waiting_order_is_answered_with_a_warning(drop, why):
+    store = Store(move('o', 'dock_1', not_before=90), site=lane_hall(),
+                  robots={'r1': {'at': 'park_3'}},
+                  pallets={'stock': {'B3': 'P', 'A2': 'Q', 'A1': 'R'}}).reach(State.WAITING)
+    done, answer = store.amend(drop)
+    warning = f', but cannot deliver until there is room: {why}' if why else ''
+    assert done and answer.startswith(f'order o now goes to {drop}{warning}')
+    assert (OrderReason.read(answer).code is OrderReason.GOES_TO) == (why is None)
+
+
 def test_a_destination_cannot_change_while_a_coordinator_lacks_the_ledger():
     store = Store(ORDER).reach(State.TO_DROP)
     store.fleet.replicas['c1'].state.ledger.is_open = False

@@ -26,6 +26,7 @@ from robot_swarm_orch.coordinator.assignment.route_costs import Delays, Lanes, R
 from robot_swarm_orch.coordinator.assignment.stays import places_left, Stays
 from robot_swarm_orch.coordinator.assignment.type_lanes import lanes_barred, TypeLanes
 from robot_swarm_orch.coordinator.state.records import OrderRecord
+from robot_swarm_orch.coordinator.state.saga import CARRYING
 from robot_swarm_orch.domain.order_reasons import (
     BY_ALARM, BY_DEEP_LANE, NEEDS_RECOVERY, OrderReason)
 from robot_swarm_orch.routing.open_lanes import OpenLanes
@@ -43,6 +44,7 @@ _EXACT_GOALS = 64  # goals of the most urgent orders, to which detours are searc
 _REGIONS_EXPLAINED = 4  # the most numerous ones; each costs a route search
 _CULPRITS = 2  # a summary names no more
 _SUMMARY_MAX = 170  # characters, so that it fits into a status with what is said around it
+_PASSING = (*BY_ALARM, *BY_DEEP_LANE, OrderReason.LANE_OBSTRUCTED)
 
 Region = Tuple[TypeLanes, int]
 """Shared by the robots that can reach the same places."""
@@ -64,7 +66,7 @@ def _summary(*reasons: str) -> str:
     read = [OrderReason.read(reason) for reason in reasons]
     first = next((one for one in read if not one.part(
         OrderReason.PLACE_FORBIDDEN, OrderReason.PLACE_OUT_OF_REACH)), read[0])
-    passing = next(filter(None, (one.part(*BY_ALARM, *BY_DEEP_LANE) for one in read)), None)
+    passing = next(filter(None, (one.part(*_PASSING) for one in read)), None)
     if passing:  # the order must not time out, whatever is wrong with its other places
         return passing
     named = {part.args.get('robot') for part in first.parts()}
@@ -338,10 +340,25 @@ class Availability(RobotFacts):
     def why_no_drop(self, order: OrderRecord, place: str) -> str:
         """Return why an order's robot cannot set its load down at a place."""
         return (self.state.slots.why_taken(place, order.order_id)
-                or self.why_closed(order.robot, place)
-                or self.deep_lanes.why_no_drop(order, place)
+                or self.why_unfit_for_drop(order, order.robot, place))
+
+    def why_unfit_for_drop(self, order: OrderRecord, robot: Optional[str], place: str) -> str:
+        """Return the same for any robot, whether the place is free or not."""
+        return (self.why_closed(robot, place) or self.deep_lanes.why_no_drop(order, place)
                 or ('' if self.site.takes_load(place, order.load_of_leg) else
-                    OrderReason.LOAD_NOT_ACCEPTED(place=place)))
+                    OrderReason.LOAD_NOT_ACCEPTED(place=place))
+                or self._why_too_soon(order, place) or '')
+
+    def _why_too_soon(self, order: OrderRecord, place: str) -> Optional[str]:
+        """Return which better place a drop would seal, although it may soon be open again."""
+        if self._are_lanes_open or order.state not in CARRYING:
+            return None
+        for better in self.deep_lanes.better_behind(order, place):
+            if self.site.places[better].node not in self.site.barred_to(order.robot) and (
+                    why := self.why_unreachable(order.robot, better)):
+                return OrderReason.LANE_OBSTRUCTED(place=better, why=why) if (
+                    self.deep_lanes.keeps_waiting(order, place)) else None
+        return None
 
     def deeper_place(self, order: OrderRecord) -> Optional[str]:
         """Return the place further into its deep lane that an order has to take for its drop."""
@@ -350,7 +367,8 @@ class Availability(RobotFacts):
 
     def is_out_of_turn(self, order: OrderRecord) -> bool:
         """Return whether a robot at its drop place would close a deep lane too early."""
-        return bool(self.deep_lanes.why_no_drop(order, order.place('drop'))
+        place = order.place('drop')
+        return bool(self.deep_lanes.why_no_drop(order, place) or self._why_too_soon(order, place)
                     or self.deeper_place(order))
 
     def slots(self) -> List[str]:

@@ -11,8 +11,8 @@ A wait for another order counts only if that order can run (`order_graph.py`). O
 goes ahead, and a pick is given up like any other held order.
 """
 
-from itertools import chain, pairwise, takewhile
-from typing import Callable, Dict, Iterator, List, Optional, Sequence, Set
+from itertools import pairwise, takewhile
+from typing import Collection, Dict, Iterator, List, Optional, Sequence, Set, Tuple
 
 from robot_swarm_orch.coordinator.assignment.order_graph import OrderGraph
 from robot_swarm_orch.coordinator.assignment.robot_facts import RobotFacts
@@ -23,6 +23,9 @@ from robot_swarm_orch.coordinator.state.saga import State
 from robot_swarm_orch.domain.order_reasons import BY_DEEP_LANE, OrderReason
 from robot_swarm_orch.site.model import DeepLane
 from robot_swarm_orch.util.wording import first_few
+
+SEAL_AFTER_S = 180.0
+"""A loaded robot waits this long for closed places of a lane, before it drops in front of them."""
 
 _LOADS_NAMED = 2  # so that a reason fits into a status
 
@@ -35,6 +38,8 @@ class DeepLanes:
         self._view, self._site, self._state = view, view.site, view.state
         self._graph = graph
         self._removers: Dict[tuple, Optional[str]] = {}
+        self._obstructed_s: Dict[Tuple[str, int, str], float] = {}  # (order, leg, lane) -> since
+        self.depth_max = max((len(one.places) for one in view.site.deep_lanes.values()), default=0)
         groups = self._site.place_groups if self._site.deep_lanes else {}
         self.groups = {name: members for name, places in groups.items()
                        if (members := frozenset(filter(self._site.deep_lane_of, places)))}
@@ -84,22 +89,24 @@ class DeepLanes:
         lane, pick = self._site.deep_lane_of(place), order.place('pick')
         if lane is None:
             return None
-        if place == pick:  # a load is put back, from either end
-            return self.why_no_visit(order, place)
-        if order.state in saga.SETTING_DOWN:  # it waits for no other order
-            return self._why_buried(order, lane, place, False)
+        if place == pick or order.state in saga.SETTING_DOWN:
+            # A load is put back from either end, and waits only for the drops behind it.
+            return (self.why_no_visit(order, place) if place == pick
+                    else self._why_buried(order, lane, place, False)) or self._why_later(lane, (
+                        one for behind in self.free_behind(place)
+                        for one in self._state.slots.aims_at(behind, order.order_id)))
         if pick in lane.places and order.place_group('drop') and not lane.is_fifo:
             return OrderReason.SAME_LANE(lane=lane.name)
         return (self._why_buried(order, lane, place, False)
                 or self._why_later(lane, self._running_behind(order, lane, place))
-                or (None if order.robot else self._why_better_later(order, place)))
+                or (None if order.robot else self.why_better_later(order, place)))
 
-    def _why_better_later(self, order: OrderRecord, place: str) -> Optional[str]:
+    def why_better_later(self, order: OrderRecord, place: str) -> Optional[str]:
         """Return which order that has not begun would be cut off by a drop at a place."""
         lane, slots = self._site.deep_lane_of(place), self._state.slots
         if lane is None:
             return None
-        others = {one for behind in self._free_behind(place)
+        others = {one for behind in self.free_behind(place)
                   for one in slots.planned_at(behind, 'drop')}
         for behind in () if lane.is_fifo else _behind(lane, place):
             others.update(self._graph.picks_of(behind))
@@ -107,19 +114,11 @@ class DeepLanes:
             list(filter(self._is_due, self._graph.best_of(others))), order)
         return OrderReason.LANE_AWAITED(lane=lane.name, order=first.order_id) if first else None
 
-    def _free_behind(self, place: str) -> List[str]:
+    def free_behind(self, place: str) -> List[str]:
         """Return the empty places from behind one up to the next load, the deepest first."""
         lane, stock = self._site.deep_lane_of(place), self._state.ledger.stock
         return list(takewhile(lambda one: one not in stock, _behind(lane, place))
                     )[::-1] if lane else []
-
-    def best_drop(self, order: OrderRecord, first: str, others: Iterator[str],
-                  is_free: Callable[[str], bool]) -> str:
-        """Return the first place that cuts off no other order, or the deepest one behind it."""
-        place = next((one for one in chain([first], others)
-                      if not self._why_better_later(order, one)), first)
-        return next((one for one in self._free_behind(place)
-                     if self._suits(order, one) and is_free(one)), place)
 
     def not_next(self) -> Set[str]:
         """Return the places that have an empty one right behind them."""
@@ -132,22 +131,53 @@ class DeepLanes:
         state, place = self._state, order.place('drop')
         lane = self._site.deep_lane_of(place)
         is_first = lane is not None and robot_in(state, lane) == order.robot
-        return [one for one in self._free_behind(place) if self._suits(order, one)
-                and not state.slots.picks_at(one) and all(
+        return [one for one in self.better_behind(order, place)
+                if not state.slots.picks_at(one) and all(
                     is_first and self._may_take(order, one, state.live[other])
                     for other in state.slots.aims_at(one))]
 
-    def _suits(self, order: OrderRecord, place: str) -> bool:
+    def better_behind(self, order: OrderRecord, place: str) -> List[str]:
+        """Return the empty places behind one that an order may take instead, the deepest first."""
+        free, pick = self.free_behind(place), order.place('pick')
+        if not free:
+            return []
+        allowed: Collection[str]
+        if order.state in saga.SETTING_DOWN:
+            return [one for one in free if place != pick and self._takes(order, one)]
+        if order.place_group('drop'):
+            allowed = self.groups.get(order.place_group('drop'), ())
+        else:
+            options = (order.present.drop, *order.present.alternates)
+            allowed = options[:options.index(place)] if place in options else ()
+        return [one for one in free if one in allowed and one != pick and self._takes(order, one)]
+
+    def keeps_waiting(self, order: OrderRecord, place: str) -> bool:
+        """Return whether an order still waits for the closed places behind one; start that."""
+        lane, now_s = self._site.deep_lane_of(place), self._view.now_s
+        assert lane is not None
+        key = order.order_id, order.leg, lane.name
+        if key not in self._obstructed_s:
+            self._obstructed_s = {one: since_s for one, since_s in self._obstructed_s.items()
+                                  if one[0] in self._state.engaged} | {key: now_s}
+        return now_s - self._obstructed_s[key] < min(SEAL_AFTER_S, self._view.config.drop_wait_s)
+
+    def has_left(self, order: OrderRecord) -> bool:
+        """Return whether a load has left the deep lane where its order still keeps a place."""
+        lane = self._site.deep_lane_of(order.place('pick'))
+        return bool(lane and not (order.has_freed_pick or order.is_unloading)
+                    and robot_in(self._state, lane) != order.robot)
+
+    def _takes(self, order: OrderRecord, place: str) -> bool:
         coming = self._state.versions.coming
-        return (place in self.groups.get(order.place_group('drop'), ())
-                and self._site.takes_load(place, order.load_of_leg)
+        return (self._site.takes_load(place, order.load_of_leg)
                 and place not in dict(order.left_places)
                 and not (coming and place in coming.places))
 
     def _may_take(self, order: OrderRecord, place: str, other: OrderRecord) -> bool:
         """Return whether an order that comes first may take the drop place of another."""
         return bool(other.state == State.TO_DROP and other.place_group('drop')
-                    and self._suits(order, place))
+                    and place in self.groups.get(order.place_group('drop'), ())
+                    and self._takes(order, place))
 
     def why_wait_outside(self, order: OrderRecord) -> Optional[str]:
         """Return why a loaded robot has to park instead of blocking a lane or its entry."""
@@ -190,7 +220,7 @@ class DeepLanes:
 
     def _running_behind(self, order: OrderRecord, lane: DeepLane, place: str) -> Iterator[str]:
         """Yield the running orders that need a place behind one, if only to put a load back."""
-        state, free = self._state, self._free_behind(place)
+        state, free = self._state, self.free_behind(place)
         for behind in _behind(lane, place)[:len(free) + (not lane.is_fifo)]:
             yield from sorted(set(state.slots.picks_at(behind)) - {order.order_id})
         for behind in free:

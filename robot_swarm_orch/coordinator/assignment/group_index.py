@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """The places of a group in arrays, so that a decision reads few of its thousands of names."""
 
-from typing import Iterator, Optional, Sequence, Tuple
+from functools import cached_property
+from typing import Dict, Iterator, Optional, Sequence, Tuple
 
 import numpy as np
 from robot_swarm_orch.coordinator.state.ledger import Ledger
@@ -29,18 +30,33 @@ class GroupIndex:
         self.is_slot, self.is_full = self.mask(), self.mask()
         self._stock: object = None
         self._changes = 0
+        self._reached: Dict[Tuple[float, float], np.ndarray] = {}
 
-    def follow(self, ledger: Ledger) -> None:
-        """Catch up with the stock. A ledger replaces that mapping when its slots change."""
-        changed = ledger.journal.since(self._changes)
-        if changed is None or ledger.stock is not self._stock or not ledger.is_open:
+    @cached_property
+    def lane_rows(self) -> np.ndarray:
+        """Return the position of each place among those of all deep lanes; -1 outside them."""
+        found = np.full(len(self.names), -1)
+        places = (place for lane in self._site.deep_lanes.values() for place in lane.places)
+        for position, place in enumerate(places):
+            if place in self.rows:
+                found[self.rows[place]] = position
+        return found
+
+    def follow(self, ledger: Ledger) -> Sequence[str]:
+        """Catch up with the stock; return the places where it may have changed."""
+        noted = ledger.journal.since(self._changes)
+        # A ledger replaces its mapping of the stock when its slots change.
+        if noted is None or ledger.stock is not self._stock or not ledger.is_open:
+            changed = self.names
             self.is_slot, self.is_full = (
                 np.fromiter(map(part.__contains__, self.names), bool, len(self.names))
                 for part in (ledger.slots, ledger.stock))
         else:
-            for slot in filter(self.rows.__contains__, changed):
+            changed = list(filter(self.rows.__contains__, noted))
+            for slot in changed:
                 self.is_full[self.rows[slot]] = slot in ledger.stock
         self._stock, self._changes = ledger.stock, ledger.journal.count
+        return changed
 
     def mask(self, *names: Optional[str]) -> np.ndarray:
         """Select those of some places that are in the group."""
@@ -53,7 +69,10 @@ class GroupIndex:
         kind = self._site.kind_of_robot(robot) if robot and self._site.has_reach_limits else None
         if kind is None or kind.reach_m is None:
             return mask
-        return mask & ~((self._heights_m < kind.reach_m[0]) | (self._heights_m > kind.reach_m[1]))
+        if kind.reach_m not in self._reached:
+            low_m, high_m = kind.reach_m
+            self._reached[kind.reach_m] = ~((self._heights_m < low_m) | (self._heights_m > high_m))
+        return np.asarray(mask & self._reached[kind.reach_m])
 
     def each(self, mask: np.ndarray) -> Iterator[str]:
         """Yield the selected places."""

@@ -148,6 +148,7 @@ class OrderPlaces:
                 or self._why_not_ready(order, drop or '')
                 or drop and view.why_closed(robot, drop, pick)
                 or drop and view.deep_lanes.why_no_drop(order, drop)
+                or drop and self._groups.choice.why_needed(order.order_id, drop, claims.places)
                 or (OrderReason.PLACE_CLAIMED(place=drop) if drop in claims.places
                     and drop in self._state.slots.places else None))
         if drop is None:

@@ -6,7 +6,7 @@ Chooses the places of orders that name a place group.
 A waiting order reserves nothing. It gets a robot only while the group has more suitable places
 than orders under way have yet to choose, so that a load is seldom picked with nowhere to go. The
 pick place is chosen once the order has its robot, and the drop place once the load is picked: the
-one that it can use soonest. The fleet state checks each choice and reserves it (`state/slots.py`).
+cheapest one (`place_choice.py`). The fleet state checks and reserves it (`state/slots.py`).
 A GO, PARK or ACT has the one step 'visit', whose place is chosen like that of a pick.
 """
 
@@ -19,6 +19,7 @@ from robot_swarm_orch.coordinator.assignment.availability import Availability, w
 from robot_swarm_orch.coordinator.assignment.backlog import GroupPick
 from robot_swarm_orch.coordinator.assignment.group_index import GroupIndex
 from robot_swarm_orch.coordinator.assignment.load_sequence import LoadSequence
+from robot_swarm_orch.coordinator.assignment.place_choice import PlaceChoice
 from robot_swarm_orch.coordinator.state import events, saga
 from robot_swarm_orch.coordinator.state.load_rules import why_absent
 from robot_swarm_orch.coordinator.state.records import OrderRecord
@@ -51,6 +52,7 @@ class PlaceGroups:
     def __init__(self, view: Availability, loads: LoadSequence):
         """Start without choices."""
         self._view, self._site, self._state, self._loads = view, view.site, view.state, loads
+        self.choice = PlaceChoice(view)
         self._tried: Dict[str, Set[str]] = {}            # order id -> places that it had before
         self._scarce_s: Dict[str, float] = {}            # group -> when it was all reserved
         self._index = -1                                 # of the state that the rest is for
@@ -212,21 +214,24 @@ class PlaceGroups:
                         or self.why_unusable(order, order.robot, step, place)
                         or self._state.slots.why_reserved(place)
                         or self._why_claimed(step, place, order.order_id))
-        if not any(place not in chosen for place in filter(is_free, index.each(mask))):
+
+        def is_left(place: str) -> bool:
+            return place not in chosen and is_free(place) and not (
+                step == 'drop' and self.choice.why_needed(order.order_id, place, chosen))
+        if not any(map(is_left, index.each(mask))):
             return None, self._why_none(order, order.robot, step,
                                         any(map(is_free, index.each(mask & index.mask(*chosen)))))
-        places: Iterable[str] = index.each(mask) if np.count_nonzero(mask) < 2 else index.by_time(
-            mask, self._view.node_times_s(order.robot, index.nodes.compress(mask)))
+        places: Iterable[str] = self.choice.ranked(order, step, index, mask, chosen)
         if step == 'visit':  # an idle robot would have to make way first
             places = sorted(places, key=lambda place: self._is_occupied(place, order.robot)
                             or not self._site.may_rest_at(place, order.robot))
-        free = (place for place in places if place not in chosen and is_free(place))
+        free = filter(is_left, places)
         best = next(free)
-        if best in tried and (order.attempts or reason):
+        # The other places of a deep lane are no substitute for one that was only closed.
+        is_final = step == 'drop' and self._site.deep_lane_of(best) and (
+            best not in dict(order.left_places))
+        if best in tried and (order.attempts or reason) and not is_final:
             best = next((place for place in free if place not in tried), best)
-        if step == 'drop':
-            best = self._view.deep_lanes.best_drop(order, best, free, lambda place: (
-                place not in chosen and place not in _own(order) and is_free(place)))
         chosen.add(best)
         tried.add(best)
         return events.PlaceChosen(order.order_id, order.leg, step, best, reason), ''
@@ -242,12 +247,12 @@ class PlaceGroups:
         if step == 'visit':
             return (self._view.why_unreachable(robot, place)
                     or lanes.why_no_visit(order, place) or '')
-        why_not_in_lane = lanes.why_no_pick if step == 'pick' else lanes.why_no_drop
-        return self._view.why_closed(robot, place) or why_not_in_lane(order, place) or (
-            self._why_no_pick(group_pick(order, self._site), place)
-            or why_absent(self._loads.ledger, order, place) or '' if step == 'pick'
-            else '' if self._site.takes_load(place, order.load_of_leg)
-            else OrderReason.LOAD_NOT_ACCEPTED(place=place))
+        if step == 'drop':
+            return (self._view.why_unfit_for_drop(order, robot, place)
+                    or self.choice.why_needed(order.order_id, place) or '')
+        return (self._view.why_closed(robot, place) or lanes.why_no_pick(order, place)
+                or self._why_no_pick(group_pick(order, self._site), place)
+                or why_absent(self._loads.ledger, order, place) or '')
 
     # Places
 

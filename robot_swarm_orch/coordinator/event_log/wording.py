@@ -305,6 +305,7 @@ _WORDS = {
         f'current: {_named(e.failed_chargers) or "none"}'),
     events.LanesDivided: lambda e: 'places that are reached from the exit: ' + _named(
         [f'{count} of {lane}' for lane, count in e.exit_sides]),
+    events.PickPlaceFreed: lambda e: f'the load of order {e.order_id} has left its deep lane',
     events.PauseSet: _pause_set,
     events.DrainSet: lambda e: (
         f'{e.robot} is {"drained" if e.is_drained else "no longer drained"}'),

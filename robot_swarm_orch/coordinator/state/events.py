@@ -251,6 +251,14 @@ class LanesDivided:
     exit_sides: Tuple[Tuple[str, int], ...]
 
 
+@stored(150)
+class PickPlaceFreed:
+    """The load of a leg has left its deep lane, so its pick place is no longer kept for it."""
+
+    order_id: str
+    leg: int
+
+
 @stored(119)
 class DestinationChanged:
     """

@@ -4,7 +4,7 @@
 
 from typing import List, Optional
 
-from robot_swarm_orch.coordinator.state.events import LanesDivided
+from robot_swarm_orch.coordinator.state.events import LanesDivided, PickPlaceFreed
 from robot_swarm_orch.coordinator.state.fleet import BaseFleet
 from robot_swarm_orch.coordinator.state.records import Effects
 from robot_swarm_orch.coordinator.state.saga import State
@@ -48,6 +48,18 @@ def divide(state: BaseFleet, event: LanesDivided, effects: Effects) -> str:
         state.ledger.exit_sides.pop(lane, None)
         if count:
             state.ledger.exit_sides[lane] = count
+    return ''
+
+
+def free_pick_place(state: BaseFleet, event: PickPlaceFreed, effects: Effects) -> str:
+    """Apply a PickPlaceFreed."""
+    order = state.live.get(event.order_id)
+    if (order is None or order.leg != event.leg or not state.ledger.is_open
+            or order.state not in (State.TO_DROP, State.AT_DROP)):
+        return 'no load of this order is in transit'
+    order.has_freed_pick = True
+    state.index_order(order)
+    state.touch(order, effects)
     return ''
 
 

@@ -445,6 +445,7 @@ APPLY = {
     events.SlotsLaid: lay_slots,
     events.SlotSet: set_slot,
     events.LanesDivided: lane_stock.divide,
+    events.PickPlaceFreed: lane_stock.free_pick_place,
     events.DifferenceResolved: stock_commands.resolve,
 }
 """The function that applies each of these events."""

@@ -395,3 +395,5 @@ def _forget_setbacks(order: OrderRecord, before: State) -> None:
         order.waited_ms = 0
     if order.state not in (State.TO_DROP, State.AT_DROP, State.DROPPING):
         order.left_places, order.drop_failure = (), None
+    if order.state in (State.LEG_DONE, State.SET_DOWN, State.WAITING) or order.state in saga.ENDED:
+        order.has_freed_pick = False

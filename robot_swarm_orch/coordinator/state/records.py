@@ -97,6 +97,7 @@ class OrderRecord(FlatOrder):
     failures, each with the log time since which it could not be used. meant_load: the load that
     was in its pick slot when it was placed without a load id, once another order has taken that.
     turn: of an order that follows a load (`load_following.py`), its number among all orders.
+    has_freed_pick: its pick place is not kept for the load that it carries (`PickPlaceFreed`).
     """
 
     spec: OrderSpec
@@ -138,6 +139,7 @@ class OrderRecord(FlatOrder):
     left_places: Tuple[Tuple[str, int], ...] = ()
     meant_load: Optional[str] = None
     turn: int = 0
+    has_freed_pick: bool = False
 
     @property
     def present(self) -> Leg:

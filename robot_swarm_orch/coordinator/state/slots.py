@@ -8,7 +8,8 @@ A slot is
 - *aimed at* by the order that will set its load down there, from its assignment (or from when the
   place was chosen) until it has;
 - *kept* for the orders that picked, or will pick, from it, until their drop is done: so the load
-  can be put back. Of several the first that has to gets it; the others go elsewhere;
+  can be put back. Of several the first that has to gets it; the others go elsewhere.
+  In a deep lane it is kept only until the load has left the lane (`events.PickPlaceFreed`);
 - *occupied* by a load, from a drop there until a pick from there, or by the word of a person.
 
 What is occupied is in the ledger (`ledger.py`); the rest follows from the orders. A slot of which
@@ -209,10 +210,9 @@ def _others(order_ids, order_id):
 def _claims_of(order):
     """Return the place that an order aims at and the slot that it keeps, '' for none."""
     state = order.state
-    if state in _ON_THE_WAY:
-        return order.place('drop'), order.place('pick')
-    if state in SETTING_DOWN:
-        return order.refuge, order.place('pick')
+    if state in _ON_THE_WAY or state in SETTING_DOWN:
+        return (order.refuge if state in SETTING_DOWN else order.place('drop'),
+                '' if order.has_freed_pick else order.place('pick'))
     if state in _AT_WORK and order.leg_kind in (OrderKind.CHARGE, OrderKind.PARK):
         return order.place('drop'), ''
     return '', ''

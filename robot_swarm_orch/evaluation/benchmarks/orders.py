@@ -7,7 +7,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from robot_swarm_orch.evaluation.benchmarks.catalog import OrdersOptions
-from robot_swarm_orch.evaluation.benchmarks.driving import allocation, rack_allocation
+from robot_swarm_orch.evaluation.benchmarks.driving import allocation, lane_fill, rack_allocation
 from robot_swarm_orch.evaluation.benchmarks.figures import summary
 from robot_swarm_orch.evaluation.benchmarks.harness import timed
 from robot_swarm_orch.evaluation.benchmarks.services import (
@@ -25,6 +25,8 @@ def build_report(options: OrdersOptions) -> Json:
     """Return the report of the measurement that was asked for."""
     if options.places:
         return rack_allocation.measure(options.places, options.burst_robots, 60.0, options.seed)
+    if options.lanes:
+        return lane_fill.measure(options.lanes, options.seed)
     if options.growth:
         return state_growth.measure(options.growth, options.seed)
     with TemporaryDirectory(prefix='swarm-bench-orders-') as name:

@@ -13,12 +13,11 @@ That happens in four cases (`saga.Event.HAND_OVER`):
   each wait for the lane that the other has picked from.
 """
 
+from itertools import chain
 from typing import Iterable, Optional, Set, Tuple
 
-from robot_swarm_orch.coordinator.assignment.availability import Availability
 from robot_swarm_orch.coordinator.assignment.batteries.forecast import Forecast
-from robot_swarm_orch.coordinator.assignment.eligibility import Eligibility
-from robot_swarm_orch.coordinator.assignment.phases.phase import Phase, Proposals, Round
+from robot_swarm_orch.coordinator.assignment.phases.phase import Fleet, Phase, Proposals, Round
 from robot_swarm_orch.coordinator.state import commands, events
 from robot_swarm_orch.coordinator.state.records import OrderRecord
 from robot_swarm_orch.coordinator.state.saga import State
@@ -44,8 +43,8 @@ class HandOver(Phase):
         is_fine = not (order.held_ms or view.deep_lanes.would_bury(order))
         if is_fine and forecast.is_carefree(robot) or not view.is_working(robot):
             return []
-        if options := (_for_route(view, self.fleet.rules, order) or _for_battery(forecast, order)
-                       or _for_lane(view, order)):
+        if options := (_for_route(self.fleet, order) or _for_battery(forecast, order)
+                       or _for_lane(self.fleet, order)):
             places, reason = options
             for place in places:
                 if place not in chosen and not view.why_no_drop(order, place):
@@ -54,15 +53,17 @@ class HandOver(Phase):
         return []
 
 
-def _for_lane(view: Availability, order: OrderRecord) -> _Options:
+def _for_lane(fleet: Fleet, order: OrderRecord) -> _Options:
     """Return where a load can wait so that another order gets its turn in a deep lane."""
+    view = fleet.view
     is_deadlocked = view.deep_lanes.is_deadlocked(order)
     if not (is_deadlocked or view.deep_lanes.would_bury(order)):
         return None
     slots = view.state.slots
     outside = [name for name in view.slots() if not (
         view.site.deep_lane_of(name) or name in slots.loads or slots.is_named(name, 'drop'))]
-    return (view.soonest(order.robot, outside) + [order.place('pick')] * is_deadlocked,
+    return (chain(fleet.choice.to_set_down(order, (), outside),
+                  [order.place('pick')] * is_deadlocked),
             OrderReason.LANE_YIELDED(place=order.present.drop))
 
 
@@ -83,8 +84,9 @@ def _for_battery(forecast: Forecast, order: OrderRecord) -> _Options:
         robot=name, percent=100.0 * battery, place=drop)
 
 
-def _for_route(view: Availability, rules: Eligibility, order: OrderRecord) -> _Options:
+def _for_route(fleet: Fleet, order: OrderRecord) -> _Options:
     """Return where a held order's load can wait for another robot; its pick place comes first."""
+    view = fleet.view
     if view.is_uniform or not order.held_ms:
         return None
     leg, slots = order.present, view.state.slots
@@ -96,7 +98,7 @@ def _for_route(view: Availability, rules: Eligibility, order: OrderRecord) -> _O
     is_overdue = bool(view.now_ms - order.held_ms >= 1000.0 * view.config.drop_wait_s
                       and OrderReason.read(order.reason).part(*NEEDS_RECOVERY))
     reaches, takers = view.site.can_reach, {order.robot: own} if is_overdue else {}
-    for name in rules.equipped(order):
+    for name in fleet.rules.equipped(order):
         theirs = view.lanes(name).usable_from(view.node(name))
         if any(drop not in slots.loads and theirs[node] and reaches(name, drop)
                and not (own[node] and reaches(order.robot, drop))
@@ -108,5 +110,5 @@ def _for_route(view: Availability, rules: Eligibility, order: OrderRecord) -> _O
     free = [name for name in (pick, *view.slots()) if name in places and name not in slots.loads
             and any(suits[places[name].node] and reaches(taker, name)
                     for taker, suits in takers.items())]
-    return (sorted(view.soonest(order.robot, free), key=pick.__ne__),
+    return (chain([pick] * (pick in free), fleet.choice.to_set_down(order, (), free)),
             OrderReason.COULD_NOT_DELIVER(robot=order.robot, place=leg.drop))

@@ -41,6 +41,7 @@ class Fleet:
         self.charging = EnergyManager(self.forecast, self.plugins)
         self.loads = view.graph.loads
         self.groups, self.starts = PlaceGroups(view, self.loads), OrderStarts(view, command)
+        self.choice = self.groups.choice
         self.appointments = Appointments(view, self.starts)
         self.rules = Eligibility(self.forecast, self.charging, self.bids, self.starts,
                                  self.groups, self.appointments)

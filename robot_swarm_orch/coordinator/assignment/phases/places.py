@@ -5,10 +5,9 @@ Chooses the places of running orders, and chooses again when one can no longer b
 
 A drop place is also unusable when the robot has failed there several times in a row. The order
 then takes an alternate or another place of its group, or is held (`order_places.py`). A load that
-cannot be put back where it was goes to the nearest free slot.
+cannot be put back where it was goes to the cheapest free slot (`place_choice.py`).
 """
 
-from itertools import islice
 from typing import List, Optional, Set
 
 from robot_swarm_orch.coordinator.assignment.availability import why_none
@@ -49,7 +48,7 @@ class Places(Phase):
                 why_not := self.view.deep_lanes.why_no_visit(order, order.place('drop'))):
             return [events.OrderReleased(order.order_id, order.robot, why_not)]
         if order.state in saga.CARRYING:
-            return self._put_back(order, claims.places)
+            return self._put_back(order, claims)
         if order.state == State.TO_WORK and not order.place('drop'):
             free = [place for place in self.fleet.places.options(order)
                     if not self.fleet.charging.why_no_charging(order, place, claims.places)]
@@ -101,6 +100,19 @@ class Places(Phase):
         chosen.add(choice.place)
         return [choice]
 
+    def _avoid_burying(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+        """Choose another place of a group, if an order has come that needs one behind this."""
+        lanes = self.view.deep_lanes
+        why = order.state == State.TO_DROP and lanes.why_better_later(order, order.place('drop'))
+        if not why:
+            return []
+        choice, _ = self.fleet.groups.choose(order, 'drop', set(chosen), why)
+        if not choice or lanes.why_better_later(order, choice.place) or not all(
+                map(self.state.slots.aims_at, lanes.free_behind(choice.place))):
+            return []
+        chosen.add(choice.place)
+        return [choice]
+
     def _drop_place(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
         """Keep, change or wait for the drop place of a load that is on its way."""
         view, place = self.view, order.place('drop')
@@ -109,12 +121,14 @@ class Places(Phase):
             if deeper := view.deeper_place(order):
                 return self._go_deeper(order, deeper, chosen)
             return [events.OrderHeld(order.order_id, '')] if order.held_ms else (
-                self._avoid_wait(order, 'drop', chosen) if order.place_group('drop') else [])
+                self._avoid_wait(order, 'drop', chosen) or self._avoid_burying(order, chosen)
+                if order.place_group('drop') else [])
         choice: events.PlaceChosen | events.OrderRedirected | None
         if order.place_group('drop'):
             choice, why_no_other = self.fleet.groups.choose(order, 'drop', chosen, why_not)
         else:
             others = {other: view.why_no_drop(order, other)
+                      or self.fleet.choice.why_needed(order.order_id, other, chosen)
                       for other in self.fleet.places.options(order)
                       if other != place and other not in chosen}
             choice = next((events.OrderRedirected(order.order_id, other, why_not)
@@ -136,7 +150,9 @@ class Places(Phase):
             return []
         chosen.add(place)
         return [*(events.OrderRedirected(one, '', '') for one in self.state.slots.aims_at(place)),
-                events.PlaceChosen(order.order_id, order.leg, 'drop', place, '')]
+                events.PlaceChosen(order.order_id, order.leg, 'drop', place, '')
+                if order.place_group('drop')
+                else events.OrderRedirected(order.order_id, place, '')]
 
     def _why_failed(self, order: OrderRecord) -> Optional[str]:
         """Return how a robot has failed at its drop place, if it has too often."""
@@ -147,16 +163,18 @@ class Places(Phase):
                 if order.state == State.AT_DROP else OrderReason.DRIVE_FAILED)
         return code(robot=order.robot, misses=order.misses, place=order.place('drop'), why=cause)
 
-    def _put_back(self, order: OrderRecord, chosen: Set[str]) -> Proposals:
+    def _put_back(self, order: OrderRecord, claims: Claims) -> Proposals:
         """Choose another slot for a load that cannot be set down where it was to be."""
         view, place = self.view, order.refuge
         if place and order.misses < MISSES and not view.why_no_drop(order, place):
             return []
-        taken = {place, *chosen, *self.state.slots.loads}
-        empty = view.soonest(order.robot, [name for name in view.slots() if name not in taken])
-        empty.sort(key=lambda name: view.site.deep_lane_of(name) is not None)
-        free = (name for name in empty if not view.why_no_drop(order, name))
-        return self._redirect(order, list(islice(free, 1)), chosen, OrderReason.NEAREST_FREE())
+        for other in self.fleet.choice.to_set_down(order, claims.places):
+            if other != place and not view.why_no_drop(order, other):
+                return self._redirect(order, [other], claims.places, OrderReason.NEAREST_FREE())
+        if not place and view.may_interrupt:
+            claims.detained.setdefault(order.robot, OrderReason.NO_PLACE(
+                why=OrderReason.STORAGE_FULL(load=order.load)))
+        return []
 
     def _redirect(self, order: OrderRecord, places: List[str], chosen: Set[str],
                   reason: str) -> Proposals:
